@@ -26,7 +26,7 @@ func (s *Service) agentOf(e *card.Entry) *adminv1.Agent {
 	}
 }
 
-// cardStatus is the status of an error of the card registry; nil stays nil.
+// cardStatus converts an error of the card registry to a gRPC status. It returns nil for nil.
 func cardStatus(err error) error {
 	if e := wireerr.From(err); e != nil {
 		return status.Error(e.GRPC(), e.Message)
@@ -61,12 +61,12 @@ func (s *Service) ListAgents(ctx context.Context, r *adminv1.ListAgentsRequest) 
 // PutCard implements the service.
 func (s *Service) PutCard(ctx context.Context, r *adminv1.PutCardRequest) (*adminv1.PutCardResponse, error) {
 	var e card.Entry
-	err := plain("the implementation", r.GetImplementation(), "the workspace", r.GetWorkspace())
+	err := checkVisible("the implementation", r.GetImplementation(), "the workspace", r.GetWorkspace())
 	if err == nil {
 		e, err = s.o.Cards.Put(ctx, r.GetWorkspace(), r.GetImplementation(), operatorOf(ctx).Name, r.GetCard())
 		err = cardStatus(err)
 	}
-	s.acted(ctx, audit.Operate, "card set", named(r.GetImplementation(), r.GetWorkspace()), err)
+	s.recordAction(ctx, audit.Operate, "card set", named(r.GetImplementation(), r.GetWorkspace()), err)
 	if err != nil {
 		return nil, err
 	}
@@ -76,7 +76,7 @@ func (s *Service) PutCard(ctx context.Context, r *adminv1.PutCardRequest) (*admi
 // RemoveCard implements the service.
 func (s *Service) RemoveCard(ctx context.Context, r *adminv1.RemoveCardRequest) (*adminv1.RemoveCardResponse, error) {
 	err := cardStatus(s.o.Cards.Remove(ctx, r.GetWorkspace(), r.GetImplementation(), r.GetSpecifier()))
-	s.acted(ctx, audit.Operate, "card remove", named(r.GetImplementation()+"::"+cmp.Or(r.GetSpecifier(), "*"), r.GetWorkspace()), err)
+	s.recordAction(ctx, audit.Operate, "card remove", named(r.GetImplementation()+"::"+cmp.Or(r.GetSpecifier(), "*"), r.GetWorkspace()), err)
 	if err != nil {
 		return nil, err
 	}

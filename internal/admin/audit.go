@@ -44,7 +44,7 @@ func (s *Service) ListAudit(ctx context.Context, r *adminv1.ListAuditRequest) (*
 	n := pageSize(r.GetPageSize())
 	list, err := s.o.Records.AuditRecords(ctx, f, n+1)
 	if err != nil {
-		return nil, s.storeAway("read the audit log", err)
+		return nil, s.storeError("read the audit log", err)
 	}
 	if err := checkNameFilter(r.GetActor()); len(list) == 0 && f.Before == nil && err != nil {
 		return nil, err
@@ -88,9 +88,9 @@ func parseAuditToken(token string) (store.AuditKey, error) {
 	return store.AuditKey{At: time.UnixMilli(k.At), Origin: k.Origin, Seq: k.Seq}, err
 }
 
-// storeAway is the status of a call that failed in the store. The store's error goes only to the
-// log.
-func (s *Service) storeAway(what string, err error) error {
+// storeError returns the status of a call that failed in the store. The store's error goes only to
+// the log.
+func (s *Service) storeError(what string, err error) error {
 	if errors.Is(err, store.ErrText) || errors.Is(err, store.ErrRange) {
 		return status.Error(codes.InvalidArgument, "a string or number in the request cannot be stored")
 	}

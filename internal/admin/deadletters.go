@@ -25,8 +25,8 @@ const deadTimeout = 30 * time.Second
 // How stale the known end of the dead-letter log may be: for pages after the first, which show the
 // state at the start of the listing, and for lookups of single messages.
 const (
-	deadPages   = 10 * time.Second
-	deadLookups = time.Second
+	deadPageStaleness   = 10 * time.Second
+	deadLookupStaleness = time.Second
 )
 
 // ListDeadLetters implements the service.
@@ -43,7 +43,7 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 		Source: r.GetSource(), ErrorContains: r.GetErrorContains(), Since: time.UnixMilli(r.GetSinceMs()),
 	}
 	if from > 0 {
-		f.Stale = deadPages
+		f.Stale = deadPageStaleness
 	}
 	switch f.Reason {
 	case "", deadletter.Rejected, deadletter.Unfinished, deadletter.Unclaimed, deadletter.Crashed:
@@ -61,7 +61,7 @@ func (s *Service) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	if err != nil {
 		err = s.deadError("read the dead letters", err)
 	}
-	s.acted(ctx, audit.Operate, "dead-letters list", r.GetPrefix(), err)
+	s.recordAction(ctx, audit.Operate, "dead-letters list", r.GetPrefix(), err)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (s *Service) GetDeadLetter(ctx context.Context, r *adminv1.GetDeadLetterReq
 	if err != nil {
 		err = s.deadError("read the dead letter", err)
 	}
-	s.acted(ctx, audit.Operate, "dead-letters show", strconv.FormatUint(r.GetPosition(), 10), err)
+	s.recordAction(ctx, audit.Operate, "dead-letters show", strconv.FormatUint(r.GetPosition(), 10), err)
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +113,7 @@ func (s *Service) ReplayDeadLetter(ctx context.Context, r *adminv1.ReplayDeadLet
 	if err != nil {
 		err = s.deadError("replay the dead letter", err)
 	}
-	s.actedOn(ctx, audit.Operate, "dead-letters replay", strconv.FormatUint(r.GetPosition(), 10), "replayed "+original+" as "+id, err)
+	s.recordActionDetail(ctx, audit.Operate, "dead-letters replay", strconv.FormatUint(r.GetPosition(), 10), "replayed "+original+" as "+id, err)
 	if err != nil {
 		return nil, err
 	}
@@ -146,7 +146,7 @@ func (s *Service) PurgeDeadLetters(ctx context.Context, r *adminv1.PurgeDeadLett
 	if err != nil {
 		err = s.deadError("purge the dead letters", err)
 	}
-	s.acted(ctx, audit.Operate, "dead-letters purge", target, err)
+	s.recordAction(ctx, audit.Operate, "dead-letters purge", target, err)
 	if err != nil {
 		return nil, err
 	}

@@ -28,7 +28,7 @@ func (s *Service) FindMessage(ctx context.Context, r *adminv1.FindMessageRequest
 	}
 	list, whole, err := s.o.Finder.Stored(ctx, r.GetMessageId(), since)
 	if err != nil {
-		return nil, s.storeAway("read the log for the message", err)
+		return nil, s.storeError("read the log for the message", err)
 	}
 	response := &adminv1.FindMessageResponse{Incomplete: !whole}
 	for _, x := range list {
@@ -61,7 +61,7 @@ func (s *Service) deadLettered(ctx context.Context, x *locate.Status) (letter *a
 	}
 	within, cancel := context.WithTimeout(ctx, deadSearchTimeout)
 	defer cancel()
-	list, next, err := s.o.DeadLetters.List(within, 0, 1, deadletter.Filter{Prefix: x.Topic, Original: &x.Position, Stale: deadLookups})
+	list, next, err := s.o.DeadLetters.List(within, 0, 1, deadletter.Filter{Prefix: x.Topic, Original: &x.Position, Stale: deadLookupStaleness})
 	switch {
 	case errors.Is(err, deadletter.ErrNoQueue):
 		return nil, ""

@@ -16,11 +16,11 @@ import (
 
 // Verifier checks credentials.
 type Verifier interface {
-	// Shown finds the credential of a call and checks it.
+	// Shown finds the credential of a call and verifies it.
 	Shown(ctx context.Context, shown auth.Shown) (*auth.Credential, error)
 }
 
-// Operator is the caller.
+// Operator is the authenticated caller of an admin call.
 type Operator struct {
 	// Name is the subject of the credential, or its id, for the audit.
 	Name string
@@ -38,7 +38,7 @@ func operatorOf(ctx context.Context) Operator {
 	return o
 }
 
-// Gate lets calls with an operator's credential through.
+// Gate admits only calls with an operator's credential.
 type Gate struct {
 	Verifier Verifier
 	// Failures throttles IP addresses whose credentials fail; nil throttles none.

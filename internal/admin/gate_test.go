@@ -12,14 +12,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-// lenient is a verifier that takes whatever it is shown.
+// lenient is a verifier that accepts any credential.
 type lenient struct{ expires time.Time }
 
 func (l lenient) Shown(context.Context, auth.Shown) (*auth.Credential, error) {
 	return &auth.Credential{Claims: auth.Claims{Kind: auth.KindOperator, Subject: "ops", ExpiresAt: l.expires}}, nil
 }
 
-// An operator's token gets no leeway; a call during which it expires says so.
+// An operator's token gets no leeway, and a call during which it expires reports the expiry.
 func TestExpiredOperator(t *testing.T) {
 	t.Parallel()
 	gate := &Gate{Verifier: lenient{time.Now().Add(-time.Second)}}
@@ -32,9 +32,9 @@ func TestExpiredOperator(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer cancel()
-	away := status.Error(codes.Unavailable, "the store is away")
+	away := status.Error(codes.Unavailable, "the store is unavailable")
 	if got := ended(good, away); got != away { //nolint:errorlint // the very same
-		t.Errorf("a good token's call: %v", got)
+		t.Errorf("a call with a valid token: %v", got)
 	}
 	over, stop := context.WithDeadlineCause(t.Context(), time.Now().Add(-time.Second), auth.ErrExpired)
 	defer stop()
@@ -42,17 +42,17 @@ func TestExpiredOperator(t *testing.T) {
 		t.Errorf("the call of a token that has expired: %v", got)
 	}
 	if got := ended(over, nil); got != nil {
-		t.Errorf("a call that was done: %v", got)
+		t.Errorf("a successful call: %v", got)
 	}
 }
 
-// What may be a key by mistake is in no record.
-func TestShownName(t *testing.T) {
+// Input that may be a key's secret stays out of the audit log.
+func TestAuditName(t *testing.T) {
 	t.Parallel()
 	for typed, want := range map[string]string{
 		"billing": "billing", "hxttsdcgqmlwmac2": "hxttsdcgqmlwmac2", auth.APIKeyPrefix + "hxtt": "", strings.Repeat("a", 52): "",
 	} {
-		if got := shownName(typed); got != want {
+		if got := auditName(typed); got != want {
 			t.Errorf("%q is recorded as %q", typed, got)
 		}
 	}

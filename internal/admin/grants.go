@@ -55,8 +55,8 @@ func (s *Service) ListGrants(ctx context.Context, r *adminv1.ListGrantsRequest) 
 	if err != nil {
 		return nil, err
 	}
-	// The token holds the number of listed grants and the start time of the listing. A grant that is
-	// issued meanwhile sorts first, so a later page may repeat an entry.
+	// The token is an offset into the list. A grant that is issued between two pages sorts first,
+	// so the later page may repeat an entry.
 	from := 0
 	if token := r.GetPageToken(); token != "" {
 		if from, err = strconv.Atoi(token); err != nil || from < 0 {
@@ -86,7 +86,7 @@ func (s *Service) ListGrants(ctx context.Context, r *adminv1.ListGrantsRequest) 
 
 // RevokeGrant implements the service.
 func (s *Service) RevokeGrant(ctx context.Context, r *adminv1.RevokeGrantRequest) (*adminv1.RevokeGrantResponse, error) {
-	keeper, err := s.grants()
+	service, err := s.grants()
 	if err != nil {
 		return nil, err
 	}
@@ -94,10 +94,10 @@ func (s *Service) RevokeGrant(ctx context.Context, r *adminv1.RevokeGrantRequest
 	var n int
 	if len(r.GetReason()) > maxReason {
 		err = status.Errorf(codes.InvalidArgument, "the reason has %d bytes; the limit is %d", len(r.GetReason()), maxReason)
-	} else if g, n, err = keeper.Revoke(ctx, r.GetGrantId(), operatorOf(ctx).Name, r.GetReason()); err != nil {
+	} else if g, n, err = service.Revoke(ctx, r.GetGrantId(), operatorOf(ctx).Name, r.GetReason()); err != nil {
 		err = s.grantError("revoke the grant", err)
 	}
-	s.acted(ctx, audit.Grant, "grant revoke", r.GetGrantId(), err)
+	s.recordAction(ctx, audit.Grant, "grant revoke", r.GetGrantId(), err)
 	if err != nil {
 		return nil, err
 	}
@@ -114,35 +114,35 @@ func grantParty(who string) string {
 
 // IssueGrant implements the service.
 func (s *Service) IssueGrant(ctx context.Context, r *adminv1.IssueGrantRequest) (*adminv1.IssueGrantResponse, error) {
-	keeper, err := s.grants()
+	service, err := s.grants()
 	if err != nil {
 		return nil, err
 	}
 	x := r.GetGrant()
-	ask := &aetherv1.AuthorityGrantExchangeRequest{
+	request := &aetherv1.AuthorityGrantExchangeRequest{
 		WorkspaceScope: x.GetWorkspaceScope(), OperationScope: x.GetOperationScope(), MaxAccessLevel: x.GetMaxAccessLevel(),
 		AudienceType: x.GetAudienceType(), AudienceId: x.GetAudienceId(), ValidWhileAudienceActive: x.GetValidWhileAudienceActive(),
 		ExpiresAt: x.GetExpiresAt(), RenewableUntil: x.GetRenewableUntil(), MayDelegate: x.GetRemainingHops() > 0, RemainingHops: x.GetRemainingHops(), Reason: x.GetReason(),
 	}
-	if ask.AudienceType == "" {
-		ask.AudienceType, ask.AudienceId = x.GetDelegateType(), x.GetDelegateId()
+	if request.AudienceType == "" {
+		request.AudienceType, request.AudienceId = x.GetDelegateType(), x.GetDelegateId()
 	}
 	if len(x.GetAddresses()) > 0 {
-		ask.ResourceScope = []*aetherv1.ACLAuthorityGrantResourceScopeEntry{{ResourceType: "address", Patterns: x.GetAddresses()}}
+		request.ResourceScope = []*aetherv1.ACLAuthorityGrantResourceScopeEntry{{ResourceType: "address", Patterns: x.GetAddresses()}}
 	}
-	g, refused := keeper.Issue(ctx, operatorOf(ctx).Name, &aetherv1.PrincipalRef{PrincipalType: x.GetSubjectType(), PrincipalId: x.GetSubjectId()}, ask)
+	g, refused := service.Issue(ctx, operatorOf(ctx).Name, &aetherv1.PrincipalRef{PrincipalType: x.GetSubjectType(), PrincipalId: x.GetSubjectId()}, request)
 	if refused != nil {
-		err = refusedGrant(refused)
+		err = grantStatus(refused)
 	}
-	s.acted(ctx, audit.Grant, "grant issue", x.GetSubjectId()+" to "+ask.GetAudienceId(), err)
+	s.recordAction(ctx, audit.Grant, "grant issue", x.GetSubjectId()+" to "+request.GetAudienceId(), err)
 	if err != nil {
 		return nil, err
 	}
 	return &adminv1.IssueGrantResponse{Grant: grantMessage(&g)}, nil
 }
 
-// refusedGrant is the status of a rejected grant.
-func refusedGrant(e *wireerr.Error) error {
+// grantStatus is the status of a rejected grant.
+func grantStatus(e *wireerr.Error) error {
 	code := e.GRPC()
 	if e.Code == wireerr.GrantInvalid {
 		code = codes.FailedPrecondition // the subject lacks the permission, not the operator
@@ -158,5 +158,5 @@ func (s *Service) grantError(what string, err error) error {
 	case errors.Is(err, store.ErrText):
 		return status.Error(codes.InvalidArgument, "a string is not valid UTF-8 or contains a zero byte")
 	}
-	return s.storeAway(what, err)
+	return s.storeError(what, err)
 }

@@ -37,8 +37,8 @@ func (s *Service) RegisterImplementation(ctx context.Context, r *adminv1.Registe
 	x := r.GetImplementation()
 	var i store.Implementation
 	err := cmp.Or(
-		s.noImplementations(), plain("the implementation", x.GetImplementation(), "the workspace", x.GetWorkspace(), "the profile", x.GetProfile()),
-		plainAll("a launch parameter", slices.Collect(maps.Keys(x.GetLaunchParams()))), plainAll("a launch parameter", x.GetOverridable()),
+		s.noImplementations(), checkVisible("the implementation", x.GetImplementation(), "the workspace", x.GetWorkspace(), "the profile", x.GetProfile()),
+		checkAllVisible("a launch parameter", slices.Collect(maps.Keys(x.GetLaunchParams()))), checkAllVisible("a launch parameter", x.GetOverridable()),
 	)
 	if err == nil {
 		i, err = s.o.Implementations.Put(ctx, store.Implementation{
@@ -47,7 +47,7 @@ func (s *Service) RegisterImplementation(ctx context.Context, r *adminv1.Registe
 		})
 		err = s.implementationError("register the implementation", err)
 	}
-	s.acted(ctx, audit.Operate, "impl register", named(x.GetImplementation(), x.GetWorkspace()), err)
+	s.recordAction(ctx, audit.Operate, "impl register", named(x.GetImplementation(), x.GetWorkspace()), err)
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +95,7 @@ func (s *Service) RemoveImplementation(ctx context.Context, r *adminv1.RemoveImp
 			err = s.implementationError("remove the implementation", err)
 		}
 	}
-	s.acted(ctx, audit.Operate, "impl remove", named(r.GetImplementation(), r.GetWorkspace()), err)
+	s.recordAction(ctx, audit.Operate, "impl remove", named(r.GetImplementation(), r.GetWorkspace()), err)
 	if err != nil {
 		return nil, err
 	}
@@ -128,5 +128,5 @@ func (s *Service) implementationError(what string, err error) error {
 	case errors.Is(err, store.ErrFull):
 		return status.Errorf(codes.ResourceExhausted, "the limit of %d implementations is reached; remove one first", store.MaxImplementations)
 	}
-	return s.storeAway(what, err)
+	return s.storeError(what, err)
 }

@@ -20,7 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Credentials are API keys and revocations: a [trust.Credentials].
+// Credentials manages API keys and revocations; see [trust.Credentials].
 type Credentials interface {
 	CreateKey(ctx context.Context, n trust.NewKey) (text string, made trust.Key, err error)
 	ListKeys(ctx context.Context, after store.KeyPlace, limit int) ([]trust.Key, error)
@@ -74,8 +74,8 @@ func (s *Service) CreateKey(ctx context.Context, r *adminv1.CreateKeyRequest) (*
 	}
 	k := r.GetKey()
 	err = cmp.Or(
-		plain("the name", k.GetName(), "the implementation", k.GetImplementation(), "the specifier", k.GetSpecifier(), "the user", k.GetUser(), "the subject", k.GetSubject()),
-		plainAll("a workspace", k.GetWorkspaces()), plainAll("a role", k.GetRoles()),
+		checkVisible("the name", k.GetName(), "the implementation", k.GetImplementation(), "the specifier", k.GetSpecifier(), "the user", k.GetUser(), "the subject", k.GetSubject()),
+		checkAllVisible("a workspace", k.GetWorkspaces()), checkAllVisible("a role", k.GetRoles()),
 	)
 	if err != nil {
 		return nil, err
@@ -91,16 +91,16 @@ func (s *Service) CreateKey(ctx context.Context, r *adminv1.CreateKeyRequest) (*
 	if err != nil {
 		err = s.keyError("create the key", err)
 	}
-	s.acted(ctx, audit.Grant, "key create", strings.TrimSpace(made.Name+" "+made.ID), err)
+	s.recordAction(ctx, audit.Grant, "key create", strings.TrimSpace(made.Name+" "+made.ID), err)
 	if err != nil {
 		return nil, err
 	}
-	return &adminv1.CreateKeyResponse{ApiKey: text, Key: keyMessage(made), Warnings: s.missing(ctx, made.Claims.Workspaces)}, nil
+	return &adminv1.CreateKeyResponse{ApiKey: text, Key: keyMessage(made), Warnings: s.missingWorkspaces(ctx, made.Claims.Workspaces)}, nil
 }
 
-// missing warns about workspaces that do not exist. That is no error, because a key may be created
-// before its workspace.
-func (s *Service) missing(ctx context.Context, named []string) (warnings []string) {
+// missingWorkspaces warns about workspaces that do not exist. That is not an error, because a key
+// may be created before its workspace.
+func (s *Service) missingWorkspaces(ctx context.Context, named []string) (warnings []string) {
 	all, err := s.o.Spaces.List(ctx)
 	if err != nil {
 		return nil // no warning if the lookup failed
@@ -140,7 +140,7 @@ func (s *Service) ListKeys(ctx context.Context, r *adminv1.ListKeysRequest) (*ad
 	return page, nil
 }
 
-// keyToken names the place of a key in the list.
+// keyToken returns the page token for the keys after k.
 func keyToken(k *trust.Key) string {
 	return strconv.FormatInt(k.CreatedAt.UnixMilli(), 10) + "." + k.ID
 }
@@ -178,7 +178,7 @@ func (s *Service) revokeKeysOf(ctx context.Context, workspace string) (revoked, 
 			continue
 		}
 		_, _, err := c.RevokeKey(ctx, k.ID, operatorOf(ctx).Name)
-		s.acted(ctx, audit.Grant, "key revoke", k.ID, err)
+		s.recordAction(ctx, audit.Grant, "key revoke", k.ID, err)
 		if err != nil {
 			warnings = append(warnings, fmt.Sprintf("the key %s (%s) could not be revoked, because the store was unavailable: run `gateway key revoke %s`", k.ID, k.Name, k.ID))
 			continue
@@ -200,18 +200,18 @@ func (s *Service) RevokeKey(ctx context.Context, r *adminv1.RevokeKeyRequest) (*
 	k, was, err := c.RevokeKey(ctx, r.GetKey(), operatorOf(ctx).Name)
 	target := k.ID
 	if err != nil {
-		target, err = shownName(r.GetKey()), s.keyError("revoke the key", err)
+		target, err = auditName(r.GetKey()), s.keyError("revoke the key", err)
 	}
-	s.acted(ctx, audit.Grant, "key revoke", target, err)
+	s.recordAction(ctx, audit.Grant, "key revoke", target, err)
 	if err != nil {
 		return nil, err
 	}
 	return &adminv1.RevokeKeyResponse{Key: keyMessage(k), WasRevoked: was}, nil
 }
 
-// shownName is the key id or name for an audit record. It is empty if the input may be the secret
+// auditName is the key id or name for an audit record. It is empty if the input may be the secret
 // itself.
-func shownName(typed string) string {
+func auditName(typed string) string {
 	if len(typed) > 48 || strings.HasPrefix(typed, auth.APIKeyPrefix) || strings.HasPrefix(typed, "eyJ") {
 		return "" // a key's secret alone has 52 bytes
 	}
@@ -250,7 +250,7 @@ func (s *Service) Revoke(ctx context.Context, r *adminv1.RevokeRequest) (*adminv
 	if err = c.Revoke(ctx, x); err != nil {
 		err = s.keyError("record the revocation", err)
 	}
-	s.acted(ctx, audit.Grant, "revoke "+r.GetWhat(), r.GetId(), err)
+	s.recordAction(ctx, audit.Grant, "revoke "+r.GetWhat(), r.GetId(), err)
 	if err != nil {
 		return nil, err
 	}
@@ -272,5 +272,5 @@ func (s *Service) keyError(what string, err error) error {
 	case errors.Is(err, trust.ErrKey), errors.Is(err, auth.ErrClaims), errors.Is(err, store.ErrRevoked):
 		return status.Error(codes.InvalidArgument, err.Error())
 	}
-	return s.storeAway(what, err)
+	return s.storeError(what, err)
 }

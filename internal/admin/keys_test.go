@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// keyList keeps keys as they were made.
+// keyList is an in-memory list of keys, in the order of their creation.
 type keyList struct {
 	admin.Credentials
 	keys []trust.Key
@@ -29,9 +29,8 @@ func (l *keyList) ListKeys(_ context.Context, after store.KeyPlace, limit int) (
 	return list, nil
 }
 
-// A key that goes away between two pages took the place of one that was not
-// listed: the pages were counted from the beginning.
-func TestPagesOfKeysLeaveNoneOut(t *testing.T) {
+// A key that is removed between two pages must not make the second page skip a key.
+func TestKeyPagesSkipNoKey(t *testing.T) {
 	t.Parallel()
 	at := time.UnixMilli(1000)
 	l := &keyList{keys: []trust.Key{

@@ -8,10 +8,10 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// plain rejects new names that contain control or format characters, such as direction overrides,
-// because two such names can look alike. Its arguments alternate between field and value. Existing
-// names are not checked, so that an operator can remove them.
-func plain(texts ...string) error {
+// checkVisible rejects new names that contain control or format characters, such as direction
+// overrides, because two such names can look alike. Its arguments alternate between field and
+// value. Existing names are not checked, so that an operator can remove them.
+func checkVisible(texts ...string) error {
 	for i := 0; i+1 < len(texts); i += 2 {
 		for _, r := range texts[i+1] {
 			if r == utf8.RuneError || !unicode.IsPrint(r) {
@@ -22,10 +22,10 @@ func plain(texts ...string) error {
 	return nil
 }
 
-// plainAll is plain for a list.
-func plainAll(field string, list []string) error {
+// checkAllVisible is checkVisible for a list.
+func checkAllVisible(field string, list []string) error {
 	for _, text := range list {
-		if err := plain(field, text); err != nil {
+		if err := checkVisible(field, text); err != nil {
 			return err
 		}
 	}

@@ -17,8 +17,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
-// askState asks a gateway for its [adminv1.GatewayState].
-const askState = "admin.state"
+// kindState is the RPC request for a gateway's [adminv1.GatewayState].
+const kindState = "admin.state"
 
 const (
 	// maxBusiest bounds the addresses of an overview, maxTallied a gateway's session counts by kind
@@ -32,7 +32,7 @@ const (
 
 // Overview implements the service.
 func (s *Service) Overview(ctx context.Context, _ *adminv1.OverviewRequest) (*adminv1.OverviewResponse, error) {
-	answers, certain := s.o.Peers.CallAll(ctx, askState, nil)
+	answers, certain := s.o.Peers.CallAll(ctx, kindState, nil)
 	if err := ctx.Err(); err != nil {
 		return nil, status.FromContextError(err).Err() // the call ended; the other gateways did not time out
 	}
@@ -63,8 +63,8 @@ func (s *Service) Overview(ctx context.Context, _ *adminv1.OverviewRequest) (*ad
 	return all, nil
 }
 
-// answerState returns this gateway's state.
-func (s *Service) answerState(context.Context, []byte) []byte {
+// serveState returns this gateway's state.
+func (s *Service) serveState(context.Context, []byte) []byte {
 	n := s.o.Router.Stats()
 	g := &adminv1.GatewayState{
 		Instance: s.o.Name, Version: s.o.Version, UptimeMs: s.o.Now().Sub(s.began).Milliseconds(), Ready: true,
@@ -116,7 +116,7 @@ type Console interface {
 	Addr() (addr string, tls bool)
 }
 
-// maxConsoleCredential bounds each credential that is kept, in bytes.
+// maxConsoleCredential bounds each stored credential, in bytes.
 const maxConsoleCredential = auth.MaxToken
 
 // OpenConsole implements the service.
@@ -136,7 +136,7 @@ func (s *Service) OpenConsole(ctx context.Context, r *adminv1.OpenConsoleRequest
 			err = status.Error(codes.ResourceExhausted, err.Error())
 		}
 	}
-	s.acted(ctx, audit.Operate, "console open", "", err)
+	s.recordAction(ctx, audit.Operate, "console open", "", err)
 	if err != nil {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ func (s *Service) ListPools(ctx context.Context, r *adminv1.ListPoolsRequest) (*
 	page, size := &adminv1.ListPoolsResponse{}, pageSize(r.GetPageSize())
 	all, err := s.o.Inspector.Pools(ctx, r.GetPrefix(), r.GetPageToken(), size+1)
 	if err != nil {
-		return nil, s.storeAway("list the pools", err)
+		return nil, s.storeError("list the pools", err)
 	}
 	for _, p := range all {
 		if len(page.Pools) == size {
@@ -36,7 +36,7 @@ func (s *Service) ListPools(ctx context.Context, r *adminv1.ListPoolsRequest) (*
 // DeletePool implements the service.
 func (s *Service) DeletePool(ctx context.Context, r *adminv1.DeletePoolRequest) (*adminv1.DeletePoolResponse, error) {
 	err := s.deletePool(ctx, r.GetAddress())
-	s.acted(ctx, audit.Operate, "pools delete", r.GetAddress(), err)
+	s.recordAction(ctx, audit.Operate, "pools delete", r.GetAddress(), err)
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +52,7 @@ func (s *Service) deletePool(ctx context.Context, text string) error {
 	case errors.Is(err, store.ErrNotFound):
 		return status.Errorf(codes.NotFound, "there is no pool %s; `gateway pools list` shows the pools", a)
 	case err != nil:
-		return s.storeAway("delete the pool", err)
+		return s.storeError("delete the pool", err)
 	}
 	return nil
 }

@@ -37,7 +37,7 @@ func ruleOf(r store.Rule) *adminv1.Rule {
 // AddRule implements the service.
 func (s *Service) AddRule(ctx context.Context, r *adminv1.AddRuleRequest) (*adminv1.AddRuleResponse, error) {
 	x := r.GetRule()
-	if err := plain("the principal", x.GetPrincipal(), "the address", x.GetAddress(), "the note", x.GetNote()); err != nil {
+	if err := checkVisible("the principal", x.GetPrincipal(), "the address", x.GetAddress(), "the note", x.GetNote()); err != nil {
 		return nil, err
 	}
 	added, err := s.o.Rules.Add(ctx, store.Rule{
@@ -47,7 +47,7 @@ func (s *Service) AddRule(ctx context.Context, r *adminv1.AddRuleRequest) (*admi
 	if err != nil {
 		err = s.ruleError("add the rule", err)
 	}
-	s.acted(ctx, audit.Rule, "rule add", x.GetEffect()+" "+x.GetPrincipal()+" "+x.GetAction()+" "+x.GetAddress(), err)
+	s.recordAction(ctx, audit.Rule, "rule add", x.GetEffect()+" "+x.GetPrincipal()+" "+x.GetAction()+" "+x.GetAddress(), err)
 	if err != nil {
 		return nil, err
 	}
@@ -92,7 +92,7 @@ func (s *Service) RemoveRule(ctx context.Context, r *adminv1.RemoveRuleRequest) 
 	case !found:
 		err = status.Errorf(codes.NotFound, "there is no rule %d", r.GetId())
 	}
-	s.acted(ctx, audit.Rule, "rule remove", strconv.FormatInt(r.GetId(), 10), err)
+	s.recordAction(ctx, audit.Rule, "rule remove", strconv.FormatInt(r.GetId(), 10), err)
 	if err != nil {
 		return nil, err
 	}
@@ -110,5 +110,5 @@ func (s *Service) ruleError(what string, err error) error {
 	case errors.Is(err, store.ErrFull):
 		return status.Error(codes.ResourceExhausted, "the rule limit (rules.max) is reached; remove one first")
 	}
-	return s.storeAway(what, err)
+	return s.storeError(what, err)
 }

@@ -25,7 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Sessions are those of this gateway.
+// Sessions manages the sessions of this gateway.
 type Sessions interface {
 	// Tally counts the sessions by kind and workspace.
 	Tally() map[session.Place]int
@@ -41,7 +41,7 @@ type Router interface {
 	Stats() *router.Stats
 }
 
-// Leases are held while an operator moves an address's position.
+// Leases locks an address while an operator moves its position.
 type Leases interface {
 	Acquire(ctx context.Context, sessionID string, names ...string) (presence.Lease, error)
 	Release(ctx context.Context, lease presence.Lease) error
@@ -68,12 +68,11 @@ type Options struct {
 	Storage     *quota.Meter
 	Rules       Rules
 	Spaces      Spaces
-	// Tasks are those of all clients; nil: there are none.
+	// Tasks manages the tasks of all clients. If it is nil, task calls fail.
 	Tasks Tasks
-	// Grants manages authority grants; nil: there are none.
+	// Grants manages authority grants. If it is nil, grant calls fail.
 	Grants Grants
-	// Credentials makes and revokes API keys and revokes tokens; nil: this
-	// gateway keeps none.
+	// Credentials creates and revokes API keys, and revokes tokens. If it is nil, those calls fail.
 	Credentials Credentials
 	// Revoked checks an operator's credential for revocation; nil: all are valid until they expire.
 	Revoked func(*auth.Credential) error
@@ -86,13 +85,12 @@ type Options struct {
 	// State returns this gateway's readiness and the last known state of its dependencies; nil: it is
 	// ready and has none.
 	State func() (ready bool, parts []*adminv1.Dependency)
-	// Console keeps credentials for browsers; nil: there is no console here.
+	// Console stores credentials for browsers. Nil disables the console.
 	Console Console
-	// Name is this gateway's.
+	// Name identifies this gateway to operators.
 	Name  string
 	Peers *rpc.Peers
-	// Audit records what operators do, and Records shows it; nil: nothing is
-	// recorded.
+	// Audit records the operators' actions, and Records reads the audit log. Both may be nil.
 	Audit   *audit.Recorder
 	Records store.Audit
 	Logger  *slog.Logger
@@ -105,9 +103,9 @@ type Service struct {
 	adminv1.UnimplementedAdminServer
 	o     Options
 	began time.Time
-	// done and failed count what operators did.
+	// done and failed count the operators' actions.
 	done, failed atomic.Uint64
-	// closing ends the streams.
+	// closing ends when [Service.Close] is called, which ends the streams.
 	closing context.Context
 	close   context.CancelFunc
 }
@@ -127,9 +125,9 @@ func New(o Options) *Service {
 	}
 	s := &Service{o: o, began: o.Now()}
 	s.closing, s.close = context.WithCancel(context.Background())
-	o.Peers.Handle(askSessions, s.answerSessions)
-	o.Peers.Handle(askState, s.answerState)
-	o.Peers.Handle(askKick, s.answerKick)
+	o.Peers.Handle(kindSessions, s.serveSessions)
+	o.Peers.Handle(kindState, s.serveState)
+	o.Peers.Handle(kindKick, s.serveKick)
 	return s
 }
 
@@ -143,16 +141,16 @@ func (s *Service) ServerInfo(context.Context, *adminv1.ServerInfoRequest) (*admi
 	}, nil
 }
 
-// Actions returns how many actions of operators were done, and how many failed.
+// Actions returns how many operator actions succeeded, and how many failed.
 func (s *Service) Actions() (done, failed uint64) { return s.done.Load(), s.failed.Load() }
 
-// acted records what an operator did, or tried to.
-func (s *Service) acted(ctx context.Context, kind audit.Kind, action, target string, err error) {
-	s.actedOn(ctx, kind, action, target, "", err)
+// recordAction audits, logs and counts an operator's action. err is its result.
+func (s *Service) recordAction(ctx context.Context, kind audit.Kind, action, target string, err error) {
+	s.recordActionDetail(ctx, kind, action, target, "", err)
 }
 
-// actedOn is acted with a detail for the audit record.
-func (s *Service) actedOn(ctx context.Context, kind audit.Kind, action, target, detail string, err error) {
+// recordActionDetail is recordAction with a detail for the audit record.
+func (s *Service) recordActionDetail(ctx context.Context, kind audit.Kind, action, target, detail string, err error) {
 	e := audit.Event{Kind: kind, Actor: operatorOf(ctx).Name, Action: action, Target: target, Outcome: audit.OK, Detail: detail}
 	if err == nil {
 		s.done.Add(1)

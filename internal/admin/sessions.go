@@ -20,8 +20,8 @@ import (
 
 // The kinds of RPC requests between gateways. They carry the service's own messages.
 const (
-	askSessions = "admin.sessions"
-	askKick     = "admin.kick"
+	kindSessions = "admin.sessions"
+	kindKick     = "admin.kick"
 )
 
 const (
@@ -31,11 +31,11 @@ const (
 	maxReason = 256
 )
 
-func pageSize(asked int32) int {
-	if asked <= 0 || asked > maxPage {
+func pageSize(requested int32) int {
+	if requested <= 0 || requested > maxPage {
 		return maxPage
 	}
-	return int(asked)
+	return int(requested)
 }
 
 // ListSessions implements the service. Every gateway returns its first sessions after the token.
@@ -44,11 +44,11 @@ func (s *Service) ListSessions(ctx context.Context, r *adminv1.ListSessionsReque
 	if err := checkKind(r.GetKind()); err != nil {
 		return nil, err
 	}
-	question, err := proto.Marshal(r)
+	request, err := proto.Marshal(r)
 	if err != nil {
 		return nil, status.Error(codes.InvalidArgument, err.Error())
 	}
-	answers, certain := s.o.Peers.CallAll(ctx, askSessions, question)
+	answers, certain := s.o.Peers.CallAll(ctx, kindSessions, request)
 	if err := ctx.Err(); err != nil {
 		return nil, status.FromContextError(err).Err() // the call ended; the other gateways did not time out
 	}
@@ -96,10 +96,10 @@ func nameOf(a rpc.Response) string { return cmp.Or(a.From.Name, a.From.ID) }
 // keyOf is [session.Info.Key].
 func keyOf(x *adminv1.Session) string { return x.GetIdentity() + "\x00" + x.GetSessionId() }
 
-// answerSessions gives this gateway's part of a page.
-func (s *Service) answerSessions(_ context.Context, question []byte) []byte {
+// serveSessions returns this gateway's part of a page.
+func (s *Service) serveSessions(_ context.Context, request []byte) []byte {
 	var r adminv1.ListSessionsRequest
-	if proto.Unmarshal(question, &r) != nil {
+	if proto.Unmarshal(request, &r) != nil {
 		return nil
 	}
 	list, more := s.o.Sessions.List(session.Filter{
@@ -109,7 +109,7 @@ func (s *Service) answerSessions(_ context.Context, question []byte) []byte {
 	size := 0
 	for _, i := range list {
 		x := s.describe(i)
-		// With the tag and the length of the element.
+		// 4 bytes cover the element's tag and length.
 		if size += proto.Size(x) + 4; size > rpc.MaxPayload-maxPageToken {
 			more = true
 			break
@@ -125,8 +125,8 @@ func (s *Service) answerSessions(_ context.Context, question []byte) []byte {
 // maxPageToken exceeds the length of any session's key.
 const maxPageToken = 4 << 10
 
-// encode encodes what this gateway itself made, which cannot fail: its texts
-// come from verified frames.
+// encode marshals a message that this gateway built. That cannot fail, because its strings come
+// from validated frames.
 func encode(m proto.Message) []byte {
 	b, err := proto.Marshal(m)
 	if err != nil {
@@ -149,7 +149,7 @@ func (s *Service) describe(i session.Info) *adminv1.Session {
 // KickSession implements the service.
 func (s *Service) KickSession(ctx context.Context, r *adminv1.KickSessionRequest) (*adminv1.KickSessionResponse, error) {
 	response, err := s.kick(ctx, r)
-	s.acted(ctx, audit.Operate, "sessions kick", r.GetTarget(), err)
+	s.recordAction(ctx, audit.Operate, "sessions kick", r.GetTarget(), err)
 	return response, err
 }
 
@@ -163,11 +163,11 @@ func (s *Service) kick(ctx context.Context, r *adminv1.KickSessionRequest) (*adm
 	if strings.ContainsFunc(r.GetReason(), func(c rune) bool { return !unicode.IsPrint(c) }) {
 		return nil, status.Error(codes.InvalidArgument, "the reason contains a line break or another unprintable character")
 	}
-	question, err := proto.Marshal(r)
+	request, err := proto.Marshal(r)
 	if err != nil {
 		return nil, status.Error(codes.InvalidArgument, err.Error())
 	}
-	answers, certain := s.o.Peers.CallAll(ctx, askKick, question)
+	answers, certain := s.o.Peers.CallAll(ctx, kindKick, request)
 	all := &adminv1.KickSessionResponse{}
 	for _, a := range answers {
 		var part adminv1.KickSessionResponse
@@ -189,10 +189,10 @@ func (s *Service) kick(ctx context.Context, r *adminv1.KickSessionRequest) (*adm
 	return nil, status.Errorf(codes.NotFound, "no session has the id or the identity %.256q", r.GetTarget())
 }
 
-// answerKick ends the matching sessions of this gateway.
-func (s *Service) answerKick(_ context.Context, question []byte) []byte {
+// serveKick ends the matching sessions of this gateway.
+func (s *Service) serveKick(_ context.Context, request []byte) []byte {
 	var r adminv1.KickSessionRequest
-	if proto.Unmarshal(question, &r) != nil {
+	if proto.Unmarshal(request, &r) != nil {
 		return nil
 	}
 	part := &adminv1.KickSessionResponse{}

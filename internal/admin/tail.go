@@ -27,8 +27,8 @@ const recheckEvery = time.Second
 // maxSubjects bounds the filters of one observer.
 const maxSubjects = 32
 
-// Tail implements the service. Every gateway reads every partition, so the one
-// that is asked shows all.
+// Tail implements the service. Every gateway reads every partition, so any gateway can show all
+// messages.
 func (s *Service) Tail(r *adminv1.TailRequest, st grpc.ServerStreamingServer[adminv1.TailResponse]) error {
 	ctx, cancel := context.WithCancel(st.Context())
 	defer cancel()
@@ -42,7 +42,7 @@ func (s *Service) Tail(r *adminv1.TailRequest, st grpc.ServerStreamingServer[adm
 	}
 	o, target, stop, err := s.observer(r, filter)
 	if status.Code(err) != codes.InvalidArgument {
-		s.acted(ctx, audit.Operate, "tail", target, err)
+		s.recordAction(ctx, audit.Operate, "tail", target, err)
 	}
 	if err != nil {
 		return err
@@ -55,7 +55,7 @@ func (s *Service) Tail(r *adminv1.TailRequest, st grpc.ServerStreamingServer[adm
 		waiting, cancel := context.WithTimeout(ctx, recheckEvery)
 		m, dropped, err := o.Next(waiting)
 		cancel()
-		switch revoked := s.counts(operatorOf(ctx).credential); {
+		switch revoked := s.checkRevoked(operatorOf(ctx).credential); {
 		case s.closing.Err() != nil:
 			return status.Error(codes.Unavailable, "the gateway is shutting down; use another gateway")
 		case revoked != nil:
@@ -77,7 +77,7 @@ func (s *Service) Tail(r *adminv1.TailRequest, st grpc.ServerStreamingServer[adm
 	}
 }
 
-// observer begins to observe what a request names; target names it for the audit.
+// observer starts an observer for a request. target describes it for the audit log.
 func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *inspect.Observer, target string, stop func(), err error) {
 	switch {
 	case r.GetAddress() != "" && (r.GetWorkspace() != "" || r.GetOnlyProgress()):
@@ -107,15 +107,15 @@ func (s *Service) observer(r *adminv1.TailRequest, filter *subject.Filter) (o *i
 	return o, target, stop, err
 }
 
-// counts returns an error if an operator's credential has been revoked.
-func (s *Service) counts(c *auth.Credential) error {
+// checkRevoked returns an error if an operator's credential has been revoked.
+func (s *Service) checkRevoked(c *auth.Credential) error {
 	if c.Withdrawn() {
 		return auth.ErrRevoked
 	}
 	return s.o.Revoked(c)
 }
 
-// storedMessage is an envelope for operators.
+// storedMessage decodes an envelope for operators.
 func storedMessage(envelope []byte, position uint64) (*adminv1.StoredMessage, error) {
 	var e aetherv1.MessageEnvelope
 	if err := proto.Unmarshal(envelope, &e); err != nil {

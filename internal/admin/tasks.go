@@ -22,7 +22,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Tasks are those of all clients: a [task.Service].
+// Tasks manages the tasks of all clients; see [task.Service].
 type Tasks interface {
 	Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*task.Page, *wireerr.Error)
 	Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error)
@@ -53,12 +53,12 @@ func (s *Service) tasks() (Tasks, error) {
 	return s.o.Tasks, nil
 }
 
-// refusedTask is the status of a rejection; nil for nil.
-func refusedTask(err *wireerr.Error) error {
+// taskStatus converts an error of the task service to a gRPC status. It returns nil for nil.
+func taskStatus(err *wireerr.Error) error {
 	if err == nil {
 		return nil
 	}
-	if errors.Is(err, task.ErrInvalidTransition) { // the request is right, the task's state is not
+	if errors.Is(err, task.ErrInvalidTransition) { // the request is valid, but not in the task's state
 		return status.Error(codes.FailedPrecondition, err.Message)
 	}
 	return status.Error(err.GRPC(), err.Message)
@@ -89,7 +89,7 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	}
 	page, refusal := t.Page(ctx, f, r.GetPageToken(), 0, pageSize(r.GetPageSize()))
 	if refusal != nil {
-		return nil, refusedTask(refusal)
+		return nil, taskStatus(refusal)
 	}
 	if err := checkIdentityFilter(r.GetIdentity()); page.Total == 0 && len(page.Tasks) == 0 && err != nil {
 		return nil, err
@@ -109,7 +109,7 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 	}
 	info, refusal := t.Find(ctx, r.GetTaskId())
 	if refusal != nil {
-		return nil, refusedTask(refusal)
+		return nil, taskStatus(refusal)
 	}
 	answer := &adminv1.GetTaskResponse{Task: taskMessage(info)}
 	if !r.GetIncludeEvents() {
@@ -117,7 +117,7 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 	}
 	page, refusal := t.Events(ctx, r.GetTaskId(), r.GetAfterSeq())
 	if refusal != nil {
-		return nil, refusedTask(refusal)
+		return nil, taskStatus(refusal)
 	}
 	answer.MoreEvents = page.More
 	for _, e := range page.Events {
@@ -145,8 +145,8 @@ func (s *Service) MoveTask(ctx context.Context, r *adminv1.MoveTaskRequest) (*ad
 		return nil, status.Errorf(codes.InvalidArgument, "unknown action %.64q; expected retry or cancel", r.GetAction())
 	}
 	info, refusal := t.OperatorMove(ctx, r.GetTaskId(), e, r.GetReason())
-	err = refusedTask(refusal)
-	s.acted(ctx, audit.Operate, "task "+r.GetAction(), r.GetTaskId(), err)
+	err = taskStatus(refusal)
+	s.recordAction(ctx, audit.Operate, "task "+r.GetAction(), r.GetTaskId(), err)
 	if err != nil {
 		return nil, err
 	}
@@ -165,7 +165,7 @@ func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreaming
 	defer context.AfterFunc(s.closing, cancel)()
 	info, refusal := t.Find(ctx, r.GetTaskId())
 	if refusal != nil {
-		return refusedTask(refusal)
+		return taskStatus(refusal)
 	}
 	a, err := address.Progress(info.GetWorkspace())
 	if err != nil {
@@ -179,7 +179,7 @@ func (s *Service) WatchTask(r *adminv1.WatchTaskRequest, st grpc.ServerStreaming
 	var last *aetherv1.TaskInfo
 	for {
 		if info, refusal = t.Find(ctx, r.GetTaskId()); refusal != nil {
-			return refusedTask(refusal)
+			return taskStatus(refusal)
 		}
 		if !proto.Equal(last, info) {
 			last = info
@@ -208,7 +208,7 @@ func (s *Service) nextProgress(ctx context.Context, o *inspect.Observer, id stri
 	defer cancel()
 	for {
 		m, _, err := o.Next(waiting)
-		switch revoked := s.counts(operatorOf(ctx).credential); {
+		switch revoked := s.checkRevoked(operatorOf(ctx).credential); {
 		case s.closing.Err() != nil:
 			return nil, status.Error(codes.Unavailable, "the gateway is shutting down; use another gateway")
 		case revoked != nil:

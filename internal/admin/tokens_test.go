@@ -8,8 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// FuzzPageTokens: whatever is sent as the token of a page, it is read as what it
-// would be written as, or refused.
+// FuzzPageTokens checks that any page token either round-trips or is rejected.
 func FuzzPageTokens(f *testing.F) {
 	at := time.UnixMilli(1_800_000_000_000)
 	for _, s := range []string{

@@ -27,7 +27,7 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 	})
 	stored, err := s.o.Mailboxes.MailAddresses(ctx, r.GetPrefix(), r.GetPageToken(), n+1)
 	if err != nil {
-		return nil, s.storeAway("list the mailboxes", err)
+		return nil, s.storeError("list the mailboxes", err)
 	}
 	names = append(names, stored...)
 	slices.Sort(names)
@@ -56,7 +56,7 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 	}
 	backlogs, err := s.o.Inspector.AdjacentBacklogs(ctx, s.o.Mailboxes, exclusive)
 	if err != nil {
-		return nil, s.storeAway("read the backlog", err)
+		return nil, s.storeError("read the backlog", err)
 	}
 	for _, x := range page.GetTopics() {
 		if b, ok := backlogs[x.GetTopic()]; ok {
@@ -67,7 +67,7 @@ func (s *Service) ListTopics(ctx context.Context, r *adminv1.ListTopicsRequest) 
 		}
 	}
 	if err := s.describePools(ctx, pools); err != nil {
-		return nil, s.storeAway("list the pools", err)
+		return nil, s.storeError("list the pools", err)
 	}
 	return page, nil
 }

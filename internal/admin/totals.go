@@ -54,7 +54,7 @@ func (s *Service) ListBacklogs(ctx context.Context, r *adminv1.ListBacklogsReque
 	if errors.Is(err, inspect.ErrIndexIncomplete) {
 		return nil, status.Errorf(codes.FailedPrecondition, "cannot rank the backlogs: %v; the list of addresses still shows their backlogs", err)
 	} else if err != nil {
-		return nil, s.storeAway("count the backlogs", err)
+		return nil, s.storeError("count the backlogs", err)
 	}
 	all, compare := ranking.BySize, census.LargestFirst
 	if order == "age" {
@@ -87,7 +87,7 @@ func (s *Service) ListBacklogs(ctx context.Context, r *adminv1.ListBacklogsReque
 func (s *Service) ListTaskQueues(ctx context.Context, r *adminv1.ListTaskQueuesRequest) (*adminv1.ListTaskQueuesResponse, error) {
 	all, at, err := s.o.Census.TaskQueues(ctx)
 	if err != nil {
-		return nil, s.storeAway("count the queued tasks", err)
+		return nil, s.storeError("count the queued tasks", err)
 	}
 	page := &adminv1.ListTaskQueuesResponse{CountedAtMs: at.UnixMilli()}
 	var matching []*store.TaskQueue

@@ -16,7 +16,7 @@ func (allMembers) InWorkspace(string, string) bool     { return true }
 func (allMembers) InAny(string, acl.WorkspaceSet) bool { return true }
 func (allMembers) Barred(string, string) bool          { return false }
 
-// example is an address of a format.
+// example returns an address with a prefix.
 func example(t *testing.T, p address.Prefix) address.Address {
 	t.Helper()
 	a, err := address.Parse(strings.NewReplacer("{", "", "}", "").Replace(p.Format()))
@@ -26,14 +26,14 @@ func example(t *testing.T, p address.Prefix) address.Address {
 	return a
 }
 
-// The page of addresses says what the gateway does.
+// The manual's page on addresses matches the gateway's behaviour.
 func TestAddressesPage(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile("../../docs/build/addresses.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	rows := map[string][]string{} // cells by the first one
+	rows := map[string][]string{} // the cells of each row, by its first cell
 	for line := range strings.Lines(string(page)) {
 		if cells := strings.Split(strings.Trim(line, "| \n"), " | "); len(cells) > 1 {
 			rows[cells[0]] = cells[1:]

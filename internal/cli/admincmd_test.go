@@ -23,8 +23,8 @@ func rowsOf(t *testing.T, dir string, args ...string) []map[string]any {
 	return rows
 }
 
-// recorded waits until so many records of a kind are in the audit, which is
-// written about once a second.
+// recorded waits until the audit log has want records of a kind. The log is written about once a
+// second.
 func recorded(t *testing.T, dir, kind string, want int) {
 	t.Helper()
 	tick := time.NewTicker(100 * time.Millisecond)
@@ -40,7 +40,7 @@ func recorded(t *testing.T, dir, kind string, want int) {
 	}
 }
 
-// failing runs a command that must fail with a code and say something.
+// failing runs a command that must fail with an exit code and a text.
 func failing(t *testing.T, want int, says string, args ...string) {
 	t.Helper()
 	code, out, stderr := command(nil, "", args...)
@@ -49,8 +49,8 @@ func failing(t *testing.T, want int, says string, args ...string) {
 	}
 }
 
-// TestOperatorCommands is an operator at a terminal beside dev: the commands
-// find the gateway and the credential by themselves.
+// TestOperatorCommands runs the operator's commands against dev. They find the gateway and the
+// credential in the data directory.
 func TestOperatorCommands(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -79,7 +79,7 @@ func TestOperatorCommands(t *testing.T) {
 		t.Errorf("kicked: %v", rows)
 	}
 	if code := <-agent.exit; code != 1 {
-		t.Errorf("who was kicked ended with exit %d", code)
+		t.Errorf("the kicked client ended with exit %d", code)
 	}
 	agent.stderr.wait(t, "an operator has ended the session: for the test")
 	failing(t, 1, "no session has the id or the identity", "sessions", "kick", "ag::demo::echo::1", "--data-dir", dir)
@@ -158,13 +158,14 @@ func TestOperatorCommands(t *testing.T) {
 		!strings.Contains(out, "without rules allowed") || !strings.Contains(out, "for the test") {
 		t.Errorf("explained: %s", out)
 	}
-	// Without a workspace it is where its session would be; odd rules are warned of.
+	// Without --workspace, explain assumes the workspace of the address. Suspicious rules cause a
+	// warning.
 	if out := succeed(t, nil, "rule", "explain", "us::alice::cli", "ag::demo::echo::1", "--data-dir", dir); !strings.Contains(out, "not connected; in demo") ||
 		!strings.Contains(out, "without rules allowed") {
 		t.Errorf("explained without a workspace: %s", out)
 	}
 	if out := succeed(t, nil, "rule", "explain", "us::alice::cli", "us::bob::cli", "--data-dir", dir); !strings.Contains(out, "specify one with --workspace") {
-		t.Errorf("explained of nowhere: %s", out)
+		t.Errorf("explained without any workspace: %s", out)
 	}
 	if rows := rowsOf(t, dir, "rule", "list"); len(rows) != 1 {
 		t.Errorf("rules: %v", rows)
@@ -176,7 +177,7 @@ func TestOperatorCommands(t *testing.T) {
 	if rows := rowsOf(t, dir, "workspace", "create", "team"); len(rows) != 1 || rows[0]["name"] != "team" {
 		t.Errorf("workspace: %v", rows)
 	}
-	if rows := rowsOf(t, dir, "workspace", "list"); len(rows) != 2 { // demo came by itself
+	if rows := rowsOf(t, dir, "workspace", "list"); len(rows) != 2 { // demo was created on first use
 		t.Errorf("workspaces: %v", rows)
 	}
 	rows = rowsOf(t, dir, "workspace", "members", "team", "--add", "alice", "--add", "bob", "--remove", "mallory")
@@ -185,14 +186,14 @@ func TestOperatorCommands(t *testing.T) {
 	}
 	code, _, stderr := command(nil, "", "workspace", "members", "team", "--remove", "eve", "--data-dir", dir)
 	if code != 0 || !strings.Contains(stderr, "eve was not a member and is now excluded") {
-		t.Errorf("a stranger is removed: exit %d, %s", code, stderr)
+		t.Errorf("removing a non-member: exit %d, %s", code, stderr)
 	}
 	if code, _, stderr = command(nil, "", "workspace", "members", "team", "--remove", "bob", "--data-dir", dir); code != 0 || stderr != "" {
 		t.Errorf("a member is removed: exit %d, %s", code, stderr)
 	}
 	failing(t, 1, "`gateway workspace members WORKSPACE` shows the override", "connect", "--as", "us::bob::1", "--workspace", "team", "--data-dir", dir)
 	if out := succeed(t, nil, "rule", "explain", "us::bob::1", "gu::team", "--data-dir", dir); !strings.Contains(out, `refused: user "bob" is not a member of workspace "team": an operator removed them`) {
-		t.Errorf("explained for who was removed: %s", out)
+		t.Errorf("explained for a removed member: %s", out)
 	}
 	for _, flag := range []string{"--clear-override", "--unrule"} {
 		excluded := func(args ...string) bool {
@@ -205,7 +206,7 @@ func TestOperatorCommands(t *testing.T) {
 	}
 	failing(t, 1, "the user is unknown in this workspace", "workspace", "members", "team", "--unrule", "unknown-user", "--data-dir", dir)
 	failing(t, 2, `invisible character, which is not allowed: "te\u200bam"`, "workspace", "create", "te\u200bam", "--data-dir", dir)
-	// Keys that are good in it alone go with it; of others it is warned.
+	// Deleting a workspace revokes the keys scoped only to it, and warns about the others.
 	createKey := func(name string, workspaces ...string) {
 		args := []string{"key", "create", "--name", name, "--kind", "orchestrator", "--impl", "i", "--spec", "*", "--data-dir", dir}
 		for _, ws := range workspaces {
@@ -234,7 +235,7 @@ func TestOperatorCommands(t *testing.T) {
 	}
 	succeed(t, nil, "key", "revoke", "mail", "--data-dir", dir)
 	if code := <-keyed.exit; code != 1 {
-		t.Errorf("who had the revoked key ended with exit %d\n%s", code, keyed.stderr)
+		t.Errorf("the client with the revoked key ended with exit %d\n%s", code, keyed.stderr)
 	}
 	again := succeed(t, nil, "key", "revoke", "mail", "--data-dir", dir)
 	id, _, _ = strings.Cut(strings.TrimPrefix(again, "key "), " ")
@@ -243,7 +244,7 @@ func TestOperatorCommands(t *testing.T) {
 	}
 	failing(t, 1, "is revoked, expired or unknown", "connect", "--data-dir", dir, "--token", key, "--as", "ag::demo::mail::1")
 	failing(t, 1, "there is no such key", "key", "revoke", "none", "--data-dir", dir)
-	for _, want := range []int{0, 1} { // a name is that of one good key
+	for _, want := range []int{0, 1} { // valid keys need unique names
 		code, _, stderr := command(nil, "", "key", "create", "--name", "odd", "--kind", "service", "--workspace", "nowhere", "--impl", "i", "--spec", "s", "--data-dir", dir)
 		if says := []string{`there is no workspace "nowhere"`, "choose another name"}[want]; code != want || !strings.Contains(stderr, says) {
 			t.Errorf("exit %d, want %d; %s should say %s", code, want, stderr, says)
@@ -257,7 +258,7 @@ func TestOperatorCommands(t *testing.T) {
 		t.Errorf("topics: %v", rows)
 	}
 
-	// Who did it is in the audit, never in a metric.
+	// Identities appear in the audit log, never in a metric.
 	_, counted := get(t, "http://"+g.http+"/metrics")
 	if strings.Contains(counted, "alice") || strings.Contains(counted, "demo::") || strings.Contains(counted, "echo") {
 		t.Error("an identity or an address is in a metric's label")
@@ -266,7 +267,7 @@ func TestOperatorCommands(t *testing.T) {
 		t.Error("the refusal is not counted")
 	}
 
-	// What makes no sense is refused before anything is asked.
+	// Invalid arguments are rejected before the command contacts a gateway.
 	for _, args := range [][]string{
 		{"sessions", "kick"},
 		{"tail", "nonsense"},
@@ -295,7 +296,7 @@ func TestOperatorCommands(t *testing.T) {
 	}
 }
 
-// grantCommands has an agent act for alice, who is in the workspace demo.
+// grantCommands lets an agent act for alice, who is in the workspace demo.
 func grantCommands(t *testing.T, dir string) {
 	t.Helper()
 	rows := rowsOf(t, dir, "grant", "issue", "--subject", "alice", "--delegate", "ag::demo::echo::1", "--workspace", "demo", "--address", "ag::demo::*", "--operation", "send", "--ttl", "1h", "--hops", "1")
@@ -322,8 +323,8 @@ func grantCommands(t *testing.T, dir string) {
 	recorded(t, dir, "grant", 4)
 }
 
-// What an operator's command says of a gateway that is not there, and of a
-// credential that is none or not an operator's, is what to do.
+// An operator's command gives advice for an unreachable gateway, an invalid credential, and a
+// credential of another kind.
 func TestOperatorCommandsSayWhatToDo(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -45,7 +45,7 @@ type operator struct {
 	to   *target
 	// timeout bounds each call.
 	timeout time.Duration
-	// cut is the notice for a list that --limit has cut short.
+	// cut is the notice to print if --limit has truncated a list.
 	cut string
 }
 
@@ -57,7 +57,7 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 	if t.addr, t.from, err = as.address(p); err != nil {
 		return nil, err
 	}
-	timeout, err := as.timeoutOr(cmp.Or(p.patience, reachTimeout))
+	timeout, err := as.timeoutOr(cmp.Or(p.defaultTimeout, reachTimeout))
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +84,7 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 		if failure == nil || code != codes.DeadlineExceeded {
 			failure = err
 		}
-		if code != codes.Unavailable && code != codes.DeadlineExceeded || !waitFor(ctx, redialPause) {
+		if code != codes.Unavailable && code != codes.DeadlineExceeded || !sleep(ctx, redialPause) {
 			return nil, o.explain(failure)
 		}
 	}
@@ -93,7 +93,7 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 // redialPause is the delay between two attempts to reach a gateway.
 const redialPause = 200 * time.Millisecond
 
-func waitFor(ctx context.Context, d time.Duration) bool {
+func sleep(ctx context.Context, d time.Duration) bool {
 	timer := time.NewTimer(d)
 	defer timer.Stop()
 	select {

@@ -33,7 +33,7 @@ type backend struct {
 	presence presence.Gateway // nil: no peers
 	boot     router.Boot
 	checks   map[string]ops.Check
-	lost     <-chan error   // why the gateway has lost its right to the database; may be nil
+	lost     <-chan error   // receives why the gateway lost its lock on the database; may be nil
 	closers  []func() error // in the order of opening
 }
 
@@ -114,7 +114,7 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 		}
 		limited, cancel := context.WithTimeout(ctx, startTimeout)
 		defer cancel()
-		right, err := serveOn(limited, log, positions, cfg.Redis.URL != "")
+		right, err := lockDatabase(limited, log, positions, cfg.Redis.URL != "")
 		if err != nil {
 			return err
 		}

@@ -7,7 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// The log says how it was written, whatever the database knows.
+// The log records its placement, so a change is detected even with an empty database.
 func TestServeWithAnotherPlacement(t *testing.T) {
 	t.Parallel()
 	key, db, mq := keyFile(t, "k.hs256"), testservices.Postgres(t), testservices.NewVirtualHost(t)

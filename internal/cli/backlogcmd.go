@@ -9,22 +9,22 @@ import (
 	"github.com/aether-gateway/gateway/internal/address"
 )
 
-type mailCmd struct {
-	List   backlogListCmd `cmd:"" help:"List the addresses and pools that have pending messages, the largest first."`
-	Peek   mailPeekCmd    `cmd:"" help:"Show an identity's pending messages, oldest first, without consuming them."`
-	Skip   mailSkipCmd    `cmd:"" help:"Skip the oldest pending messages of an offline identity. They will not be delivered."`
-	Purge  mailPurgeCmd   `cmd:"" help:"Skip the whole backlog of an offline identity."`
-	Replay mailReplayCmd  `cmd:"" help:"Rewind an offline identity, so that its messages are redelivered."`
+type backlogCmd struct {
+	List   backlogListCmd   `cmd:"" help:"List the addresses and pools that have pending messages, the largest first."`
+	Peek   backlogPeekCmd   `cmd:"" help:"Show an identity's pending messages, oldest first, without consuming them."`
+	Skip   backlogSkipCmd   `cmd:"" help:"Skip the oldest pending messages of an offline identity. They will not be delivered."`
+	Purge  backlogPurgeCmd  `cmd:"" help:"Skip the whole backlog of an offline identity."`
+	Replay backlogReplayCmd `cmd:"" help:"Rewind an offline identity, so that its messages are redelivered."`
 }
 
-// mailOf selects the address of a backlog.
-type mailOf struct {
+// backlogAddress selects the address of a backlog.
+type backlogAddress struct {
 	Identity string `arg:"" help:"The identity, such as ag::w::i::s; for a workflow engine, event::w."`
 	outputFlag
 	adminFlags
 }
 
-func (m *mailOf) check() error {
+func (m *backlogAddress) check() error {
 	if _, err := address.Parse(m.Identity); err != nil {
 		return usagef("%v", err)
 	}
@@ -68,12 +68,12 @@ func printBacklogs(p *program, output string, list []*adminv1.Backlog) error {
 	})
 }
 
-type mailPeekCmd struct {
+type backlogPeekCmd struct {
 	Limit int `default:"20" placeholder:"N" help:"Maximum number of results."`
-	mailOf
+	backlogAddress
 }
 
-func (c *mailPeekCmd) Run(p *program) error {
+func (c *backlogPeekCmd) Run(p *program) error {
 	if err := c.check(); err != nil {
 		return err
 	}
@@ -107,7 +107,7 @@ func (c *mailPeekCmd) Run(p *program) error {
 	})
 }
 
-// short cuts a text to fit a table.
+// short truncates a text to fit a table.
 func short(s string) string {
 	const most = 60
 	if r := []rune(s); len(r) > most {
@@ -116,13 +116,13 @@ func short(s string) string {
 	return s
 }
 
-type mailSkipCmd struct {
+type backlogSkipCmd struct {
 	Count int    `default:"1" placeholder:"N" help:"Number of messages to skip, at most 500."`
 	To    uint64 `placeholder:"POSITION" help:"Skip all messages up to and including this position, instead of --count."`
-	mailOf
+	backlogAddress
 }
 
-func (c *mailSkipCmd) Run(p *program) error {
+func (c *backlogSkipCmd) Run(p *program) error {
 	if err := c.check(); err != nil {
 		return err
 	}
@@ -136,7 +136,7 @@ func (c *mailSkipCmd) Run(p *program) error {
 	return c.skip(p, request)
 }
 
-func (m *mailOf) skip(p *program, request *adminv1.SkipMailRequest) error {
+func (m *backlogAddress) skip(p *program, request *adminv1.SkipMailRequest) error {
 	return m.with(p, func(ctx context.Context, o *operator) error {
 		o.timeout = max(o.timeout, logTimeout)
 		done, err := once(ctx, o, o.SkipMail, request)
@@ -164,24 +164,24 @@ func (m *mailOf) skip(p *program, request *adminv1.SkipMailRequest) error {
 	})
 }
 
-type mailPurgeCmd struct {
-	mailOf
+type backlogPurgeCmd struct {
+	backlogAddress
 }
 
-func (c *mailPurgeCmd) Run(p *program) error {
+func (c *backlogPurgeCmd) Run(p *program) error {
 	if err := c.check(); err != nil {
 		return err
 	}
 	return c.skip(p, &adminv1.SkipMailRequest{Address: c.Identity, Extent: &adminv1.SkipMailRequest_All{All: true}})
 }
 
-type mailReplayCmd struct {
+type backlogReplayCmd struct {
 	From  *uint64 `placeholder:"POSITION" help:"Redeliver from this position."`
 	Since string  `placeholder:"DURATION" help:"Redeliver the messages sent within this duration, such as 1h."`
-	mailOf
+	backlogAddress
 }
 
-func (c *mailReplayCmd) Run(p *program) error {
+func (c *backlogReplayCmd) Run(p *program) error {
 	if err := c.check(); err != nil {
 		return err
 	}

@@ -119,7 +119,7 @@ func (c *benchCmd) print(p *program, r *load.Result) error {
 		name string
 		d    load.Delays
 	}{{"one way", r.OneWay}, {"receipt", r.Receipt}} {
-		fmt.Fprintf(p.stdout, "%-10s  p50 %s, p99 %s, max %s\n", x.name, fine(x.d.P50), fine(x.d.P99), fine(x.d.Max))
+		fmt.Fprintf(p.stdout, "%-10s  p50 %s, p99 %s, max %s\n", x.name, roundedDuration(x.d.P50), roundedDuration(x.d.P99), roundedDuration(x.d.Max))
 	}
 	fmt.Fprintf(p.stdout, "faults      lost %d, overtaken %d, refused %d\n", r.Lost, r.Overtaken, r.Refused)
 	if r.Limited > 0 {
@@ -131,8 +131,8 @@ func (c *benchCmd) print(p *program, r *load.Result) error {
 	return nil
 }
 
-// fine formats a duration with about three digits.
-func fine(d time.Duration) string {
+// roundedDuration formats a duration with about three significant digits.
+func roundedDuration(d time.Duration) string {
 	switch {
 	case d >= time.Second:
 		return d.Round(10 * time.Millisecond).String()

@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// TestBench measures a gateway as its operator would. How much gets through is
-// the machine's business.
+// TestBench runs gateway bench. It asserts no throughput, which depends on the machine.
 func TestBench(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -27,7 +26,7 @@ func TestBench(t *testing.T) {
 			t.Errorf("no %s: %v", name, figures)
 		}
 	}
-	succeed(t, nil, append(in, "--rate", "50")...) // as the same agents
+	succeed(t, nil, append(in, "--rate", "50")...) // reuses the same agents
 	for _, args := range [][]string{
 		{"--pairs", "0"}, {"--size", "7"}, {"--window", "100000"}, {"--rate", "-1"}, {"--duration", "0s"}, {"--duration", "soon"}, {"--warmup", "-1s"}, {"--workspace", "a b"}, {"--name", "a b"},
 	} {

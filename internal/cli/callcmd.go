@@ -77,7 +77,7 @@ func (c *callCmd) Run(p *program) error {
 		ctx, cancelTimeout = context.WithTimeout(ctx, timeout)
 		defer cancelTimeout()
 	}
-	conn, to, err := c.connect(ctx, p, c.To, client.Options{ExplicitAcks: true, Handler: leaveAlone, MaxUnacked: 1})
+	conn, to, err := c.connect(ctx, p, c.To, client.Options{ExplicitAcks: true, Handler: leaveUnacked, MaxUnacked: 1})
 	if err != nil {
 		return err
 	}

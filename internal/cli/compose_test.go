@@ -19,8 +19,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-// compose is docker-compose.yml, as far as it is used. A field that is not here
-// fails the test: it is either a typing error or has to be looked at.
+// compose is the part of the Compose format that docker-compose.yml uses. An unknown field fails
+// the test, because it is either a typo or needs a check here.
 type compose struct {
 	Name     string
 	Services map[string]*service
@@ -59,7 +59,7 @@ type service struct {
 	}
 }
 
-// secretUse is the name of a secret, and where it is put.
+// secretUse is the name of a secret, and its path in the container.
 type secretUse struct{ Source, Target string }
 
 func (s *secretUse) UnmarshalYAML(n *yaml.Node) error {
@@ -71,7 +71,7 @@ func (s *secretUse) UnmarshalYAML(n *yaml.Node) error {
 	return n.Decode((*plain)(s))
 }
 
-// dependsOn says what is waited for, and until when.
+// dependsOn maps each awaited service to its condition.
 type dependsOn map[string]string
 
 func (d *dependsOn) UnmarshalYAML(n *yaml.Node) error {
@@ -120,13 +120,13 @@ func readCompose(t *testing.T) *compose {
 	}
 	for name := range c.Others {
 		if !strings.HasPrefix(name, "x-") {
-			t.Errorf("%s is nothing that compose knows", name)
+			t.Errorf("%s is not defined in the Compose file", name)
 		}
 	}
 	return c
 }
 
-// gateways are the services that run the gateway's image.
+// gateways returns the services that run the gateway's image.
 func (c *compose) gateways() map[string]*service {
 	found := map[string]*service{}
 	for name, s := range c.Services {
@@ -137,7 +137,7 @@ func (c *compose) gateways() map[string]*service {
 	return found
 }
 
-// serving are those of them that serve.
+// serving returns the gateways that run serve.
 func (c *compose) serving() map[string]*service {
 	found := c.gateways()
 	for name, s := range found {
@@ -148,7 +148,7 @@ func (c *compose) serving() map[string]*service {
 	return found
 }
 
-// parses reports what is wrong with a command line of the gateway.
+// parses returns the parser's error for a command line of the gateway.
 func parses(args []string) error {
 	parser, err := kong.New(&commands{}, kong.Name("gateway"), kong.Exit(func(int) {}))
 	if err != nil {
@@ -167,8 +167,8 @@ func port(t *testing.T, addr string) string {
 	return port
 }
 
-// Every command, flag and variable in the compose file is one that the gateway
-// has, and it takes the whole configuration.
+// The gateway accepts every command, flag and variable in the Compose file, and the resulting
+// configuration.
 func TestComposeIsUnderstood(t *testing.T) {
 	t.Parallel()
 	c := readCompose(t)
@@ -236,7 +236,8 @@ func TestComposeIsUnderstood(t *testing.T) {
 	}
 }
 
-// What comes after what, and which container may do what.
+// The services start in order, and each container has only the privileges and secrets that it
+// needs.
 func TestComposeIsSafe(t *testing.T) {
 	t.Parallel()
 	c := readCompose(t)
@@ -300,7 +301,7 @@ func TestComposeIsSafe(t *testing.T) {
 	for name, s := range c.gateways() {
 		uid, _, _ := strings.Cut(s.User, ":")
 		if uid == "" || uid == "0" || uid == "root" || !s.ReadOnly || !slices.Equal(s.CapDrop, []string{"ALL"}) || !slices.Contains(s.SecurityOpt, "no-new-privileges:true") {
-			t.Errorf("%s: may do more than it needs: user %q, read only %v, without %v, %v", name, s.User, s.ReadOnly, s.CapDrop, s.SecurityOpt)
+			t.Errorf("%s: has more privileges than it needs: user %q, read only %v, without %v, %v", name, s.User, s.ReadOnly, s.CapDrop, s.SecurityOpt)
 		}
 		if builds := name == "migrate"; builds != (s.Build.Context == ".") || builds == (s.PullPolicy == "never") {
 			t.Errorf("%s: build context %q, pull policy %q; only migrate builds, and the others must not pull", name, s.Build.Context, s.PullPolicy)
@@ -323,7 +324,7 @@ func values(m map[string]string) (list []string) {
 	return list
 }
 
-// The ports and names of the services' own files are those of the compose file.
+// The services' own configuration files use the ports and names of the Compose file.
 func TestComposeServicesAgree(t *testing.T) {
 	t.Parallel()
 	c := readCompose(t)
@@ -351,7 +352,7 @@ func TestComposeServicesAgree(t *testing.T) {
 		t.Errorf("Redis: %q", c.Services["redis"].Command)
 	}
 
-	// The balancer: what its file asks of the environment is there, and leads to the gateways.
+	// The balancer gets every variable that its file uses, and they point to the gateways.
 	balancer := c.Services["balancer"]
 	asked := map[string]bool{}
 	for _, m := range regexp.MustCompile(`\$\{([A-Z0-9_]+)\}`).FindAllStringSubmatch(readFile(t, "deploy/haproxy.cfg"), -1) {
@@ -382,7 +383,7 @@ func TestComposeServicesAgree(t *testing.T) {
 	check.Env = []string{"PATH=" + os.Getenv("PATH")}
 	for name, value := range balancer.Environment {
 		if strings.HasSuffix(name, "_HOST") {
-			value = "127.0.0.1" // there are no such names here
+			value = "127.0.0.1" // the service names do not resolve here
 		}
 		check.Env = append(check.Env, name+"="+value)
 	}
@@ -402,7 +403,7 @@ func TestComposeServicesAgree(t *testing.T) {
 	}
 }
 
-// The image holds the program and nothing else, which does not run as root.
+// The image holds only the program, and does not run it as root.
 func TestDockerfile(t *testing.T) {
 	t.Parallel()
 	c := readCompose(t)
@@ -474,7 +475,7 @@ func TestDockerfile(t *testing.T) {
 		t.Errorf("the image overrides the address in a mounted file with %s", cfg.GRPCAddr)
 	}
 
-	// What the program is made of is let into the build.
+	// .dockerignore lets the program's sources into the build.
 	ignored := strings.Fields(readFile(t, ".dockerignore"))
 	list := exec.Command("go", "list", "-deps", "-f", "{{if .Module}}{{if .Module.Main}}{{.Dir}}{{end}}{{end}}", "./cmd/gateway")
 	list.Dir = root
@@ -490,7 +491,7 @@ func TestDockerfile(t *testing.T) {
 		dir, err := filepath.Rel(top, strings.TrimSpace(dir))
 		first, _, _ := strings.Cut(filepath.ToSlash(dir), "/")
 		if err != nil || !slices.Contains(ignored, "!"+first) {
-			t.Errorf("%s does not come into the build", dir)
+			t.Errorf("%s is excluded from the build", dir)
 		}
 	}
 }

@@ -32,7 +32,7 @@ func TestConfigPrint(t *testing.T) {
 		t.Errorf("%v, %d entries", err, len(entries))
 	}
 
-	// What print shows for dev is a file that gives the same again.
+	// The output of print for dev is a file that yields the same configuration.
 	file := filepath.Join(t.TempDir(), "printed.yaml")
 	first := succeed(t, []string{"AETHER_STREAMS_PLACEMENT=[{prefix: ag, workspace: w}]", "AETHER_STREAMS_RETENTION_MAX_AGE=1d12h"}, "config", "print", "--mode", "dev")
 	if err := os.WriteFile(file, []byte(first), 0o600); err != nil {
@@ -93,8 +93,8 @@ func TestConfigCheck(t *testing.T) {
 	}
 }
 
-// A cycle of three routes and four other faults are told at once, each with its
-// path, its value and what would do; serve makes the same check.
+// A cycle of three routes and four other faults are reported together, each with its path, its
+// value and the accepted values. serve makes the same check.
 func TestConfigCheckOfTopicsAndRoutes(t *testing.T) {
 	t.Parallel()
 	file := filepath.Join("testdata", "five-faults.yaml")

@@ -2,5 +2,6 @@
 
 package cli
 
-// inScript is true where a script cannot be told from a user, because a script must get no question.
+// inScript is always true on systems that cannot distinguish a script from a user, because a script
+// must never be prompted.
 func inScript() bool { return true }

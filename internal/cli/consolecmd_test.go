@@ -11,8 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/console"
 )
 
-// exchange shows a link's code to its gateway, as the page does.
-func exchange(t *testing.T, link string) (status int, x console.Credentials) {
+// redeem exchanges a link's code for credentials, as the page does.
+func redeem(t *testing.T, link string) (status int, x console.Credentials) {
 	t.Helper()
 	base, code, ok := strings.Cut(link, "/#code=")
 	if !ok {
@@ -32,8 +32,8 @@ func exchange(t *testing.T, link string) (status int, x console.Credentials) {
 	return resp.StatusCode, x
 }
 
-// The link that dev prints opens the console once, and gateway console prints others;
-// each has a credential for each of the two things that the console does.
+// The link that dev prints opens the console once, and gateway console prints further links. Each
+// holds an operator's and a user's credential.
 func TestConsoleLink(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -50,7 +50,7 @@ func TestConsoleLink(t *testing.T) {
 	}
 	elsewhere = "http://" + g.http + strings.TrimPrefix(elsewhere, "https://gw.example.com")
 	for link, user := range map[string]string{link: "alice", other: "alice", elsewhere: "bob"} {
-		status, x := exchange(t, link)
+		status, x := redeem(t, link)
 		if status != 200 {
 			t.Fatalf("%s: %d", link, status)
 		}
@@ -60,7 +60,7 @@ func TestConsoleLink(t *testing.T) {
 		if out := succeed(t, nil, "token", "inspect", "--data-dir", dir, x.User); !strings.Contains(out, user) || !strings.Contains(out, "checked: good") {
 			t.Error(out)
 		}
-		if status, _ := exchange(t, link); status != 403 {
+		if status, _ := redeem(t, link); status != 403 {
 			t.Errorf("again: %d", status)
 		}
 	}

@@ -87,8 +87,8 @@ func openCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, fi
 	return c, err
 }
 
-// anyKeys fails while no published key set is available. One provider's outage
-// must not take the gateway away from the users of another.
+// anyKeys fails while no published key set is available. One provider's outage must not make the
+// gateway unavailable to the users of another.
 func (c *credentials) anyKeys(context.Context) (err error) {
 	for _, keys := range c.published {
 		if err = keys.Err(); err == nil {
@@ -177,8 +177,8 @@ func keyNotes(cfg *config.Config) (notes config.Problems) {
 
 const anyKind = "the issuer behind auth.jwks_url can assert any kind of principal, including operator"
 
-// warnOfOpenDoors warns about insecure settings that may be unintended.
-func warnOfOpenDoors(cfg *config.Config, log *slog.Logger, grpc net.Addr, encrypted bool) {
+// warnOfInsecureSettings warns about insecure settings that may be unintended.
+func warnOfInsecureSettings(cfg *config.Config, log *slog.Logger, grpc net.Addr, encrypted bool) {
 	if tcp, ok := grpc.(*net.TCPAddr); ok && !encrypted && !tcp.IP.IsLoopback() {
 		log.Warn("remote clients connect without TLS, which exposes credentials and messages on the network; set tls.cert_file and tls.key_file, or terminate TLS at a proxy",
 			"grpc", grpc.String())

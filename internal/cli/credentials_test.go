@@ -31,7 +31,7 @@ func write(t *testing.T, path, content string) string {
 	return path
 }
 
-// keyPair is a new one: its public half, and the PEM of both.
+// keyPair returns a new public key, and the PEM of both halves.
 func keyPair(t *testing.T) (public ed25519.PublicKey, private, publicPEM string) {
 	t.Helper()
 	public, key, err := ed25519.GenerateKey(rand.Reader)
@@ -55,15 +55,16 @@ func createToken(t *testing.T, key string) string {
 	return strings.TrimSpace(succeed(t, nil, "token", "create", "--key-file", key, "--kind", "user", "--user", "u", "--workspace", "w"))
 }
 
-// send sends as the user of createToken, and says what became of it.
+// sendAs sends a message as the user of createToken, and returns the exit code and the error
+// output.
 func sendAs(g *process, token string, more ...string) (code int, stderr string) {
 	code, _, stderr = command(append([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, more...), "",
 		"send", "--as", "us::u::cli", "--to", "gu::w", "--text", "hello", "--timeout", "20s")
 	return code, stderr
 }
 
-// TestKeysAreExchanged signs with a private key, checks with its public half, and
-// exchanges both while the gateway runs.
+// TestKeysAreExchanged signs with a private key, verifies with its public key, and rotates both
+// while the gateway runs.
 func TestKeysAreExchanged(t *testing.T) {
 	t.Parallel()
 	own, public := t.TempDir(), t.TempDir()
@@ -79,7 +80,7 @@ func TestKeysAreExchanged(t *testing.T) {
 		t.Errorf("a public key signs: exit %d: %s", code, stderr)
 	}
 
-	// A session that began with the key ends with it.
+	// Removing a key ends the sessions that it authenticated.
 	connected := make(chan string, 1)
 	go func() {
 		_, _, stderr := command([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, "", "connect", "--as", "us::u::live", "--timeout", "20s")
@@ -100,7 +101,7 @@ func TestKeysAreExchanged(t *testing.T) {
 			t.Errorf("the session of a removed key ended with: %s", stderr)
 		}
 	case <-time.After(30 * time.Second):
-		t.Error("the session of a removed key goes on")
+		t.Error("the session of a removed key is still open")
 	}
 	if code, stderr := sendAs(g, token); code != 1 || !strings.Contains(stderr, "a key that the gateway does not have") {
 		t.Errorf("a removed key: exit %d: %s", code, stderr)
@@ -110,7 +111,7 @@ func TestKeysAreExchanged(t *testing.T) {
 	}
 }
 
-// TestPublishedKeys: another server publishes the keys.
+// The gateway accepts keys from a key set that another server publishes.
 func TestPublishedKeys(t *testing.T) {
 	t.Parallel()
 	public, private, _ := keyPair(t)
@@ -141,8 +142,7 @@ func TestPublishedKeys(t *testing.T) {
 	}
 }
 
-// TestPortsWithTLS: both ports serve TLS, the client commands reach it, by a token
-// or by a certificate.
+// Both ports serve TLS, and client commands connect with a token or a certificate.
 func TestPortsWithTLS(t *testing.T) {
 	t.Parallel()
 	dir, servers, clients := t.TempDir(), tlstest.New(t, "servers"), tlstest.New(t, "clients")
@@ -209,7 +209,7 @@ func TestPortsWithTLS(t *testing.T) {
 	}
 }
 
-// What an operator gets wrong is said at once, with everything else.
+// Mistakes in the credential settings are reported together with all other problems.
 func TestCredentialProblems(t *testing.T) {
 	t.Parallel()
 	key := keyFile(t, "k.hs256")
@@ -237,12 +237,12 @@ func TestCredentialProblems(t *testing.T) {
 }
 
 // An insecure setting causes a warning.
-func TestOpenDoors(t *testing.T) {
+func TestInsecureSettingsCauseWarnings(t *testing.T) {
 	t.Parallel()
 	g := launch(t, []string{"AETHER_AUTH_ANONYMOUS=true"}, "dev", "--data-dir", t.TempDir(), "--grpc-addr", "0.0.0.0:0", "--http-addr", "127.0.0.1:0")
 	for _, text := range []string{"without TLS", "auth.anonymous is on"} {
 		if !strings.Contains(g.stderr.String(), text) {
-			t.Errorf("%q is not said:\n%s", text, g.stderr)
+			t.Errorf("%q is not in the log:\n%s", text, g.stderr)
 		}
 	}
 	quiet := launchDev(t, t.TempDir())
@@ -251,8 +251,7 @@ func TestOpenDoors(t *testing.T) {
 	}
 }
 
-// TestReadinessWithoutKeys: a gateway whose keys are all published by another
-// server is not ready before it has some.
+// A gateway whose only keys come from another server is not ready until it has fetched some.
 func TestReadinessWithoutKeys(t *testing.T) {
 	t.Parallel()
 	public, _, _ := keyPair(t)

@@ -2,7 +2,7 @@ package cli
 
 import "testing"
 
-// deadCommands tries the commands for dead letters where there are none.
+// deadCommands runs the dead-letter commands on an empty queue.
 func deadCommands(t *testing.T, dir string) {
 	t.Helper()
 	if rows := rowsOf(t, dir, "dead-letters", "list", "ag::demo::", "--reason", "rejected"); len(rows) != 0 {

@@ -20,9 +20,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// playDemo plays the demo against a gateway. tamper, if not nil, stands between
-// the demo and the gateway: it may change what is sent, and say of what comes
-// that it is to be kept back.
+// playDemo runs the demo against a gateway. tamper, if not nil, intercepts the demo's streams: it
+// may change outgoing frames and withhold incoming ones.
 func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Event, error) {
 	t.Helper()
 	keys, err := auth.LoadKeyFiles(filepath.Join(dir, devKeyFile))
@@ -43,7 +42,7 @@ func playDemo(t *testing.T, g *process, dir string, tamper *tamperer) ([]demo.Ev
 		},
 	}
 	if tamper != nil {
-		if tamper.keep != nil { // the demo may have to wait in vain
+		if tamper.keep != nil { // the demo may wait until its timeout
 			o.Timeout = 5 * time.Second
 		}
 		o.DialOptions = []grpc.DialOption{grpc.WithStreamInterceptor(tamper.intercept)}
@@ -105,8 +104,8 @@ func (s *tampered) RecvMsg(m any) error {
 	}
 }
 
-// told is what was observed, without what differs from run to run.
-func told(events []demo.Event) []string {
+// eventLines formats the observed events, without the parts that differ between runs.
+func eventLines(events []demo.Event) []string {
 	var lines []string
 	for _, e := range events {
 		if e.Kind == demo.Good && strings.HasPrefix(e.Text, "replied after ") {
@@ -180,11 +179,11 @@ func TestDemo(t *testing.T) {
 		"left | ag::demo::greeter::1",
 		"left | us::alice::demo",
 	}
-	if diff := cmp.Diff(want, told(first)); diff != "" {
+	if diff := cmp.Diff(want, eventLines(first)); diff != "" {
 		t.Error(diff)
 	}
 
-	// Another run, on another gateway, finds what the first one left.
+	// A second run, on another gateway, finds the backlog of the first.
 	g.stop(t)
 	g = launchDev(t, dir, "--demo")
 	g.stderr.wait(t, `ag::demo::archivist::1 got "Please keep this." from us::alice::demo, from its backlog`)
@@ -195,14 +194,14 @@ func TestDemo(t *testing.T) {
 		t.Errorf("the second run:\n%s", g.stderr)
 	}
 
-	// The agent stays, and answers.
+	// The greeter stays connected and replies.
 	out := succeed(t, nil, "send", "--addr", g.grpc, "--data-dir", dir, "--as", "us::bob::cli", "--to", demo.Greeter, "--text", "how are you?", "--wait")
 	if !strings.Contains(out, "Hello, us::bob::cli! You wrote: how are you?") {
-		t.Errorf("the agent that stays: %q", out)
+		t.Errorf("the greeter's reply: %q", out)
 	}
 }
 
-// Who asks the agent that stays to work sees a task that moves and ends.
+// A user who asks the greeter to work sees a task make progress and end.
 func TestDemoAgentWorks(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -250,9 +249,8 @@ func TestDemoAgentWorks(t *testing.T) {
 	}
 }
 
-// The demo tells what it sees: when the gateway behaves differently, it says
-// something else.
-func TestDemoTellsWhatHappens(t *testing.T) {
+// The demo reports what it observes: if the gateway behaves differently, its verdict changes.
+func TestDemoReportsWhatItObserves(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	g := launchDev(t, dir)
@@ -308,17 +306,17 @@ func TestDemoTellsWhatHappens(t *testing.T) {
 		},
 	}
 	for _, tt := range tests {
-		t.Run(tt.name, func(t *testing.T) { // one after the other: they share the cast
+		t.Run(tt.name, func(t *testing.T) { // sequential, because they share the demo's identities
 			events, err := playDemo(t, g, dir, &tt.tamper)
 			if err != nil {
 				t.Fatal(err)
 			}
-			lines := told(events)
+			lines := eventLines(events)
 			if !slices.Contains(lines, tt.want) {
 				t.Errorf("missing %q in\n%s", tt.want, strings.Join(lines, "\n"))
 			}
 			if tt.not != "" && slices.ContainsFunc(lines, func(l string) bool { return strings.HasPrefix(l, tt.not) }) {
-				t.Errorf("%q was told:\n%s", tt.not, strings.Join(lines, "\n"))
+				t.Errorf("%q was reported:\n%s", tt.not, strings.Join(lines, "\n"))
 			}
 		})
 	}
@@ -330,7 +328,7 @@ func TestDemoTellsWhatHappens(t *testing.T) {
 			t.Errorf("got %v", err)
 		}
 		if last := events[len(events)-1]; last.Kind != demo.Bad || !strings.Contains(last.Text, "us::alice::demo received no message") {
-			t.Errorf("the last words were %q", last.Line())
+			t.Errorf("the last event is %q", last.Line())
 		}
 	})
 }

@@ -14,8 +14,8 @@ const logCheck = "log"
 
 func partitionCheck(n int) string { return fmt.Sprintf("%s partition %d", logCheck, n) }
 
-// upNow reports for each dependency whether all its checks pass.
-func upNow(results []ops.Result) map[string]bool {
+// dependenciesUp reports for each dependency whether all its checks pass.
+func dependenciesUp(results []ops.Result) map[string]bool {
 	up := map[string]bool{}
 	for _, r := range results {
 		name, _, _ := strings.Cut(r.Name, " ")

@@ -138,20 +138,20 @@ func (d *devMode) serving(ctx context.Context, g *running, withDemo bool) {
 		g.log.Warn("no tokens to show", "error", err)
 	}
 	if withDemo {
-		if err := demo.Stay(ctx, d.cast(addr)); err != nil {
+		if err := demo.Stay(ctx, d.demoOptions(addr)); err != nil {
 			g.log.Warn("the demo agent disconnected", "error", err)
 		}
 	}
 }
 
-// cast returns the options of the demo.
-func (d *devMode) cast(addr string) demo.Options {
+// demoOptions returns the options of the demo.
+func (d *devMode) demoOptions(addr string) demo.Options {
 	return demo.Options{Addr: addr, Out: d.p.stderr, AgentToken: d.agentToken, UserToken: d.userToken, Hold: d.hold}
 }
 
 // demo runs the demo. The gateway continues whatever the result.
 func (d *devMode) demo(ctx context.Context, addr string) {
-	_, err := demo.Run(ctx, d.cast(addr))
+	_, err := demo.Run(ctx, d.demoOptions(addr))
 	if err != nil && ctx.Err() == nil {
 		fmt.Fprintln(d.p.stderr, "\n   The demo stopped here; the gateway keeps running.")
 	}

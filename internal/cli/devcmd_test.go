@@ -18,7 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-// get asks an HTTP port without keeping a connection.
+// get requests a URL without keeping the connection.
 func get(t *testing.T, url string) (status int, body string) {
 	t.Helper()
 	c := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
@@ -50,7 +50,7 @@ func TestDev(t *testing.T) {
 	}
 	g.stderr.wait(t, "Try these, each in its own terminal")
 
-	// What it prints works as it stands.
+	// The printed commands work unchanged.
 	tokens := regexp.MustCompile(`eyJ[\w.-]+`).FindAllString(g.stderr.String(), -1)
 	if len(tokens) != 2 {
 		t.Fatalf("%d tokens are printed", len(tokens))
@@ -81,13 +81,13 @@ func TestDev(t *testing.T) {
 	}
 	g.stop(t)
 	if _, err := os.Stat(filepath.Join(dir, devAddressFile)); !errors.Is(err, fs.ErrNotExist) {
-		t.Errorf("it has left its address behind: %v", err)
+		t.Errorf("the address file was not removed: %v", err)
 	}
 
 	// The next gateway accepts the same keys and has the same backlog.
 	launchDev(t, dir)
 	if again, err := readToken(filepath.Join(dir, devOperatorFile)); err != nil || again != operator {
-		t.Error("the operator's token is another one")
+		t.Error("the operator's token has changed")
 	}
 	out := succeed(t, nil, "connect", "--data-dir", dir, "--token", tokens[0], "--as", "ag::demo::echo::1", "--count", "1")
 	if !strings.HasPrefix(out, "us::alice::cli → ag::demo::echo::1  chat @") || !strings.HasSuffix(out, "  hello\n") {
@@ -123,7 +123,7 @@ func TestTakenPorts(t *testing.T) {
 }
 
 // The default ops port must not prevent a second gateway on the same machine from starting.
-func TestDefaultOpsPortGivesWay(t *testing.T) {
+func TestDefaultOpsPortFallsBackToAFreeOne(t *testing.T) {
 	t.Parallel()
 	lis, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -158,7 +158,7 @@ func TestSecondSignalExitsAtOnce(t *testing.T) {
 	go func() {
 		result <- p.serve(startup{cfg: cfg, log: log, waits: newWaits(cfg, log), open: func(context.Context, *tlsfile.Server) (*backend, *credentials, error) {
 			close(opening)
-			<-release // hangs, whatever its context says
+			<-release // ignores its context
 			return nil, nil, errors.New("released")
 		}})
 	}()

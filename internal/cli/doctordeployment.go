@@ -15,12 +15,12 @@ import (
 )
 
 const (
-	// heartbeatPatience is how long doctor waits for a gateway that is starting or stopping.
-	heartbeatPatience = 3 * time.Second
-	heartbeatRetry    = 500 * time.Millisecond
+	// heartbeatTimeout is how long doctor waits for a gateway that is starting or stopping.
+	heartbeatTimeout = 3 * time.Second
+	heartbeatRetry   = 500 * time.Millisecond
 )
 
-// examined is what the checks of the single subjects have found.
+// examined holds the results of the per-server checks that the deployment check needs.
 type examined struct {
 	// placement and redis are set if those settings can be used.
 	placement, redis bool
@@ -70,7 +70,7 @@ func examineHeartbeats(ctx context.Context, r *report, cfg *config.Config, s *po
 	if r.failed(err) {
 		return
 	}
-	for end := time.Now().Add(heartbeatPatience); ; {
+	for end := time.Now().Add(heartbeatTimeout); ; {
 		d, err := s.Deployment(ctx)
 		if r.failed(err) {
 			return
@@ -85,7 +85,7 @@ func examineHeartbeats(ctx context.Context, r *report, cfg *config.Config, s *po
 			r.ok("the running gateways use this Redis")
 			return
 		}
-		if time.Now().After(end) || !waitFor(ctx, heartbeatRetry) {
+		if time.Now().After(end) || !sleep(ctx, heartbeatRetry) {
 			r.add(levelProblem, fmt.Sprintf("%d of %d running gateways have no heartbeat in this Redis; with separate leases, two sessions can hold one identity", absent, running),
 				"give all gateways the same redis.url, including its database number; if they have it, their logs say what they are waiting for")
 			return

@@ -137,7 +137,7 @@ func TestPeekAfterRetentionHasEmptiedTheLog(t *testing.T) {
 		defer db.Close()
 		ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
 		defer cancel()
-		for entries := 1; entries > 0; waitFor(ctx, 50*time.Millisecond) {
+		for entries := 1; entries > 0; sleep(ctx, 50*time.Millisecond) {
 			if err := db.QueryRowContext(ctx, "select count(*) from log_entry_0").Scan(&entries); err != nil {
 				t.Fatal(err)
 			}

@@ -23,9 +23,9 @@ func newLogger(w io.Writer, level, format string) *slog.Logger {
 	}
 	terminal := isTerminal(w)
 	if format == "text" || format == "auto" && terminal {
-		return slog.New(newQuiet(tint.NewTextHandler(w, &tint.Options{Level: min, TimeFormat: time.TimeOnly, NoColor: !terminal, ReplaceAttr: readable})))
+		return slog.New(newRepeatFilter(tint.NewTextHandler(w, &tint.Options{Level: min, TimeFormat: time.TimeOnly, NoColor: !terminal, ReplaceAttr: readable})))
 	}
-	return slog.New(newQuiet(slog.NewJSONHandler(w, &slog.HandlerOptions{Level: min, ReplaceAttr: readable})))
+	return slog.New(newRepeatFilter(slog.NewJSONHandler(w, &slog.HandlerOptions{Level: min, ReplaceAttr: readable})))
 }
 
 // readable writes durations as 1.6s, not as a number of nanoseconds.

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-type whereCmd struct {
+type messageStatusCmd struct {
 	MessageID string `arg:"" name:"message-id" help:"The message id, from a receipt or a message."`
 	Since     string `placeholder:"DURATION" help:"Search the log this far back, for every message with the id. By default the gateway searches its memory, and then the whole log."`
 	outputFlag
@@ -18,13 +18,13 @@ type whereCmd struct {
 }
 
 // Help explains the columns.
-func (*whereCmd) Help() string {
+func (*messageStatusCmd) Help() string {
 	return "DELIVERIES is the delivery count of a message that is in flight. It is - for other messages, because the gateway does not keep their count. " +
 		"For a message that was nacked and will be retried, REASON counts the nacks and gives the time of the next attempt."
 }
 
 // Run prints the status of a message.
-func (c *whereCmd) Run(p *program) error {
+func (c *messageStatusCmd) Run(p *program) error {
 	since, err := sinceFlag(c.Since)
 	if err != nil {
 		return err

@@ -11,18 +11,18 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
 )
 
-// login is how the gateway proves a password to one server.
+// login tests a password against one server.
 type login struct {
 	to  dependency
 	try func(context.Context, *config.Config) error
-	// passes reports whether an error of try may go away by itself.
-	passes func(error) bool
+	// transient reports whether an error of try is worth a retry.
+	transient func(error) bool
 	// adopt copies the URLs with their passwords.
 	adopt func(to, from *config.Config)
 }
 
 var postgresLogin = login{
-	to: onPostgres, passes: postgres.Passes,
+	to: onPostgres, transient: postgres.Passes,
 	try: func(ctx context.Context, cfg *config.Config) error {
 		return postgres.WithDB(ctx, sessionURL(cfg), func(context.Context, *sql.DB) error { return nil })
 	},
@@ -32,7 +32,7 @@ var postgresLogin = login{
 }
 
 var rabbitLogin = login{
-	to: onLog, passes: rabbitmq.Passes,
+	to: onLog, transient: rabbitmq.Passes,
 	try: func(ctx context.Context, cfg *config.Config) error {
 		o, err := rabbitOptions(cfg, slog.New(slog.DiscardHandler))
 		if err == nil {
@@ -44,7 +44,7 @@ var rabbitLogin = login{
 }
 
 var redisLogin = login{
-	to: onRedis, passes: redis.Passes,
+	to: onRedis, transient: redis.Passes,
 	try: func(ctx context.Context, cfg *config.Config) error {
 		o, err := redisOptions(cfg, nil)
 		if err == nil {
@@ -67,13 +67,13 @@ func (l *login) settle(ctx context.Context, cfg *config.Config) (exact bool, err
 		return false, nil
 	}
 	old := cfg.Former(l.to.key, "postgres.direct_url")
-	if err = l.try(ctx, cfg); err != nil && !l.passes(err) {
+	if err = l.try(ctx, cfg); err != nil && !l.transient(err) {
 		if err = l.try(ctx, old); err == nil {
 			l.adopt(cfg, old)
 			return true, nil
 		}
 	}
-	if err != nil && l.passes(err) {
+	if err != nil && l.transient(err) {
 		return false, err
 	}
 	return false, nil
@@ -91,7 +91,7 @@ func settlePasswords(ctx context.Context, cfg *config.Config, log *slog.Logger, 
 				log.Warn("configuration: "+exactPassword, "key", l.to.key)
 			}
 			return err
-		}, l.passes)
+		}, l.transient)
 		if err != nil {
 			return err
 		}

@@ -15,18 +15,17 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// process is a gateway that runs in this one, as main would run it.
+// process is a gateway that runs in the test's process, as main would run it.
 type process struct {
 	grpc, http string
 	signals    chan os.Signal
 	stdout     *bufio.Reader
 	stderr     *buffer
 	exit       chan int
-	rest       chan string // what came on standard output after the first line
+	rest       chan string // standard output after the first line
 }
 
-// launch runs a serving command until it is ready. It is ended with the test
-// if the test has not done so.
+// launch runs a serving command and waits until it is ready. The test's cleanup stops it.
 func launch(t *testing.T, environ []string, args ...string) *process {
 	t.Helper()
 	g := begin(t, environ, args...)
@@ -34,7 +33,7 @@ func launch(t *testing.T, environ []string, args ...string) *process {
 	return g
 }
 
-// begin runs a serving command and waits for nothing.
+// begin starts a serving command without waiting.
 func begin(t *testing.T, environ []string, args ...string) *process {
 	t.Helper()
 	r, w := io.Pipe()
@@ -42,7 +41,7 @@ func begin(t *testing.T, environ []string, args ...string) *process {
 		signals: make(chan os.Signal), stderr: &buffer{}, exit: make(chan int, 1), rest: make(chan string, 1), stdout: bufio.NewReader(r),
 	}
 	go func() {
-		code := run(args, &program{stdin: strings.NewReader(""), stdout: w, stderr: g.stderr, environ: environ, signals: g.signals, patience: testtier.HangGuard})
+		code := run(args, &program{stdin: strings.NewReader(""), stdout: w, stderr: g.stderr, environ: environ, signals: g.signals, defaultTimeout: testtier.HangGuard})
 		_ = w.Close()
 		g.exit <- code
 	}()
@@ -72,7 +71,7 @@ func launchDev(t *testing.T, dir string, args ...string) *process {
 	return launch(t, nil, append([]string{"dev", "--data-dir", dir, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"}, args...)...)
 }
 
-// stop ends the process with SIGTERM and checks that it ends well.
+// stop sends SIGTERM and checks that the process exits cleanly.
 func (g *process) stop(t *testing.T) {
 	t.Helper()
 	if g.exit == nil {
@@ -81,7 +80,7 @@ func (g *process) stop(t *testing.T) {
 	select {
 	case g.signals <- syscall.SIGTERM:
 	case code := <-g.exit:
-		t.Fatalf("it had ended before: exit %d\n%s", code, g.stderr)
+		t.Fatalf("the gateway had already exited: exit %d\n%s", code, g.stderr)
 	}
 	select {
 	case code := <-g.exit:
@@ -89,7 +88,7 @@ func (g *process) stop(t *testing.T) {
 			t.Errorf("exit %d\n%s", code, g.stderr)
 		}
 	case <-time.After(testtier.HangGuard):
-		t.Fatalf("it does not end\n%s", g.stderr)
+		t.Fatalf("the gateway does not exit\n%s", g.stderr)
 	}
 	g.exit = nil
 	if rest := <-g.rest; rest != "" {
@@ -97,7 +96,7 @@ func (g *process) stop(t *testing.T) {
 	}
 }
 
-// buffer is a bytes.Buffer for several goroutines, which can wait for a text.
+// buffer is a bytes.Buffer that is safe for concurrent use, and that can wait for a text.
 type buffer struct {
 	mu   sync.Mutex
 	b    bytes.Buffer

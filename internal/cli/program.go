@@ -31,8 +31,8 @@ type program struct {
 	signals        <-chan os.Signal
 	// path is how the program was called, for hints.
 	path string
-	// patience replaces reachTimeout in tests.
-	patience time.Duration
+	// defaultTimeout replaces reachTimeout in tests.
+	defaultTimeout time.Duration
 }
 
 // name returns the command by which the user calls the program.
@@ -59,23 +59,23 @@ type commands struct {
 	Connect connectCmd `cmd:"" help:"Connect as a principal, then print and acknowledge each message that arrives."`
 	Join    joinCmd    `cmd:"" help:"Give an existing server an address, and optionally start it on demand."`
 
-	Console   consoleCmd   `cmd:"" help:"Print a single-use link that signs in to the web console as the operator, valid for five minutes."`
-	Status    statusCmd    `cmd:"" help:"Show the totals of backlogs, queued tasks and dead letters, and the largest backlogs."`
-	Sessions  sessionsCmd  `cmd:"" help:"List and disconnect sessions."`
-	Tail      tailCmd      `cmd:"" help:"Watch the messages sent to an address, without consuming them."`
-	Where     whereCmd     `cmd:"" name:"message-status" aliases:"where" help:"Show the status of a message: stored, delivered, acked, dropped (nacked without requeue), expired, refused, given up (dead-lettered) or skipped."`
-	Topics    topicsCmd    `cmd:"" help:"List addresses with their message rate and backlog."`
-	Mail      mailCmd      `cmd:"" name:"backlog" aliases:"mail" help:"Rank the backlogs of pending messages, or inspect, skip or replay one."`
-	Dead      deadCmd      `cmd:"" name:"dead-letters" help:"List, replay or purge dead letters."`
-	Pools     poolsCmd     `cmd:"" help:"List worker pools with their backlog, or delete a pool."`
-	Workspace workspaceCmd `cmd:"" help:"Manage workspaces and their members."`
-	Key       keyCmd       `cmd:"" help:"Create, list and revoke API keys."`
-	Rule      ruleCmd      `cmd:"" help:"Manage the access rules that refine the default permissions."`
-	Tasks     tasksCmd     `cmd:"" help:"Create, inspect, retry and cancel tasks."`
-	Grant     grantCmd     `cmd:"" help:"Manage authority grants, which let one principal act on behalf of another."`
-	Agents    agentsCmd    `cmd:"" help:"List the agents that can be called by A2A or MCP, or remove a card."`
-	Impl      implCmd      `cmd:"" help:"Manage the implementations that are launched on demand."`
-	Audit     auditCmd     `cmd:"" help:"Read the audit log: connections, denials and operator actions."`
+	Console   consoleCmd       `cmd:"" help:"Print a single-use link that signs in to the web console as the operator, valid for five minutes."`
+	Status    statusCmd        `cmd:"" help:"Show the totals of backlogs, queued tasks and dead letters, and the largest backlogs."`
+	Sessions  sessionsCmd      `cmd:"" help:"List and disconnect sessions."`
+	Tail      tailCmd          `cmd:"" help:"Watch the messages sent to an address, without consuming them."`
+	Where     messageStatusCmd `cmd:"" name:"message-status" aliases:"where" help:"Show the status of a message: stored, delivered, acked, dropped (nacked without requeue), expired, refused, given up (dead-lettered) or skipped."`
+	Topics    topicsCmd        `cmd:"" help:"List addresses with their message rate and backlog."`
+	Mail      backlogCmd       `cmd:"" name:"backlog" aliases:"mail" help:"Rank the backlogs of pending messages, or inspect, skip or replay one."`
+	Dead      deadCmd          `cmd:"" name:"dead-letters" help:"List, replay or purge dead letters."`
+	Pools     poolsCmd         `cmd:"" help:"List worker pools with their backlog, or delete a pool."`
+	Workspace workspaceCmd     `cmd:"" help:"Manage workspaces and their members."`
+	Key       keyCmd           `cmd:"" help:"Create, list and revoke API keys."`
+	Rule      ruleCmd          `cmd:"" help:"Manage the access rules that refine the default permissions."`
+	Tasks     tasksCmd         `cmd:"" help:"Create, inspect, retry and cancel tasks."`
+	Grant     grantCmd         `cmd:"" help:"Manage authority grants, which let one principal act on behalf of another."`
+	Agents    agentsCmd        `cmd:"" help:"List the agents that can be called by A2A or MCP, or remove a card."`
+	Impl      implCmd          `cmd:"" help:"Manage the implementations that are launched on demand."`
+	Audit     auditCmd         `cmd:"" help:"Read the audit log: connections, denials and operator actions."`
 
 	Bench benchCmd `cmd:"" help:"Measure the throughput and latency of a running gateway."`
 

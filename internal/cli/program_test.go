@@ -13,7 +13,7 @@ import (
 // command runs the program and returns what it printed.
 func command(environ []string, stdin string, args ...string) (code int, stdout, stderr string) {
 	var out, errs buffer
-	code = run(args, &program{stdin: strings.NewReader(stdin), stdout: &out, stderr: &errs, environ: environ, patience: testtier.HangGuard})
+	code = run(args, &program{stdin: strings.NewReader(stdin), stdout: &out, stderr: &errs, environ: environ, defaultTimeout: testtier.HangGuard})
 	return code, out.String(), errs.String()
 }
 

@@ -120,7 +120,7 @@ func (f *clientFlags) timeoutOr(def time.Duration) (time.Duration, error) {
 
 // reach connects, and prints a note if that takes a while.
 func (f *clientFlags) reach(ctx context.Context, p *program, t *target, o client.Options) (*client.Client, error) {
-	timeout, err := f.timeoutOr(cmp.Or(p.patience, reachTimeout))
+	timeout, err := f.timeoutOr(cmp.Or(p.defaultTimeout, reachTimeout))
 	if err != nil {
 		return nil, err
 	}

@@ -68,8 +68,8 @@ func TestATimeoutDoesNotHideAnEarlierCause(t *testing.T) {
 	}
 }
 
-// A plaintext client on a busy machine was still writing when the TLS server
-// closed the connection, and got no advice about TLS.
+// On a busy machine, a plaintext client may still be writing when the TLS server closes the
+// connection. It must get the advice about TLS then, too.
 func TestTLSAdviceWhereverTheHandshakeBreaks(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]bool{

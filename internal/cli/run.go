@@ -77,8 +77,8 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	if err != nil {
 		return err
 	}
-	warnOfOpenDoors(s.cfg, s.log, l.grpc.Addr(), t != nil)
-	g := appear(s.cfg, s.log, s.waits, l, t)
+	warnOfInsecureSettings(s.cfg, s.log, l.grpc.Addr(), t != nil)
+	g := startHTTP(s.cfg, s.log, s.waits, l, t)
 	defer g.stop()
 	b, c, err := s.open(ctx, t)
 	if err != nil {
@@ -127,7 +127,7 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	case err := <-g.failed:
 		return err
 	case reason := <-b.lost:
-		return whyLost(reason)
+		return explainLoss(reason)
 	}
 }
 

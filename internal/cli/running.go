@@ -58,9 +58,9 @@ type running struct {
 	watchers sync.WaitGroup
 }
 
-// appear starts the HTTP ports, so that they report "not ready" while the gateway waits for its
+// startHTTP starts the HTTP ports, so that they report "not ready" while the gateway waits for its
 // backend. The caller must stop the result.
-func appear(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *tlsfile.Server) *running {
+func startHTTP(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *tlsfile.Server) *running {
 	g := &running{
 		cfg: cfg, log: log, waits: w, health: &ops.Health{}, failed: make(chan error, 3),
 		grpcAddr: l.grpc.Addr(), httpAddr: l.http.Addr(),
@@ -84,8 +84,8 @@ func appear(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *tls
 
 // routes makes the services of the HTTP port, by path. TestEveryRouteIsGuarded checks each.
 func (g *running) routes() map[string]http.Handler {
-	g.web = webOf(g.cfg)
-	g.front = frontOf(g.cfg, g.httpAddr, g.web)
+	g.web = newWeb(g.cfg)
+	g.front = newFront(g.cfg, g.httpAddr, g.web)
 	g.codes = &console.Codes{}
 	services := map[string]http.Handler{"/": console.New(g.codes), a2a.Path: a2a.New(g.front, g.log)}
 	for _, path := range server.WebPaths {
@@ -139,8 +139,8 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	return nil
 }
 
-// webOf returns the gRPC-Web server.
-func webOf(cfg *config.Config) *server.Web {
+// newWeb returns the gRPC-Web server.
+func newWeb(cfg *config.Config) *server.Web {
 	o := server.WebOptions{LocalOrigins: cfg.Mode == config.Dev, WriteTimeout: cfg.Session.WriteTimeout}
 	for _, origin := range cfg.HTTP.Origins {
 		o.Origins = append(o.Origins, string(origin))
@@ -165,7 +165,7 @@ func (g *running) awaitParts(ctx context.Context) error {
 	core := g.core.Load()
 	for {
 		status := core.Presence.Status()
-		if refused(status) {
+		if isPermanent(status) {
 			return fmt.Errorf("%s: %w", onRedis.key, status)
 		}
 		if status != nil {
@@ -185,13 +185,13 @@ func (g *running) awaitParts(ctx context.Context) error {
 		case ctx.Err() != nil:
 			return err
 		case errors.Is(err, router.ErrUnready):
-			g.waits.report(g.waits.partitions, logTrouble(core.Router))
+			g.waits.report(g.waits.partitions, routerNotReady(core.Router))
 		}
 	}
 }
 
-// logTrouble returns why the router is not ready: a partition, the rules or the lookback.
-func logTrouble(r *router.Router) error {
+// routerNotReady returns why the router is not ready: a partition, the rules or the lookback.
+func routerNotReady(r *router.Router) error {
 	for i := range r.Partitions() {
 		if err := r.CheckPartition(i); err != nil {
 			return fmt.Errorf("partition %d %w", i, err)
@@ -203,8 +203,8 @@ func logTrouble(r *router.Router) error {
 	return errors.New("recent entries are still being read")
 }
 
-// refused reports whether waiting cannot make the leases available.
-func refused(err error) bool {
+// isPermanent reports whether waiting cannot make the leases available.
+func isPermanent(err error) bool {
 	var away *presence.UnavailableError
 	return errors.As(err, &away) && away.Refused
 }
@@ -244,7 +244,7 @@ func (g *running) recheck() {
 func (g *running) counts() metrics.Counts {
 	core := g.core.Load()
 	if core == nil {
-		return metrics.Counts{Up: upNow(g.health.Last())}
+		return metrics.Counts{Up: dependenciesUp(g.health.Last())}
 	}
 	s, r, log := core.Sessions.Stats(), core.Router.Stats(), core.Router.Health()
 	forwarded := core.Forwarder.Stats()
@@ -259,7 +259,7 @@ func (g *running) counts() metrics.Counts {
 		Refusals: core.Sessions.Refusals(), ActionsDone: done, ActionsFailed: failed,
 		AuditEvents: recorded.Recorded, AuditOverflowed: recorded.Overflowed, AuditFailures: recorded.Failures,
 		Ready: g.ready.Load(), Sessions: core.Sessions.Count(), BrowserStreams: core.Server.BrowserStreams(), BrowserSends: s.Uploads.Load(), BrowserSendsFailed: s.UploadsFailed.Load(),
-		Up: upNow(g.health.Last()), Unwritable: log.Unwritable, Unreadable: log.Unreadable,
+		Up: dependenciesUp(g.health.Last()), Unwritable: log.Unwritable, Unreadable: log.Unreadable,
 		Connects: s.Connects.Load(), Refused: s.Refused.Load(), Ended: s.Ended.Load(), SlowReaders: s.SlowReaders.Load(),
 		TurnedAway: s.TurnedAway.Load(), Crowded: s.Crowded.Load(), RateLimited: limited[:], Slowed: s.Slowed.Load(), Resumed: s.Resumed.Load(), TakenOver: s.TakenOver.Load(), Superseded: s.Superseded.Load(), Fenced: s.Fenced.Load(),
 		Reauthenticated: s.Reauthenticated.Load(), ReauthenticationsRefused: s.ReauthenticationsRefused.Load(),

@@ -65,13 +65,13 @@ func (c *sendCmd) Run(p *program) error {
 
 	// A sender must not consume its backlog. A reply may arrive behind that, so a command that
 	// waits for one asks for a wide window.
-	o := client.Options{ExplicitAcks: true, Handler: leaveAlone, MaxUnacked: 1}
+	o := client.Options{ExplicitAcks: true, Handler: leaveUnacked, MaxUnacked: 1}
 	var cancelWait context.CancelCauseFunc
 	if c.Wait {
 		ctx, cancelWait = context.WithCancelCause(ctx)
 		defer cancelWait(nil)
 		o.MaxUnacked, o.OnNotice = waitWindow, func(n client.Notice) {
-			if err := notStarted(n, c.To); err != nil {
+			if err := launchFailure(n, c.To); err != nil {
 				cancelWait(err)
 			}
 		}
@@ -126,7 +126,7 @@ const waitWindow = 10_000
 // request sends a request and prints the reply.
 func (c *sendCmd) request(ctx context.Context, p *program, conn *client.Client, to *target, payload []byte, options []client.SendOption) error {
 	answer, err := conn.Request(ctx, c.To, payload, options...)
-	if failed, ok := errors.AsType[*startError](context.Cause(ctx)); ok && err != nil {
+	if failed, ok := errors.AsType[*launchError](context.Cause(ctx)); ok && err != nil {
 		return fmt.Errorf("%w\nthe message is stored; `%s tasks list --identity %s` shows the receiver's launches", failed, to.name, c.To)
 	}
 	if e, ok := errors.AsType[*client.Error](err); ok && e.Details["reason"] == "no_consumers" {
@@ -141,26 +141,25 @@ func (c *sendCmd) request(ctx context.Context, p *program, conn *client.Client, 
 	return printMessage(p, answer, c.Output)
 }
 
-// startError reports that the receiver of a message could not be launched.
-type startError struct{ who, why string }
+// launchError reports that the receiver of a message could not be launched.
+type launchError struct{ who, why string }
 
-func (e *startError) Error() string {
+func (e *launchError) Error() string {
 	return fmt.Sprintf("%s is offline and could not be launched: %s", printable(e.who), printable(e.why))
 }
 
-// notStarted returns an error if a notice reports that the launch of an identity has finally
-// failed.
-func notStarted(n client.Notice, identity string) error {
+// launchFailure returns an error if a notice reports the final failure of an identity's launch.
+func launchFailure(n client.Notice, identity string) error {
 	p, ok := n.(client.Progressed)
 	if !ok || p.Progress.Kind != client.TaskProgress || p.Progress.Metadata["task_type"] != task.TypeStart ||
 		p.Progress.State != "failed" || p.Progress.Source != identity {
 		return nil
 	}
-	return &startError{identity, p.Progress.Summary}
+	return &launchError{identity, p.Progress.Summary}
 }
 
-// leaveAlone neither acks nor nacks a message.
-func leaveAlone(context.Context, *client.Message) error { return nil }
+// leaveUnacked neither acks nor nacks a message.
+func leaveUnacked(context.Context, *client.Message) error { return nil }
 
 func (c *sendCmd) options() ([]client.SendOption, error) {
 	var options []client.SendOption

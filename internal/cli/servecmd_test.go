@@ -20,7 +20,7 @@ func TestServe(t *testing.T) {
 		"AETHER_RABBITMQ_STREAM_URL=" + mq.URL(), "AETHER_JWT_KEY_FILE=" + key, "AETHER_STREAMS_PARTITIONS=2", "AETHER_WORKSPACES_AUTO_CREATE=true",
 	}
 
-	// An empty database is refused with what to do, and that does it.
+	// serve rejects an empty database and names the command that migrates it.
 	if code, _, stderr := command(environ, "", "serve"); code != 1 || !strings.Contains(stderr, `gateway migrate up`) {
 		t.Fatalf("without tables: exit %d\n%s", code, stderr)
 	}
@@ -42,7 +42,7 @@ func TestServe(t *testing.T) {
 
 	g := launch(t, environ, "serve", "--migrate")
 	if log := g.stderr.String(); !strings.Contains(log, "redis.url is not set") {
-		t.Errorf("it does not say that it is alone:\n%s", log)
+		t.Errorf("the log does not report the single-gateway mode:\n%s", log)
 	}
 	ops := regexp.MustCompile(`"ops":"([^"]+)"`).FindStringSubmatch(g.stderr.String())
 	if ops == nil {
@@ -68,7 +68,7 @@ func TestServe(t *testing.T) {
 		t.Errorf("%v: %s", err, row)
 	}
 
-	// Without its database it is alive and not ready; why is for operators.
+	// Without its database the gateway is alive but not ready. Only the ops port gives the reason.
 	db.Kill()
 	ops = regexp.MustCompile(`"ops":"([^"]+)"`).FindStringSubmatch(g.stderr.String())
 	awaitUnready(t, ops[1], "postgres")
@@ -150,9 +150,8 @@ func awaitUnready(t *testing.T, ops, dependency string) {
 	}
 }
 
-// Two gateways with one Redis serve together: what is sent at one is read at
-// the other. One without Redis is kept out, and one with an instance id that is
-// taken.
+// Two gateways that share a Redis deliver each other's messages. A gateway without Redis cannot
+// start beside them, nor can one whose instance id is in use.
 func TestServeTwo(t *testing.T) {
 	t.Parallel()
 	key, db, mq, mem := keyFile(t, "k.hs256"), testservices.Postgres(t), testservices.RabbitMQ(t), testservices.Redis(t)

@@ -23,13 +23,13 @@ func (g *running) state() (ready bool, parts []*adminv1.Dependency) {
 	return g.ready.Load(), parts
 }
 
-// scrapePatience bounds how long a scrape waits for the counts of the deployment. A slower count
+// scrapeTimeout bounds how long a scrape waits for the counts of the deployment. A slower count
 // serves the next scrape.
-const scrapePatience = 2 * time.Second
+const scrapeTimeout = 2 * time.Second
 
 // countDeployment sets the gauges of the whole deployment.
 func countDeployment(c *metrics.Counts, from *census.Census, quota int64) {
-	ctx, cancel := context.WithTimeout(context.Background(), scrapePatience)
+	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
 	defer cancel()
 	waiting := func(t census.Total) *metrics.Waiting {
 		if t.Err != nil {

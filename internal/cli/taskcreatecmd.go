@@ -45,7 +45,7 @@ func (c *tasksCreateCmd) Run(p *program) error {
 	ctx, cancelTimeout := context.WithTimeout(ctx, timeout)
 	defer cancelTimeout()
 	// The creator must not consume its backlog.
-	conn, to, err := c.connect(ctx, p, c.For, client.Options{ExplicitAcks: true, Handler: leaveAlone, MaxUnacked: 1})
+	conn, to, err := c.connect(ctx, p, c.For, client.Options{ExplicitAcks: true, Handler: leaveUnacked, MaxUnacked: 1})
 	if err != nil {
 		return err
 	}

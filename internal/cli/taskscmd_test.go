@@ -8,8 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// taskCommands has an operator follow, end and repeat a task of the gateway at
-// an address, and end it for good.
+// taskCommands watches, cancels and retries a task on the gateway at addr, as an operator.
 func taskCommands(t *testing.T, dir, addr string) {
 	t.Helper()
 	token := strings.TrimSpace(succeed(t, nil, "token", "create", "--data-dir", dir, "--kind", "agent", "--workspace", "demo", "--impl", "boss", "--spec", "1"))

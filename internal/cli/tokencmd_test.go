@@ -7,7 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-// The flags that scripts use, each with the claims that come of them.
+// Each combination of flags that scripts use yields the expected claims.
 func TestTokenCreate(t *testing.T) {
 	t.Parallel()
 	key := keyFile(t, "k.hs256")

@@ -73,15 +73,16 @@ func (w *waits) show(h *ops.Health) {
 	}
 }
 
-// until calls try until it succeeds or fails permanently, and reports the wait.
-func (w *waits) until(ctx context.Context, d dependency, try func() error, passes func(error) bool) error {
+// until calls try until it succeeds or fails with an error that is not transient. It reports the
+// wait meanwhile.
+func (w *waits) until(ctx context.Context, d dependency, try func() error, transient func(error) bool) error {
 	for {
 		err := try()
 		if err == nil {
 			w.have(d)
 			return nil
 		}
-		if !passes(err) || ctx.Err() != nil {
+		if !transient(err) || ctx.Err() != nil {
 			return err
 		}
 		w.report(d, err)

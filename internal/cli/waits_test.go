@@ -11,8 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// A gateway that is started before all that it needs waits for one after the
-// other, is alive meanwhile, and says on /readyz what it waits for.
+// A gateway that starts before its dependencies waits for each in turn. Meanwhile it is alive, and
+// /readyz names the missing dependency.
 func TestServeWaitsForAllDependencies(t *testing.T) {
 	t.Parallel()
 	key, db, mq, mem := keyFile(t, "k.hs256"), testservices.NewPostgres(t), testservices.NewBroker(t), testservices.Redis(t)
@@ -56,7 +56,7 @@ func TestServeWaitsForAllDependencies(t *testing.T) {
 	g.await(t)
 	for _, title := range []string{"PostgreSQL", "RabbitMQ", "Redis"} {
 		if !strings.Contains(g.stderr.String(), `"msg":"`+title+` is available"`) {
-			t.Errorf("it does not say that %s is there:\n%s", title, g.stderr)
+			t.Errorf("the log does not report that %s is available:\n%s", title, g.stderr)
 		}
 	}
 	if status, body := get(t, "http://"+ops+"/readyz"); status != 200 || strings.Contains(body, "\nlog: ") {
@@ -68,7 +68,7 @@ func TestServeWaitsForAllDependencies(t *testing.T) {
 	succeed(t, append(environ, "AETHER_ADDR="+g.grpc), "send", "--as", "us::alice::cli", "--to", "ag::w::i::s", "--text", "x")
 }
 
-// The same if they take connections and say nothing.
+// It also waits for dependencies that accept connections but never respond.
 func TestServeWaitsForHangingDependencies(t *testing.T) {
 	t.Parallel()
 	key, host, db, mem := keyFile(t, "k.hs256"), testservices.NewVirtualHost(t), testservices.NewPostgres(t), testservices.Redis(t)
@@ -90,7 +90,7 @@ func TestServeWaitsForHangingDependencies(t *testing.T) {
 	g.await(t)
 }
 
-// What waiting does not mend ends the start at once, and is named.
+// An error that waiting cannot fix ends the start at once, with its cause.
 func TestServeIsRefusedByADependency(t *testing.T) {
 	t.Parallel()
 	key, db, mq, mem := keyFile(t, "k.hs256"), testservices.Postgres(t), testservices.RabbitMQ(t), testservices.Redis(t)
@@ -121,8 +121,8 @@ func TestServeIsRefusedByADependency(t *testing.T) {
 	}
 }
 
-// The parts have the last word on their URLs, before anything is started.
-func TestConfigCheckAsksTheParts(t *testing.T) {
+// config check lets the drivers validate their URLs, without starting anything.
+func TestConfigCheckValidatesDriverURLs(t *testing.T) {
 	t.Parallel()
 	environ := []string{"AETHER_POSTGRES_URL=postgres://db/aether", "AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://mq", "AETHER_JWT_KEY_FILE=" + keyFile(t, "k.hs256")}
 	for _, tt := range []struct{ environ, says string }{

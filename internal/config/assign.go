@@ -25,7 +25,7 @@ func assign(k *Key, field, raw any) error {
 		}
 		for i, item := range items {
 			if items[i], err = parseURL(item, k.Schemes); err != nil {
-				return at(i, len(items), err)
+				return itemError(i, len(items), err)
 			}
 		}
 		*to = items
@@ -39,7 +39,7 @@ func assign(k *Key, field, raw any) error {
 		for i, item := range items {
 			f, err := parseKeyFile(item)
 			if err != nil {
-				return at(i, len(items), err)
+				return itemError(i, len(items), err)
 			}
 			files = append(files, f)
 		}
@@ -76,7 +76,7 @@ func assign(k *Key, field, raw any) error {
 		return nil
 	case *[]topology.Topic:
 		topics, err := parseTopics(raw)
-		*to = topics // as far as they could be read, to be shown
+		*to = topics // also after an error, so that they can be printed
 		return err
 	case *[]topology.Route:
 		routes, err := parseRoutes(raw)
@@ -142,10 +142,10 @@ func assign(k *Key, field, raw any) error {
 	return fmt.Errorf("has a type that cannot be set (%T)", field)
 }
 
-// maxPath is the longest path that the system takes.
+// maxPath is the system's limit on the length of a path.
 const maxPath = 4096
 
-// auto is the word for a value that follows from others.
+// auto is the keyword for a value that is derived from other keys.
 const auto = "auto"
 
 func parseText(k *Key, text string) (string, error) {
@@ -188,7 +188,7 @@ func inRange(k *Key, v int64, show func(int64) string) error {
 	return fmt.Errorf("%s is out of range; expected %s to %s%s", show(v), show(k.Min), show(k.Max), none)
 }
 
-// scalar is the text of a single value.
+// scalar returns the text of a single value.
 func scalar(raw any) (string, error) {
 	switch v := raw.(type) {
 	case string:
@@ -208,7 +208,7 @@ func scalar(raw any) (string, error) {
 	return "", errors.New("takes a scalar value")
 }
 
-// list is a YAML list, or text with commas whose items may have quotes.
+// list parses a YAML list, or comma-separated text whose items may be quoted.
 func list(raw any) ([]string, error) {
 	if text, ok := raw.(string); ok && strings.HasPrefix(text, "[") {
 		if flow, err := flowValue(text); err == nil {
@@ -221,7 +221,7 @@ func list(raw any) ([]string, error) {
 		for i, item := range v {
 			text, err := scalar(item)
 			if err != nil {
-				return nil, at(i, len(v), err)
+				return nil, itemError(i, len(v), err)
 			}
 			items = append(items, text)
 		}
@@ -241,14 +241,14 @@ func list(raw any) ([]string, error) {
 	}
 	for i := range items {
 		if items[i] = strings.TrimSpace(items[i]); items[i] == "" {
-			return nil, at(i, len(items), errors.New("is empty"))
+			return nil, itemError(i, len(items), errors.New("is empty"))
 		}
 	}
 	return items, nil
 }
 
-// at says which item of a list an error is about.
-func at(i, n int, err error) error {
+// itemError adds the position of item i to its error, unless the list has only one item.
+func itemError(i, n int, err error) error {
 	if n == 1 {
 		return err
 	}
@@ -267,9 +267,9 @@ func parseKeyFile(s string) (KeyFile, error) {
 	return KeyFile{Path: s}, nil
 }
 
-// eachMapping gives take each mapping of a YAML list, or of text in YAML's flow
-// form. what is one of them, forms how it may be written, example such a list.
-// All that is wrong is reported, by item.
+// eachMapping calls take for each mapping of a YAML list, or of text in YAML's flow form. It
+// returns the errors of all items. For these errors, what names an item, forms lists its valid
+// forms, and example is a valid list.
 func eachMapping(raw any, what, forms, example string, take func(map[string]any) error) error {
 	raw, err := flowValue(raw)
 	if raw == nil {
@@ -283,11 +283,11 @@ func eachMapping(raw any, what, forms, example string, take func(map[string]any)
 	for i, item := range items {
 		fields, ok := item.(map[string]any)
 		if !ok {
-			errs = append(errs, at(i, len(items), fmt.Errorf("is not a valid %s; expected %s", what, forms)))
+			errs = append(errs, itemError(i, len(items), fmt.Errorf("is not a valid %s; expected %s", what, forms)))
 			continue
 		}
 		if err := take(fields); err != nil {
-			errs = append(errs, at(i, len(items), err))
+			errs = append(errs, itemError(i, len(items), err))
 		}
 	}
 	return errors.Join(errs...)
@@ -307,7 +307,7 @@ func parsePlacement(raw any) (rules []Placement, err error) {
 	return rules, err
 }
 
-// ParseKeyFiles reads a list of key files as jwt.key_file takes it.
+// ParseKeyFiles parses a list of key files in the format of jwt.key_file.
 func ParseKeyFiles(s string) ([]KeyFile, error) {
 	var files []KeyFile
 	err := assign(byName["jwt.key_file"], &files, s)

@@ -9,16 +9,16 @@ import (
 	"strings"
 )
 
-// CertificateEntry says for which identity a client certificate stands.
+// CertificateEntry maps a client certificate to an identity.
 type CertificateEntry struct {
-	// One of the four names the certificate.
+	// Exactly one of these selects the certificate.
 	Subject, DNS, URI, Email string
 
 	Kind, Impl, Spec, User string
 	Workspaces, Roles      []string
 }
 
-// texts are the fields that hold one text, by their names in the file.
+// texts returns the string fields by their YAML names.
 func (e *CertificateEntry) texts() map[string]*string {
 	return map[string]*string{
 		"subject": &e.Subject, "dns": &e.DNS, "uri": &e.URI, "email": &e.Email,
@@ -26,16 +26,16 @@ func (e *CertificateEntry) texts() map[string]*string {
 	}
 }
 
-// lists are those that hold several.
+// lists returns the list fields by their YAML names.
 func (e *CertificateEntry) lists() map[string]*[]string {
 	return map[string]*[]string{"workspaces": &e.Workspaces, "roles": &e.Roles}
 }
 
-// certificateFields is the order in which they are shown.
+// certificateFields lists the fields in the order in which they are printed.
 var certificateFields = []string{"subject", "dns", "uri", "email", "kind", "workspaces", "impl", "spec", "user", "roles"}
 
-// parseCertificates reads the entries from YAML, or from text in YAML's flow
-// form. Whether they make identities is for others to say.
+// parseCertificates reads the entries from YAML, or from text in YAML's flow form. Package auth
+// checks that they form valid identities.
 func parseCertificates(raw any) (entries []CertificateEntry, err error) {
 	const form = "{uri: 'spiffe://…', kind: agent, workspaces: [w], impl: i, spec: s}"
 	err = eachMapping(raw, "entry", form, "["+form+"]", func(fields map[string]any) error {
@@ -82,7 +82,7 @@ func parseCertificate(fields map[string]any) (CertificateEntry, error) {
 	return e, errors.Join(errs...)
 }
 
-// certificatesText is the entries in YAML's flow form, which can be set again.
+// certificatesText formats the entries in YAML's flow form, which parseCertificates accepts.
 func certificatesText(entries []CertificateEntry) string {
 	if len(entries) == 0 {
 		return ""

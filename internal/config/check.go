@@ -10,8 +10,7 @@ import (
 // maxStreams bounds the connections that a gateway keeps to the log.
 const maxStreams = 256
 
-// check finds what is wrong between keys. found are the problems so far: a key
-// that is among them is not judged again.
+// check finds conflicts between keys. It skips the keys that already have a problem in found.
 func (c *Config) check(found Problems) Problems {
 	var ps Problems
 	bad := found.about
@@ -72,13 +71,12 @@ func (c *Config) check(found Problems) Problems {
 			}
 		}
 	}
-	return append(ps, c.checkWiring(found)...)
+	return append(ps, c.checkTopology(found)...)
 }
 
-// checkWiring finds what is wrong with topics and routes. Where some could not
-// be read, the others are judged all the same: their numbers are those of the
-// list.
-func (c *Config) checkWiring(found Problems) (ps Problems) {
+// checkTopology validates topics and routes. It also checks lists with entries that failed to
+// parse; those entries keep their place, so the reported indexes are right.
+func (c *Config) checkTopology(found Problems) (ps Problems) {
 	add := func(key string, fs []topology.Fault) {
 		for _, f := range fs {
 			if path := key + f.Path; !found.about(path) {
@@ -92,8 +90,7 @@ func (c *Config) checkWiring(found Problems) (ps Problems) {
 	return ps
 }
 
-// checkTLS finds what is missing for TLS, and what would have no effect
-// without it.
+// checkTLS finds TLS and URL settings that are incomplete or depend on an unset key.
 func (c *Config) checkTLS(add func(key, format string, args ...any)) {
 	if (c.TLS.CertFile == "") != (c.TLS.KeyFile == "") {
 		missing := map[bool]string{true: "tls.cert_file", false: "tls.key_file"}[c.TLS.CertFile == ""]
@@ -113,7 +110,7 @@ func (c *Config) checkTLS(add func(key, format string, args ...any)) {
 	}
 }
 
-// isEmpty reports whether a key that must be set is not.
+// isEmpty reports whether a string or list key has no value.
 func (c *Config) isEmpty(k *Key) bool {
 	switch v := k.field(c).(type) {
 	case *string:

@@ -6,7 +6,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/topology"
 )
 
-// Mode is the way in which the gateway runs.
+// Mode selects the gateway's backends.
 type Mode string
 
 const (
@@ -19,8 +19,8 @@ const (
 // Size is a number of bytes.
 type Size int64
 
-// Config is a checked configuration. It is made by [Load] and not changed
-// afterwards; the zero value is not usable.
+// Config is a validated configuration. [Load] creates it, and it is read-only afterwards. The zero
+// value is not usable.
 type Config struct {
 	Mode Mode
 
@@ -29,7 +29,7 @@ type Config struct {
 	ListenHost string
 	InstanceID string
 	HTTP       struct {
-		// Origins are those whose pages may call, besides its own.
+		// Origins are the CORS origins allowed in addition to the gateway's own.
 		Origins []Origin
 		// PublicURL is empty for the listener's own address.
 		PublicURL   string
@@ -37,7 +37,7 @@ type Config struct {
 	}
 	DataDir string
 
-	// The URLs hold their passwords, also those from files.
+	// The URLs include their passwords, also those read from files.
 	Postgres struct {
 		URL, PasswordFile string
 		// DirectURL is empty unless URL names a transaction pooler.
@@ -89,8 +89,8 @@ type Config struct {
 		// Messages and Bytes are per identity and second, 0 for no limit.
 		Messages int64
 		Bytes    Size
-		// Credential and Workspace are -1 where they follow from those; see
-		// [Config.CredentialRate] and [Config.WorkspaceRate].
+		// Credential and Workspace are -1 for "auto"; see [Config.CredentialRate] and
+		// [Config.WorkspaceRate].
 		Credential, Workspace struct {
 			Messages int64
 			Bytes    Size
@@ -108,7 +108,7 @@ type Config struct {
 		RequestBytes         Size
 	}
 	KV struct {
-		// CheckpointTTL is 0 for checkpoints without an end.
+		// CheckpointTTL is 0 for no expiry.
 		CheckpointTTL time.Duration
 	}
 	Admission struct {
@@ -118,9 +118,9 @@ type Config struct {
 	Streams struct {
 		Partitions int64
 		Placement  []Placement
-		// SegmentBytes is the unit in which retention removes.
+		// SegmentBytes is the unit that retention removes.
 		SegmentBytes Size
-		// RecentBytes is per stream, in memory.
+		// RecentBytes is the size of each stream's in-memory cache.
 		RecentBytes Size
 		Retention   struct {
 			// MaxAge and MaxBytes are per stream, 0 for no limit.
@@ -166,7 +166,7 @@ type Config struct {
 		}
 	}
 	Tracing struct {
-		// Endpoint is empty if nothing is traced.
+		// Endpoint is empty if the key is not set.
 		Endpoint string
 		OneIn    int64
 	}
@@ -208,16 +208,16 @@ type Config struct {
 // Names is a list of keywords.
 type Names []string
 
-// KeyFile is one file with a key for credentials.
+// KeyFile is a file with a key that verifies tokens.
 type KeyFile struct {
 	Path string
-	// Alg is "HS256" if the operator said that the file is a secret, "PS256"
-	// for an RSA key with that padding, else "": the file's name and content tell.
+	// Alg is "HS256" for a file declared as a secret, and "PS256" for an RSA key with PSS padding.
+	// If it is empty, the file's name and content determine the algorithm.
 	Alg string
 }
 
-// Placement gives the addresses that it matches a stream of their own: one
-// Address, or all with a Prefix, or those with a Prefix in a Workspace.
+// Placement gives the matching addresses a dedicated stream. It matches one Address, all addresses
+// with a Prefix, or those with a Prefix in a Workspace.
 type Placement struct {
 	Address           string
 	Prefix, Workspace string

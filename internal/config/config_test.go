@@ -15,7 +15,7 @@ import (
 
 var update = flag.Bool("update", false, "rewrite the documentation page")
 
-// required is the least environment with which serve can start.
+// required is the minimal environment for serve.
 var required = []string{
 	"AETHER_POSTGRES_URL=postgres://u:pw-hidden@db/aether",
 	"AETHER_RABBITMQ_STREAM_URL=rabbitmq-stream://u:pw-hidden@mq:5552/%2f",
@@ -97,7 +97,7 @@ func TestLaterLayersWin(t *testing.T) {
 	}
 }
 
-// Every variable that scripts rely on by name.
+// Scripts depend on the names of these variables.
 func TestEnvironmentNames(t *testing.T) {
 	t.Parallel()
 	env := map[string]string{
@@ -261,8 +261,7 @@ streams:
 	}
 }
 
-// A password must not be shown, least of all when something is wrong with the
-// URL that holds it.
+// A password never appears in the output, even in the error for an invalid URL.
 func TestPasswordsAreNotShown(t *testing.T) {
 	t.Parallel()
 	for _, url := range []string{
@@ -318,7 +317,7 @@ func TestNotes(t *testing.T) {
 	}
 }
 
-// What print shows can be set again and gives the same.
+// Printed values can be set again and yield the same configuration.
 func TestPrintedValuesCanBeSet(t *testing.T) {
 	t.Parallel()
 	file := writeFile(t, "streams: {placement: [{prefix: metric}, {address: 'ag::w::i::s'}, {prefix: ag, workspace: 'w'}]}\njwt: {key_file: [a.hs256, 'HS256:b']}\n")
@@ -350,7 +349,7 @@ func TestTable(t *testing.T) {
 	}
 	for _, k := range Keys() {
 		if k.Doc == "" || !strings.HasSuffix(k.Doc, ".") {
-			t.Errorf("%s: the text is no sentence", k.Name)
+			t.Errorf("%s: the description is not a sentence", k.Name)
 		}
 		if isSection(k.Name) {
 			t.Errorf("%s is a section and a value", k.Name)

@@ -1,8 +1,8 @@
-// Package config reads what an operator has set: a YAML file, the environment
-// and flags, each overriding the one before it, into one checked [Config].
+// Package config merges a YAML file, the environment and flags, in rising precedence, into one
+// validated [Config].
 //
-// One table, [Keys], names every key with its type, default, range and meaning;
-// parsing, printing, the documentation page and the checks all follow from it.
-// The package opens no connection and starts nothing. It refuses unknown keys
-// and values out of range, and reports every problem it finds, not the first.
+// One table, [Keys], lists every key with its type, default, range and meaning. Parsing, printing,
+// validation and the documentation page all derive from it. The package opens no connection and
+// starts nothing. It rejects unknown keys and values out of range, and reports all problems at
+// once.
 package config

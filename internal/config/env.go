@@ -19,13 +19,13 @@ var clientEnv = []string{
 // toolEnv matches the variables of docker-compose.yml and of the tests.
 var toolEnv = regexp.MustCompile(`^AETHER_(VERSION|VECTORS|TEST_.+)$`)
 
-// clusterEnv matches what Kubernetes sets in every pod for a service that is
-// itself called aether or aether-something.
+// clusterEnv matches the variables that Kubernetes sets in every pod for a service named aether or
+// aether-*.
 var clusterEnv = regexp.MustCompile(`^AETHER_(.*_)?(SERVICE_HOST|SERVICE_PORT(_[A-Z0-9_]+)?|PORT(_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)?)$`)
 
 func envLayer(o Options) (layer, Problems) {
 	l, ps := layer{}, Problems(nil)
-	for _, entry := range o.Environ { // the last of two counts, as in a shell
+	for _, entry := range o.Environ { // the last duplicate wins, as in a shell
 		name, value, ok := strings.Cut(entry, "=")
 		if !ok || !strings.HasPrefix(name, envPrefix) {
 			continue
@@ -33,7 +33,7 @@ func envLayer(o Options) (layer, Problems) {
 		k := byEnv[name]
 		switch {
 		case k != nil && input.Unquote(value) == "":
-			// An empty variable is what scripts pass for "not set".
+			// Scripts pass an empty variable for "not set".
 		case k != nil:
 			l[k.Name] = sourced{value: value, source: Source{Kind: FromEnvironment, Name: name}}
 		case slices.Contains(clientEnv, name) || toolEnv.MatchString(name) || clusterEnv.MatchString(name):

@@ -15,7 +15,7 @@ import (
 // maxEntries bounds the entries of a list of topics or routes.
 const maxEntries = 10_000
 
-// faults is the error of a value in which several options are wrong.
+// faults is an error that lists every invalid option of a value.
 type faults []topology.Fault
 
 func (fs faults) Error() string {
@@ -26,21 +26,21 @@ func (fs faults) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// fields reads the options of one entry, or of a section in it, and notes all
-// that is wrong by its path.
+// fields reads the options of one entry, or of a section in it, and records each fault with its
+// path.
 type fields struct {
 	path   string
 	values map[string]any
 	known  []string
 	faults *faults
-	// given gets what was set, by its path below the entry; below is this
-	// section's.
+	// given collects the options that are set, by their path within the entry. below is this
+	// section's prefix in such a path.
 	given map[string]bool
 	below string
 }
 
-// entries calls take for each entry of a YAML list, or of text in YAML's flow
-// form; example is such a list.
+// entries calls take for each entry of a YAML list, or of text in YAML's flow form. Errors quote
+// example as a valid list.
 func entries(raw any, example string, take func(*fields)) faults {
 	var fs faults
 	fault := func(path string, format string, args ...any) {
@@ -56,7 +56,7 @@ func entries(raw any, example string, take func(*fields)) faults {
 	items, ok := raw.([]any)
 	switch {
 	case !ok:
-		fault("", "is %s; expected a list such as %s", shown(raw), example)
+		fault("", "is %s; expected a list such as %s", describe(raw), example)
 		return fs
 	case len(items) > maxEntries:
 		fault("", "has %d entries; the limit is %d", len(items), maxEntries)
@@ -66,7 +66,7 @@ func entries(raw any, example string, take func(*fields)) faults {
 		path := "[" + strconv.Itoa(i) + "]"
 		values, ok := item.(map[string]any)
 		if !ok {
-			fault(path, "is %s; expected a mapping of options, such as %s", shown(item), example)
+			fault(path, "is %s; expected a mapping of options, such as %s", describe(item), example)
 			continue
 		}
 		f := &fields{path: path, values: values, faults: &fs, given: map[string]bool{}}
@@ -76,8 +76,8 @@ func entries(raw any, example string, take func(*fields)) faults {
 	return fs
 }
 
-// shown is a value as a problem quotes it.
-func shown(v any) string {
+// describe formats a value for an error message.
+func describe(v any) string {
 	switch v := v.(type) {
 	case string:
 		return strconv.Quote(printable(v))
@@ -106,7 +106,7 @@ func (f *fields) get(name string) (v any, ok bool) {
 	return v, true
 }
 
-// end notes the options that there are not.
+// end records a fault for each option that was not read, and so is unknown.
 func (f *fields) end() {
 	for _, name := range slices.Sorted(maps.Keys(f.values)) {
 		if slices.Contains(f.known, name) {
@@ -116,7 +116,7 @@ func (f *fields) end() {
 		if near := suggest(name, f.known); near != "" {
 			text += "; did you mean " + near + "?"
 		}
-		f.fault(printable(name), topology.UnknownField, "is set to %s, but %s; expected one of %s", shown(f.values[name]), text, strings.Join(f.known, ", "))
+		f.fault(printable(name), topology.UnknownField, "is set to %s, but %s; expected one of %s", describe(f.values[name]), text, strings.Join(f.known, ", "))
 	}
 }
 
@@ -127,7 +127,7 @@ func (f *fields) text(name, accepted string) (string, bool) {
 	}
 	s, ok := written(v)
 	if !ok {
-		f.fault(name, topology.WrongType, "is %s; expected %s", shown(v), accepted)
+		f.fault(name, topology.WrongType, "is %s; expected %s", describe(v), accepted)
 	}
 	return s, ok
 }
@@ -138,7 +138,7 @@ func written(v any) (string, bool) {
 	return s, err == nil
 }
 
-// oneOf sets to, if the option is set, to one of the accepted values.
+// oneOf stores a keyword option in to, if it is set and is one of the accepted values.
 func oneOf[T ~string](f *fields, name string, to *T, accepted ...T) {
 	words := make([]string, len(accepted))
 	for i, a := range accepted {
@@ -151,13 +151,13 @@ func oneOf[T ~string](f *fields, name string, to *T, accepted ...T) {
 	case isLiteral:
 		f.fault(name, topology.WrongType, "is %s; expected %s", s, list)
 	case !slices.Contains(accepted, T(Keyword(s))):
-		f.fault(name, topology.UnknownValue, "is %s; expected one of %s", shown(s), list)
+		f.fault(name, topology.UnknownValue, "is %s; expected one of %s", describe(s), list)
 	default:
 		*to = T(Keyword(s))
 	}
 }
 
-// whole returns a value that is a whole number.
+// whole converts a value to an integer, if it is one.
 func whole(v any) (int64, bool) {
 	switch v := typed(v).(type) {
 	case string: // quoted, or from a variable
@@ -184,7 +184,7 @@ func (f *fields) count(name string, to *int) {
 	}
 	n, ok := whole(v)
 	if !ok {
-		f.fault(name, topology.WrongType, "is %s; expected a number of messages", shown(v))
+		f.fault(name, topology.WrongType, "is %s; expected a number of messages", describe(v))
 		return
 	}
 	*to = int(n)
@@ -197,7 +197,7 @@ func (f *fields) duration(name string, to *time.Duration) {
 	}
 	d, err := ParseDuration(s)
 	if err != nil {
-		f.fault(name, topology.WrongType, "is %s; expected a duration such as 30s", shown(f.values[name]))
+		f.fault(name, topology.WrongType, "is %s; expected a duration such as 30s", describe(f.values[name]))
 		return
 	}
 	*to = d
@@ -215,7 +215,7 @@ func (f *fields) size(name string, to *int64) {
 	s, _ := v.(string)
 	size, err := ParseSize(s)
 	if err != nil {
-		f.fault(name, topology.WrongType, "is %s; expected a size such as 4MiB", shown(v))
+		f.fault(name, topology.WrongType, "is %s; expected a size such as 4MiB", describe(v))
 		return
 	}
 	*to = int64(size)
@@ -229,14 +229,14 @@ func (f *fields) flag(name string, to *bool) {
 	s, _ := written(v)
 	b, err := parseBool(s)
 	if err != nil {
-		f.fault(name, topology.WrongType, "is %s; expected true or false", shown(v))
+		f.fault(name, topology.WrongType, "is %s; expected true or false", describe(v))
 		return
 	}
 	*to = b
 }
 
-// section reads an option that has options below it; it is nil if it is not set,
-// or is none.
+// section returns a reader for nested options. It returns nil if the option is not set or is not a
+// mapping.
 func (f *fields) section(name, accepted string) *fields {
 	v, ok := f.get(name)
 	if !ok {
@@ -244,13 +244,13 @@ func (f *fields) section(name, accepted string) *fields {
 	}
 	values, ok := v.(map[string]any)
 	if !ok {
-		f.fault(name, topology.WrongType, "is %s; expected nested options: %s", shown(v), accepted)
+		f.fault(name, topology.WrongType, "is %s; expected nested options: %s", describe(v), accepted)
 		return nil
 	}
 	return &fields{path: f.path + "." + name, values: values, faults: f.faults, given: f.given, below: f.below + name + "."}
 }
 
-// list reads several texts, or one.
+// list reads a list of strings, or a single string.
 func (f *fields) list(name, accepted string) []string {
 	v, ok := f.get(name)
 	if !ok {
@@ -267,7 +267,7 @@ func (f *fields) list(name, accepted string) []string {
 		texts = append(texts, s)
 	}
 	if !ok {
-		f.fault(name, topology.WrongType, "is %s; expected %s", shown(v), accepted)
+		f.fault(name, topology.WrongType, "is %s; expected %s", describe(v), accepted)
 		return nil
 	}
 	return texts

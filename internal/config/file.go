@@ -13,7 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/input"
 )
 
-// maxFile bounds a configuration file; a larger one is surely something else.
+// maxFile bounds a configuration file. A larger file is probably the wrong one.
 const maxFile = 1 << 20
 
 func fileLayer(o Options) (layer, Problems) {
@@ -82,8 +82,8 @@ func (f *fileKeys) key(key string, p pair) {
 		// A section whose keys are all commented out sets nothing.
 	case byName[key] == nil && isSection(key):
 		problem(key, "is a section; set the keys below it")
-	case byName[key] == nil && above(key) != nil && above(key).example() != "":
-		if k := above(key); !f.problems.about(k.Name) {
+	case byName[key] == nil && enclosingKey(key) != nil && enclosingKey(key).example() != "":
+		if k := enclosingKey(key); !f.problems.about(k.Name) {
 			problem(k.Name, "has nested keys; expected a list such as "+k.example())
 		}
 	case byName[key] == nil && byName[parent(key)] != nil:
@@ -112,9 +112,8 @@ func parent(key string) string {
 	return ""
 }
 
-// above is the key below which something was set that is no key, nil if there is
-// none.
-func above(key string) *Key {
+// enclosingKey returns the nearest known key that is a parent of the unknown key, or nil.
+func enclosingKey(key string) *Key {
 	for p := parent(key); p != ""; p = parent(p) {
 		if k := byName[p]; k != nil {
 			return k

@@ -8,8 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/topology"
 )
 
-// FuzzFile: whatever a file holds, reading it ends, with a configuration or
-// with Problems that are one line each.
+// FuzzFile checks that any file yields a configuration, or Problems of one line each.
 func FuzzFile(f *testing.F) {
 	for _, s := range []string{
 		Example, "", "a", "[]", "streams:\n", "streams: {placement: [{prefix: ag}]}", "a: &a [*a]", "? {a: b}\n: c", "1: 2", "streams.partitions: 3",

@@ -35,19 +35,19 @@ type Key struct {
 	// Name is dotted: a.b.c is c in section b of section a.
 	Name string
 	Type Type
-	// Default is the default as text, in the form in which it could be set;
-	// DevDefault, if not "", is the default of dev.
+	// Default is the default, as text that the key accepts. DevDefault, if not empty, replaces it
+	// in dev mode.
 	Default, DevDefault string
-	// Min and Max bound numbers, sizes (bytes) and durations (nanoseconds),
-	// both inclusive; Max the bytes of a string, 0 for 80. ZeroOff lets 0 pass as "no limit".
+	// Min and Max are inclusive bounds for numbers, sizes (bytes) and durations (nanoseconds). For
+	// a string, Max is the length in bytes, and 0 means 80. ZeroOff also allows 0, as "no limit".
 	Min, Max int64
 	ZeroOff  bool
-	// Auto lets the word auto pass, which is stored as -1: the value follows
-	// from others.
+	// Auto allows the keyword auto, which is stored as -1. The value is then derived from other
+	// keys.
 	Auto bool
-	// Values lists what a string may be, empty for anything.
+	// Values lists the allowed strings. An empty list allows any.
 	Values []string
-	// Schemes lists what a URL may begin with.
+	// Schemes lists the allowed URL schemes.
 	Schemes []string
 	// PasswordOf names the key whose URL gets its password from the file that
 	// this key names.
@@ -58,7 +58,7 @@ type Key struct {
 	Required Mode
 	// Flag is the command-line flag that sets the key, "" for none.
 	Flag string
-	// Doc is what the key means: one or two sentences.
+	// Doc describes the key on the documentation page.
 	Doc string
 
 	field func(*Config) any
@@ -85,8 +85,7 @@ func (k *Key) DefaultIn(m Mode) string {
 // Secret reports whether values of the key may hold a password.
 func (k *Key) Secret() bool { return k.Type == TypeURL || k.Type == TypeURLs }
 
-// example is a value of a key that takes a list of several options each, "" for
-// other keys.
+// example returns a sample value for topics, routes and providers, and "" for other keys.
 func (k *Key) example() string {
 	switch k.Type {
 	case TypeTopics:

@@ -28,7 +28,7 @@ type Source struct {
 	Name string `json:"name,omitempty"`
 }
 
-// String is the source in words.
+// String names the layer and, if there is one, the file, variable or flag.
 func (s Source) String() string {
 	if s.Name == "" {
 		return string(s.Kind)
@@ -36,7 +36,7 @@ func (s Source) String() string {
 	return string(s.Kind) + " " + s.Name
 }
 
-// Options say what to read.
+// Options are the inputs of [Load].
 type Options struct {
 	Mode Mode
 	// File is the path of a YAML file, "" for none.
@@ -47,9 +47,8 @@ type Options struct {
 	Flags map[string]string
 }
 
-// Load reads and checks everything. The error is a [Problems] with all that is
-// wrong. The configuration is returned with it, as far as it could be read, so
-// that it can be shown.
+// Load reads and validates the configuration. The error is a [Problems] that lists every problem.
+// With an error, Load also returns the partial configuration, so that it can be printed.
 func Load(o Options) (*Config, error) {
 	r := reader{mode: o.Mode, env: o.Environ, settings: layer{}, warnings: markedNames(o.Environ)}
 	// Each layer is checked alone, so that a problem names its source.
@@ -78,7 +77,7 @@ func Load(o Options) (*Config, error) {
 	return c, problems.sorted()
 }
 
-// reader holds what the layers set, and what is wrong with them.
+// reader holds the merged settings of the layers, and their problems.
 type reader struct {
 	mode               Mode
 	env                input.Env
@@ -111,7 +110,7 @@ func (r *reader) build(former func(key string) bool) (*Config, Problems) {
 	return c, append(problems, c.check(problems)...)
 }
 
-// keyProblems are those of a key: one for each option in it that is wrong.
+// keyProblems converts a key's error to problems, one for each invalid option.
 func keyProblems(key string, source Source, err error) (ps Problems) {
 	var several faults
 	if !errors.As(err, &several) {
@@ -126,7 +125,7 @@ func keyProblems(key string, source Source, err error) (ps Problems) {
 // oneLine joins the lines of several errors.
 func oneLine(err error) string { return strings.ReplaceAll(err.Error(), "\n", "; ") }
 
-// layer is what one source sets: known keys only.
+// layer holds the settings of one source, by key. It contains only known keys.
 type layer map[string]sourced
 
 type sourced struct {
@@ -151,7 +150,7 @@ func flagLayer(o Options) (layer, Problems) {
 	return l, ps
 }
 
-// unknown is the problem of a key that does not exist.
+// unknown returns the problem for an unknown key, with a suggestion if one is close.
 func unknown(name string, source Source) Problem {
 	text := "unknown key"
 	if near := suggest(name, names); near != "" {
@@ -162,10 +161,10 @@ func unknown(name string, source Source) Problem {
 	return Problem{Key: printable(name), Source: source, Text: text}
 }
 
-// Source says where the value of a key came from.
+// Source returns the origin of a key's value.
 func (c *Config) Source(key string) Source { return c.sources[key] }
 
-// IsSet reports whether somebody has set the key, be it to its default.
+// IsSet reports whether a file, variable or flag sets the key, even to its default.
 func (c *Config) IsSet(key string) bool {
 	s, ok := c.sources[key]
 	return ok && s.Kind != FromDefault

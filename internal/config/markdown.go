@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Markdown is the documentation page of all keys.
+// Markdown returns the documentation page of all keys.
 func Markdown() string {
 	var b strings.Builder
 	b.WriteString("# Configuration\n\n" +
@@ -31,7 +31,7 @@ func Markdown() string {
 	return b.String()
 }
 
-// reading says how files and values are read.
+// reading is the page's section on how files and values are read.
 var reading = strings.ReplaceAll(`
 ## Files and values
 
@@ -61,7 +61,7 @@ The first release read some of this input differently. Where a deployment depend
 | a value that is valid only in its former reading | that reading |
 `, "´", "`")
 
-// bounds are those of the protocol, which no key changes.
+// bounds is the page's section on the protocol's fixed limits.
 const bounds = `
 ## Fixed limits
 

@@ -7,11 +7,10 @@ import (
 	"strings"
 )
 
-// Origin is that of pages which may call the gateway, as browsers write it:
-// https://app.example.com, with the port if it is not the usual one.
+// Origin is a CORS origin in the form that browsers send: https://app.example.com, with a port only
+// if it is not the scheme's default.
 type Origin string
 
-// maxOrigins bounds how many there may be.
 const maxOrigins = 256
 
 // parseOrigins checks a list of origins.
@@ -27,7 +26,7 @@ func parseOrigins(raw any) ([]Origin, error) {
 	for i, item := range items {
 		o, err := parseOrigin(item)
 		if err != nil {
-			return nil, at(i, len(items), err)
+			return nil, itemError(i, len(items), err)
 		}
 		origins = append(origins, o)
 	}
@@ -40,7 +39,7 @@ func parseOrigin(text string) (Origin, error) {
 	switch {
 	case strings.Contains(text, "*"):
 		return "", errors.New("patterns are not supported: list each origin; " + form)
-	case err != nil || u.User != nil: // it is not shown: it may hold a password
+	case err != nil || u.User != nil: // do not quote it: it may contain a password
 		return "", errors.New("is not an origin; " + form)
 	case u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || u.Opaque != "":
 		return "", fmt.Errorf("%q is not an origin; %s", printable(text), form)
@@ -48,7 +47,7 @@ func parseOrigin(text string) (Origin, error) {
 		return "", fmt.Errorf("%q has more than scheme and host; %s", printable(text), form)
 	}
 	host := strings.ToLower(u.Host)
-	// Browsers leave the usual port away.
+	// Browsers omit the default port.
 	if port := u.Port(); u.Scheme == "https" && port == "443" || u.Scheme == "http" && port == "80" {
 		host = strings.TrimSuffix(host, ":"+port)
 	}

@@ -12,13 +12,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/input"
 )
 
-// maxPassword bounds a file that holds a password; a larger one is surely
-// something else.
+// maxPassword bounds a password file. A larger file is probably the wrong one.
 const maxPassword = 4096
 
-// readPasswords puts passwords that are kept in files into the URLs that they
-// are for. found are the problems so far: a key that is among them is left
-// alone.
+// readPasswords inserts the passwords from password files into their URLs. It skips the keys that
+// already have a problem in found.
 func (c *Config) readPasswords(found Problems) Problems {
 	var ps Problems
 	for i := range table {
@@ -32,7 +30,7 @@ func (c *Config) readPasswords(found Problems) Problems {
 		}
 		target := byName[k.PasswordOf]
 		if c.isEmpty(target) {
-			if target.Required != c.Mode { // else that is what is said
+			if target.Required != c.Mode { // otherwise check reports the missing URL
 				ps = append(ps, Problem{Key: k.Name, Source: c.sources[k.Name], Text: "is set, but " + target.Name + " is not"})
 			}
 			continue
@@ -107,7 +105,7 @@ func checkPassword(password string) error {
 	return nil
 }
 
-// setPassword gives a URL, or each of several, a password.
+// setPassword inserts a password into a URL, or into each URL of a list.
 func setPassword(k *Key, field any, password string) error {
 	list := []*string{}
 	switch v := field.(type) {
@@ -119,7 +117,7 @@ func setPassword(k *Key, field any, password string) error {
 		}
 	}
 	for _, text := range list {
-		u, err := ParseURL(*text) // it has been parsed before
+		u, err := ParseURL(*text) // assign has already validated it
 		if err != nil {
 			return errors.New(k.Name + " is not a URL")
 		}
@@ -127,7 +125,7 @@ func setPassword(k *Key, field any, password string) error {
 			return fmt.Errorf("is set, but %s also contains a password: set only one", k.Name)
 		}
 		name := u.User.Username()
-		if name == "" && k.Schemes[0] != schemeRedis { // Redis has a user without a name
+		if name == "" && k.Schemes[0] != schemeRedis { // Redis has a default user
 			return fmt.Errorf("is set, but %s has no user name", k.Name)
 		}
 		u.User = url.UserPassword(name, password)

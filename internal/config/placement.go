@@ -60,8 +60,8 @@ func isPrefix(s string) bool {
 	return slices.ContainsFunc(address.Prefixes(), func(p address.Prefix) bool { return p.String() == s })
 }
 
-// Match is what the rule matches: one whole address, or every address that
-// begins with a text. One of the two is "".
+// Match returns what the rule matches: an exact address, or the beginning of addresses. The other
+// result is empty.
 func (p Placement) Match() (equals, begins string) {
 	switch {
 	case p.Address != "":
@@ -75,7 +75,7 @@ func (p Placement) Match() (equals, begins string) {
 	}
 }
 
-// wholeWorkspace reports whether a workspace has one address with the prefix.
+// wholeWorkspace reports whether each workspace has exactly one address with the prefix.
 func wholeWorkspace(prefix string) bool {
 	switch prefix {
 	case "ga", "gu", "pg", "event":
@@ -92,8 +92,7 @@ func hasWorkspaceFirst(prefix string) bool {
 	return wholeWorkspace(prefix)
 }
 
-// covers reports whether every address that later matches is matched by p, so
-// that later would never be used.
+// covers reports whether p matches every address that later matches, which makes later unreachable.
 func (p Placement) covers(later Placement) bool {
 	equals, begins := p.Match()
 	laterEquals, laterBegins := later.Match()

@@ -9,15 +9,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/topology"
 )
 
-// Entry is one key with its value, ready to be shown.
+// Entry is one key and its value, for printing.
 type Entry struct {
 	Key string `json:"key"`
-	// Value is the value as text, with passwords replaced.
+	// Value is the value as text, with passwords redacted.
 	Value  string `json:"value"`
 	Source Source `json:"source"`
 }
 
-// Entries lists every key of the mode with its value. Nothing in it is secret.
+// Entries lists every key of the mode with its value. The result contains no secrets.
 func (c *Config) Entries() []Entry {
 	entries := make([]Entry, 0, len(table))
 	for i := range table {
@@ -30,7 +30,7 @@ func (c *Config) Entries() []Entry {
 	return entries
 }
 
-// text is the value of a key as it may be shown.
+// text formats the value of a key, with passwords redacted.
 func (c *Config) text(k *Key) string {
 	switch v := k.field(c).(type) {
 	case *string:
@@ -88,7 +88,7 @@ func (c *Config) text(k *Key) string {
 	return ""
 }
 
-// placementText is the rules in YAML's flow form, which can be set again.
+// placementText formats the rules in YAML's flow form, which parsePlacement accepts.
 func placementText(rules []Placement) string {
 	if len(rules) == 0 {
 		return ""

@@ -6,18 +6,18 @@ import (
 	"strings"
 )
 
-// Problem is one thing that is wrong, or, as a note, worth knowing.
+// Problem is an error, a warning or a note about the configuration.
 type Problem struct {
-	// Key is the key's dotted name, or what was taken for one; "" if the
-	// problem is not of one key.
+	// Key is the dotted name of the key, which may be unknown. It is empty if the problem concerns
+	// no single key.
 	Key string `json:"key"`
-	// Source says where the value came from.
+	// Source is the origin of the value.
 	Source Source `json:"source"`
 	// Text says what is wrong and what is accepted. It holds no secret.
 	Text string `json:"text"`
 }
 
-// String is the problem as one line.
+// String formats the problem as one line.
 func (p Problem) String() string {
 	var b strings.Builder
 	if p.Key != "" {
@@ -31,8 +31,7 @@ func (p Problem) String() string {
 	return b.String()
 }
 
-// Problems is every problem of a configuration. It is an error with one line
-// for each.
+// Problems is a list of problems. As an error, it has one line for each.
 type Problems []Problem
 
 // Error implements error.
@@ -44,12 +43,12 @@ func (ps Problems) Error() string {
 	return strings.Join(lines, "\n")
 }
 
-// about reports whether one of the problems is of a key.
+// about reports whether a problem concerns the key.
 func (ps Problems) about(key string) bool {
 	return slices.ContainsFunc(ps, func(p Problem) bool { return p.Key == key })
 }
 
-// within reports whether one of the problems is of a key or of one of its entries.
+// within reports whether a problem concerns the key or one of its entries.
 func (ps Problems) within(key string) bool {
 	return slices.ContainsFunc(ps, func(p Problem) bool { return p.Key == key || strings.HasPrefix(p.Key, key+"[") })
 }
@@ -59,13 +58,12 @@ func (ps Problems) sorted() Problems {
 	return ps
 }
 
-// suggest returns the name that is nearest to what was written, "" if none is
-// near.
+// suggest returns the name that is closest to written, or "" if none is close.
 func suggest(written string, names []string) string {
 	best, bestCost := "", len(written)/3+2
 	for _, name := range names {
 		cost := distance(written, name)
-		// The right last part below a wrong section is near, too.
+		// The right key in the wrong section also counts as close.
 		if last := lastPart(name); cost > 1 && last == lastPart(written) && strings.Contains(written, ".") {
 			cost = min(cost, 2)
 		}

@@ -148,7 +148,7 @@ func (f *fields) conditions(name string) map[string][]string {
 	conditions := map[string][]string{}
 	for _, claim := range slices.Sorted(maps.Keys(section.values)) {
 		if printable(claim) != claim && len(claim) <= 80 || len(claim) > maxName {
-			f.fault(name, topology.UnknownValue, "has %s; expected the name of a claim", shown(claim))
+			f.fault(name, topology.UnknownValue, "has %s; expected the name of a claim", describe(claim))
 			continue
 		}
 		conditions[claim] = section.list(claim, "a value or a list of values")
@@ -191,7 +191,7 @@ func (c *Config) checkProviders(add func(key, format string, args ...any)) {
 	}
 }
 
-// providersText is the providers in YAML's flow form, which can be set again.
+// providersText formats the providers in YAML's flow form, which parseProviders accepts.
 func providersText(providers []Provider) string {
 	if len(providers) == 0 {
 		return ""

@@ -1,7 +1,6 @@
 package config
 
-// workspaceFactor is how many identities at their full rate make the rate of a
-// workspace, if nobody has set one.
+// workspaceFactor is the default rate of a workspace, as a multiple of an identity's rate.
 const workspaceFactor = 20
 
 // CredentialRate is how much all identities of one credential may send per second; 0
@@ -9,22 +8,23 @@ const workspaceFactor = 20
 // rate.
 func (c *Config) CredentialRate() (messages int64, bytes Size) {
 	messages, bytes = c.WorkspaceRate()
-	return follow(c.Rate.Credential.Messages, messages, 1), follow(c.Rate.Credential.Bytes, bytes, 1)
+	return orDerived(c.Rate.Credential.Messages, messages, 1), orDerived(c.Rate.Credential.Bytes, bytes, 1)
 }
 
 // UserRate is how much all windows of one user may send per second; 0 is no limit. The
 // default is the rate of one identity.
 func (c *Config) UserRate() (messages int64, bytes Size) {
-	return follow(c.Rate.Credential.Messages, c.Rate.Messages, 1), follow(c.Rate.Credential.Bytes, c.Rate.Bytes, 1)
+	return orDerived(c.Rate.Credential.Messages, c.Rate.Messages, 1), orDerived(c.Rate.Credential.Bytes, c.Rate.Bytes, 1)
 }
 
 // WorkspaceRate is how much may be sent in one workspace per second; 0 is no
 // limit.
 func (c *Config) WorkspaceRate() (messages int64, bytes Size) {
-	return follow(c.Rate.Workspace.Messages, c.Rate.Messages, workspaceFactor), follow(c.Rate.Workspace.Bytes, c.Rate.Bytes, workspaceFactor)
+	return orDerived(c.Rate.Workspace.Messages, c.Rate.Messages, workspaceFactor), orDerived(c.Rate.Workspace.Bytes, c.Rate.Bytes, workspaceFactor)
 }
 
-func follow[T int64 | Size](value, other T, factor T) T {
+// orDerived returns value, or other times factor if value is "auto".
+func orDerived[T int64 | Size](value, other T, factor T) T {
 	if value >= 0 {
 		return value
 	}

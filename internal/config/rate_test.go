@@ -5,9 +5,8 @@ import (
 	"testing"
 )
 
-// Rates that nobody has set follow those of an identity, so that 0 there takes
-// all limits away.
-func TestRatesFollow(t *testing.T) {
+// Unset rates derive from an identity's rate, so 0 there removes all limits.
+func TestUnsetRatesAreDerived(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		environ                    []string

@@ -32,7 +32,7 @@ func parseRoute(f *fields) topology.Route {
 	var r topology.Route
 	if s, ok := f.text("name", "a name of up to 128 bytes"); ok {
 		if s == "" || len(s) > maxRouteName || printable(s) != s && len(s) <= 80 || strings.TrimSpace(s) != s {
-			f.fault("name", topology.NameEmpty, "is %s; expected a name of up to %d bytes", shown(s), maxRouteName)
+			f.fault("name", topology.NameEmpty, "is %s; expected a name of up to %d bytes", describe(s), maxRouteName)
 		} else {
 			r.Name = s
 		}
@@ -40,7 +40,7 @@ func parseRoute(f *fields) topology.Route {
 	if s, ok := f.required("from", sourceForm); ok {
 		from, why := topology.ParseSource(s)
 		if why != "" {
-			f.fault("from", topology.UnknownValue, "%s %s; expected %s", shown(s), why, sourceForm)
+			f.fault("from", topology.UnknownValue, "%s %s; expected %s", describe(s), why, sourceForm)
 		}
 		r.From = from
 	}
@@ -49,14 +49,14 @@ func parseRoute(f *fields) topology.Route {
 	if s, ok := f.required("to", target); ok {
 		a, err := address.Parse(s)
 		if err != nil {
-			f.fault("to", topology.UnknownValue, "is %s: %v; expected %s", shown(s), err, target)
+			f.fault("to", topology.UnknownValue, "is %s: %v; expected %s", describe(s), err, target)
 		}
 		r.To = a
 	}
 	if s, ok := f.required("principal", service); ok {
 		a, err := address.Parse(s)
 		if err != nil || a.Prefix() != address.PrefixService {
-			f.fault("principal", topology.UnknownValue, "is %s; expected %s", shown(s), service)
+			f.fault("principal", topology.UnknownValue, "is %s; expected %s", describe(s), service)
 		} else {
 			r.Principal = a
 		}
@@ -64,7 +64,7 @@ func parseRoute(f *fields) topology.Route {
 	r.Workspaces = f.list("workspaces", "a list of workspaces, or \"*\"")
 	for _, ws := range r.Workspaces {
 		if err := address.ValidWorkspace(ws); err != nil && (ws != "*" || len(r.Workspaces) > 1) {
-			f.fault("workspaces", topology.UnknownValue, `has %s; expected workspace names, or only "*"`, shown(ws))
+			f.fault("workspaces", topology.UnknownValue, `has %s; expected workspace names, or only "*"`, describe(ws))
 			r.Workspaces = nil
 			break
 		}
@@ -78,7 +78,7 @@ func parseRoute(f *fields) topology.Route {
 	return r
 }
 
-// required is text that must be set.
+// required reads a string option and records a fault if it is not set.
 func (f *fields) required(name, accepted string) (string, bool) {
 	s, ok := f.text(name, accepted)
 	if !ok && f.values[name] == nil {
@@ -99,22 +99,22 @@ func parseFilter(f *fields) *subject.Pattern {
 	p, err := subject.Compile(grammar, s)
 	var broken *subject.Error
 	if errors.As(err, &broken) {
-		f.fault("filter", topology.UnknownValue, "is %s: in the grammar %s %v; expected a pattern such as order.*.created", shown(s), name, err)
+		f.fault("filter", topology.UnknownValue, "is %s: in the grammar %s %v; expected a pattern such as order.*.created", describe(s), name, err)
 		return nil
 	}
-	// It would be compared as text, and the route would forward nothing, in silence.
+	// The # would match only itself, and the route would silently forward nothing.
 	if slices.Contains(p.Segments(), subject.Segment{Text: "#"}) {
-		f.fault("filter", topology.UnknownValue, "is %s: in the grammar %s # is not a wildcard; expected a final # with grammar: segmented", shown(s), name)
+		f.fault("filter", topology.UnknownValue, "is %s: in the grammar %s # is not a wildcard; expected a final # with grammar: segmented", describe(s), name)
 		return nil
 	}
 	if slices.ContainsFunc(p.Segments(), func(s subject.Segment) bool { return strings.ContainsAny(s.Text, "*#") }) {
-		f.fault("filter", topology.UnknownValue, "is %s: a wildcard must be a whole segment; expected a * between dots, such as order.*.created", shown(s))
+		f.fault("filter", topology.UnknownValue, "is %s: a wildcard must be a whole segment; expected a * between dots, such as order.*.created", describe(s))
 		return nil
 	}
 	return p
 }
 
-// filterNotes says where a filter looks as if more was meant.
+// filterNotes returns a note for each strict filter that was probably meant to match a subtree.
 func filterNotes(routes []topology.Route, source Source) (notes Problems) {
 	for i := range routes {
 		if p := routes[i].Filter; p != nil && p.MeantAsSubtree() {
@@ -125,7 +125,7 @@ func filterNotes(routes []topology.Route, source Source) (notes Problems) {
 	return notes
 }
 
-// routesText is the routes in YAML's flow form, which can be set again.
+// routesText formats the routes in YAML's flow form, which parseRoutes accepts.
 func routesText(routes []topology.Route) string {
 	if len(routes) == 0 {
 		return ""

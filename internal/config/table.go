@@ -2,10 +2,10 @@ package config
 
 import "time"
 
-// maxName bounds what other servers call themselves, which may be a URL.
+// maxName bounds names that other servers choose, such as an issuer's URL.
 const maxName = 512
 
-// table is the one list of keys.
+// table defines every configuration key.
 var table = []Key{
 	{
 		Name: "grpc_addr", Type: TypeListen, Default: "127.0.0.1:50051", Flag: "--grpc-addr",

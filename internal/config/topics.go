@@ -45,7 +45,7 @@ func parseTopic(f *fields) topology.Topic {
 		r.duration("max_age", &t.MaxAge)
 		if v, ok := r.values["max_bytes"]; ok {
 			delete(r.values, "max_bytes")
-			r.fault("max_bytes", topology.NotCapable, "is set to %s, but addresses share streams; use max_age here, limits.stored_bytes_per_workspace or streams.retention.max_bytes", shown(v))
+			r.fault("max_bytes", topology.NotCapable, "is set to %s, but addresses share streams; use max_age here, limits.stored_bytes_per_workspace or streams.retention.max_bytes", describe(v))
 		}
 		r.end()
 	}
@@ -59,15 +59,15 @@ func parseTopic(f *fields) topology.Topic {
 	return t
 }
 
-// parseScope reads of which addresses an entry is.
+// parseScope reads the options that select a topic's addresses.
 func parseScope(f *fields, t *topology.Topic) {
 	if s, ok := f.text("address", "an address"); ok {
 		a, err := address.Parse(s)
 		switch {
 		case strings.TrimSpace(s) == "":
-			f.fault("address", topology.NameEmpty, "is %s; expected an address such as ga::acme", shown(s))
+			f.fault("address", topology.NameEmpty, "is %s; expected an address such as ga::acme", describe(s))
 		case err != nil:
-			f.fault("address", topology.UnknownValue, "is %s: %v; expected an address such as ga::acme", shown(s), err)
+			f.fault("address", topology.UnknownValue, "is %s: %v; expected an address such as ga::acme", describe(s), err)
 		default:
 			t.Address = a
 		}
@@ -79,18 +79,18 @@ func parseScope(f *fields, t *topology.Topic) {
 			}
 		}
 		if t.Prefix == 0 {
-			f.fault("prefix", topology.UnknownValue, "is %s; expected one of %s", shown(s), prefixList())
+			f.fault("prefix", topology.UnknownValue, "is %s; expected one of %s", describe(s), prefixList())
 		}
 	}
 	if s, ok := f.text("workspace", "the name of a workspace"); ok {
 		if err := address.ValidWorkspace(s); err != nil {
-			f.fault("workspace", topology.UnknownValue, "is %s: %v; expected the name of a workspace", shown(s), err)
+			f.fault("workspace", topology.UnknownValue, "is %s: %v; expected the name of a workspace", describe(s), err)
 		} else {
 			t.Workspace = s
 		}
 	}
 	if !t.Address.IsZero() && (t.Prefix != 0 || t.Workspace != "") {
-		f.fault("address", topology.UnknownValue, "is %s together with a prefix or a workspace; expected only the address", shown(t.Address.String()))
+		f.fault("address", topology.UnknownValue, "is %s together with a prefix or a workspace; expected only the address", describe(t.Address.String()))
 		t.Prefix, t.Workspace = 0, ""
 	}
 }
@@ -103,8 +103,7 @@ func prefixList() string {
 	return strings.Join(names, ", ")
 }
 
-// parseCapacity reads how many messages may wait: one number for all, or those
-// of queues and rings.
+// parseCapacity reads the capacity in messages: one number, or separate ones for queues and rings.
 func parseCapacity(f *fields, s *topology.Settings) {
 	v, ok := f.get("capacity")
 	if !ok {
@@ -116,7 +115,7 @@ func parseCapacity(f *fields, s *topology.Settings) {
 	}
 	values, ok := v.(map[string]any)
 	if !ok {
-		f.fault("capacity", topology.WrongType, "is %s; expected a number of messages, or {queue: …, ring: …}", shown(v))
+		f.fault("capacity", topology.WrongType, "is %s; expected a number of messages, or {queue: …, ring: …}", describe(v))
 		return
 	}
 	delete(f.given, "capacity")
@@ -126,7 +125,7 @@ func parseCapacity(f *fields, s *topology.Settings) {
 	c.end()
 }
 
-// topicsText is the topics in YAML's flow form, which can be set again.
+// topicsText formats the topics in YAML's flow form, which parseTopics accepts.
 func topicsText(topics []topology.Topic) string {
 	if len(topics) == 0 {
 		return ""
@@ -167,7 +166,7 @@ func topicsText(topics []topology.Topic) string {
 	return "[" + strings.Join(list, ", ") + "]"
 }
 
-// retryText is the declared options of a topic's retry policy.
+// retryText formats the retry options that a topic declares.
 func retryText(t *topology.Topic) string {
 	var parts []string
 	for _, option := range [][2]string{
@@ -183,7 +182,7 @@ func retryText(t *topology.Topic) string {
 	return strings.Join(parts, ", ")
 }
 
-// quoted is a list of texts in YAML's flow form.
+// quoted formats strings as a list in YAML's flow form.
 func quoted(texts []string) string {
 	list := make([]string, len(texts))
 	for i, s := range texts {

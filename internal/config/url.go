@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// The schemes with rules of their own.
+// These schemes have additional checks.
 const (
 	schemePostgres = "postgres"
 	schemeRedis    = "redis"
@@ -134,8 +134,8 @@ func checkPostgres(u *url.URL) error {
 	return nil
 }
 
-// redisParameters are what a Redis URL may hold behind a question mark; others
-// of the client's are settled by the gateway.
+// redisParameters are the query parameters allowed in a Redis URL. The gateway sets the Redis
+// client's other options itself.
 var redisParameters = []string{"db", "skip_verify"}
 
 func checkRedis(u *url.URL) error {
@@ -159,7 +159,7 @@ func checkRedis(u *url.URL) error {
 	return nil
 }
 
-// urlForm is how a URL of the scheme is written.
+// urlForm returns the syntax of a scheme's URLs, for error messages.
 func urlForm(scheme string) string {
 	if scheme == schemeRedis {
 		return "redis://[USER:PASSWORD@]HOST:PORT[/DB]"
@@ -169,8 +169,7 @@ func urlForm(scheme string) string {
 
 const redacted = "***"
 
-// RedactURL returns the URL with everything secret in it replaced. What does
-// not parse is not shown at all.
+// RedactURL returns the URL with its secrets redacted. It hides an unparsable URL completely.
 func RedactURL(s string) string {
 	if s == "" {
 		return ""
@@ -189,7 +188,7 @@ func RedactURL(s string) string {
 	}
 	query := ""
 	if u.RawQuery != "" {
-		// A password may also be a parameter; which, only the driver knows.
+		// Any parameter may hold a password, so only the values of known ones are shown.
 		keys := make([]string, 0, 4)
 		for _, pair := range strings.Split(u.RawQuery, "&") {
 			k, v, _ := strings.Cut(pair, "=")

@@ -21,7 +21,7 @@ func TestURLs(t *testing.T) {
 	for _, tt := range []struct {
 		schemes []string
 		url     string
-		says    string // "" if it is good
+		says    string // "" if the URL is valid
 	}{
 		{redisSchemes, "redis://h", ""},
 		{redisSchemes, "redis://u:pw-hidden@h:6379/15", ""},
@@ -70,7 +70,7 @@ func TestURLs(t *testing.T) {
 	}
 }
 
-// A password may be kept in a file of its own, apart from the URL.
+// A password may be in its own file instead of the URL.
 func TestPasswordFiles(t *testing.T) {
 	t.Parallel()
 	file := func(content string) string {
@@ -107,7 +107,7 @@ func TestPasswordFiles(t *testing.T) {
 			t.Errorf("shown by print: %v", e)
 		}
 	}
-	// In dev the services are not used, and their passwords not read.
+	// dev uses no servers, and does not read their password files.
 	if _, err := Load(Options{Mode: Dev, Environ: []string{"AETHER_REDIS_URL=redis://h", "AETHER_REDIS_PASSWORD_FILE=/nowhere"}}); err != nil {
 		t.Error(err)
 	}
@@ -134,7 +134,7 @@ func TestPasswordFiles(t *testing.T) {
 	}
 }
 
-// FuzzURL: whatever is taken for a URL is one, and no refusal repeats it.
+// FuzzURL checks that every accepted URL parses, and that no error quotes the input.
 func FuzzURL(f *testing.F) {
 	for _, s := range []string{"redis://:hidden@h:1/0", "redis://a,b", "postgres://u:hidden@h/d?sslmode=x", "postgres:///d?host=h", "rabbitmq-stream://[::1]:5/%2f", "redis:h", "://", "redis://hidden@%"} {
 		f.Add(s)
@@ -144,7 +144,7 @@ func FuzzURL(f *testing.F) {
 			got, err := parseURL(s, schemes)
 			if err == nil {
 				if _, err := url.Parse(got); err != nil {
-					t.Errorf("%q is taken: %v", got, err)
+					t.Errorf("%q is accepted: %v", got, err)
 				}
 			} else if scheme, _, _ := strings.Cut(s, ":"); strings.Contains(err.Error(), "hidden") && !strings.Contains(strings.ToLower(scheme), "hidden") {
 				t.Errorf("%q is shown: %v", s, err)

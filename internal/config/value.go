@@ -10,12 +10,11 @@ import (
 	"time"
 )
 
-// day is what time.ParseDuration lacks.
+// day is the unit d, which time.ParseDuration lacks.
 const day = 24 * time.Hour
 
-// ParseDuration reads a duration such as 250ms, 20s, 1h30m or 7d. A number
-// without a unit is refused, except 0. Units are read in any letter case, but
-// 1M is refused, because it may mean a month.
+// ParseDuration parses a duration such as 250ms, 20s, 1h30m or 7d. It rejects a number without a
+// unit, except 0. Units may have any letter case, but it rejects 1M, which may mean a month.
 func ParseDuration(s string) (time.Duration, error) {
 	s = strings.TrimSpace(s)
 	if s == "" {
@@ -56,7 +55,7 @@ func errNotDuration(s string) error {
 	return fmt.Errorf("%q is not a duration; write one such as 250ms, 20s, 5m, 1h30m or 7d", s)
 }
 
-// FormatDuration is the shortest form that [ParseDuration] reads back.
+// FormatDuration returns the shortest form that [ParseDuration] accepts.
 func FormatDuration(d time.Duration) string {
 	if d == 0 {
 		return "0s"
@@ -90,8 +89,8 @@ var sizeUnits = []struct {
 	{"B", 1},
 }
 
-// ParseSize reads a number of bytes: 1048576, 1MiB, 500 MB. K, M and G alone
-// are refused, since people disagree on what they are.
+// ParseSize parses a number of bytes: 1048576, 1MiB, 500 MB. It rejects a bare K, M or G, which may
+// mean a power of 1000 or of 1024.
 func ParseSize(s string) (Size, error) {
 	text := strings.TrimSpace(s)
 	number, unit := text, uint64(1)
@@ -112,7 +111,7 @@ func ParseSize(s string) (Size, error) {
 	return Size(lo), nil
 }
 
-// String is the shortest form that [ParseSize] reads back.
+// String returns the shortest form that [ParseSize] accepts.
 func (s Size) String() string {
 	if s > 0 {
 		for _, u := range []int{3, 2, 1, 0} {

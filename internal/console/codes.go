@@ -17,49 +17,49 @@ import (
 )
 
 const (
-	// CodeLife is how long a code is good, unless it is used.
+	// CodeLife is how long an unused code is valid.
 	CodeLife = 5 * time.Minute
-	// maxCodes bounds the codes that wait to be used; more are refused.
+	// maxCodes bounds the unused codes. Keep rejects further ones.
 	maxCodes = 64
 	// secretBytes is the length of a code before it is encoded.
 	secretBytes = 18
-	// askTake asks a gateway for what it keeps under the id of a code.
-	askTake = "console.take"
+	// kindTake is the RPC request that takes the sealed credentials of a code from a gateway.
+	kindTake = "console.take"
 )
 
-// ErrTooMany is the refusal of one code too many.
+// ErrTooMany reports that the limit of unused codes is reached.
 var ErrTooMany = errors.New("too many unused console codes; the oldest expires within five minutes")
 
-// Credentials are what a code stands for. One may be empty.
+// Credentials are the tokens that a code is exchanged for. One may be empty.
 type Credentials struct {
-	// Operator is an operator's, User that of the user who chats.
+	// Operator is an operator's token, and User the token of the user who chats.
 	Operator string `json:"operator,omitempty"`
 	User     string `json:"user,omitempty"`
 }
 
-// Codes keeps credentials for browsers, each set for one use and for [CodeLife]. What
-// is kept cannot be opened without its code, of which nothing is kept: neither the
-// memory of a gateway nor what gateways tell each other has a credential in it. The
-// zero value is ready to use; it is safe for concurrent use.
+// Codes stores credentials for browsers, each set for one use and for [CodeLife]. It encrypts them
+// with a key derived from the code, and does not store the code. Neither a gateway's memory nor the
+// requests between gateways therefore contain a usable credential. The zero value is ready to use,
+// and it is safe for concurrent use.
 type Codes struct {
 	clock func() time.Time // nil: time.Now
 
 	mu    sync.Mutex
 	kept  map[codeID]sealed
-	peers Peers // nil: this gateway alone
+	peers Peers // nil: no other gateways
 }
 
-// Peers are the gateways of a deployment, this one included: a [rpc.Peers].
+// Peers sends requests to all gateways of a deployment, including this one; see [rpc.Peers].
 type Peers interface {
-	// Handle makes f the answerer of a kind of question.
+	// Handle registers the handler of a kind of request.
 	Handle(kind string, f rpc.Handler)
-	// CallAll asks all of them, and returns within seconds.
-	CallAll(ctx context.Context, kind string, question []byte) (answers []rpc.Response, certain bool)
+	// CallAll sends a request to all gateways, and returns within seconds.
+	CallAll(ctx context.Context, kind string, request []byte) (responses []rpc.Response, certain bool)
 }
 
 var _ Peers = (*rpc.Peers)(nil)
 
-// codeID is made of a code, which cannot be had back from it.
+// codeID is a one-way hash of a code.
 type codeID [sha256.Size]byte
 
 type sealed struct {
@@ -67,16 +67,16 @@ type sealed struct {
 	expires time.Time
 }
 
-// Join has the codes of all gateways of a deployment be good at each.
+// Join makes the codes of every gateway of a deployment valid at all of them.
 func (c *Codes) Join(p Peers) {
 	c.mu.Lock()
 	c.peers = p
 	c.mu.Unlock()
-	p.Handle(askTake, func(_ context.Context, question []byte) []byte {
-		if len(question) != len(codeID{}) {
+	p.Handle(kindTake, func(_ context.Context, request []byte) []byte {
+		if len(request) != len(codeID{}) {
 			return nil
 		}
-		return c.takeOwn(codeID(question))
+		return c.takeLocal(codeID(request))
 	})
 }
 
@@ -87,7 +87,7 @@ func (c *Codes) now() time.Time {
 	return time.Now()
 }
 
-// Keep keeps credentials under a new code. [ErrTooMany] refuses it.
+// Keep stores credentials under a new code. It returns [ErrTooMany] at the limit.
 func (c *Codes) Keep(x Credentials) (code string, expires time.Time, err error) {
 	secret := make([]byte, secretBytes)
 	_, _ = rand.Read(secret) // it never fails
@@ -114,13 +114,13 @@ func (c *Codes) Keep(x Credentials) (code string, expires time.Time, err error) 
 		c.kept = map[codeID]sealed{}
 	}
 	expires = now.Add(CodeLife)
-	// The key is used for this one text, so that the nonce may be a constant.
+	// Each key encrypts only one text, so the nonce can be a constant.
 	c.kept[id] = sealed{box.Seal(nil, make([]byte, box.NonceSize()), text, id[:]), expires}
 	return base64.RawURLEncoding.EncodeToString(secret), expires, nil
 }
 
-// Take returns what a code stands for, once; false if the code is not, or no longer,
-// a good one.
+// Take returns the credentials of a code and invalidates it. ok is false if the code is unknown,
+// used or expired.
 func (c *Codes) Take(ctx context.Context, code string) (x Credentials, ok bool) {
 	secret, err := base64.RawURLEncoding.DecodeString(code)
 	if err != nil || len(secret) != secretBytes {
@@ -130,7 +130,7 @@ func (c *Codes) Take(ctx context.Context, code string) (x Credentials, ok bool) 
 	if err != nil {
 		return x, false
 	}
-	if text := c.takeOwn(id); len(text) > 0 {
+	if text := c.takeLocal(id); len(text) > 0 {
 		return open(box, id, text)
 	}
 	c.mu.Lock()
@@ -139,8 +139,8 @@ func (c *Codes) Take(ctx context.Context, code string) (x Credentials, ok bool) 
 	if others == nil {
 		return x, false
 	}
-	answers, _ := others.CallAll(ctx, askTake, id[:])
-	for _, a := range answers {
+	responses, _ := others.CallAll(ctx, kindTake, id[:])
+	for _, a := range responses {
 		if a.Err == nil && len(a.Payload) > 0 {
 			return open(box, id, a.Payload)
 		}
@@ -148,9 +148,9 @@ func (c *Codes) Take(ctx context.Context, code string) (x Credentials, ok bool) 
 	return x, false
 }
 
-// takeOwn takes what this gateway keeps under an id; nil if that is nothing. Ids are
-// derived, so that how long the search takes says nothing of the codes that are kept.
-func (c *Codes) takeOwn(id codeID) []byte {
+// takeLocal removes and returns the sealed credentials that this gateway holds under an id, or nil.
+// Ids are hashes, so the lookup's timing reveals nothing about the codes.
+func (c *Codes) takeLocal(id codeID) []byte {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s, ok := c.kept[id]
@@ -161,7 +161,7 @@ func (c *Codes) takeOwn(id codeID) []byte {
 	return s.text
 }
 
-// derive makes of a code what it is found by and what opens it.
+// derive returns the lookup id of a code, and the cipher for its credentials.
 func derive(secret []byte) (id codeID, box cipher.AEAD, err error) {
 	found, err := hkdf.Key(sha256.New, secret, nil, "aether console: id", len(id))
 	if err != nil {

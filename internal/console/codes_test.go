@@ -19,9 +19,9 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 var someone = Credentials{Operator: "eyJ.operator.x", User: "eyJ.user.x"}
 
-// A code is good once, also if two show it at the same time, and nothing that is kept
-// has a credential in it.
-func TestCodeIsGoodOnce(t *testing.T) {
+// A code is valid once, even if two clients present it concurrently. No credential is stored in
+// plain text.
+func TestCodeIsValidOnce(t *testing.T) {
 	t.Parallel()
 	c := &Codes{}
 	code, expires, err := c.Keep(someone)
@@ -47,7 +47,7 @@ func TestCodeIsGoodOnce(t *testing.T) {
 	}
 	showing.Wait()
 	if n := good.Load(); n != 1 {
-		t.Errorf("it was good %d times", n)
+		t.Errorf("the code was accepted %d times", n)
 	}
 }
 
@@ -61,11 +61,11 @@ func TestCodeExpires(t *testing.T) {
 	}
 	now = now.Add(CodeLife)
 	if _, ok := c.Take(t.Context(), code); ok {
-		t.Error("it is good after its life")
+		t.Error("an expired code was accepted")
 	}
 }
 
-// Codes are bounded; those that have expired make room.
+// The number of codes is bounded, and expired ones free their place.
 func TestCodesAreBounded(t *testing.T) {
 	t.Parallel()
 	now := time.Unix(1e9, 0)
@@ -94,36 +94,35 @@ func TestOtherCodes(t *testing.T) {
 	other := base64.RawURLEncoding.EncodeToString(make([]byte, secretBytes))
 	for _, bad := range []string{"", "x", other, code + "A", code[:len(code)-1], " " + code, code + "="} {
 		if _, ok := c.Take(t.Context(), bad); ok {
-			t.Errorf("%q is good", bad)
+			t.Errorf("%q was accepted", bad)
 		}
 	}
 	if _, ok := c.Take(context.Background(), code); !ok {
-		t.Error("the right one is not")
+		t.Error("the valid code was rejected")
 	}
 }
 
-// lobby is several gateways that ask each other; it hears what is said.
-type lobby struct {
-	answerers []rpc.Handler
-	heard     [][]byte
+// fakePeers connects several gateways and records their requests and responses.
+type fakePeers struct {
+	handlers []rpc.Handler
+	heard    [][]byte
 }
 
-func (l *lobby) Handle(_ string, f rpc.Handler) { l.answerers = append(l.answerers, f) }
+func (l *fakePeers) Handle(_ string, f rpc.Handler) { l.handlers = append(l.handlers, f) }
 
-func (l *lobby) CallAll(ctx context.Context, _ string, question []byte) (answers []rpc.Response, certain bool) {
-	for _, f := range l.answerers {
-		a := rpc.Response{Payload: f(ctx, question)}
-		l.heard = append(l.heard, question, a.Payload)
+func (l *fakePeers) CallAll(ctx context.Context, _ string, request []byte) (answers []rpc.Response, certain bool) {
+	for _, f := range l.handlers {
+		a := rpc.Response{Payload: f(ctx, request)}
+		l.heard = append(l.heard, request, a.Payload)
 		answers = append(answers, a)
 	}
 	return append(answers, rpc.Response{Err: rpc.ErrTimeout}), false
 }
 
-// A code that one gateway made is good at another, once, and what they say to each
-// other on the way is of no use to who listens.
+// A code of one gateway is valid once at another, and their traffic reveals no credential.
 func TestCodeAtAnotherGateway(t *testing.T) {
 	t.Parallel()
-	l, a, b := &lobby{}, &Codes{}, &Codes{}
+	l, a, b := &fakePeers{}, &Codes{}, &Codes{}
 	a.Join(l)
 	b.Join(l)
 	code, _, err := a.Keep(someone)
@@ -134,10 +133,10 @@ func TestCodeAtAnotherGateway(t *testing.T) {
 		t.Errorf("%+v, %v", x, ok)
 	}
 	if _, ok := b.Take(t.Context(), code); ok {
-		t.Error("it is good again")
+		t.Error("the code was accepted twice")
 	}
 	if _, ok := a.Take(t.Context(), code); ok {
-		t.Error("it is good again where it was made")
+		t.Error("the code was accepted again by its own gateway")
 	}
 	secret, err := base64.RawURLEncoding.DecodeString(code)
 	if err != nil {
@@ -148,7 +147,7 @@ func TestCodeAtAnotherGateway(t *testing.T) {
 			t.Errorf("heard %q", said)
 		}
 	}
-	if got := l.answerers[0](t.Context(), []byte("short")); got != nil {
-		t.Errorf("a question that is none: %q", got)
+	if got := l.handlers[0](t.Context(), []byte("short")); got != nil {
+		t.Errorf("a malformed request: %q", got)
 	}
 }

@@ -1,7 +1,7 @@
-// Package console serves the console, a page for operators and users, and hands
-// credentials to a browser that shows a code.
+// Package console serves the web console for operators and users, and exchanges a browser's sign-in
+// code for credentials.
 //
-// The page is built from web/console into assets/, which is committed, so that the
-// gateway builds without Node. It gets everything else by grpc-web, with the rights
-// of whoever signed in; this package knows nothing of that, and keeps no session.
+// The page is built from web/console into assets/, which is committed, so that the gateway builds
+// without Node. The page does everything else over gRPC-Web, with the signed-in user's permissions.
+// This package takes no part in that and keeps no session.
 package console

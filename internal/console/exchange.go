@@ -20,79 +20,79 @@ const (
 	exchangePath = "/console/exchange"
 	// maxRequest bounds a request, in bytes.
 	maxRequest = 1 << 10
-	// guessesPerSecond is how many wrong codes an address may show.
+	// guessesPerSecond limits the wrong codes from one IP address.
 	guessesPerSecond = 1
-	// maxExchanges bounds the requests that are answered at a time, since other
-	// gateways may have to be asked; more are told to come again.
+	// maxExchanges bounds the concurrent requests, because each may query all gateways. Further
+	// requests get status 429.
 	maxExchanges = 8
 )
 
-// exchange answers with the credentials of a code.
-type exchange struct {
+// exchangeHandler responds to a sign-in code with its credentials.
+type exchangeHandler struct {
 	codes    *Codes
 	failures *auth.Failures
-	busy     chan struct{} // one for each request; full: later
+	busy     chan struct{} // a semaphore of maxExchanges
 }
 
-func newExchange(codes *Codes) *exchange {
-	return &exchange{
+func newExchangeHandler(codes *Codes) *exchangeHandler {
+	return &exchangeHandler{
 		codes: codes, failures: auth.NewFailures(auth.FailuresOptions{Rate: guessesPerSecond, Clock: codes.now}),
 		busy: make(chan struct{}, maxExchanges),
 	}
 }
 
-func (e *exchange) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (e *exchangeHandler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Cache-Control", "no-store")
 	switch {
 	case r.Method != http.MethodPost:
 		w.Header().Set("Allow", "POST")
-		refuse(w, http.StatusMethodNotAllowed, "only POST is allowed")
+		writeError(w, http.StatusMethodNotAllowed, "only POST is allowed")
 		return
 	case !sameOrigin(r):
-		refuse(w, http.StatusForbidden, "cross-origin requests are not allowed")
+		writeError(w, http.StatusForbidden, "cross-origin requests are not allowed")
 		return
 	}
 	select {
 	case e.busy <- struct{}{}:
 		defer func() { <-e.busy }()
 	default:
-		slow(w, time.Second)
+		writeThrottled(w, time.Second)
 		return
 	}
 	from := peerOf(r)
 	if wait := e.failures.Admit(from); wait > 0 {
-		slow(w, wait)
+		writeThrottled(w, wait)
 		return
 	}
 	kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	if kind != "application/json" {
-		refuse(w, http.StatusUnsupportedMediaType, "the content type must be JSON")
+		writeError(w, http.StatusUnsupportedMediaType, "the content type must be JSON")
 		return
 	}
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxRequest))
 	if err != nil {
-		refuse(w, http.StatusRequestEntityTooLarge, "the request is too large or truncated")
+		writeError(w, http.StatusRequestEntityTooLarge, "the request is too large or truncated")
 		return
 	}
 	code, err := parseRequest(body)
 	if err != nil {
-		refuse(w, http.StatusBadRequest, "malformed request")
+		writeError(w, http.StatusBadRequest, "malformed request")
 		return
 	}
 	x, ok := e.codes.Take(r.Context(), code)
 	if !ok {
 		if wait, _ := e.failures.Failed(from); wait > 0 {
-			slow(w, wait)
+			writeThrottled(w, wait)
 			return
 		}
-		refuse(w, http.StatusForbidden, "the link has been used or has expired; the command \"gateway console\" prints another")
+		writeError(w, http.StatusForbidden, "the link has been used or has expired; the command \"gateway console\" prints another")
 		return
 	}
 	e.failures.Succeeded(from)
-	answer(w, http.StatusOK, x)
+	writeJSON(w, http.StatusOK, x)
 }
 
-// parseRequest reads the code of a request: one object with one text.
+// parseRequest returns the code of a request, which must be exactly {"code": "..."}.
 func parseRequest(body []byte) (code string, err error) {
 	var q struct {
 		Code *string `json:"code"`
@@ -108,8 +108,8 @@ func parseRequest(body []byte) (code string, err error) {
 	return *q.Code, nil
 }
 
-// sameOrigin reports whether a request comes from a page of this site, or from no page.
-// Browsers say; others may say what they like, and gain nothing by it.
+// sameOrigin reports whether a request comes from a page of this site, or not from a browser.
+// Browsers set these headers truthfully. Other clients can forge them, but still need the code.
 func sameOrigin(r *http.Request) bool {
 	if site := r.Header.Get("Sec-Fetch-Site"); site != "" && site != "same-origin" {
 		return false
@@ -130,17 +130,17 @@ func peerOf(r *http.Request) netip.Addr {
 	return a.Addr().Unmap()
 }
 
-func slow(w http.ResponseWriter, wait time.Duration) {
+func writeThrottled(w http.ResponseWriter, wait time.Duration) {
 	seconds := int((wait + time.Second - 1) / time.Second)
 	w.Header().Set("Retry-After", strconv.Itoa(seconds))
-	refuse(w, http.StatusTooManyRequests, "too many attempts; try again in "+strconv.Itoa(seconds)+" s")
+	writeError(w, http.StatusTooManyRequests, "too many attempts; try again in "+strconv.Itoa(seconds)+" s")
 }
 
-func refuse(w http.ResponseWriter, status int, why string) {
-	answer(w, status, map[string]string{"error": why})
+func writeError(w http.ResponseWriter, status int, why string) {
+	writeJSON(w, status, map[string]string{"error": why})
 }
 
-func answer(w http.ResponseWriter, status int, x any) {
+func writeJSON(w http.ResponseWriter, status int, x any) {
 	b, err := json.Marshal(x)
 	if err != nil {
 		status, b = http.StatusInternalServerError, []byte("{}")

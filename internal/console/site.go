@@ -18,25 +18,23 @@ import (
 //go:embed assets
 var built embed.FS
 
-// home is the page itself; the other files have the hash of their content in their
-// names.
+// home is the page itself. The names of the other files contain a hash of their content.
 const home = "index.html"
 
-// policy lets the page load its own files, call its own origin, and nothing else: no
-// inline script or style, no other host, no frame, and no text of somebody else that
-// becomes markup.
+// policy is the Content-Security-Policy. The page may only load its own files and call its own
+// origin. It allows no inline script or style, no other host and no framing, and untrusted text
+// cannot become markup.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; " +
 	"base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types 'none'"
 
-// Site serves the page, its files, and the exchange of codes for credentials. Whatever
-// else is asked for is not found. It is safe for concurrent use. Make it with [New].
+// Site serves the page, its files, and the exchange of codes for credentials. Other paths get
+// status 404. It is safe for concurrent use. Create it with [New].
 type Site struct {
 	files map[string]*file // by path
-	// exchange hands out credentials; nil: there are no codes.
-	exchange *exchange
+	// exchange is nil if the site has no codes.
+	exchange *exchangeHandler
 }
 
-// file is a file of the page.
 type file struct {
 	plain, zipped []byte
 	kind, tag     string
@@ -45,11 +43,11 @@ type file struct {
 
 var _ http.Handler = (*Site)(nil)
 
-// New returns the site. Without codes nothing can be exchanged.
+// New returns the site. If codes is nil, it serves no exchange.
 func New(codes *Codes) *Site {
 	assets, err := fs.Sub(built, "assets")
 	if err != nil {
-		panic("console: " + err.Error()) // the name is right, or nothing was compiled
+		panic("console: " + err.Error()) // unreachable: the compiler checks the embedded directory
 	}
 	files, err := load(assets)
 	if err != nil {
@@ -57,12 +55,12 @@ func New(codes *Codes) *Site {
 	}
 	s := &Site{files: files}
 	if codes != nil {
-		s.exchange = newExchange(codes)
+		s.exchange = newExchangeHandler(codes)
 	}
 	return s
 }
 
-// load reads the files that the page is made of.
+// load reads and compresses the page's files.
 func load(assets fs.FS) (map[string]*file, error) {
 	files := map[string]*file{}
 	err := fs.WalkDir(assets, ".", func(name string, d fs.DirEntry, err error) error {
@@ -82,9 +80,9 @@ func load(assets fs.FS) (map[string]*file, error) {
 			return fmt.Errorf("%s: unknown file type", name)
 		}
 		var b bytes.Buffer
-		w, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // the level exists
+		w, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // the level is valid
 		_, _ = w.Write(plain)
-		_ = w.Close() // into memory
+		_ = w.Close() // writing to memory cannot fail
 		if b.Len() < len(plain) {
 			f.zipped = b.Bytes()
 		}
@@ -120,7 +118,7 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// protect sets what every answer says, also that there is nothing.
+// protect sets the security headers of every response, including errors.
 func protect(h http.Header) {
 	h.Set("Content-Security-Policy", policy)
 	h.Set("X-Content-Type-Options", "nosniff")
@@ -139,7 +137,7 @@ func (f *file) serve(w http.ResponseWriter, r *http.Request) {
 	content, tag := f.plain, f.tag
 	if f.zipped != nil {
 		h.Set("Vary", "Accept-Encoding")
-		if takesGzip(r.Header.Get("Accept-Encoding")) {
+		if acceptsGzip(r.Header.Get("Accept-Encoding")) {
 			content, tag = f.zipped, strings.TrimSuffix(tag, `"`)+`-gzip"`
 			h.Set("Content-Encoding", "gzip")
 		}
@@ -148,8 +146,8 @@ func (f *file) serve(w http.ResponseWriter, r *http.Request) {
 	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(content))
 }
 
-// takesGzip reports whether a client takes what is compressed so.
-func takesGzip(accept string) bool {
+// acceptsGzip reports whether an Accept-Encoding header allows gzip.
+func acceptsGzip(accept string) bool {
 	for one := range strings.SplitSeq(accept, ",") {
 		coding, quality, _ := strings.Cut(strings.TrimSpace(one), ";")
 		if strings.TrimSpace(coding) == "gzip" {

@@ -18,8 +18,8 @@ func ask(h http.Handler, r *http.Request) *httptest.ResponseRecorder {
 	return w
 }
 
-// The page and all that it names is there, and says what browsers are to keep and not
-// to allow.
+// The page and every file that it references are served, with the right caching and security
+// headers.
 func TestPageIsWhole(t *testing.T) {
 	t.Parallel()
 	s := New(nil)
@@ -38,7 +38,7 @@ func TestPageIsWhole(t *testing.T) {
 			t.Errorf("%s: %d %v", m[1], w.Code, w.Header())
 		}
 		if !regexp.MustCompile(`^/assets/[a-z]+-[A-Z0-9]{8}\.(js|css|svg)$`).MatchString(m[1]) {
-			t.Errorf("%s may change, and is kept for ever", m[1])
+			t.Errorf("%s may change, and is cached forever", m[1])
 		}
 	}
 	if n := len(s.files); n != len(named)+1 {
@@ -46,7 +46,7 @@ func TestPageIsWhole(t *testing.T) {
 	}
 }
 
-// Nothing on the page needs what its policy forbids.
+// The page uses nothing that its Content-Security-Policy forbids.
 func TestPageKeepsItsPolicy(t *testing.T) {
 	t.Parallel()
 	s := New(nil)
@@ -88,7 +88,7 @@ func TestEveryAnswerIsProtected(t *testing.T) {
 	}
 }
 
-func TestWhatIsNotThere(t *testing.T) {
+func TestUnknownPaths(t *testing.T) {
 	t.Parallel()
 	s := New(nil)
 	for _, path := range []string{"/index.html", "/assets/", "/assets", "/assets/../doc.go", "/assets/nothing.js", "//", "/console", exchangePath} {
@@ -108,7 +108,7 @@ func TestWhatIsNotThere(t *testing.T) {
 	}
 }
 
-func TestCompressedAndKept(t *testing.T) {
+func TestCompressionAndCaching(t *testing.T) {
 	t.Parallel()
 	s := New(nil)
 	for path, f := range s.files {
@@ -136,8 +136,8 @@ func TestCompressedAndKept(t *testing.T) {
 	}
 }
 
-// show shows a code as the page does.
-func show(code string, change func(*http.Request)) *http.Request {
+// exchangeRequest returns the request with which the page presents a code.
+func exchangeRequest(code string, change func(*http.Request)) *http.Request {
 	b, _ := json.Marshal(map[string]string{"code": code})
 	r := httptest.NewRequest("POST", exchangePath, strings.NewReader(string(b)))
 	r.Header.Set("Content-Type", "application/json")
@@ -157,7 +157,7 @@ func TestExchange(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// What is refused before it is looked at uses nothing up.
+	// A request that is rejected before the lookup does not use up the code.
 	for name, x := range map[string]struct {
 		want   int
 		change func(*http.Request)
@@ -171,22 +171,22 @@ func TestExchange(t *testing.T) {
 		"more than a code":     {400, func(r *http.Request) { r.Body = io.NopCloser(strings.NewReader(`{"code":"` + code + `","x":1}`)) }},
 		"GET":                  {405, func(r *http.Request) { r.Method = "GET" }},
 	} {
-		if w := ask(s, show(code, x.change)); w.Code != x.want || strings.Contains(w.Body.String(), "eyJ") {
+		if w := ask(s, exchangeRequest(code, x.change)); w.Code != x.want || strings.Contains(w.Body.String(), "eyJ") {
 			t.Errorf("%s: %d %s", name, w.Code, w.Body)
 		}
 	}
-	w := ask(s, show(code, nil))
+	w := ask(s, exchangeRequest(code, nil))
 	var got Credentials
 	if err := json.Unmarshal(w.Body.Bytes(), &got); err != nil || w.Code != 200 || got != someone || w.Header().Get("Cache-Control") != "no-store" {
 		t.Fatalf("%d %s %v", w.Code, w.Body, w.Header())
 	}
-	if w := ask(s, show(code, nil)); w.Code != 403 {
+	if w := ask(s, exchangeRequest(code, nil)); w.Code != 403 {
 		t.Errorf("used: %d", w.Code)
 	}
 }
 
-// Who guesses is slowed, and keeps nobody else out.
-func TestGuessesAreSlowed(t *testing.T) {
+// An address that guesses codes is throttled, and other addresses are not.
+func TestGuessesAreThrottled(t *testing.T) {
 	t.Parallel()
 	now := time.Unix(1e9, 0)
 	codes := &Codes{clock: func() time.Time { return now }}
@@ -194,7 +194,7 @@ func TestGuessesAreSlowed(t *testing.T) {
 	from := func(addr string) func(*http.Request) { return func(r *http.Request) { r.RemoteAddr = addr } }
 	slowed := 0
 	for range 1000 {
-		w := ask(s, show("AAAAAAAAAAAAAAAAAAAAAAAA", from("192.0.2.1:1000")))
+		w := ask(s, exchangeRequest("AAAAAAAAAAAAAAAAAAAAAAAA", from("192.0.2.1:1000")))
 		switch {
 		case w.Code == 429 && w.Header().Get("Retry-After") != "":
 			slowed++
@@ -203,13 +203,13 @@ func TestGuessesAreSlowed(t *testing.T) {
 		}
 	}
 	if slowed < 900 {
-		t.Errorf("of 1000 guesses %d were slowed", slowed)
+		t.Errorf("of 1000 guesses %d were throttled", slowed)
 	}
 	code, _, err := codes.Keep(someone)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if w := ask(s, show(code, from("192.0.2.2:1000"))); w.Code != 200 {
+	if w := ask(s, exchangeRequest(code, from("192.0.2.2:1000"))); w.Code != 200 {
 		t.Errorf("somebody else: %d", w.Code)
 	}
 }

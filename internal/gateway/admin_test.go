@@ -17,7 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// within is a context for what must not hang.
+// within returns a context for a call that must not hang.
 func within(t *testing.T, d time.Duration) context.Context {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), d)
@@ -44,7 +44,7 @@ func TestOperatorsOnly(t *testing.T) {
 		"good":    {g.OperatorToken("ops"), codes.OK},
 	} {
 		c := gatewaytest.Operator(t, g.Addr, x.token)
-		ctx := within(t, patience)
+		ctx := within(t, waitLimit)
 		if _, err := c.ServerInfo(ctx, &adminv1.ServerInfoRequest{}); status.Code(err) != x.want {
 			t.Errorf("%s: a call: %v", name, err)
 		}
@@ -58,7 +58,7 @@ func TestOperatorsOnly(t *testing.T) {
 	}
 }
 
-// An operator sees the sessions of all gateways at any of them, page by page.
+// Any gateway lists the sessions of all gateways, page by page.
 func TestListSessions(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -75,7 +75,7 @@ func TestListSessions(t *testing.T) {
 		for _, size := range []int32{0, 1, 3} {
 			var got []string
 			for r := (&adminv1.ListSessionsRequest{PageSize: size}); ; {
-				page, err := op.ListSessions(within(t, patience), r)
+				page, err := op.ListSessions(within(t, waitLimit), r)
 				if err != nil || len(page.GetUnanswered()) > 0 {
 					t.Fatalf("%v, %v", page, err)
 				}
@@ -96,19 +96,19 @@ func TestListSessions(t *testing.T) {
 				t.Errorf("in pages of %d: %q", size, got)
 			}
 		}
-		page, err := op.ListSessions(within(t, patience), &adminv1.ListSessionsRequest{Kind: "user"})
+		page, err := op.ListSessions(within(t, waitLimit), &adminv1.ListSessionsRequest{Kind: "user"})
 		if err != nil || len(page.GetSessions()) != 1 || page.GetSessions()[0].GetSessionId() != user.SessionID() {
 			t.Errorf("users: %v, %v", page, err)
 		}
-		page, err = op.ListSessions(within(t, patience), &adminv1.ListSessionsRequest{Workspace: "other"})
+		page, err = op.ListSessions(within(t, waitLimit), &adminv1.ListSessionsRequest{Workspace: "other"})
 		if err != nil || len(page.GetSessions()) != 0 {
 			t.Errorf("another workspace: %v, %v", page, err)
 		}
 	}
 }
 
-// An operator at one gateway ends a session of another one: its client is told,
-// and its stream ends, within two seconds.
+// An operator ends a session on another gateway. Its client gets a signal, and its stream ends,
+// within two seconds.
 func TestKickElsewhere(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -120,7 +120,7 @@ func TestKickElsewhere(t *testing.T) {
 		var done *adminv1.KickSessionResponse
 		var err error
 		eventually(t, "the other gateway knows of the agent", func() bool {
-			done, err = op.KickSession(within(t, patience), &adminv1.KickSessionRequest{Target: by(agent), Reason: "lunch"})
+			done, err = op.KickSession(within(t, waitLimit), &adminv1.KickSessionRequest{Target: by(agent), Reason: "lunch"})
 			return status.Code(err) != codes.NotFound
 		})
 		if err != nil || len(done.GetSessions()) != 1 || done.GetSessions()[0].GetIdentity() != echo {
@@ -135,20 +135,19 @@ func TestKickElsewhere(t *testing.T) {
 		}
 	}
 	for _, target := range []string{"", "ag::w::echo::none", strings.Repeat("x", 5000)} {
-		_, err := op.KickSession(within(t, patience), &adminv1.KickSessionRequest{Target: target})
+		_, err := op.KickSession(within(t, waitLimit), &adminv1.KickSessionRequest{Target: target})
 		if code := status.Code(err); code != codes.NotFound && (target != "" || code != codes.InvalidArgument) {
 			t.Errorf("%.20q: %v", target, err)
 		}
 	}
 }
 
-// An observer on another gateway sees what is stored, and its reader gets all of
-// it just the same.
-func TestTailTakesNothing(t *testing.T) {
+// An observer on another gateway sees the stored messages, and the receiver still gets all of them.
+func TestTailConsumesNothing(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	op := gatewaytest.Operator(t, c.b.Addr, c.b.OperatorToken("ops"))
-	st, err := op.Tail(within(t, patience), &adminv1.TailRequest{Address: echo})
+	st, err := op.Tail(within(t, waitLimit), &adminv1.TailRequest{Address: echo})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -169,7 +168,7 @@ func TestTailTakesNothing(t *testing.T) {
 	}
 	agent := c.agent(t, c.a, nil)
 	reads(t, agent, 1, 20)
-	if bad, err := op.Tail(within(t, patience), &adminv1.TailRequest{Address: "no address"}); err == nil {
+	if bad, err := op.Tail(within(t, waitLimit), &adminv1.TailRequest{Address: "no address"}); err == nil {
 		if _, err = bad.Recv(); status.Code(err) != codes.InvalidArgument {
 			t.Errorf("no address: %v", err)
 		}
@@ -181,7 +180,7 @@ func TestTailEndsWithTheGateway(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
-	st, err := op.Tail(within(t, patience), &adminv1.TailRequest{Address: "ga::w"})
+	st, err := op.Tail(within(t, waitLimit), &adminv1.TailRequest{Address: "ga::w"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -199,8 +198,8 @@ func TestTailEndsWithTheGateway(t *testing.T) {
 	<-stopped
 }
 
-// Who connected, who was refused and why, and what operators did can be read
-// afterwards: every one of many refusals counts.
+// The audit log records connections, denials with their reasons, and operator actions. It counts
+// every one of many denials.
 func TestAudited(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -216,14 +215,14 @@ func TestAudited(t *testing.T) {
 	if _, err := gatewaytest.Dial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.AgentInit("w", "i", "s")); err == nil {
 		t.Error("a user became an agent")
 	}
-	if _, err := gatewaytest.Operator(t, g.Addr, "").ServerInfo(within(t, patience), &adminv1.ServerInfoRequest{}); err == nil {
+	if _, err := gatewaytest.Operator(t, g.Addr, "").ServerInfo(within(t, waitLimit), &adminv1.ServerInfoRequest{}); err == nil {
 		t.Error("without a credential")
 	}
-	if _, err := op.KickSession(within(t, patience), &adminv1.KickSessionRequest{Target: "us::u::1"}); err != nil {
+	if _, err := op.KickSession(within(t, waitLimit), &adminv1.KickSessionRequest{Target: "us::u::1"}); err != nil {
 		t.Error(err)
 	}
 	_ = user.End()
-	if _, err := op.KickSession(within(t, patience), &adminv1.KickSessionRequest{Target: "us::u::1"}); status.Code(err) != codes.NotFound {
+	if _, err := op.KickSession(within(t, waitLimit), &adminv1.KickSessionRequest{Target: "us::u::1"}); status.Code(err) != codes.NotFound {
 		t.Error(err)
 	}
 	type want struct{ kind, actor, action, outcome, reason string }
@@ -239,10 +238,10 @@ func TestAudited(t *testing.T) {
 	}
 	tick := time.NewTicker(100 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(patience); ; <-tick.C {
+	for deadline := time.Now().Add(waitLimit); ; <-tick.C {
 		clear(counts)
 		for r := (&adminv1.ListAuditRequest{PageSize: 2}); ; {
-			page, err := op.ListAudit(within(t, patience), r)
+			page, err := op.ListAudit(within(t, waitLimit), r)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -269,10 +268,10 @@ func TestAudited(t *testing.T) {
 			t.Fatalf("%s\nall: %v", missing, counts)
 		}
 	}
-	if _, err := op.ListAudit(within(t, patience), &adminv1.ListAuditRequest{Kind: "gossip"}); status.Code(err) != codes.InvalidArgument {
+	if _, err := op.ListAudit(within(t, waitLimit), &adminv1.ListAuditRequest{Kind: "gossip"}); status.Code(err) != codes.InvalidArgument {
 		t.Errorf("an unknown kind: %v", err)
 	}
-	if _, err := op.ListAudit(within(t, patience), &adminv1.ListAuditRequest{PageToken: "?"}); status.Code(err) != codes.InvalidArgument {
-		t.Errorf("a foreign token: %v", err)
+	if _, err := op.ListAudit(within(t, waitLimit), &adminv1.ListAuditRequest{PageToken: "?"}); status.Code(err) != codes.InvalidArgument {
+		t.Errorf("an invalid page token: %v", err)
 	}
 }

@@ -29,8 +29,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 )
 
-// forged is a token with a header of the attacker's, signed with whatever they
-// have.
+// forged returns a token with an arbitrary header, signed with an arbitrary key.
 func forged(t *testing.T, header map[string]any, claims jwt.MapClaims, method jwt.SigningMethod, key any) string {
 	t.Helper()
 	token := jwt.NewWithClaims(method, claims)
@@ -42,8 +41,8 @@ func forged(t *testing.T, header map[string]any, claims jwt.MapClaims, method jw
 	return text
 }
 
-// TestForgedCredentials: through Connect and through the operators' service, with a
-// key pair and a secret beside each other, as an attacker would come.
+// Connect and the admin service reject forged credentials. The gateway has both a key pair and a
+// secret, to test for algorithm confusion.
 func TestForgedCredentials(t *testing.T) {
 	t.Parallel()
 	pair, err := rsa.GenerateKey(rand.Reader, 2048)
@@ -98,31 +97,31 @@ func TestForgedCredentials(t *testing.T) {
 			delete(c, "kind")
 			c["Kind"], c["KIND"] = "agent", "operator"
 		}), jwt.SigningMethodHS256, secret),
-		"an API key that is a path":     "ak_../../../../etc/passwd",
-		"an API key that is SQL":        "ak_' or '1'='1",
-		"an API key of the right form":  "ak_aaaaaaaaaaaaaaaa_" + strings.Repeat("a", 52),
-		"an API key without an end":     "ak_" + strings.Repeat("a", 100_000),
-		"a token without an end":        strings.Repeat("a", 60_000),
-		"a token with a byte of nought": real + "\x00",
+		"an API key that is a path":    "ak_../../../../etc/passwd",
+		"an API key that is SQL":       "ak_' or '1'='1",
+		"an API key of the right form": "ak_aaaaaaaaaaaaaaaa_" + strings.Repeat("a", 52),
+		"a very long API key":          "ak_" + strings.Repeat("a", 100_000),
+		"a very long token":            strings.Repeat("a", 60_000),
+		"a token with a zero byte":     real + "\x00",
 	}
 	for _, kid := range []string{"../../../dev/null", "/proc/self/environ", "' or '1'='1' --", "'; drop table api_keys; --", "test\x00", "TEST", "t\u0435st", "test ", " test", strings.Repeat("k", 5000)} {
 		tokens["kid "+kid] = forged(t, map[string]any{"kid": kid}, good, jwt.SigningMethodHS256, secret)
 	}
 	conn := dialAs(t, g.Addr, insecure.NewCredentials())
-	ctx := within(t, 3*patience)
+	ctx := within(t, 3*waitLimit)
 	for what, token := range tokens {
 		if err := login(ctx, conn, token, gatewaytest.AgentInit("w", "echo", "1")); status.Code(err) != codes.Unauthenticated {
 			t.Errorf("%.60q connected: %v", what, err)
 		}
 		if strings.ContainsAny(token, "\x00") {
-			continue // no metadata takes it
+			continue // not valid in gRPC metadata
 		}
 		if _, err := gatewaytest.Operator(t, g.Addr, token).ServerInfo(ctx, &adminv1.ServerInfoRequest{}); err == nil {
 			t.Errorf("%.60q operates", what)
 		}
 	}
 
-	// A name that only looks like another one is another one.
+	// A look-alike name is a different name.
 	for _, init := range []*aetherv1.InitConnection{
 		gatewaytest.AgentInit("w", "\u0435\u0441h\u043e", "1"), gatewaytest.AgentInit("w", "echo\u200b", "1"), gatewaytest.AgentInit("w", "\uff45\uff43\uff48\uff4f", "1"),
 		gatewaytest.AgentInit("\uff57", "echo", "1"), gatewaytest.AgentInit("W", "echo", "1"), gatewaytest.AgentInit("w\u0301", "echo", "1"),
@@ -132,19 +131,19 @@ func TestForgedCredentials(t *testing.T) {
 		}
 	}
 	if err := login(ctx, conn, real, gatewaytest.AgentInit("w", "echo", "1")); err != nil {
-		t.Errorf("the good token: %v", err)
+		t.Errorf("the valid token: %v", err)
 	}
 }
 
-// The gateway rejects oversized metadata before it buffers it. An unauthenticated stream could once
-// bring 16 MiB.
+// The gateway rejects oversized metadata before it buffers it. gRPC's default would allow an
+// unauthenticated stream 16 MiB.
 func TestHugeMetadata(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	conn := dialAs(t, g.Addr, insecure.NewCredentials())
 	tell := func(size int) error {
 		ctx := metadata.AppendToOutgoingContext(context.Background(), "x-junk", strings.Repeat("x", size))
-		ctx, cancel := context.WithTimeout(ctx, patience)
+		ctx, cancel := context.WithTimeout(ctx, waitLimit)
 		defer cancel()
 		_, err := adminv1.NewAdminClient(conn).ServerInfo(ctx, &adminv1.ServerInfoRequest{}, grpc.WaitForReady(true))
 		return err
@@ -153,17 +152,17 @@ func TestHugeMetadata(t *testing.T) {
 		t.Errorf("30 kB: %v", err)
 	}
 	if err := tell(1 << 20); status.Code(err) == codes.Unauthenticated {
-		t.Error("1 MiB was taken")
+		t.Error("1 MiB of metadata was accepted")
 	}
 }
 
-// TestRemovedWhileConnecting: a member who is removed, or a token that is revoked,
-// while the session begins: it does not begin, or ends.
+// If a member is removed or a token revoked during the handshake, the session either does not begin
+// or ends.
 func TestRemovedWhileConnecting(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
-	ctx := within(t, 3*patience)
+	ctx := within(t, 3*waitLimit)
 	agent := gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1"))
 	for i := range 12 {
 		user := fmt.Sprint("u", i)

@@ -11,8 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// batcher is an init of an agent that takes batches, and so many messages before
-// it acknowledges.
+// batcher returns the init of an agent that accepts batches, with a window of unacked messages.
 func batcher(specifier string, unacked uint32) *aetherv1.InitConnection {
 	init := gatewaytest.AgentInit("w", "echo", specifier)
 	init.Delivery.Batch, init.Delivery.MaxUnacked = true, unacked
@@ -27,8 +26,8 @@ func batch(frames ...*aetherv1.UpstreamMessage) *aetherv1.UpstreamMessage {
 	return &aetherv1.UpstreamMessage{Batch: frames}
 }
 
-// A client that asks for batches sends and gets them, in order and with nothing
-// lost; one that does not ask gets none.
+// A client that negotiates batches sends and receives them, in order and without loss. Other
+// clients receive none.
 func TestBatches(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -37,7 +36,7 @@ func TestBatches(t *testing.T) {
 	to := gatewaytest.MustDial(t, g.Addr, token, batcher("to", 64))
 	plain := gatewaytest.MustDial(t, g.Addr, token, gatewaytest.AgentInit("w", "echo", "plain"))
 	if !from.Ack.GetBatch() || !to.Ack.GetBatch() || plain.Ack.GetBatch() {
-		t.Fatal("batches were not agreed on as asked")
+		t.Fatal("batches were not negotiated as requested")
 	}
 	const round = 64
 	seen, batches := 0, 0
@@ -51,10 +50,10 @@ func TestBatches(t *testing.T) {
 		seen++
 		return m.GetMsg().GetDeliveryId()
 	}
-	deadline := time.Now().Add(patience)
+	deadline := time.Now().Add(waitLimit)
 	for sent := 0; batches == 0; {
 		if time.Now().After(deadline) {
-			t.Fatal("no batch has come")
+			t.Fatal("no batch arrived")
 		}
 		for range 2 {
 			var frames []*aetherv1.UpstreamMessage
@@ -64,7 +63,7 @@ func TestBatches(t *testing.T) {
 			}
 			from.Up(batch(frames...))
 		}
-		for answered := sent - 2*round; answered < sent; { // what is stored is there for its receiver
+		for answered := sent - 2*round; answered < sent; { // a stored message is available to its receiver
 			m, err := from.Recv()
 			if err != nil {
 				t.Fatal(err)
@@ -102,8 +101,8 @@ func TestBatches(t *testing.T) {
 	}
 }
 
-// What is wrong with a batch is refused; what is wrong in one leaves the others.
-// The stream goes on.
+// A malformed batch is rejected. An invalid frame in a batch does not affect the others, and the
+// stream stays open.
 func TestBadBatches(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -162,7 +161,7 @@ func TestBadBatches(t *testing.T) {
 	}
 }
 
-// errorOf is the next error, alone or in a batch.
+// errorOf returns the next error, alone or in a batch.
 func errorOf(t *testing.T, p *gatewaytest.Peer) (e *aetherv1.ErrorResponse) {
 	t.Helper()
 	inside(t, p, func(m *aetherv1.DownstreamMessage) bool { e = m.GetError(); return e != nil })

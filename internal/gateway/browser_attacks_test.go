@@ -18,9 +18,8 @@ import (
 	"github.com/aether-gateway/gateway/test/grpcweb"
 )
 
-// refusalOf returns the code of the one error in a reply; empty for an empty
-// reply.
-func refusalOf(t *testing.T, reply *aetherv1.BrowserReply, err error) string {
+// errorCode returns the code of the only error in a reply, or "" for an empty reply.
+func errorCode(t *testing.T, reply *aetherv1.BrowserReply, err error) string {
 	t.Helper()
 	switch {
 	case err != nil:
@@ -33,8 +32,8 @@ func refusalOf(t *testing.T, reply *aetherv1.BrowserReply, err error) string {
 	return reply.GetReplies()[0].GetError().GetCode()
 }
 
-// What a frame is answered is in its reply; what must not come by
-// such a call is refused there, and the session goes on.
+// A frame's response is in the reply to its upload. Frames that are not allowed in an upload are
+// rejected there, and the session continues.
 func TestBrowserFramesGetTheirReplies(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -64,18 +63,18 @@ func TestBrowserFramesGetTheirReplies(t *testing.T) {
 		"malformed":      sendUp(&aetherv1.SendMessage{TargetTopic: "ga::w", Metadata: map[string]string{"aether-source": "x"}}),
 		"too many turns": {Payload: &aetherv1.UpstreamMessage_Ack{Ack: &aetherv1.DeliveryAck{UpTo: 99}}},
 	} {
-		if code := refusalOf(t, up(frame), nil); code != "ERR_INVALID_ARGUMENT" {
+		if code := errorCode(t, up(frame), nil); code != "ERR_INVALID_ARGUMENT" {
 			t.Errorf("%s: %s", name, code)
 		}
 	}
-	// Bytes that are no frame.
+	// Bytes that are not a frame.
 	sequence++
 	st, err := c.Raw(t.Context(), grpcweb.Send, grpcweb.Frame(append(append([]byte{0x0a, 36}, user.SessionID()...), 0x12, 2, 0xff, 0xff, 0x18, byte(sequence))))
 	if err != nil {
 		t.Fatal(err)
 	}
 	reply := new(aetherv1.BrowserReply)
-	if code := refusalOf(t, reply, st.Recv(reply)); code != "ERR_INVALID_ARGUMENT" {
+	if code := errorCode(t, reply, st.Recv(reply)); code != "ERR_INVALID_ARGUMENT" {
 		t.Errorf("garbage: %s", code)
 	}
 	st.Close()
@@ -86,13 +85,13 @@ func TestBrowserFramesGetTheirReplies(t *testing.T) {
 	if r := up(sendUp(send("ga::w", "x", "r"))); r.GetReplies()[0].GetReceipt().GetRequestId() != "r" {
 		t.Errorf("receipt: %v", r)
 	}
-	if code := refusalOf(t, up(sendUp(send("pg::w", "x", ""))), nil); code != "ERR_PERMISSION_DENIED" {
+	if code := errorCode(t, up(sendUp(send("pg::w", "x", ""))), nil); code != "ERR_PERMISSION_DENIED" {
 		t.Errorf("a send without a request id: %s", code)
 	}
-	if code := refusalOf(t, up(switchUp("nowhere")), nil); code != "ERR_PERMISSION_DENIED" {
+	if code := errorCode(t, up(switchUp("nowhere")), nil); code != "ERR_PERMISSION_DENIED" {
 		t.Errorf("a switch that is refused: %s", code)
 	}
-	if code := refusalOf(t, up(switchUp("v")), nil); code != "" {
+	if code := errorCode(t, up(switchUp("v")), nil); code != "" {
 		t.Errorf("a switch: %s", code)
 	}
 	user.Until(func(m *aetherv1.DownstreamMessage) bool {
@@ -108,7 +107,7 @@ func TestBrowserFramesGetTheirReplies(t *testing.T) {
 		t.Errorf("a new credential: %v", r)
 	}
 	again.GetReauthenticate().Credentials["authorization"] = "Bearer " + g.UserToken("evil", "w", "v")
-	if code := refusalOf(t, up(again), nil); code != "ERR_PERMISSION_DENIED" {
+	if code := errorCode(t, up(again), nil); code != "ERR_PERMISSION_DENIED" {
 		t.Errorf("the credential of another: %s", code)
 	}
 }
@@ -117,9 +116,8 @@ func switchUp(workspace string) *aetherv1.UpstreamMessage {
 	return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SwitchWorkspace{SwitchWorkspace: &aetherv1.SwitchWorkspace{NewWorkspaceId: workspace}}}
 }
 
-// A session id is worth nothing without its user's
-// credential, nor is that of a session that came otherwise; frames cannot be
-// played again.
+// A session id is useless without its user's credential, and so is the id of a gRPC session. Frames
+// cannot be replayed.
 func TestBrowserCannotUseAnotherUsersSession(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -128,7 +126,7 @@ func TestBrowserCannotUseAnotherUsersSession(t *testing.T) {
 	user := gatewaytest.MustDial(t, url, token, gatewaytest.UserInit("u", "1"))
 	agent := gatewaytest.MustDial(t, g.Addr, agentToken, gatewaytest.AgentInit("w", "echo", "1"))
 	c := webClient(t, url, token)
-	if code := refusalOf2(upload(c, user.SessionID(), 1, sendUp(send(echo, "one", "1")))); code != "" {
+	if code := errorCodeOrStatus(upload(c, user.SessionID(), 1, sendUp(send(echo, "one", "1")))); code != "" {
 		t.Fatal(code)
 	}
 	for _, x := range []struct {
@@ -147,17 +145,17 @@ func TestBrowserCannotUseAnotherUsersSession(t *testing.T) {
 			t.Errorf("%s: %v", x.name, err)
 		}
 	}
-	// Played again, and under another's number.
-	if code := refusalOf2(upload(c, user.SessionID(), 1, sendUp(send(echo, "one", "1")))); code != "" {
+	// A replayed frame, and a different frame with the same sequence number.
+	if code := errorCodeOrStatus(upload(c, user.SessionID(), 1, sendUp(send(echo, "one", "1")))); code != "" {
 		t.Errorf("again: %s", code)
 	}
-	if code := refusalOf2(upload(c, user.SessionID(), 1, sendUp(send(echo, "evil", "1")))); code != "ERR_INVALID_ARGUMENT" {
+	if code := errorCodeOrStatus(upload(c, user.SessionID(), 1, sendUp(send(echo, "evil", "1")))); code != "ERR_INVALID_ARGUMENT" {
 		t.Errorf("another under its number: %s", code)
 	}
-	if code := refusalOf2(upload(c, user.SessionID(), 200, sendUp(send(echo, "evil", "1")))); code != "ERR_INVALID_ARGUMENT" {
+	if code := errorCodeOrStatus(upload(c, user.SessionID(), 200, sendUp(send(echo, "evil", "1")))); code != "ERR_INVALID_ARGUMENT" {
 		t.Errorf("far ahead: %s", code)
 	}
-	if code := refusalOf2(upload(c, user.SessionID(), 2, sendUp(send(echo, "two", "2")))); code != "" {
+	if code := errorCodeOrStatus(upload(c, user.SessionID(), 2, sendUp(send(echo, "two", "2")))); code != "" {
 		t.Errorf("the next: %s", code)
 	}
 	for _, want := range []string{"one", "two"} {
@@ -175,8 +173,8 @@ func TestBrowserCannotUseAnotherUsersSession(t *testing.T) {
 	}
 }
 
-// refusalOf2 is the error of a reply, or of the call.
-func refusalOf2(reply *aetherv1.BrowserReply, err error) string {
+// errorCodeOrStatus returns the error of a reply, or of the call.
+func errorCodeOrStatus(reply *aetherv1.BrowserReply, err error) string {
 	if err != nil {
 		return err.Error()
 	}
@@ -186,8 +184,8 @@ func refusalOf2(reply *aetherv1.BrowserReply, err error) string {
 	return reply.GetReplies()[0].GetError().GetCode()
 }
 
-// A browser whose stream was cut resumes its session elsewhere, and gets
-// what it has not acknowledged; one whose gateway shuts down is told.
+// A browser whose stream broke resumes its session on another gateway, and gets its unacknowledged
+// messages. A browser whose gateway shuts down gets a signal.
 func TestBrowserResumes(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -198,7 +196,7 @@ func TestBrowserResumes(t *testing.T) {
 		agent.Send(send("us::u::1", text, text))
 		agent.Receipt()
 	}
-	wants(t, user, "1", "2")
+	expectPayloads(t, user, "1", "2")
 	user.Acknowledge(&aetherv1.DeliveryAck{UpTo: 1})
 	user.Heartbeat()
 	init := gatewaytest.UserInit("u", "1")
@@ -221,8 +219,7 @@ func TestBrowserResumes(t *testing.T) {
 	}
 }
 
-// Operators' calls come from browsers as well, by an operator's
-// credential only.
+// Browsers can make admin calls, but only with an operator's credential.
 func TestOperatorsInBrowsers(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

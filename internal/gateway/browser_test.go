@@ -21,7 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/test/grpcweb"
 )
 
-// A browser does what others do.
+// A browser sends and receives like any other client.
 func TestBrowserSendsAndReceives(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -56,8 +56,8 @@ func TestBrowserSendsAndReceives(t *testing.T) {
 	}
 }
 
-// What a browser sends reaches its session, at whatever gateway it
-// arrives, of whatever size; a session id is worth nothing to others, anywhere.
+// A browser's frame of any size reaches its session through any gateway. Other principals cannot
+// use the session id on any gateway.
 func TestSendAtAnotherGateway(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -75,7 +75,7 @@ func TestSendAtAnotherGateway(t *testing.T) {
 	if m := agent.Message(); string(m.GetPayload()) != large || m.GetSourceTopic() != "us::u::1" {
 		t.Errorf("got a message of %d bytes from %s", len(m.GetPayload()), m.GetSourceTopic())
 	}
-	// The same at the gateway that holds it: it is answered again, not sent again.
+	// The same frame at the session's own gateway gets the same reply, and is not sent again.
 	again, err := upload(webClient(t, a, token), here.SessionID(), 1, sendUp(send(echo, large, "r1")))
 	if err != nil || !proto.Equal(again, reply) {
 		t.Errorf("again: %v, %v", again, err)
@@ -104,14 +104,14 @@ func TestSendAtAnotherGateway(t *testing.T) {
 		}
 		// While the session ends, its lease and the directory can disagree. That error is retryable.
 		if err != nil && status.Code(err) != codes.Unavailable || time.Since(began) > testtier.HangGuard {
-			t.Fatalf("a session that is over: %v", err)
+			t.Fatalf("an ended session: %v", err)
 		}
 	}
 }
 
 const errNoSession = "rpc error: code = NotFound desc = this principal has no such session; subscribe again"
 
-// webClient is a client whose connections end with the test.
+// webClient returns a client whose connections end with the test.
 func webClient(t *testing.T, url, token string) *grpcweb.Client {
 	t.Helper()
 	transport := &http.Transport{}
@@ -124,7 +124,7 @@ func sendUp(m *aetherv1.SendMessage) *aetherv1.UpstreamMessage {
 }
 
 func upload(c *grpcweb.Client, session string, sequence uint64, frame *aetherv1.UpstreamMessage) (*aetherv1.BrowserReply, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), waitLimit)
 	defer cancel()
 	reply := new(aetherv1.BrowserReply)
 	err := c.Unary(ctx, grpcweb.Send, &aetherv1.BrowserSend{SessionId: session, Frame: frame, Sequence: sequence}, reply)

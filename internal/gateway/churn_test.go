@@ -27,8 +27,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 )
 
-// forgetful is a store that keeps nothing: what is durable is not what the test
-// is about.
+// forgetful is a store that discards writes, so that stored data does not count as a leak.
 type forgetful struct {
 	store.Store
 	mark *atomic.Pointer[store.IndexMark]
@@ -85,13 +84,13 @@ func (f forgetful) Backlog(context.Context, int, string, int64, int) (store.Back
 	return store.Backlog{Mark: *f.mark.Load()}, nil
 }
 
-// visitor is the stream of a client that connects, sends one message to all
-// agents, reads its receipt and leaves.
+// visitor is the stream of a client that connects, broadcasts one message, reads its receipt and
+// disconnects.
 type visitor struct {
 	ctx   context.Context
 	init  *aetherv1.InitConnection
 	step  int
-	done  chan struct{} // the receipt has come
+	done  chan struct{} // closed when the receipt has arrived
 	once  sync.Once
 	wrong atomic.Pointer[string]
 }
@@ -133,9 +132,8 @@ func (v *visitor) Send(frame []byte) error {
 	return nil
 }
 
-// A hundred thousand identities that connect, send and leave leave nothing:
-// neither memory nor goroutines nor series of metrics. Unless AETHER_TEST_LONG=1
-// they are 6,000, as the race detector makes them slow.
+// 100,000 identities that connect, send and disconnect leak no memory, goroutines or metric series.
+// Without AETHER_TEST_LONG=1 there are 6,000, because the race detector slows them.
 func TestChurnLeavesNothing(t *testing.T) {
 	const crowd = 64
 	warm, visitors, pause := 1500, 6000, 400*time.Millisecond
@@ -144,8 +142,7 @@ func TestChurnLeavesNothing(t *testing.T) {
 	}
 	var moved atomic.Int64
 	began := time.Now()
-	// Time passes with each visitor, so that what is remembered for a while is not
-	// remembered for the whole test.
+	// The clock advances with each visitor, so that time-limited caches expire during the test.
 	now := func() time.Time { return began.Add(time.Duration(moved.Load()) * pause) }
 	key := gatewaytest.Key(t)
 	keys, err := auth.NewKeys(key)
@@ -169,7 +166,7 @@ func TestChurnLeavesNothing(t *testing.T) {
 		},
 	})
 	defer func() {
-		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		ctx, cancel := context.WithTimeout(context.Background(), waitLimit)
 		defer cancel()
 		if err := g.Stop(ctx); err != nil {
 			t.Error(err)
@@ -225,7 +222,7 @@ func TestChurnLeavesNothing(t *testing.T) {
 			})
 		}
 		all.Wait()
-		// The log is not what is measured: what it holds is gone, as with retention.
+		// Drop the log's entries as retention would, because the log is not under test.
 		if entries := log.Entries(0); len(entries) > 0 {
 			log.Trim(0, entries[len(entries)-1].Offset)
 		}
@@ -250,7 +247,7 @@ func TestChurnLeavesNothing(t *testing.T) {
 	heapAfter, goroutinesAfter, seriesAfter := measure()
 	t.Logf("after %d: %d KiB, %d goroutines, %d series; after %d: %d KiB, %d, %d",
 		warm, heap>>10, goroutines, series, visitors, heapAfter>>10, goroutinesAfter, seriesAfter)
-	if heapAfter > heap+heap/4+(1<<20) { // some 400 bytes a visitor
+	if heapAfter > heap+heap/4+(1<<20) { // about 400 bytes per visitor
 		t.Errorf("the heap grew from %d to %d KiB", heap>>10, heapAfter>>10)
 	}
 	if goroutinesAfter > goroutines+10 {

@@ -21,14 +21,14 @@ import (
 type cluster struct {
 	redis *testservices.RedisServer
 	a, b  *gatewaytest.Gateway
-	token string // of every agent that is called echo
+	token string // covers every agent of the implementation echo
 }
 
-// catchUp waits until a gateway has read what the others have stored.
+// catchUp waits until a gateway has read the messages that the others have stored.
 func catchUp(t *testing.T, g *gatewaytest.Gateway) {
 	t.Helper()
 	for partition := range g.Router.Partitions() {
-		_, err := g.Router.Barrier(within(t, patience), partition)
+		_, err := g.Router.Barrier(within(t, waitLimit), partition)
 		check(t, err)
 	}
 }
@@ -75,7 +75,7 @@ func sendAll(user *gatewaytest.Peer, from, to int) {
 	}
 }
 
-// reads wants the messages in their order.
+// reads expects the numbered messages in order.
 func reads(t *testing.T, peer *gatewaytest.Peer, from, to int) (last *aetherv1.IncomingMessage) {
 	t.Helper()
 	for i := from; i <= to; i++ {
@@ -86,8 +86,7 @@ func reads(t *testing.T, peer *gatewaytest.Peer, from, to int) (last *aetherv1.I
 	return last
 }
 
-// Two gateways do not hand out one identity twice, and say nothing of who has
-// it.
+// Two gateways never give one identity to two sessions, and the error does not reveal the holder.
 func TestIdentityIsHeldElsewhere(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -97,7 +96,7 @@ func TestIdentityIsHeldElsewhere(t *testing.T) {
 		t.Fatalf("got %v", err)
 	}
 	if text := err.Error(); strings.Contains(text, holder.SessionID()) {
-		t.Fatalf("the holder's session id is told: %s", text)
+		t.Fatalf("the error reveals the holder's session id: %s", text)
 	}
 	user := c.user(t, c.b)
 	stale := gatewaytest.AgentInit("w", "echo", "1")
@@ -105,14 +104,14 @@ func TestIdentityIsHeldElsewhere(t *testing.T) {
 	if _, err := gatewaytest.Dial(t, c.b.Addr, c.token, stale); status.Code(err) != codes.AlreadyExists {
 		t.Fatalf("with another client's session: %v", err)
 	}
-	// A message from the other gateway reaches it all the same.
+	// The holder still receives a message from the other gateway.
 	sendAll(user, 1, 1)
 	reads(t, holder, 1, 1)
 }
 
-// A reader that has acknowledged 500 of 2,000 and comes back on another gateway
-// while the first still takes its connection for alive goes on with 501 at
-// once; what it had been given is flagged (delivery rules L4, L5, S7).
+// A consumer acks 500 of 2,000 messages and resumes on another gateway, while the first still
+// considers it connected. It continues with 501 at once, and redeliveries are flagged (delivery
+// rules L4, L5, S7).
 func TestResumeElsewhere(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -122,14 +121,14 @@ func TestResumeElsewhere(t *testing.T) {
 	at := reads(t, old, 1, 500)
 	old.Acknowledge(&aetherv1.DeliveryAck{UpTo: at.GetDeliveryId()})
 	reads(t, old, 501, 600)
-	old.Heartbeat() // the acknowledgement is known
+	old.Heartbeat() // the gateway has read the ack
 	began := time.Now()
 	agent := c.agent(t, c.b, old)
 	if !agent.Ack.GetResumed() || agent.SessionID() == old.SessionID() || agent.Ack.GetEpoch() <= old.Ack.GetEpoch() {
 		t.Errorf("got %v after %v", agent.Ack, old.Ack)
 	}
 	if m := reads(t, agent, 501, 501); !m.GetRedelivered() {
-		t.Errorf("a repeat is not flagged: %v", m)
+		t.Errorf("a redelivery is not flagged: %v", m)
 	}
 	t.Logf("the first message came after %v", time.Since(began))
 	signal := old.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetSignal() != nil }).GetSignal()
@@ -167,7 +166,7 @@ func TestConnectionStatus(t *testing.T) {
 	}
 	until := func(id string, connected bool) {
 		t.Helper()
-		for deadline := time.Now().Add(patience); ; {
+		for deadline := time.Now().Add(waitLimit); ; {
 			answer := ask("agent", id)
 			if answer.GetOk() && answer.GetConnected() == connected && (answer.GetLastSeenAt() > 0) == connected {
 				return

@@ -29,7 +29,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// verifying starts the gateway with a verifier that is changed by change.
+// verifying is an option that gives the gateway a verifier with changed options.
 func verifying(t *testing.T, change func(*auth.Options)) gatewaytest.Option {
 	t.Helper()
 	key := gatewaytest.Key(t)
@@ -46,10 +46,9 @@ func verifying(t *testing.T, change func(*auth.Options)) gatewaytest.Option {
 	return func(o *gateway.Options) { o.Verifier = v }
 }
 
-// login connects over a connection, says who it is and leaves again. The error is
-// what the gateway answered.
+// login opens a session on a connection and closes it again. It returns the gateway's error.
 func login(ctx context.Context, conn *grpc.ClientConn, token string, init *aetherv1.InitConnection) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, waitLimit)
 	defer cancel()
 	st, err := aetherv1.NewAetherGatewayClient(conn).Connect(ctx)
 	if err != nil {
@@ -72,7 +71,7 @@ func login(ctx context.Context, conn *grpc.ClientConn, token string, init *aethe
 	return nil
 }
 
-// dialAs makes a connection.
+// dialAs opens a connection with transport credentials.
 func dialAs(t *testing.T, addr string, transport credentials.TransportCredentials, more ...grpc.DialOption) *grpc.ClientConn {
 	t.Helper()
 	conn, err := grpc.NewClient(addr, append(more, grpc.WithTransportCredentials(transport))...)
@@ -83,7 +82,7 @@ func dialAs(t *testing.T, addr string, transport credentials.TransportCredential
 	return conn
 }
 
-// tlsFiles are a server's files in a directory of the test, and the server.
+// tlsFiles writes a server's TLS files to a test directory, and loads them.
 func tlsFiles(t *testing.T, servers, clients *tlstest.Authority) (dir string, s *tlsfile.Server) {
 	t.Helper()
 	dir = t.TempDir()
@@ -107,9 +106,8 @@ func putFile(t *testing.T, dir, name, content string) {
 	}
 }
 
-// TestTLS: the gRPC port serves TLS, a new certificate counts for new connections
-// and leaves streams alone, and a client certificate stands in for a credential
-// only by an entry of the table.
+// The gRPC port serves TLS. A new certificate applies to new connections and does not affect open
+// streams. A client certificate is a credential only if it has an entry.
 func TestTLS(t *testing.T) {
 	t.Parallel()
 	servers, clients := tlstest.New(t, "servers"), tlstest.New(t, "clients")
@@ -122,7 +120,7 @@ func TestTLS(t *testing.T) {
 	}
 	g := gatewaytest.Start(t, verifying(t, func(o *auth.Options) { o.Certificates = table }), func(o *gateway.Options) { o.TLS = files.Config("h2") })
 
-	// A stream that lasts through everything.
+	// This stream must survive all changes.
 	transport := func(own ...tls.Certificate) credentials.TransportCredentials {
 		return credentials.NewTLS(&tls.Config{RootCAs: servers.Pool(), Certificates: own})
 	}
@@ -188,8 +186,7 @@ func TestTLS(t *testing.T) {
 			break
 		}
 	}
-	// The authority of its certificate has been dropped since its handshake; a
-	// session ends as soon as that is known.
+	// The CA of its certificate was removed after its handshake. The next check ends the session.
 	g.Sessions.Recheck()
 	for err = nil; err == nil; {
 		_, err = lasting.Recv()
@@ -202,8 +199,8 @@ func TestTLS(t *testing.T) {
 	}
 }
 
-// TestAnonymous: from this machine agents, tasks and users need no credential if
-// the operator said so, and others do; what a proxy passes on is not from here.
+// With auth.anonymous, local agents, tasks and users need no credential. Other kinds do, and so do
+// requests that a proxy forwards.
 func TestAnonymous(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, verifying(t, func(o *auth.Options) { o.Anonymous = true }))
@@ -286,7 +283,7 @@ func TestTenThousandFailedLogins(t *testing.T) {
 		conn := dialAs(t, g.Addr, insecure.NewCredentials(), from(host))
 		others.Go(func() {
 			for {
-				// The same identity that the attack claims, and one of its own.
+				// The identity that the attacker claims, and another one.
 				who := []string{"victim", fmt.Sprint("other", i)}[i]
 				if err := login(ctx, conn, good, gatewaytest.AgentInit("w", "echo", who)); err != nil {
 					t.Errorf("%s from %s: %v", who, host, err)
@@ -317,7 +314,7 @@ func TestTenThousandFailedLogins(t *testing.T) {
 	deadline := time.Now().Add(time.Minute)
 	for login(ctx, shared, good, gatewaytest.AgentInit("w", "echo", "behind")) != nil {
 		if time.Now().After(deadline) {
-			t.Fatal("a good credential does not get in from a slowed address")
+			t.Fatal("a valid credential from a throttled address was rejected")
 		}
 	}
 	for i := range 100 {
@@ -330,9 +327,9 @@ func TestTenThousandFailedLogins(t *testing.T) {
 	}
 }
 
-// TestOperatorsAreSlowed: bad credentials for the operators' service count like
-// others, and a good one gets in.
-func TestOperatorsAreSlowed(t *testing.T) {
+// Invalid credentials at the admin service count towards the throttle, and a valid one is still
+// accepted.
+func TestFailedOperatorLoginsAreThrottled(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Failures = auth.NewFailures(auth.FailuresOptions{Rate: 0.1}) })
 	operator, agent := g.Token(auth.Claims{Kind: auth.KindOperator}), g.AgentToken("w", "i")
@@ -361,6 +358,6 @@ func TestOperatorsAreSlowed(t *testing.T) {
 		t.Error(err)
 	}
 	if err := call(operator); err != nil {
-		t.Errorf("a good credential from a slowed address: %v", err)
+		t.Errorf("a valid credential from a throttled address: %v", err)
 	}
 }

@@ -15,22 +15,22 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// refusesAll nacks messages until each was delivered as often as it is.
-func refusesAll(agent *gatewaytest.Peer, messages int) {
+// nackAll nacks messages until each has used all its attempts.
+func nackAll(agent *gatewaytest.Peer, messages int) {
 	for range messages * retry.Default.MaxAttempts {
 		agent.Acknowledge(&aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{{DeliveryId: agent.Message().GetDeliveryId(), Requeue: true, RetryAfterMs: 1}}})
 	}
 }
 
-// What a receiver at one gateway refuses an operator at the other one lists,
-// sends again once, whichever gateway is asked, and lets go; not what its sender
-// may not send any more (delivery rule S8).
+// An operator at one gateway lists, replays and purges the dead letters of a receiver at the other.
+// A replay happens once, through whichever gateway, and only if the sender still has permission
+// (delivery rule S8).
 func TestDeadLettersOnTwoGateways(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	agent, user := c.agent(t, c.a, nil), c.user(t, c.b)
 	opA, opB := gatewaytest.Operator(t, c.a.Addr, c.a.OperatorToken("ops")), gatewaytest.Operator(t, c.b.Addr, c.b.OperatorToken("ops"))
-	ctx := within(t, patience)
+	ctx := within(t, waitLimit)
 	list := func(op adminv1.AdminClient, want int) []*adminv1.DeadLetter {
 		t.Helper()
 		var all []*adminv1.DeadLetter
@@ -53,11 +53,10 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 	user.Send(withID(send(echo, "1", "1"), "m1"))
 	user.Receipt()
 	sendAll(user, 2, 4)
-	refusesAll(agent, 4)
-	// They are done for their receiver when they are in the log of dead letters,
-	// and who asks is not told that it has taken them.
-	where(t, user, "m1", aetherv1.MessageStatus_STATE_REFUSED)
-	eventually(t, "all are given up", func() bool { return c.a.Router.Stats().DeadLetters.Load() == 4 })
+	nackAll(agent, 4)
+	// A dead letter is done for its receiver, but its status must not say that it was acknowledged.
+	awaitStatus(t, user, "m1", aetherv1.MessageStatus_STATE_REFUSED)
+	eventually(t, "all are dead-lettered", func() bool { return c.a.Router.Stats().DeadLetters.Load() == 4 })
 	all := list(opB, 4)
 	at := map[string]*adminv1.DeadLetter{}
 	for _, d := range all {
@@ -70,7 +69,7 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 
 	found, err := opB.FindMessage(ctx, &adminv1.FindMessageRequest{MessageId: "m1"})
 	if err != nil || len(found.GetMessages()) != 1 || found.GetMessages()[0].GetState() != "given_up" {
-		t.Errorf("where it is: %v, %v", found, err)
+		t.Errorf("its status: %v, %v", found, err)
 	}
 	sent, err := opB.ReplayDeadLetter(ctx, &adminv1.ReplayDeadLetterRequest{Position: at["1"].GetPosition()})
 	if err != nil {
@@ -98,7 +97,7 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 		})
 	})
 
-	// A rule of today counts, and so does where its sender is now.
+	// A replay is checked against the current rules and the sender's current membership.
 	rule, err := opA.AddRule(ctx, &adminv1.AddRuleRequest{Rule: &adminv1.Rule{
 		Effect: "deny", Principal: "us::u::*", Action: "send", Address: "ag::w::*::*", Grammar: "strict",
 	}})
@@ -120,7 +119,7 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 	if _, err := opA.RuleMember(ctx, &adminv1.RuleMemberRequest{Workspace: "w", User: "u", Ruling: store.RuledOut.String()}); err != nil {
 		t.Fatal(err)
 	}
-	eventually(t, "the ruling is known", func() bool {
+	eventually(t, "the override is known", func() bool {
 		return len(c.b.Router.Rules().Set().Rules()) == 0 && c.b.Router.Members().Barred("u", "w")
 	})
 	refused("no longer a member")
@@ -132,7 +131,7 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 	}
 	list(opB, 2)
 	if _, err := opB.ReplayDeadLetter(ctx, &adminv1.ReplayDeadLetterRequest{Position: at["3"].GetPosition()}); status.Code(err) != codes.NotFound {
-		t.Errorf("replay of what was purged: %v", err)
+		t.Errorf("replay of a purged dead letter: %v", err)
 	}
 	if done, err := opB.PurgeDeadLetters(ctx, &adminv1.PurgeDeadLettersRequest{Extent: &adminv1.PurgeDeadLettersRequest_All{All: true}}); err != nil || done.GetPurged() != 2 {
 		t.Errorf("purged %v: %v", done, err)

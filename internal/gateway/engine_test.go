@@ -24,9 +24,9 @@ func engine(t *testing.T, g *gatewaytest.Gateway, instance string, workspaces ..
 	})
 }
 
-// An engine gets the events of workspaces that appear while it is
-// connected, whether its credential covers all or names them; each event address
-// has one engine, whatever that is called, and the next one goes on where it was.
+// An engine gets the events of workspaces that are created while it is connected, whether its
+// credential names them or covers all. Each event address has one engine, regardless of instance
+// name, and the next engine resumes at its position.
 func TestEventsOfLaterWorkspaces(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.AutoCreate = false })
@@ -41,7 +41,7 @@ func TestEventsOfLaterWorkspaces(t *testing.T) {
 		agent := gatewaytest.MustDial(t, g.Addr, g.AgentToken(ws, "echo"), gatewaytest.AgentInit(ws, "echo", text))
 		m := send("event::"+ws, text, text)
 		m.MessageType = aetherv1.MessageType_MESSAGE_TYPE_EVENT
-		if code := answers(agent, m); code != "" {
+		if code := sendCode(agent, m); code != "" {
 			t.Fatalf("%s: %s", ws, code)
 		}
 	}

@@ -16,19 +16,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/policy/policytest"
 )
 
-func takes(kind string, subjects ...string) *aetherv1.TopicFilter {
+func subjectFilter(kind string, subjects ...string) *aetherv1.TopicFilter {
 	return &aetherv1.TopicFilter{TopicPrefix: kind, Subjects: subjects}
 }
 
-// hearer connects an agent with filters.
-func hearer(t *testing.T, g *gatewaytest.Gateway, spec string, filters ...*aetherv1.TopicFilter) (*gatewaytest.Peer, error) {
+// filteredAgent connects an agent with filters.
+func filteredAgent(t *testing.T, g *gatewaytest.Gateway, spec string, filters ...*aetherv1.TopicFilter) (*gatewaytest.Peer, error) {
 	t.Helper()
 	init := gatewaytest.AgentInit("w", "echo", spec)
 	init.Delivery.Filters = filters
 	return gatewaytest.Dial(t, g.Addr, g.AgentToken("w", "echo"), init)
 }
 
-// refilter replaces the filters and returns the code of the refusal, "" for none.
+// refilter replaces the filters and returns the error code, or "".
 func refilter(t *testing.T, p *gatewaytest.Peer, o *aetherv1.DeliveryOptions) string {
 	t.Helper()
 	p.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_UpdateFilters{UpdateFilters: o}})
@@ -45,16 +45,16 @@ func refilter(t *testing.T, p *gatewaytest.Peer, o *aetherv1.DeliveryOptions) st
 	return refusal
 }
 
-func says(t *testing.T, from *gatewaytest.Peer, to, subject, text string) {
+func sendSubject(t *testing.T, from *gatewaytest.Peer, to, subject, text string) {
 	t.Helper()
 	m := fitting(to, "w", text)
 	m.Payload, m.Subject = []byte(text), subject
-	if code := answers(from, m); code != "" {
+	if code := sendCode(from, m); code != "" {
 		t.Fatalf("%s: %s", text, code)
 	}
 }
 
-func gets(t *testing.T, p *gatewaytest.Peer, texts ...string) {
+func expectTexts(t *testing.T, p *gatewaytest.Peer, texts ...string) {
 	t.Helper()
 	for _, text := range texts {
 		if m := p.Message(); string(m.GetPayload()) != text {
@@ -63,111 +63,110 @@ func gets(t *testing.T, p *gatewaytest.Peer, texts ...string) {
 	}
 }
 
-// Filters at connect and by update are all accepted or all
-// refused; who has none, or does not know of them, gets everything; a session
-// that goes on has what it asks for itself.
+// The filters of a connect or an update are accepted or rejected as a whole. A session without
+// filters gets everything. A resumed session has only the filters of its own init.
 func TestFilters(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	_, err := hearer(t, g, "bad", takes("ga", "a"), takes("pg", "a.b*"))
+	_, err := filteredAgent(t, g, "bad", subjectFilter("ga", "a"), subjectFilter("pg", "a.b*"))
 	if status.Code(err) != codes.InvalidArgument || !strings.Contains(err.Error(), "ERR_INVALID_FILTER: ") {
 		t.Fatalf("got %v", err)
 	}
-	if _, err := hearer(t, g, "bad"); err != nil { // the refused one holds nothing
+	if _, err := filteredAgent(t, g, "bad"); err != nil { // the rejected connect left no lease
 		t.Fatal(err)
 	}
 	from := bridge(t, g)
 	init := gatewaytest.AgentInit("w", "echo", "old")
 	init.Delivery = nil
 	old := gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), init)
-	some, err := hearer(t, g, "some", takes("ga", "order.*.created", "bill.#"))
+	some, err := filteredAgent(t, g, "some", subjectFilter("ga", "order.*.created", "bill.#"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	says(t, from, "ga::w", "order.v1.created", "1")
-	says(t, from, "ga::w", "order.v1.gone", "2")
-	gets(t, some, "1")
-	says(t, from, "ag::w::echo::some", "order.v1.gone", "to itself")
+	sendSubject(t, from, "ga::w", "order.v1.created", "1")
+	sendSubject(t, from, "ga::w", "order.v1.gone", "2")
+	expectTexts(t, some, "1")
+	sendSubject(t, from, "ag::w::echo::some", "order.v1.gone", "to itself")
 	own := some.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetMsg().GetDeliveryId() != 0 }).GetMsg()
 	if string(own.GetPayload()) != "to itself" {
 		t.Errorf("got %v", own)
 	}
 	some.Acknowledge(&aetherv1.DeliveryAck{UpTo: own.GetDeliveryId()})
-	says(t, from, "ga::w", "bill", "3")
-	gets(t, some, "3")
-	gets(t, old, "1", "2", "3")
+	sendSubject(t, from, "ga::w", "bill", "3")
+	expectTexts(t, some, "3")
+	expectTexts(t, old, "1", "2", "3")
 
 	client := aetherv1.AckMode_ACK_MODE_CLIENT
 	for name, o := range map[string]*aetherv1.DeliveryOptions{
-		"ERR_INVALID_FILTER":   {Filters: []*aetherv1.TopicFilter{takes("ga", "other"), takes("ga", "#.x")}},
+		"ERR_INVALID_FILTER":   {Filters: []*aetherv1.TopicFilter{subjectFilter("ga", "other"), subjectFilter("ga", "#.x")}},
 		"ERR_INVALID_ARGUMENT": {AckMode: aetherv1.AckMode_ACK_MODE_AUTO},
 	} {
 		if code := refilter(t, some, o); code != name {
 			t.Errorf("got %q, want %q", code, name)
 		}
 	}
-	says(t, from, "ga::w", "other", "4")
-	says(t, from, "ga::w", "bill", "5")
-	gets(t, some, "5") // as before the refused updates
-	if code := refilter(t, some, &aetherv1.DeliveryOptions{AckMode: client, Filters: []*aetherv1.TopicFilter{takes("ga", "other")}}); code != "" {
+	sendSubject(t, from, "ga::w", "other", "4")
+	sendSubject(t, from, "ga::w", "bill", "5")
+	expectTexts(t, some, "5") // the rejected updates changed nothing
+	if code := refilter(t, some, &aetherv1.DeliveryOptions{AckMode: client, Filters: []*aetherv1.TopicFilter{subjectFilter("ga", "other")}}); code != "" {
 		t.Fatal(code)
 	}
-	says(t, from, "ga::w", "bill", "6")
-	says(t, from, "ga::w", "other", "7")
-	gets(t, some, "7")
+	sendSubject(t, from, "ga::w", "bill", "6")
+	sendSubject(t, from, "ga::w", "other", "7")
+	expectTexts(t, some, "7")
 
-	// What goes on elsewhere takes what it says there.
+	// A resumed session uses the filters of its new init.
 	next := gatewaytest.AgentInit("w", "echo", "some")
 	next.ResumeSessionId = some.SessionID()
 	some = gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), next)
-	says(t, from, "ga::w", "bill", "8")
-	gets(t, some, "8")
-	gets(t, old, "4", "5", "6", "7", "8")
+	sendSubject(t, from, "ga::w", "bill", "8")
+	expectTexts(t, some, "8")
+	expectTexts(t, old, "4", "5", "6", "7", "8")
 
-	// A message that carries no right subject is not stored.
+	// A message with an invalid subject is not stored.
 	for _, subject := range []string{"a..b", ".", "a.", strings.Repeat("a.", 20) + "a", strings.Repeat("x", 257)} {
 		m := fitting("ga::w", "w", "bad")
 		m.Subject = subject
-		if code := answers(from, m); code != "ERR_INVALID_TOPIC" {
+		if code := sendCode(from, m); code != "ERR_INVALID_TOPIC" {
 			t.Errorf("%.20q: %q", subject, code)
 		}
 	}
 }
 
-// A user's filters go with them into another workspace.
-func TestFiltersGoAlong(t *testing.T) {
+// A user's filters still apply after a workspace switch.
+func TestFiltersSurviveAWorkspaceSwitch(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	from := bridge(t, g)
 	init := gatewaytest.UserInit("u", "1")
 	init.Workspace = "a"
-	init.Delivery.Filters = []*aetherv1.TopicFilter{takes("gu", "mine"), takes("uw", "mine")}
+	init.Delivery.Filters = []*aetherv1.TopicFilter{subjectFilter("gu", "mine"), subjectFilter("uw", "mine")}
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "a", "b"), init)
 	for _, ws := range []string{"a", "b"} {
 		if code := switched(t, user, ws, nil); code != "" {
 			t.Fatal(code)
 		}
 		for _, to := range []string{"gu::" + ws, "uw::u::" + ws} {
-			says(t, from, to, "foreign", "no")
-			says(t, from, to, "mine", to)
-			gets(t, user, to)
+			sendSubject(t, from, to, "foreign", "no")
+			sendSubject(t, from, to, "mine", to)
+			expectTexts(t, user, to)
 		}
 	}
 }
 
-// Who observes workers' addresses needs a rule, sees everything that the rule and
-// its filter let it see, and takes nothing.
+// Observing a pool requires a rule. The observer sees every job that the rule and its filter allow,
+// and consumes none.
 func TestObserversOfWorkers(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	if _, err := hearer(t, g, "eye", takes("tb")); status.Code(err) != codes.PermissionDenied {
+	if _, err := filteredAgent(t, g, "eye", subjectFilter("tb")); status.Code(err) != codes.PermissionDenied {
 		t.Fatalf("without a rule: %v", err)
 	}
 	remove := addRule(t, g, policytest.Rule{Effect: "allow", Principal: "ag::w::echo::eye", Action: "observe", Address: "tb::w::i", Grammar: "strict"})
-	if _, err := hearer(t, g, "other", takes("tb")); status.Code(err) != codes.PermissionDenied {
+	if _, err := filteredAgent(t, g, "other", subjectFilter("tb")); status.Code(err) != codes.PermissionDenied {
 		t.Fatalf("by the rule of another: %v", err)
 	}
-	eye, err := hearer(t, g, "eye", takes("tb", "job.#"))
+	eye, err := filteredAgent(t, g, "eye", subjectFilter("tb", "job.#"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -176,44 +175,44 @@ func TestObserversOfWorkers(t *testing.T) {
 		Delivery: &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT},
 	})
 	from := bridge(t, g)
-	says(t, from, "tb::w::i", "job.v1", "1")
-	says(t, from, "tb::w::i", "other", "2")
-	says(t, from, "tb::w::j", "job.v1", "3") // no rule
-	says(t, from, "tb::w::i", "job.v2", "4")
-	gets(t, worker, "1", "2", "4")
+	sendSubject(t, from, "tb::w::i", "job.v1", "1")
+	sendSubject(t, from, "tb::w::i", "other", "2")
+	sendSubject(t, from, "tb::w::j", "job.v1", "3") // no rule
+	sendSubject(t, from, "tb::w::i", "job.v2", "4")
+	expectTexts(t, worker, "1", "2", "4")
 	m := eye.Message()
 	if string(m.GetPayload()) != "1" || m.GetDeliveryId() != 0 || m.GetTopic() != "tb::w::i" || m.GetSubject() != "job.v1" || m.Position == nil {
 		t.Fatalf("got %v", m)
 	}
-	gets(t, eye, "4")
+	expectTexts(t, eye, "4")
 	remove(g)
 	if err := g.Router.Rules().Refresh(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	says(t, from, "tb::w::i", "job.v1", "5")
-	if code := refilter(t, eye, &aetherv1.DeliveryOptions{Filters: []*aetherv1.TopicFilter{takes("tb")}}); code != "ERR_PERMISSION_DENIED" {
+	sendSubject(t, from, "tb::w::i", "job.v1", "5")
+	if code := refilter(t, eye, &aetherv1.DeliveryOptions{Filters: []*aetherv1.TopicFilter{subjectFilter("tb")}}); code != "ERR_PERMISSION_DENIED" {
 		t.Errorf("an update without a rule: %q", code)
 	}
 	if code := refilter(t, eye, &aetherv1.DeliveryOptions{}); code != "" {
 		t.Error(code)
 	}
-	says(t, from, "ga::w", "", "6")
-	gets(t, eye, "6")
+	sendSubject(t, from, "ga::w", "", "6")
+	expectTexts(t, eye, "6")
 }
 
-// Filters work wherever a message comes from, and an engine's place in the log
-// goes on at another gateway, also past what its filter has left out.
+// Filters apply to messages from any gateway. An engine resumes at its position on another gateway,
+// also past filtered messages.
 func TestFiltersOnTwoGateways(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	from := bridge(t, c.a)
-	some, err := hearer(t, c.b, "some", takes("ga", "order.#"))
+	some, err := filteredAgent(t, c.b, "some", subjectFilter("ga", "order.#"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	says(t, from, "ga::w", "bill", "1")
-	says(t, from, "ga::w", "order.v1", "2")
-	gets(t, some, "2")
+	sendSubject(t, from, "ga::w", "bill", "1")
+	sendSubject(t, from, "ga::w", "order.v1", "2")
+	expectTexts(t, some, "2")
 
 	token := c.a.Token(auth.Claims{Kind: auth.KindWorkflowEngine, Workspaces: []string{"w"}, Spec: "*"})
 	engine := func(g *gatewaytest.Gateway, old *gatewaytest.Peer, filters ...*aetherv1.TopicFilter) *gatewaytest.Peer {
@@ -223,32 +222,32 @@ func TestFiltersOnTwoGateways(t *testing.T) {
 			Delivery:        &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, Filters: filters},
 		})
 	}
-	e := engine(c.b, nil, takes("event", "order.#"))
-	says(t, from, "event::w", "order.v1", "3")
-	says(t, from, "event::w", "bill", "4")
-	says(t, from, "event::w", "order.v1", "5")
-	says(t, from, "event::w", "bill", "6")
-	gets(t, e, "3")
+	e := engine(c.b, nil, subjectFilter("event", "order.#"))
+	sendSubject(t, from, "event::w", "order.v1", "3")
+	sendSubject(t, from, "event::w", "bill", "4")
+	sendSubject(t, from, "event::w", "order.v1", "5")
+	sendSubject(t, from, "event::w", "bill", "6")
+	expectTexts(t, e, "3")
 	m := e.Message()
 	if string(m.GetPayload()) != "5" {
 		t.Fatalf("got %v", m)
 	}
 	e.Acknowledge(&aetherv1.DeliveryAck{UpTo: m.GetDeliveryId()})
-	says(t, from, "event::w", "order.v1", "7") // has come by the tail: so has 6
-	gets(t, e, "7")
+	sendSubject(t, from, "event::w", "order.v1", "7") // this came through the tail, so 6 has too
+	expectTexts(t, e, "7")
 	e = engine(c.a, e)
-	gets(t, e, "7")
-	says(t, from, "event::w", "bill", "8")
-	gets(t, e, "8")
+	expectTexts(t, e, "7")
+	sendSubject(t, from, "event::w", "bill", "8")
+	expectTexts(t, e, "8")
 }
 
-// An operator who observes an address may do so by subject.
+// An operator can filter an observed address by subject.
 func TestTailBySubject(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
 	tail := func(subjects ...string) (grpc.ServerStreamingClient[adminv1.TailResponse], error) {
-		st, err := op.Tail(within(t, patience), &adminv1.TailRequest{Address: "ga::w", Subjects: subjects})
+		st, err := op.Tail(within(t, waitLimit), &adminv1.TailRequest{Address: "ga::w", Subjects: subjects})
 		if err == nil {
 			_, err = st.Recv()
 		}
@@ -265,10 +264,10 @@ func TestTailBySubject(t *testing.T) {
 	}
 	from := bridge(t, g)
 	for subject, text := range map[string]string{"": "no", "other": "no", "bill": "no"} {
-		says(t, from, "ga::w", subject, text)
+		sendSubject(t, from, "ga::w", subject, text)
 	}
-	says(t, from, "ga::w", "bill.v1", "1")
-	says(t, from, "ga::w", "order", "2")
+	sendSubject(t, from, "ga::w", "bill.v1", "1")
+	sendSubject(t, from, "ga::w", "order", "2")
 	for _, want := range []string{"1", "2"} {
 		r, err := st.Recv()
 		if err != nil || string(r.GetMessage().GetPayload()) != want || r.GetDropped() != 0 {

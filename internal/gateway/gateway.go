@@ -243,7 +243,7 @@ func New(o Options) *Gateway {
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow,
-		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.relayed(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
+		QueueBytes: o.QueueBytes, Budget: g.Buffers, Memory: g.memory, Relay: g.startRelay(o), Tracer: o.Tracer, Audit: g.Audit, Finder: finder, KV: g.KV,
 	})
 	g.Census = census.New(census.Options{Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Storage: g.Quota.Report})
 	g.Admin = admin.New(admin.Options{
@@ -292,13 +292,13 @@ func gateways(p presence.Directory) func() int {
 	}
 }
 
-// relayed starts the relay that carries browsers' frames between gateways.
-func (g *Gateway) relayed(o Options) session.Relay {
-	g.Relay = rpc.NewRelay(o.Presence, func(ctx context.Context, question []byte) []byte {
+// startRelay starts the relay that carries browsers' frames between gateways.
+func (g *Gateway) startRelay(o Options) session.Relay {
+	g.Relay = rpc.NewRelay(o.Presence, func(ctx context.Context, request []byte) []byte {
 		if g.Sessions == nil {
 			return nil // no session exists yet
 		}
-		return g.Sessions.Relayed(ctx, question)
+		return g.Sessions.Relayed(ctx, request)
 	}, o.Logger)
 	return g.Relay
 }
@@ -348,8 +348,8 @@ func (g *Gateway) Ready(ctx context.Context) error {
 // Serve accepts connections until the gateway stops.
 func (g *Gateway) Serve(l net.Listener) error { return g.Server.Serve(l) }
 
-// streamEnds is how long clients may take to read the end of their streams.
-const streamEnds = 2 * time.Second
+// streamEndTimeout is how long clients may take to read the end of their streams.
+const streamEndTimeout = 2 * time.Second
 
 // Stop drains the clients, commits their positions and stores the accepted messages. It returns
 // soon after ctx ends at the latest. The caller closes the driver and the store.
@@ -366,7 +366,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	drained := g.Sessions.Drain(clients)
 	g.Proxy.Close()
 	// All sessions have ended. Do not wait for a client that does not read the end of its stream.
-	ends, cancelEnds := context.WithTimeout(clients, streamEnds)
+	ends, cancelEnds := context.WithTimeout(clients, streamEndTimeout)
 	defer cancelEnds()
 	g.Server.Stop(ends)
 	g.Census.Close()

@@ -30,7 +30,7 @@ func send(to, text, request string) *aetherv1.SendMessage {
 }
 
 // A user sends to an online agent, to an offline one, and to a forbidden address.
-func TestTalk(t *testing.T) {
+func TestSendAndReply(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	agent := gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1"))

@@ -12,14 +12,14 @@ import (
 func (g *Gateway) startGrants(o Options) {
 	g.Grants = grants.New(grants.Options{
 		Store: o.Store, Feed: o.Store, Decide: g.Router.Decide, Rules: g.Router.Rules(), Members: g.Router.Members(), Presence: o.Presence,
-		Revoked: g.proofRevoked, TaskOver: taskOver(o), Audit: g.Audit, Logger: o.Logger, Now: o.Now,
+		Revoked: g.proofRevoked, TaskOver: taskEnded(o), Audit: g.Audit, Logger: o.Logger, Now: o.Now,
 		MaxPerSubject: o.GrantLimits.PerSubject, Lifetime: o.GrantLimits.Lifetime, MaxLifetime: o.GrantLimits.MaxLifetime,
 	})
 	g.Router.SetAuthorities(g.Grants)
 }
 
-// taskOver returns a function that reports whether a task has ended.
-func taskOver(o Options) func(context.Context, string) (bool, error) {
+// taskEnded returns a function that reports whether a task has ended.
+func taskEnded(o Options) func(context.Context, string) (bool, error) {
 	return func(ctx context.Context, id string) (bool, error) {
 		t, ok, err := o.Store.Task(ctx, id)
 		return err == nil && (!ok || t.State.Over()), err

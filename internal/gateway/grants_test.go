@@ -17,7 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// grantor asks about grants for a peer.
+// grantor sends grant requests for a peer.
 type grantor struct {
 	*gatewaytest.Peer
 	t *testing.T
@@ -34,7 +34,7 @@ func (g *grantor) ask(op *aetherv1.AuthorityGrantOperation) *aetherv1.AuthorityG
 	}).GetAuthorityGrant()
 }
 
-// must asks and wants a grant.
+// must sends a request and expects a grant.
 func (g *grantor) must(op *aetherv1.AuthorityGrantOperation) *aetherv1.ACLAuthorityGrantInfo {
 	g.t.Helper()
 	answer := g.ask(op)
@@ -44,8 +44,8 @@ func (g *grantor) must(op *aetherv1.AuthorityGrantOperation) *aetherv1.ACLAuthor
 	return answer.GetGrant()
 }
 
-// exchange makes a grant for an agent that may pass it on twice.
-func exchange(agent string) *aetherv1.AuthorityGrantOperation {
+// exchangeFor returns a request for a grant that an agent may delegate twice.
+func exchangeFor(agent string) *aetherv1.AuthorityGrantOperation {
 	return &aetherv1.AuthorityGrantOperation{
 		Op: aetherv1.AuthorityGrantOperation_OP_TYPE_EXCHANGE,
 		ExchangeRequest: &aetherv1.AuthorityGrantExchangeRequest{
@@ -75,7 +75,7 @@ const (
 	grantsOnMe  = aetherv1.AuthorityGrantOperation_OP_TYPE_LIST_GRANTS_ON_ME
 )
 
-// under is a message under a grant.
+// under returns a message that is sent under a grant.
 func under(grant, to, id string) *aetherv1.SendMessage {
 	m := send(to, id, id)
 	m.Authorization = &aetherv1.AuthorizationContext{GrantId: grant, AuthorityMode: "on_behalf_of", Subject: &aetherv1.PrincipalRef{PrincipalType: "user", PrincipalId: "u"}}
@@ -92,17 +92,17 @@ func userOf(t *testing.T, g *gatewaytest.Gateway, user string) *grantor {
 	return &grantor{Peer: gatewaytest.MustDial(t, g.Addr, g.UserToken(user, "w"), gatewaytest.UserInit(user, "1")), t: t}
 }
 
-// A user lets an agent act for it: who gets the agent's message sees for whom it
-// was sent, and never more than both may is done.
+// A user lets an agent act on their behalf. The receiver sees the subject, and a send needs the
+// permissions of both.
 func TestActingOnBehalf(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user, agent, other := userOf(t, g, "u"), agentOf(t, g, "1"), agentOf(t, g, "2")
-	grant := user.must(exchange(echo))
+	grant := user.must(exchangeFor(echo))
 	if grant.GetSubject().GetPrincipalId() != "u" || grant.GetDelegate().GetPrincipalId() != echo || grant.GetRootGrantId() != grant.GetGrantId() {
 		t.Errorf("made %v", grant)
 	}
-	if code := answers(agent.Peer, under(grant.GetGrantId(), "ag::w::echo::2", "one")); code != "" {
+	if code := sendCode(agent.Peer, under(grant.GetGrantId(), "ag::w::echo::2", "one")); code != "" {
 		t.Fatalf("under the grant: %s", code)
 	}
 	m := other.Message()
@@ -110,7 +110,7 @@ func TestActingOnBehalf(t *testing.T) {
 	if !proto.Equal(m.GetOnBehalfSubject(), want) || m.GetSourceTopic() != echo {
 		t.Errorf("delivered %v", m)
 	}
-	if code := answers(agent.Peer, send("ag::w::echo::2", "two", "two")); code != "" {
+	if code := sendCode(agent.Peer, send("ag::w::echo::2", "two", "two")); code != "" {
 		t.Fatalf("without a grant: %s", code)
 	}
 	if m := other.Message(); m.GetOnBehalfSubject() != nil {
@@ -126,9 +126,9 @@ func TestActingOnBehalf(t *testing.T) {
 		m    *aetherv1.SendMessage
 		code string
 	}{
-		"what the user may not":     {agent, event(under(grant.GetGrantId(), "event::w", "x")), "ERR_GRANT_INVALID"},
-		"what the patterns do not":  {agent, under(grant.GetGrantId(), "ga::w", "x"), "ERR_GRANT_INVALID"},
-		"what the agent may not":    {agent, under(grant.GetGrantId(), "sv::i::s", "x"), "ERR_PERMISSION_DENIED"},
+		"denied to the user":        {agent, event(under(grant.GetGrantId(), "event::w", "x")), "ERR_GRANT_INVALID"},
+		"outside the patterns":      {agent, under(grant.GetGrantId(), "ga::w", "x"), "ERR_GRANT_INVALID"},
+		"denied to the agent":       {agent, under(grant.GetGrantId(), "sv::i::s", "x"), "ERR_PERMISSION_DENIED"},
 		"another workspace":         {agent, under(grant.GetGrantId(), "ag::v::echo::2", "x"), "ERR_PERMISSION_DENIED"},
 		"another principal's grant": {other, under(grant.GetGrantId(), echo, "x"), "ERR_GRANT_INVALID"},
 		"no such grant":             {agent, under("gr_none", echo, "x"), "ERR_GRANT_INVALID"},
@@ -136,11 +136,11 @@ func TestActingOnBehalf(t *testing.T) {
 		"for itself":                {agent, direct, "ERR_INVALID_ARGUMENT"},
 		"for another without grant": {agent, none, "ERR_GRANT_INVALID"},
 	} {
-		if code := answers(c.as.Peer, c.m); code != c.code {
+		if code := sendCode(c.as.Peer, c.m); code != c.code {
 			t.Errorf("%s: %q, want %s", name, code, c.code)
 		}
 	}
-	// To others it looks as if it did not exist.
+	// To other principals the grant appears not to exist.
 	for _, op := range []*aetherv1.AuthorityGrantOperation{onGrant(getGrant, grant.GetGrantId()), onGrant(revokeGrant, grant.GetGrantId()), deriveFor(grant.GetGrantId(), "ag::w::echo::9")} {
 		mine := other.ask(op)
 		nothing := proto.CloneOf(op)
@@ -152,11 +152,11 @@ func TestActingOnBehalf(t *testing.T) {
 			t.Errorf("%v: %v, and of none %v", op.GetOp(), mine, none)
 		}
 	}
-	// A grant does not outlast what its subject may: out of the workspace, out of
-	// the grant.
+	// A grant depends on its subject's permissions, so removing the user from the workspace voids
+	// it.
 	check(t, g.Router.Workspaces().SetOverride(context.Background(), "w", "u", store.RuledOut))
 	until(t, "the removal of the user", func() bool {
-		return answers(agent.Peer, under(grant.GetGrantId(), "ag::w::echo::2", "late")) == "ERR_GRANT_INVALID"
+		return sendCode(agent.Peer, under(grant.GetGrantId(), "ag::w::echo::2", "late")) == "ERR_GRANT_INVALID"
 	})
 }
 
@@ -165,9 +165,9 @@ func event(m *aetherv1.SendMessage) *aetherv1.SendMessage {
 	return m
 }
 
-// Grants are shared through PostgreSQL: one of a moment ago counts at the other
-// gateway, in the order of the sends, and what is revoked at one, with all that
-// derives from it, counts nowhere within two seconds.
+// Gateways share grants through PostgreSQL. A new grant is valid at the other gateway at once, and
+// sends keep their order. A revocation voids the grant and its derived grants everywhere within two
+// seconds.
 func TestGrantsOnTwoGateways(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -186,9 +186,8 @@ func TestGrantsOnTwoGateways(t *testing.T) {
 	third := agentOf(t, a, "3")
 	const to = "ag::w::echo::3"
 
-	// The message under the grant waits until that has been looked up; what comes
-	// behind it waits, too.
-	grant := user.must(exchange(echo))
+	// The message under the grant waits for the lookup, and later messages wait behind it.
+	grant := user.must(exchangeFor(echo))
 	first.Send(under(grant.GetGrantId(), to, "1"))
 	first.Send(send(to, "2", "2"))
 	first.Send(under(grant.GetGrantId(), to, "3"))
@@ -205,21 +204,21 @@ func TestGrantsOnTwoGateways(t *testing.T) {
 	if last.GetSubject().GetPrincipalId() != "u" || last.GetRootGrantId() != grant.GetGrantId() || last.GetMayDelegate() {
 		t.Errorf("derived %v", last)
 	}
-	if code := answers(third.Peer, under(last.GetGrantId(), "ag::w::echo::7", "at the other gateway")); code != "" {
+	if code := sendCode(third.Peer, under(last.GetGrantId(), "ag::w::echo::7", "at the other gateway")); code != "" {
 		t.Errorf("derived at the other gateway: %s", code)
 	}
 	if answer := third.ask(deriveFor(last.GetGrantId(), "ag::w::echo::8")); answer.GetError() != "ERR_GRANT_INVALID" {
 		t.Errorf("a hop too many: %v", answer)
 	}
 	if answer := second.ask(deriveFor(derived.GetGrantId(), echo)); answer.GetError() != "ERR_GRANT_INVALID" {
-		t.Errorf("back to whom it came from: %v", answer)
+		t.Errorf("delegated back to an earlier delegate: %v", answer)
 	}
 
 	if revoked := user.must(onGrant(revokeGrant, grant.GetGrantId())); !revoked.GetRevoked() {
 		t.Errorf("revoked %v", revoked)
 	}
-	// The next look at the store has all of it: what derives is not found out about
-	// later. How soon that is, is the feed's promise, and tested with it.
+	// One refresh of the cache brings the revocation of the grant and of its derived grants. The
+	// feed's tests cover how soon that refresh happens.
 	for _, g := range []*gatewaytest.Gateway{a, b} {
 		check(t, g.Grants.Look(ctx))
 	}
@@ -247,21 +246,21 @@ func TestGrantsOnTwoGateways(t *testing.T) {
 		t.Errorf("revoked once more: %v", answer)
 	}
 
-	// What the user was connected with is revoked: so is what was made of it.
-	other := user.must(exchange(echo))
-	until(t, "the grant is known", func() bool { return answers(first.Peer, under(other.GetGrantId(), "ag::w::echo::7", "before")) == "" })
+	// Revoking the user's credential voids the grants that were issued with it.
+	other := user.must(exchangeFor(echo))
+	until(t, "the grant is known", func() bool { return sendCode(first.Peer, under(other.GetGrantId(), "ag::w::echo::7", "before")) == "" })
 	check(t, a.Trust.Revoke(ctx, store.Revocation{What: store.RevokedUser, ID: "u"}))
 	until(t, "the grant is void", func() bool {
-		return answers(first.Peer, under(other.GetGrantId(), "ag::w::echo::7", fmt.Sprint(time.Now().UnixNano()))) == "ERR_GRANT_INVALID"
+		return sendCode(first.Peer, under(other.GetGrantId(), "ag::w::echo::7", fmt.Sprint(time.Now().UnixNano()))) == "ERR_GRANT_INVALID"
 	})
 }
 
-// A grant for a session ends with it, and all that derives from it.
+// A grant that is bound to a session ends with it, and so do its derived grants.
 func TestGrantEndsWithItsSession(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user, first, second := userOf(t, g, "u"), agentOf(t, g, "1"), agentOf(t, g, "2")
-	op := exchange("")
+	op := exchangeFor("")
 	op.ExchangeRequest.AudienceType, op.ExchangeRequest.AudienceId = "session", first.SessionID()
 	op.ExchangeRequest.ValidWhileAudienceActive = true
 	grant := user.must(op)
@@ -269,18 +268,18 @@ func TestGrantEndsWithItsSession(t *testing.T) {
 		t.Errorf("made %v", grant)
 	}
 	derived := first.must(deriveFor(grant.GetGrantId(), "ag::w::echo::2"))
-	if code := answers(second.Peer, under(derived.GetGrantId(), "ag::w::echo::7", "1")); code != "" {
+	if code := sendCode(second.Peer, under(derived.GetGrantId(), "ag::w::echo::7", "1")); code != "" {
 		t.Errorf("while the session lasts: %s", code)
 	}
 	_ = first.Leave()
 	second.Until(func(m *aetherv1.DownstreamMessage) bool {
 		return m.GetAuthorityGrantRevocation().GetGrantId() == derived.GetGrantId()
 	})
-	if code := answers(second.Peer, under(derived.GetGrantId(), "ag::w::echo::7", "2")); code != "ERR_GRANT_INVALID" {
+	if code := sendCode(second.Peer, under(derived.GetGrantId(), "ag::w::echo::7", "2")); code != "ERR_GRANT_INVALID" {
 		t.Errorf("when it has ended: %q", code)
 	}
 	again := agentOf(t, g, "1")
-	if code := answers(again.Peer, under(grant.GetGrantId(), "ag::w::echo::7", "3")); code != "ERR_GRANT_INVALID" {
+	if code := sendCode(again.Peer, under(grant.GetGrantId(), "ag::w::echo::7", "3")); code != "ERR_GRANT_INVALID" {
 		t.Errorf("another session: %q", code)
 	}
 	own := user.ask(&aetherv1.AuthorityGrantOperation{Op: grantsOnMe, ListRequest: &aetherv1.AuthorityGrantListRequest{IncludeRevoked: true, Limit: 1}})
@@ -292,26 +291,26 @@ func TestGrantEndsWithItsSession(t *testing.T) {
 	}
 }
 
-// A rule can forbid to issue grants, and ends nothing that was issued.
+// A rule can forbid issuing grants. It does not end existing ones.
 func TestRuleDeniesIssuingGrants(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user := userOf(t, g, "u")
 	_, err := g.Router.Rules().Add(context.Background(), store.Rule{Effect: "deny", Principal: "us::*::*", Action: "grant:issue", Address: "ag::w::echo::*", Grammar: "strict"})
 	check(t, err)
-	if answer := user.ask(exchange(echo)); answer.GetError() != "ERR_PERMISSION_DENIED" {
+	if answer := user.ask(exchangeFor(echo)); answer.GetError() != "ERR_PERMISSION_DENIED" {
 		t.Errorf("%v", answer)
 	}
-	if answer := user.ask(exchange("ag::w::other::1")); !answer.GetSuccess() {
+	if answer := user.ask(exchangeFor("ag::w::other::1")); !answer.GetSuccess() {
 		t.Errorf("another delegate: %v", answer)
 	}
-	stolen := exchange("ag::w::other::1")
+	stolen := exchangeFor("ag::w::other::1")
 	stolen.ExchangeRequest.SourceSessionId = userOf(t, g, "v").SessionID()
 	if answer := user.ask(stolen); answer.GetError() != "ERR_PERMISSION_DENIED" {
 		t.Errorf("another client's session: %v", answer)
 	}
 	batch := &aetherv1.AuthorityGrantOperation{Op: aetherv1.AuthorityGrantOperation_OP_TYPE_BATCH_EXCHANGE, BatchExchangeRequest: &aetherv1.AuthorityGrantBatchExchangeRequest{
-		Requests: []*aetherv1.AuthorityGrantExchangeRequest{exchange("ag::w::other::1").GetExchangeRequest(), exchange(echo).GetExchangeRequest(), exchange("ag::w::other::2").GetExchangeRequest()},
+		Requests: []*aetherv1.AuthorityGrantExchangeRequest{exchangeFor("ag::w::other::1").GetExchangeRequest(), exchangeFor(echo).GetExchangeRequest(), exchangeFor("ag::w::other::2").GetExchangeRequest()},
 	}}
 	if answer := user.ask(batch); answer.GetSuccess() || len(answer.GetGrants()) != 2 || answer.GetError() != "ERR_PERMISSION_DENIED" {
 		t.Errorf("%v", answer)
@@ -322,13 +321,13 @@ func TestRuleDeniesIssuingGrants(t *testing.T) {
 	}
 }
 
-// An agent keeps what it keeps of a user in the user's name, as far as the grant
-// goes, which does not make the agents' own keys the user's.
+// An agent stores a user's keys on the user's behalf, within the grant's scope. The agent's own
+// keys stay separate.
 func TestKeysOnBehalf(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user, agent := userOf(t, g, "u"), agentOf(t, g, "1")
-	op := exchange(echo)
+	op := exchangeFor(echo)
 	op.ExchangeRequest.OperationScope, op.ExchangeRequest.ResourceScope = []string{"kv:read", "kv:write"}, nil
 	grant := user.must(op).GetGrantId()
 	under := func(op *aetherv1.KVOperation) *aetherv1.KVOperation {
@@ -352,13 +351,13 @@ func TestKeysOnBehalf(t *testing.T) {
 	}
 }
 
-// A task that an agent creates for a user carries a grant, under which its worker acts for the
-// user, until it ends.
+// A task that an agent creates for a user carries a grant. Its worker acts for the user under that
+// grant until the task ends.
 func TestTaskActsForItsSubject(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user, agent, other := userOf(t, g, "u"), agentOf(t, g, "1"), agentOf(t, g, "2")
-	op := exchange(echo)
+	op := exchangeFor(echo)
 	op.ExchangeRequest.OperationScope = nil
 	grant := user.must(op)
 	create := &aetherv1.CreateTaskRequest{
@@ -370,13 +369,13 @@ func TestTaskActsForItsSubject(t *testing.T) {
 	if !made.GetSuccess() || made.GetAuthorityGrantId() == "" || made.GetAuthorityGrantId() == grant.GetGrantId() {
 		t.Fatalf("created %v", made)
 	}
-	if code := answers(other.Peer, under(made.GetAuthorityGrantId(), "ag::w::echo::7", "at work")); code != "" {
-		t.Errorf("who has the task: %s", code)
+	if code := sendCode(other.Peer, under(made.GetAuthorityGrantId(), "ag::w::echo::7", "at work")); code != "" {
+		t.Errorf("the task's worker: %s", code)
 	}
-	if code := answers(agent.Peer, under(made.GetAuthorityGrantId(), "ag::w::echo::7", "not its own")); code != "ERR_GRANT_INVALID" {
-		t.Errorf("who has made it: %q", code)
+	if code := sendCode(agent.Peer, under(made.GetAuthorityGrantId(), "ag::w::echo::7", "not its own")); code != "ERR_GRANT_INVALID" {
+		t.Errorf("the task's creator: %q", code)
 	}
-	// The user sees the task that is done for it, and ends it.
+	// The user can see and end the task that runs on their behalf.
 	user.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{TaskOp: &aetherv1.TaskOperation{
 		Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: made.GetTaskId(), RequestId: "c",
 	}}})
@@ -386,11 +385,11 @@ func TestTaskActsForItsSubject(t *testing.T) {
 	other.Until(func(m *aetherv1.DownstreamMessage) bool {
 		return m.GetAuthorityGrantRevocation().GetGrantId() == made.GetAuthorityGrantId()
 	})
-	if code := answers(other.Peer, under(made.GetAuthorityGrantId(), "ag::w::echo::7", "when it has ended")); code != "ERR_GRANT_INVALID" {
+	if code := sendCode(other.Peer, under(made.GetAuthorityGrantId(), "ag::w::echo::7", "when it has ended")); code != "ERR_GRANT_INVALID" {
 		t.Errorf("when it has ended: %q", code)
 	}
-	// It had a grant of its own, which is over: it is not done again without one.
-	refusedOp(t, (&hand{Peer: agent.Peer}).op(opRetry, made.GetTaskId()), "ERR_GRANT_INVALID")
+	// The task's grant has ended, so the task cannot be retried.
+	refusedOp(t, (&taskClient{Peer: agent.Peer}).op(opRetry, made.GetTaskId()), "ERR_GRANT_INVALID")
 	create.RequestId, create.TargetAgentId, create.Authorization.GrantId = "u", "ag::w::echo::3", "gr_none"
 	agent.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: create}})
 	if refused := agent.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetCreateTask() != nil }).GetCreateTask(); refused.GetErrorCode() != "ERR_GRANT_INVALID" {

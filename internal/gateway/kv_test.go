@@ -22,8 +22,8 @@ func kvFrame(op *aetherv1.KVOperation) *aetherv1.UpstreamMessage {
 	return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_KvOp{KvOp: op}}
 }
 
-// keys sends a request about keys and returns the answer and, if it failed, the
-// error, which must be the next frame.
+// keys sends a key-value request and returns the response. If the request failed, it also returns
+// the error, which must be the next frame.
 func keys(t *testing.T, p *gatewaytest.Peer, op *aetherv1.KVOperation) (*aetherv1.KVResponse, *aetherv1.ErrorResponse) {
 	t.Helper()
 	p.Up(kvFrame(op))
@@ -36,7 +36,7 @@ func keys(t *testing.T, p *gatewaytest.Peer, op *aetherv1.KVOperation) (*aetherv
 	}
 	m, err := p.Recv()
 	if err != nil || m.GetError() == nil || m.GetError().GetRequestId() != op.GetRequestId() || m.GetError().GetCode() != "KV_ERROR" {
-		t.Fatalf("behind a failure: %v, %v", m, err)
+		t.Fatalf("after a failure: %v, %v", m, err)
 	}
 	return answer, m.GetError()
 }
@@ -56,8 +56,8 @@ func snapshotOf(t *testing.T, g *gatewaytest.Gateway, spec string) (*gatewaytest
 	return p, m.GetConfig()
 }
 
-// What one agent writes, another finds when it connects; users have no keys and
-// get no snapshot; answers come in the order of the requests, refusals too.
+// An agent's snapshot at connect contains the keys that another agent wrote. Users have no keys and
+// get no snapshot. Responses, including errors, come in request order.
 func TestKeysOfAgents(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -77,7 +77,7 @@ func TestKeysOfAgents(t *testing.T) {
 	if string(s.GetWorkspaceExclusiveKv()["k"]) != "v" || string(s.GetGlobalExclusiveKv()["g"]) != "w" {
 		t.Errorf("the snapshot is %v", s)
 	}
-	// Pipelined, with refusals in between.
+	// Pipelined, with rejected requests in between.
 	for i := range 30 {
 		op := kvPut("k", fmt.Sprint(i))
 		if op.RequestId = fmt.Sprint(i); i%3 == 1 {
@@ -108,8 +108,8 @@ func checkpointFrame(op *aetherv1.CheckpointOperation) *aetherv1.UpstreamMessage
 	return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CheckpointOp{CheckpointOp: op}}
 }
 
-// A checkpoint survives the session and the gateway; a failure is told by the
-// typed reply alone.
+// A checkpoint survives the session and the gateway. A failure is reported only in the typed
+// response.
 func TestCheckpointsOutliveTheGateway(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -133,7 +133,7 @@ func TestCheckpointsOutliveTheGateway(t *testing.T) {
 	}
 }
 
-// A client that asks and half-closes gets all its answers.
+// A client that sends requests and half-closes gets all its responses.
 func TestKeysBeforeTheEnd(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -153,8 +153,8 @@ func TestKeysBeforeTheEnd(t *testing.T) {
 	}
 }
 
-// Fifty at a time over two gateways on PostgreSQL: a guarded counter comes to
-// its guard and not past it, a set has each member once, one of many makes a key.
+// Fifty concurrent clients on two gateways with PostgreSQL: a bounded counter stops at its bound, a
+// set has each member once, and only one client creates a key.
 func TestKeysAreAtomicOnTwoGateways(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
@@ -207,10 +207,10 @@ func TestKeysAreAtomicOnTwoGateways(t *testing.T) {
 	}
 }
 
-// slowKeys is a store whose keys are not answered until it is let go.
+// slowKeys is a store whose key changes block until the test releases them.
 type slowKeys struct {
 	store.Store
-	begun   chan struct{} // closed when the first waits
+	begun   chan struct{} // closed when the first change blocks
 	once    sync.Once
 	release chan struct{}
 }
@@ -226,8 +226,7 @@ func (s *slowKeys) ChangeKV(ctx context.Context, _ store.KVSpace, _ string, _ st
 	}
 }
 
-// A slow request about keys holds up no sends, and the requests behind it
-// wait, up to a bound.
+// A slow key-value request does not delay sends. Later requests queue behind it, up to a bound.
 func TestSlowKeysDelayNoSends(t *testing.T) {
 	t.Parallel()
 	slow := &slowKeys{begun: make(chan struct{}), release: make(chan struct{})}
@@ -257,8 +256,7 @@ func TestSlowKeysDelayNoSends(t *testing.T) {
 	close(slow.release)
 }
 
-// A rule of operators denies keys by their names, also to sessions that are
-// connected.
+// A rule denies access to keys by name, also for connected sessions.
 func TestRuleDeniesKeys(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -18,10 +18,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
-// dial connects an agent, and waits while leases cannot be had.
+// dial connects an agent, and retries while leases are unavailable.
 func (c *cluster) dial(t *testing.T, g *gatewaytest.Gateway, resume string) (*gatewaytest.Peer, error) {
 	t.Helper()
-	for deadline := time.Now().Add(patience); ; {
+	for deadline := time.Now().Add(waitLimit); ; {
 		init := gatewaytest.AgentInit("w", "echo", "1")
 		init.ResumeSessionId = resume
 		peer, err := gatewaytest.Dial(t, g.Addr, c.token, init)
@@ -34,19 +34,18 @@ func (c *cluster) dial(t *testing.T, g *gatewaytest.Gateway, resume string) (*ga
 	}
 }
 
-// hinted says what is wrong with a refusal that should say when to come back.
+// hinted returns an error unless err carries a retry delay.
 func hinted(err error) error {
 	for _, d := range status.Convert(err).Details() {
 		if r, ok := d.(*errdetails.RetryInfo); ok && r.GetRetryDelay().AsDuration() > 0 {
 			return nil
 		}
 	}
-	return fmt.Errorf("no hint when to connect again: %w", err)
+	return fmt.Errorf("no retry delay: %w", err)
 }
 
-// Redis loses all its state: who holds an identity goes on holding it, others
-// are kept waiting until that is known, and epochs go on rising.
-// Delivery rule L1.
+// Redis loses all its data. A holder keeps its identity, other clients must wait until the leases
+// are restored, and epochs keep rising (delivery rule L1).
 func TestLeasesSurviveAnEmptiedRedis(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, gatewaytest.DefaultTimes, gatewaytest.DefaultTimes)
@@ -70,9 +69,8 @@ func TestLeasesSurviveAnEmptiedRedis(t *testing.T) {
 	}
 }
 
-// A gateway that cannot renew ends its streams before another one gives their
-// identities away, and what is sent meanwhile arrives there, once.
-// Delivery rule L2.
+// A gateway that cannot renew its leases ends its streams before another gateway grants those
+// identities. Messages sent meanwhile arrive there, once (delivery rule L2).
 func TestFenceBeforeTakeover(t *testing.T) {
 	t.Parallel()
 	var proxy *faultproxy.Proxy
@@ -89,10 +87,10 @@ func TestFenceBeforeTakeover(t *testing.T) {
 	holder.Heartbeat()
 	proxy.Blackhole(true)
 	sendAll(user, 3, 4)
-	// The holder gets on with its life until the fence falls.
+	// The holder keeps receiving until its gateway fences itself.
 	reads(t, holder, 3, 4)
 	next, err := c.dial(t, c.b, "")
-	for deadline := time.Now().Add(patience); status.Code(err) == codes.AlreadyExists && time.Now().Before(deadline); {
+	for deadline := time.Now().Add(waitLimit); status.Code(err) == codes.AlreadyExists && time.Now().Before(deadline); {
 		next, err = c.dial(t, c.b, "")
 	}
 	if err != nil {
@@ -108,7 +106,7 @@ func TestFenceBeforeTakeover(t *testing.T) {
 	for want := 3; want <= 6; want++ {
 		m := next.Message()
 		if string(m.GetPayload()) == "1" || string(m.GetPayload()) == "2" {
-			want-- // acknowledged in about the last second before
+			want-- // acked too late to be committed
 			continue
 		}
 		if string(m.GetPayload()) != fmt.Sprint(want) {
@@ -118,15 +116,13 @@ func TestFenceBeforeTakeover(t *testing.T) {
 	proxy.Blackhole(false)
 }
 
-// The id of a predecessor counts until its successor's first frame, and no
-// longer.
-// Delivery rule L5.
+// A predecessor's id is valid until its successor's first frame, and no longer (delivery rule L5).
 func TestPredecessorUntilFirstFrame(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	first := c.agent(t, c.a, nil)
 	second := c.agent(t, c.b, first)
-	// The answer to the second was lost, for all that the client knows.
+	// The client acts as if the second ConnectionAck had been lost.
 	third, err := c.dial(t, c.a, first.SessionID())
 	if err != nil || !third.Ack.GetResumed() {
 		t.Fatalf("before the first frame: %v", err)
@@ -134,10 +130,10 @@ func TestPredecessorUntilFirstFrame(t *testing.T) {
 	if _, err := recvEnd(second); status.Code(err) != codes.Aborted {
 		t.Errorf("the second ended with %v", err)
 	}
-	// The confirmation travels with a heartbeat of the gateway, which it hurries:
-	// once it is there, the old id is worth nothing.
+	// The first frame triggers a gateway heartbeat, which carries the confirmation. After that the
+	// old id is invalid.
 	third.Heartbeat()
-	for deadline := time.Now().Add(patience); ; {
+	for deadline := time.Now().Add(waitLimit); ; {
 		peer, err := c.dial(t, c.b, first.SessionID())
 		if status.Code(err) == codes.AlreadyExists {
 			break
@@ -161,8 +157,7 @@ func recvEnd(p *gatewaytest.Peer) (n int, err error) {
 	}
 }
 
-// Of twenty clients that race for an identity over two gateways one wins, each
-// time.
+// When twenty clients race for an identity on two gateways, exactly one wins.
 func TestRaceOverTwoGateways(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -196,7 +191,7 @@ func TestRaceOverTwoGateways(t *testing.T) {
 	}
 }
 
-// A task without a name keeps its id on another gateway.
+// A non-unique task keeps its id on another gateway.
 func TestTaskResumesElsewhere(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -215,6 +210,6 @@ func TestTaskResumesElsewhere(t *testing.T) {
 	}
 	other := gatewaytest.MustDial(t, c.b.Addr, token, init(strings.Repeat("x", 10_000)))
 	if other.Ack.GetAssignedId() == first.Ack.GetAssignedId() {
-		t.Error("a session id that is none is as good")
+		t.Error("an unknown session id resumed the task")
 	}
 }

@@ -35,13 +35,13 @@ func limitedPair(t *testing.T, o limits.Options) (a, b *gatewaytest.Gateway) {
 	return a, b
 }
 
-// outcome is the answer to one send.
+// outcome is the result of one send.
 type outcome struct {
 	stored bool
 	err    *aetherv1.ErrorResponse
 }
 
-// sendSome sends n messages and waits for the answer of each.
+// sendSome sends n messages and waits for the result of each.
 func sendSome(p *gatewaytest.Peer, to string, n int) []outcome {
 	for i := range n {
 		p.Send(send(to, fmt.Sprint(i), fmt.Sprint(i)))
@@ -60,9 +60,8 @@ func sendSome(p *gatewaytest.Peer, to string, n int) []outcome {
 	return list
 }
 
-// The limit holds over two gateways,
-// only the offender is refused, with a code and a time, and nothing that was
-// refused is stored.
+// The rate limit holds across two gateways. Only the offender is throttled, with a code and a retry
+// delay, and no throttled message is stored.
 func TestLimitOverTwoGateways(t *testing.T) {
 	t.Parallel()
 	const rate = 100
@@ -72,8 +71,8 @@ func TestLimitOverTwoGateways(t *testing.T) {
 	var mu sync.Mutex
 	var (
 		stored  int
-		refused [2]time.Time  // when each sender began its last batch that had a refusal
-		stalled time.Duration // in which the senders may have left the rate unused
+		refused [2]time.Time  // when each sender began its last throttled batch
+		stalled time.Duration // time in which the senders may have left the rate unused
 	)
 	stop := make(chan struct{})
 	stopSenders := sync.OnceFunc(func() {
@@ -113,7 +112,7 @@ func TestLimitOverTwoGateways(t *testing.T) {
 			}
 		})
 	}
-	// spent waits until both senders are refused, so that nothing is saved up when it counts.
+	// spent waits until both senders are throttled, so that no unused burst enters the measurement.
 	type reading struct {
 		asked, at time.Time
 		stored    int
@@ -131,7 +130,7 @@ func TestLimitOverTwoGateways(t *testing.T) {
 	}
 	quiet := gatewaytest.MustDial(t, a.Addr, a.UserToken("quiet", "w"), gatewaytest.UserInit("quiet", "1"))
 	spent()
-	// Meanwhile what both have begun with is paid back.
+	// Wait until the initial bursts of both gateways are paid back.
 	settled := time.Now().Add(3 * time.Second)
 	for n := 0; time.Now().Before(settled); n++ {
 		if n < rate {
@@ -172,8 +171,8 @@ func TestLimitOverTwoGateways(t *testing.T) {
 	}
 }
 
-// The limit of a workspace has a code of its own; a reconnect on the other
-// gateway brings nothing back.
+// A workspace's rate limit has its own error code, and reconnecting on the other gateway does not
+// reset it.
 func TestWorkspaceRate(t *testing.T) {
 	t.Parallel()
 	a, b := limitedPair(t, limits.Options{Workspace: limits.Rate{Messages: 10}})
@@ -193,10 +192,10 @@ func TestWorkspaceRate(t *testing.T) {
 	}
 	began := time.Now()
 	total := try(a, "one", "w") + try(b, "two", "w") + try(a, "three", "w")
-	// What one gateway has not told yet when the other is asked may pass twice;
-	// it is paid back.
-	const untold = 10
-	if most := 20 + 10*time.Since(began).Seconds()*1.1 + untold; float64(total) > most || total < 20 {
+	// Usage that one gateway has not reported yet may pass again on the other. It is paid back
+	// later.
+	const unreported = 10
+	if most := 20 + 10*time.Since(began).Seconds()*1.1 + unreported; float64(total) > most || total < 20 {
 		t.Errorf("%d messages passed, at most %.0f should", total, most)
 	}
 	if n := try(b, "four", "other"); n < 20 {
@@ -223,21 +222,21 @@ func TestSessionsOverTwoGateways(t *testing.T) {
 	peers = append(peers, gatewaytest.MustDial(t, b.Addr, b.UserToken("v", "w"), gatewaytest.UserInit("v", "1")))
 	refused(a, "w")
 	if n := b.Sessions.Stats().Crowded.Load() + a.Sessions.Stats().Crowded.Load(); n != 2 {
-		t.Errorf("%d are counted as turned away", n)
+		t.Errorf("%d are counted as rejected", n)
 	}
-	// Who resumes takes the place of the session before.
+	// A resumed session takes its predecessor's place in the count.
 	init := gatewaytest.UserInit("v", "1")
 	init.ResumeSessionId = peers[3].SessionID()
 	gatewaytest.MustDial(t, a.Addr, a.UserToken("v", "w"), init)
 	_ = peers[0].Leave()
-	deadline := time.Now().Add(patience)
+	deadline := time.Now().Add(waitLimit)
 	for {
 		_, err := gatewaytest.Dial(t, b.Addr, b.UserToken("w", "w"), gatewaytest.UserInit("w", "x"))
 		if err == nil {
 			break
 		}
 		if time.Now().After(deadline) {
-			t.Fatalf("there is room again, and yet: %v", err)
+			t.Fatalf("rejected below the limit: %v", err)
 		}
 	}
 }

@@ -63,7 +63,7 @@ func TestFrameThatDecodesToFarMoreIsRejected(t *testing.T) {
 func TestQueuedRequestIsChargedForItsDecodedForm(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.RequestBytes = 1 << 20 })
-	a := agentHand(t, g, "a", "1")
+	a := agentClient(t, g, "a", "1")
 	a.Up(taskWith(manyEntries(5000))) // 50 kB on the wire
 	if e := a.Error(); e.GetCode() != "ERR_PAYLOAD_TOO_LARGE" || !strings.Contains(e.GetMessage(), "bytes of memory") {
 		t.Errorf("got %v", e)
@@ -103,7 +103,7 @@ func TestStalledWebUploadsHoldOnlyTheirCallersShare(t *testing.T) {
 		t.Fatal("no upload was throttled")
 	}
 	bob := gatewaytest.MustDial(t, url, g.UserToken("bob", "w"), gatewaytest.UserInit("bob", "1"))
-	if code := answers(bob, send(echo, part[:999_000], "id")); code != "" {
+	if code := sendCode(bob, send(echo, part[:999_000], "id")); code != "" {
 		t.Errorf("another user got %s", code)
 	}
 }
@@ -177,7 +177,7 @@ func TestArrivingFramesHoldOnlyTheirCallersShare(t *testing.T) {
 			// Together these exceed the budget, so each must return its charge.
 			bob := gatewaytest.MustDial(t, g.Addr, g.UserToken("bob", "w"), gatewaytest.UserInit("bob", "1"))
 			for range 5 {
-				if code := answers(bob, send(echo, string(zeros), "id")); code != "ERR_PAYLOAD_TOO_LARGE" {
+				if code := sendCode(bob, send(echo, string(zeros), "id")); code != "ERR_PAYLOAD_TOO_LARGE" {
 					t.Errorf("another user's frame got %q", code)
 				}
 			}

@@ -26,17 +26,17 @@ func TestObserversThatWork(t *testing.T) {
 	addRule(t, g, policytest.Rule{Effect: "allow", Principal: "tu::w::i::1", Action: "observe", Address: "tb::w::*", Grammar: "strict"})
 	worker := gatewaytest.MustDial(t, g.Addr, g.Token(auth.Claims{Kind: auth.KindTask, Workspaces: []string{"w"}, Impl: "i", Spec: "*"}), &aetherv1.InitConnection{
 		Identity: &aetherv1.InitConnection_Task{Task: &aetherv1.TaskIdentity{Workspace: "w", Implementation: "i", UniqueSpecifier: "1"}},
-		Delivery: &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, Filters: []*aetherv1.TopicFilter{takes("tb")}},
+		Delivery: &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, Filters: []*aetherv1.TopicFilter{subjectFilter("tb")}},
 	})
 	from := bridge(t, g)
 	for _, to := range []string{"tb::w::i", "tb::w::j", "tb::w::secret", "tb::w::i", "tb::w::j"} {
-		says(t, from, to, "", to)
+		sendSubject(t, from, to, "", to)
 	}
 	got := map[string]int{}
 	for range 4 {
 		got[string(worker.Message().GetPayload())]++
 	}
-	says(t, from, "tu::w::i::1", "", "last")
+	sendSubject(t, from, "tu::w::i::1", "", "last")
 	for {
 		text := string(worker.Message().GetPayload())
 		if text == "last" {
@@ -56,10 +56,10 @@ func TestObserversThatMove(t *testing.T) {
 	addRule(t, g, policytest.Rule{Effect: "allow", Principal: "us::u::1", Action: "observe", Address: "tb::a::i", Grammar: "strict"})
 	init := gatewaytest.UserInit("u", "1")
 	init.Workspace = "a"
-	init.Delivery.Filters = []*aetherv1.TopicFilter{takes("tb")}
+	init.Delivery.Filters = []*aetherv1.TopicFilter{subjectFilter("tb")}
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "a", "b"), init)
 	from := bridge(t, g)
-	says(t, from, "tb::a::i", "", "1")
+	sendSubject(t, from, "tb::a::i", "", "1")
 	var seen []string
 	note := func(m *aetherv1.DownstreamMessage) {
 		if m.GetMsg() != nil {
@@ -71,7 +71,7 @@ func TestObserversThatMove(t *testing.T) {
 			t.Fatal(code)
 		}
 	}
-	says(t, from, "tb::a::i", "", "2")
+	sendSubject(t, from, "tb::a::i", "", "2")
 	for len(seen) < 2 {
 		seen = append(seen, string(user.Message().GetPayload()))
 	}

@@ -19,10 +19,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// TestOperatorsStory is a new operator's first hour, on two gateways: a
-// workspace, a member, a key, a session that is seen, a send that is refused
-// and explained, a key that is revoked at one gateway while its session is at
-// the other, and a member who is put out and gets nothing more.
+// TestOperatorsStory follows a new operator on two gateways. The operator creates a workspace, a
+// member and a key, lists a session, has a denied send explained, revokes the key while its session
+// is on the other gateway, and removes a member, who then receives nothing.
 func TestOperatorsStory(t *testing.T) {
 	t.Parallel()
 	redis, shared := redistest.Aged(t), gatewaytest.Shared(t)
@@ -36,7 +35,7 @@ func TestOperatorsStory(t *testing.T) {
 		t.FailNow()
 	}
 	op := gatewaytest.Operator(t, a.Addr, a.OperatorToken("ops"))
-	ctx := within(t, 3*patience)
+	ctx := within(t, 3*waitLimit)
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -53,7 +52,7 @@ func TestOperatorsStory(t *testing.T) {
 	must(err)
 
 	eventually(t, "the other gateway knows the workspace", func() bool { _, exists := b.Router.Workspaces().Check("team"); return exists })
-	// The key is good at the other gateway; who is in the workspace is known there.
+	// The key is valid at the other gateway, which also knows the members.
 	agent := gatewaytest.MustDial(t, b.Addr, made.GetApiKey(), gatewaytest.AgentInit("team", "billing", "1"))
 	alice := gatewaytest.MustDial(t, b.Addr, b.UserToken("alice", "team"), gatewaytest.UserInit("alice", "1"))
 	seen, err := op.ListSessions(ctx, &adminv1.ListSessionsRequest{Workspace: "team"})
@@ -93,7 +92,7 @@ func TestOperatorsStory(t *testing.T) {
 	put, err := op.RuleMember(ctx, &adminv1.RuleMemberRequest{Workspace: "team", User: "alice", Ruling: "out"})
 	must(err)
 	if !put.GetWasMember() {
-		t.Error("she was no member")
+		t.Error("alice was not a member")
 	}
 	if err := alice.End(); status.Code(err) != codes.PermissionDenied {
 		t.Errorf("alice's session ended with %v", err)
@@ -116,13 +115,12 @@ func TestOperatorsStory(t *testing.T) {
 	}
 }
 
-// Tokens are revoked by operators too: one by its id, and an operator's own,
-// whose stream ends.
+// An operator revokes a token by its id. Revoking an operator's token ends that operator's stream.
 func TestRevokeTokens(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
-	ctx := within(t, patience)
+	ctx := within(t, waitLimit)
 	token := g.Token(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"w"}, Impl: "echo", Spec: "*", ID: "the-id"})
 	agent := gatewaytest.MustDial(t, g.Addr, token, gatewaytest.AgentInit("w", "echo", "1"))
 	other := gatewaytest.Operator(t, g.Addr, g.Token(auth.Claims{Kind: auth.KindOperator, Subject: "other", Workspaces: []string{"*"}}))
@@ -139,7 +137,7 @@ func TestRevokeTokens(t *testing.T) {
 		{What: "token"},
 		{What: "token", Id: token},
 		{What: "user", Id: strings.Repeat("x", 2000)},
-		// Such a time wrapped, and the revocation was forgotten within the hour.
+		// This time would overflow, and the revocation would expire early.
 		{What: "token", Id: "the-id", Until: math.MaxInt64},
 		{What: "token", Id: "the-id", Until: -1},
 	} {
@@ -181,21 +179,20 @@ func TestRevokeTokens(t *testing.T) {
 	}
 }
 
-// fickleKeys are keys that are all withdrawn at once.
-type fickleKeys struct {
+// withdrawableKeys is a key source whose keys can be withdrawn all at once.
+type withdrawableKeys struct {
 	auth.KeySource
 	gone atomic.Bool
 }
 
-func (f *fickleKeys) Holds(k auth.Key) bool { return !f.gone.Load() && f.KeySource.Holds(k) }
+func (f *withdrawableKeys) Holds(k auth.Key) bool { return !f.gone.Load() && f.KeySource.Holds(k) }
 
-// An operator's stream ends when the key that has signed the token is withdrawn,
-// as sessions do.
+// Like a session, an operator's stream ends when the token's signing key is withdrawn.
 func TestTailEndsWithTheKey(t *testing.T) {
 	t.Parallel()
-	keys := &fickleKeys{}
+	keys := &withdrawableKeys{}
 	g := gatewaytest.Start(t, verifying(t, func(o *auth.Options) { keys.KeySource, o.Keys = o.Keys, keys }))
-	st, err := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops")).Tail(within(t, patience), &adminv1.TailRequest{Address: "ga::w"})
+	st, err := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops")).Tail(within(t, waitLimit), &adminv1.TailRequest{Address: "ga::w"})
 	if err == nil {
 		_, err = st.Recv()
 	}

@@ -6,7 +6,7 @@ import "github.com/aether-gateway/gateway/internal/orchestrator"
 func (g *Gateway) startOrchestration(o Options) {
 	g.Registry = orchestrator.NewRegistry(o.Store, o.Store, o.Logger)
 	g.Orchestration = orchestrator.New(orchestrator.Options{
-		Store: o.Store, Tasks: g.Tasks, Registry: g.Registry, Presence: o.Presence, Backlog: mail{g.Router, o.Store}, Logger: o.Logger, Now: o.Now,
+		Store: o.Store, Tasks: g.Tasks, Registry: g.Registry, Presence: o.Presence, Backlog: backlogs{g.Router, o.Store}, Logger: o.Logger, Now: o.Now,
 		Interrupted: g.Tasks.Interrupted, StartDeadline: o.StartDeadline, GraceWindow: o.TaskGrace, MaxAttempts: o.StartAttempts, Budgets: o.StartBudgets,
 	})
 	g.Tasks.Use(g.Orchestration, nil)

@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// Any gateway says how all of them are: whom they hold, and what they do.
+// Any gateway reports the sessions and counters of all gateways.
 func TestOverviewOfAllGateways(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -32,7 +32,7 @@ func TestOverviewOfAllGateways(t *testing.T) {
 	}
 	catchUp(t, c.b)
 	op := gatewaytest.Operator(t, c.b.Addr, c.b.OperatorToken("ops"))
-	o, err := op.Overview(within(t, patience), &adminv1.OverviewRequest{})
+	o, err := op.Overview(within(t, waitLimit), &adminv1.OverviewRequest{})
 	if err != nil || len(o.GetGateways()) != 2 || len(o.GetUnanswered()) != 0 || o.GetAtMs() == 0 {
 		t.Fatalf("%v, %v", o, err)
 	}
@@ -51,7 +51,7 @@ func TestOverviewOfAllGateways(t *testing.T) {
 			case n.GetKind() == "user" && n.GetWorkspace() == "w":
 				users += n.GetCount()
 			default:
-				t.Errorf("who is it? %v", n)
+				t.Errorf("unexpected session count: %v", n)
 			}
 		}
 		if sum != g.GetSessionCount() {
@@ -66,8 +66,8 @@ func TestOverviewOfAllGateways(t *testing.T) {
 	}
 }
 
-// What a gateway depends on is shown as it was found last, and no reason, however
-// long or odd, keeps the rest from being shown.
+// The overview shows the last known state of each dependency. A long or malformed reason does not
+// hide the rest.
 func TestOverviewShowsDependencies(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) {
@@ -79,7 +79,7 @@ func TestOverviewShowsDependencies(t *testing.T) {
 			return false, list
 		}
 	})
-	o, err := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops")).Overview(within(t, patience), &adminv1.OverviewRequest{})
+	o, err := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops")).Overview(within(t, waitLimit), &adminv1.OverviewRequest{})
 	if err != nil || len(o.GetGateways()) != 1 {
 		t.Fatalf("%v, %v", o, err)
 	}
@@ -89,14 +89,14 @@ func TestOverviewShowsDependencies(t *testing.T) {
 	}
 }
 
-// An observer of a workspace sees what is sent there, whatever the address, and an
-// observer of progress nothing else.
+// An observer of a workspace sees the messages to all its addresses. An observer of progress sees
+// only progress.
 func TestTailOfAWorkspace(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
 	tail := func(r *adminv1.TailRequest) adminv1.Admin_TailClient {
-		st, err := op.Tail(within(t, patience), r)
+		st, err := op.Tail(within(t, waitLimit), r)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -146,7 +146,7 @@ func TestTailOfAWorkspace(t *testing.T) {
 	for _, bad := range []*adminv1.TailRequest{
 		{}, {Address: "ga::w", Workspace: "w"}, {Address: "ga::w", OnlyProgress: true}, {Workspace: "a b"}, {Workspace: "w", Subjects: []string{"#.a"}},
 	} {
-		st, err := op.Tail(within(t, patience), bad)
+		st, err := op.Tail(within(t, waitLimit), bad)
 		if err == nil {
 			_, err = st.Recv()
 		}
@@ -156,12 +156,12 @@ func TestTailOfAWorkspace(t *testing.T) {
 	}
 }
 
-type keeper struct {
+type fakeConsole struct {
 	operator, user string
 	full           bool
 }
 
-func (k *keeper) Keep(operator, user string) (string, int64, error) {
+func (k *fakeConsole) Keep(operator, user string) (string, int64, error) {
 	if k.full {
 		return "", 0, errors.New("full")
 	}
@@ -169,34 +169,34 @@ func (k *keeper) Keep(operator, user string) (string, int64, error) {
 	return "code", 1, nil
 }
 
-func (k *keeper) Addr() (string, bool) { return "127.0.0.1:8080", true }
+func (k *fakeConsole) Addr() (string, bool) { return "127.0.0.1:8080", true }
 
 // Only an operator can pass credentials to a browser, and only up to the limit.
 func TestOpenConsole(t *testing.T) {
 	t.Parallel()
-	k := &keeper{}
+	k := &fakeConsole{}
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Console = k })
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
-	r, err := op.OpenConsole(within(t, patience), &adminv1.OpenConsoleRequest{OperatorCredential: "a", UserCredential: "b"})
+	r, err := op.OpenConsole(within(t, waitLimit), &adminv1.OpenConsoleRequest{OperatorCredential: "a", UserCredential: "b"})
 	if err != nil || r.GetCode() != "code" || r.GetHttpAddr() == "" || !r.GetTls() || k.operator != "a" || k.user != "b" {
 		t.Errorf("%v, %v, kept %+v", r, err, k)
 	}
 	for _, bad := range []*adminv1.OpenConsoleRequest{{}, {UserCredential: strings.Repeat("x", 17<<10)}} {
-		if _, err := op.OpenConsole(within(t, patience), bad); status.Code(err) != codes.InvalidArgument {
+		if _, err := op.OpenConsole(within(t, waitLimit), bad); status.Code(err) != codes.InvalidArgument {
 			t.Errorf("%v", err)
 		}
 	}
 	k.full = true
-	if _, err := op.OpenConsole(within(t, patience), &adminv1.OpenConsoleRequest{UserCredential: "b"}); status.Code(err) != codes.ResourceExhausted {
+	if _, err := op.OpenConsole(within(t, waitLimit), &adminv1.OpenConsoleRequest{UserCredential: "b"}); status.Code(err) != codes.ResourceExhausted {
 		t.Errorf("full: %v", err)
 	}
 	agent := gatewaytest.Operator(t, g.Addr, g.AgentToken("w", "i"))
-	if _, err := agent.OpenConsole(within(t, patience), &adminv1.OpenConsoleRequest{UserCredential: "b"}); status.Code(err) != codes.PermissionDenied {
+	if _, err := agent.OpenConsole(within(t, waitLimit), &adminv1.OpenConsoleRequest{UserCredential: "b"}); status.Code(err) != codes.PermissionDenied {
 		t.Errorf("an agent: %v", err)
 	}
 	none := gatewaytest.Start(t)
 	op = gatewaytest.Operator(t, none.Addr, none.OperatorToken("ops"))
-	if _, err := op.OpenConsole(within(t, patience), &adminv1.OpenConsoleRequest{UserCredential: "b"}); status.Code(err) != codes.FailedPrecondition {
+	if _, err := op.OpenConsole(within(t, waitLimit), &adminv1.OpenConsoleRequest{UserCredential: "b"}); status.Code(err) != codes.FailedPrecondition {
 		t.Errorf("without a console: %v", err)
 	}
 }

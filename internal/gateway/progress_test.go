@@ -18,14 +18,13 @@ func report(peer *gatewaytest.Peer, r *aetherv1.ProgressReport) {
 	peer.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Progress{Progress: r}})
 }
 
-// update returns the next update of progress.
+// update returns the next progress update.
 func update(peer *gatewaytest.Peer) *aetherv1.ProgressUpdate {
 	return peer.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetProgressUpdate() != nil }).GetProgressUpdate()
 }
 
-// Progress reaches who listens on every gateway, but its reporter; what has a
-// recipient only that one. A client that knows nothing of the extension gets it
-// and reports it.
+// Progress reaches the subscribers on every gateway, except its reporter. A report with a recipient
+// reaches only that recipient. Clients without the extension can send and receive progress.
 func TestProgressOverTwoGateways(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -39,7 +38,7 @@ func TestProgressOverTwoGateways(t *testing.T) {
 		return gatewaytest.MustDial(t, g.Addr, g.UserToken(user, "w"), init)
 	}
 	here, there, stranger := window(c.a, "u", "1"), window(c.b, "u", "2"), window(c.b, "v", "1")
-	tail, err := gatewaytest.Operator(t, c.b.Addr, c.b.OperatorToken("ops")).Tail(within(t, patience), &adminv1.TailRequest{Address: "pg::w"})
+	tail, err := gatewaytest.Operator(t, c.b.Addr, c.b.OperatorToken("ops")).Tail(within(t, waitLimit), &adminv1.TailRequest{Address: "pg::w"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,7 +96,7 @@ func TestProgressOverTwoGateways(t *testing.T) {
 	}
 }
 
-// owners says who works on which task, and counts what it is asked.
+// owners maps tasks to their workers, and counts the lookups.
 type owners struct {
 	mu    sync.Mutex
 	of    map[string]string
@@ -136,9 +135,8 @@ func (o *owners) Beat(task, _ string) {
 	o.beats[task]++
 }
 
-// Reports on a task are its worker's; those on others' tasks look as if there
-// were none. Reports keep their order, also while whose the task is has yet to
-// be said, and sends do not wait for that.
+// Only a task's worker may report on it; for others the task appears not to exist. Reports keep
+// their order while the owner is looked up, and sends do not wait for the lookup.
 func TestReportsOnTasks(t *testing.T) {
 	t.Parallel()
 	o := &owners{of: map[string]string{"mine": "ag::w::echo::1", "theirs": "ag::w::echo::2"}}
@@ -185,7 +183,7 @@ func TestReportsOnTasks(t *testing.T) {
 	if beats != 7 {
 		t.Errorf("%d beats", beats)
 	}
-	// What is known is not asked again at once, and is after a while.
+	// The owner is cached for a while, and then looked up again.
 	for range 100 {
 		report(worker, &aetherv1.ProgressReport{Summary: fmt.Sprint(next), TaskId: "mine"})
 		see(next + 1)

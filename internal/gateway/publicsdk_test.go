@@ -66,21 +66,21 @@ func TestEventWildcardIsTheSendersWorkspace(t *testing.T) {
 		m    *aetherv1.SendMessage
 		code string
 	}{
-		{agentHand(t, g, "muted", "1").Peer, event("denied", ""), "ERR_PERMISSION_DENIED"},
+		{agentClient(t, g, "muted", "1").Peer, event("denied", ""), "ERR_PERMISSION_DENIED"},
 		{bridge, event("nowhere", ""), "ERR_INVALID_TOPIC"},
-		{agentHand(t, g, "a", "1").Peer, event("own", ""), ""},
+		{agentClient(t, g, "a", "1").Peer, event("own", ""), ""},
 		{bridge, event("named", "w"), ""},
 	} {
-		if code := answers(c.from, c.m); code != c.code {
+		if code := sendCode(c.from, c.m); code != c.code {
 			t.Errorf("%s: %q, want %q", c.m.GetPayload(), code, c.code)
 		}
 	}
-	wants(t, reader, "own", "named")
+	expectPayloads(t, reader, "own", "named")
 }
 
 func TestEmptyCheckpointKeyIsDefault(t *testing.T) {
 	t.Parallel()
-	a := agentHand(t, gatewaytest.Start(t), "a", "1")
+	a := agentClient(t, gatewaytest.Start(t), "a", "1")
 	do := func(op aetherv1.CheckpointOperation_OpType, key, data string) *aetherv1.CheckpointResponse {
 		a.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CheckpointOp{CheckpointOp: &aetherv1.CheckpointOperation{Op: op, Key: key, Data: []byte(data)}}})
 		r := a.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetCheckpoint() != nil }).GetCheckpoint()
@@ -105,13 +105,13 @@ func TestEmptyCheckpointKeyIsDefault(t *testing.T) {
 func TestWorkersPauseWithAWaitSpecWaits(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	boss, worker := agentHand(t, g, "boss", "1"), agentHand(t, g, "worker", "1")
+	boss, worker := agentClient(t, g, "boss", "1"), agentClient(t, g, "worker", "1")
 	running := func() string {
 		id := boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: targeted, TargetAgentId: worker.name}).GetTaskId()
 		done(t, worker.op(opClaim, id), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
 		return id
 	}
-	pause := func(h *hand, id string, spec *aetherv1.WaitSpec) *aetherv1.TaskOperationResponse {
+	pause := func(h *taskClient, id string, spec *aetherv1.WaitSpec) *aetherv1.TaskOperationResponse {
 		request := h.next()
 		h.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{TaskOp: &aetherv1.TaskOperation{Op: opPause, TaskId: id, RequestId: request, WaitSpec: spec}}})
 		return h.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetTaskOp().GetRequestId() == request }).GetTaskOp()
@@ -122,7 +122,7 @@ func TestWorkersPauseWithAWaitSpecWaits(t *testing.T) {
 	done(t, pause(worker, running(), &aetherv1.WaitSpec{}), aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT)
 
 	id := running()
-	boss.told(id, "running")
+	boss.awaitNotice(id, "running")
 	hibernate := &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_HIBERNATION, ScheduledWakeUnixMs: time.Now().UnixMilli()}
 	done(t, pause(worker, id, hibernate), aetherv1.TaskStatus_TASK_STATUS_HIBERNATED)
 	boss.Until(func(m *aetherv1.DownstreamMessage) bool {
@@ -135,7 +135,7 @@ func TestTargetIdentityWithoutAPrefixIsAnAgent(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	addRuleTo(t, g, &adminv1.Rule{Effect: "allow", Principal: "ag::w::boss::*", Action: "task:manage", Address: "ag::w::job::*"})
-	boss := agentHand(t, g, "boss", "1")
+	boss := agentClient(t, g, "boss", "1")
 	r := boss.create(&aetherv1.CreateTaskRequest{TargetIdentity: "w::job::1"})
 	if r.GetAssignedTo() != "ag::w::job::1" || r.GetTaskToken() == "" {
 		t.Fatalf("assigned to %q: %s", r.GetAssignedTo(), r.GetErrorMessage())
@@ -151,7 +151,7 @@ func TestTargetIdentityWithoutAPrefixIsAnAgent(t *testing.T) {
 func TestCompletionEvent(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	reader, boss := mustEngine(t, g), agentHand(t, g, "boss", "1")
+	reader, boss := mustEngine(t, g), agentClient(t, g, "boss", "1")
 	end := func(e *aetherv1.TaskCompletionEvent, op aetherv1.TaskOperation_OpType) string {
 		r := boss.create(&aetherv1.CreateTaskRequest{TaskType: "t", CorrelationId: "c", Metadata: map[string]string{"k": "v"}, CompletionEvent: e})
 		if info := boss.op(op, r.GetTaskId()).GetTask(); info == nil || e.GetEnabled() && !proto.Equal(info.GetCompletionEvent(), e) {
@@ -181,9 +181,9 @@ func TestCompletionEvent(t *testing.T) {
 	want(end(&aetherv1.TaskCompletionEvent{Enabled: true}, opComplete), "task.completed", "completed")
 	want(end(&aetherv1.TaskCompletionEvent{Enabled: true, EventName: "stopped", OnStatuses: cancelled}, opCancel), "stopped", "cancelled")
 
-	user := &hand{Peer: gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))}
+	user := &taskClient{Peer: gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))}
 	for _, c := range []struct {
-		by   *hand
+		by   *taskClient
 		e    *aetherv1.TaskCompletionEvent
 		code string
 	}{
@@ -217,7 +217,7 @@ func wireFields(t *testing.T, b []byte) map[protowire.Number]string {
 // The frames are built and read by number, as the public SDKs have them.
 func TestUnsupportedFramesGetTheirOwnResponse(t *testing.T) {
 	t.Parallel()
-	a := agentHand(t, gatewaytest.Start(t), "a", "1")
+	a := agentClient(t, gatewaytest.Start(t), "a", "1")
 	ask := func(member, idField, response protowire.Number) map[protowire.Number]string {
 		request := protowire.AppendString(protowire.AppendTag(nil, idField, protowire.BytesType), "id")
 		frame := &aetherv1.UpstreamMessage{}

@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// revokedSession wants the end of a session whose credential was revoked.
+// revokedSession expects a session to end because its credential was revoked.
 func revokedSession(t *testing.T, p *gatewaytest.Peer) {
 	t.Helper()
 	var signal *aetherv1.Signal
@@ -30,13 +30,12 @@ func revokedSession(t *testing.T, p *gatewaytest.Peer) {
 		t.Errorf("the session ended with %v", err)
 	}
 	if signal.GetType() != aetherv1.Signal_SIGNAL_TYPE_FORCE_DISCONNECT || signal.GetCode() != "REVOKED" {
-		t.Errorf("the client was told %v", signal)
+		t.Errorf("the client got the signal %v", signal)
 	}
 }
 
-// A key that was made at one gateway connects at the other at once, and ends
-// there when the first one revokes it. Others go on, and what is sent meanwhile
-// waits for who comes with a good credential.
+// A key that one gateway created connects at the other at once, and its session ends when the first
+// revokes it. Other sessions continue, and messages sent meanwhile stay in the backlog.
 func TestKeyIsRevokedOnAnotherGateway(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -74,8 +73,8 @@ func TestKeyIsRevokedOnAnotherGateway(t *testing.T) {
 	reads(t, c.agent(t, c.a, nil), 2, 2)
 }
 
-// Tokens are revoked by their id, subject, user or identity, on every gateway,
-// and only those that are meant.
+// A revocation by id, subject, user or identity applies on every gateway, and only to the matching
+// tokens.
 func TestTokensAreRevoked(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -113,8 +112,7 @@ func TestTokensAreRevoked(t *testing.T) {
 	}
 	other.Heartbeat()
 	bob.Heartbeat()
-	// A new token of the same subject is good; the old one is not, not even to go
-	// on with.
+	// A new token of the same subject is valid. The old one is not, even for reauthentication.
 	init := func() *aetherv1.InitConnection { return gatewaytest.AgentInit("w", "echo", "3") }
 	claims := auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"w"}, Impl: "echo", Spec: "3", Subject: subject, IssuedAt: long}
 	old := c.b.Token(claims)
@@ -124,7 +122,7 @@ func TestTokensAreRevoked(t *testing.T) {
 	claims.IssuedAt = time.Now().Add(2 * time.Second)
 	again := gatewaytest.MustDial(t, c.b.Addr, c.b.Token(claims), init())
 	if done, refusal := again.Reauthenticate(old); done != nil || refusal.GetCode() != "ERR_UNAUTHENTICATED" {
-		t.Errorf("went on with a revoked token: %v, %v", done, refusal)
+		t.Errorf("reauthenticated with a revoked token: %v, %v", done, refusal)
 	}
 	again.Heartbeat()
 }

@@ -81,10 +81,10 @@ func TestRevocationThroughPostgres(t *testing.T) {
 	database.Kill()
 	must(connect(b, "3", second))
 	if _, err := connect(b, "4", "ak_aaaaaaaaaaaaaaaa_"+second[len(second)-52:]); status.Code(err) != codes.Unavailable {
-		t.Errorf("an unknown key while the database is away: %v", err)
+		t.Errorf("an unknown key while the database is down: %v", err)
 	}
 	if _, _, err := a.Trust.RevokeKey(ctx, "k", "op"); err == nil || errors.Is(err, store.ErrNotFound) {
-		t.Errorf("revoked while the database is away: %v", err)
+		t.Errorf("revoked while the database is down: %v", err)
 	}
 	notReady(t, late)
 
@@ -94,7 +94,7 @@ func TestRevocationThroughPostgres(t *testing.T) {
 	for { // the first call after a restart may meet dead connections
 		if _, _, err := a.Trust.RevokeKey(ctx, second[len(auth.APIKeyPrefix):][:16], "op"); err == nil {
 			break
-		} else if time.Since(begun) > patience {
+		} else if time.Since(begun) > waitLimit {
 			t.Fatal(err)
 		}
 	}
@@ -122,12 +122,12 @@ func notReady(t *testing.T, away *postgres.Store) {
 	waiting, cancel := context.WithTimeout(t.Context(), 2*time.Second)
 	defer cancel()
 	if err := g.Ready(waiting); !errors.Is(err, router.ErrUnready) {
-		t.Errorf("ready without knowing what is revoked: %v", err)
+		t.Errorf("ready before the revocations are loaded: %v", err)
 	}
 	if err := g.Trust.Revoked(&auth.Credential{}, ""); !errors.Is(err, auth.ErrKeysAway) {
-		t.Errorf("before it is known what is revoked: %v", err)
+		t.Errorf("before the revocations are loaded: %v", err)
 	}
-	stopping, cancel := context.WithTimeout(t.Context(), patience)
+	stopping, cancel := context.WithTimeout(t.Context(), waitLimit)
 	defer cancel()
 	if err := g.Stop(stopping); err != nil {
 		t.Error(err)

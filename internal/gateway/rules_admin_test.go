@@ -11,13 +11,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// An operator adds rules, sees why a send is refused, and takes them back; a
-// rule that makes no sense is refused, one that is odd is warned of.
+// An operator adds rules, has a denied send explained, and removes them. An invalid rule is
+// rejected, and a suspicious one causes a warning.
 func TestRulesByOperators(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
-	ctx := within(t, patience)
+	ctx := within(t, waitLimit)
 	add := func(r *adminv1.Rule) (*adminv1.AddRuleResponse, error) {
 		return op.AddRule(ctx, &adminv1.AddRuleRequest{Rule: r})
 	}

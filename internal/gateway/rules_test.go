@@ -22,14 +22,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// until asks until the answer is yes, for as long as a test waits.
+// until polls a condition until it holds, and fails the test after a timeout.
 func until(t *testing.T, what string, yes func() bool) {
 	t.Helper()
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(patience); !yes(); <-tick.C {
+	for deadline := time.Now().Add(waitLimit); !yes(); <-tick.C {
 		if time.Now().After(deadline) {
-			t.Fatalf("%s does not come", what)
+			t.Fatalf("timed out waiting for: %s", what)
 		}
 	}
 }
@@ -38,7 +38,7 @@ func storeRule(r policytest.Rule) store.Rule {
 	return store.Rule{Effect: r.Effect, Principal: r.Principal, Action: r.Action, Address: r.Address, Grammar: r.Grammar}
 }
 
-// addRule adds a rule at a gateway and returns how to remove it.
+// addRule adds a rule at a gateway, and returns a function that removes it.
 func addRule(t *testing.T, g *gatewaytest.Gateway, r policytest.Rule) (remove func(*gatewaytest.Gateway)) {
 	t.Helper()
 	added, err := g.Router.Rules().Add(context.Background(), storeRule(r))
@@ -52,7 +52,7 @@ func addRule(t *testing.T, g *gatewaytest.Gateway, r policytest.Rule) (remove fu
 	}
 }
 
-// fitting is a message that an address takes, if the sender may send it.
+// fitting returns a message of a type that the address accepts.
 func fitting(to, app, request string) *aetherv1.SendMessage {
 	m := send(to, "x", request)
 	switch {
@@ -65,15 +65,15 @@ func fitting(to, app, request string) *aetherv1.SendMessage {
 	return m
 }
 
-// asker is a sender that is connected.
-type asker struct {
+// matrixSender is a connected sender of the permission matrix.
+type matrixSender struct {
 	policytest.Sender
 	peer *gatewaytest.Peer
 }
 
-// outcomes sends a message to each address and returns what became of it. What
-// could not be stored for the time being, on a busy machine, is sent again.
-func (a asker) outcomes(t *testing.T, to []string) []string {
+// outcomes sends a message to each address and returns the results. It retries sends that fail
+// temporarily on a busy machine.
+func (a matrixSender) outcomes(t *testing.T, to []string) []string {
 	t.Helper()
 	got := make([]string, len(to))
 	var open []int
@@ -81,7 +81,7 @@ func (a asker) outcomes(t *testing.T, to []string) []string {
 		open = append(open, i)
 	}
 	for tries := 0; len(open) > 0; {
-		// As many as a session may have open.
+		// Stay within a session's limit of sends in flight.
 		part := open[:min(200, len(open))]
 		open = slices.Clone(open[len(part):])
 		for _, i := range part {
@@ -108,8 +108,8 @@ func (a asker) outcomes(t *testing.T, to []string) []string {
 	return got
 }
 
-// askers connects a sender of each kind to a gateway, in its workspace.
-func askers(t *testing.T, g *gatewaytest.Gateway, own string) (list []asker) {
+// matrixSenders connects a sender of each kind to a gateway, in its workspace.
+func matrixSenders(t *testing.T, g *gatewaytest.Gateway, own string) (list []matrixSender) {
 	t.Helper()
 	both := []string{own}
 	dial := func(s policytest.Sender, c auth.Claims, init *aetherv1.InitConnection) {
@@ -118,7 +118,7 @@ func askers(t *testing.T, g *gatewaytest.Gateway, own string) (list []asker) {
 		if s.Kind == "non_unique_task" {
 			s.Identity = "ta::" + own + "::impl::" + p.Ack.GetAssignedId()
 		}
-		list = append(list, asker{s, p})
+		list = append(list, matrixSender{s, p})
 	}
 	dial(policytest.Sender{Kind: "agent", Identity: "ag::" + own + "::impl::1", Workspace: own},
 		auth.Claims{Kind: auth.KindAgent, Workspaces: both, Impl: "impl", Spec: "*"}, gatewaytest.AgentInit(own, "impl", "1"))
@@ -150,9 +150,8 @@ func askers(t *testing.T, g *gatewaytest.Gateway, own string) (list []asker) {
 	return list
 }
 
-// Senders of each kind on two gateways × prefixes × workspaces ×
-// malformed addresses × rules, each asked by a send through Connect: all
-// answers are those of an oracle, and what was refused was not stored.
+// The test sends through Connect for each combination of sender kind, gateway, prefix, workspace,
+// malformed address and rule set. Every result matches an oracle, and no denied message is stored.
 func TestPermissionMatrixOnTwoGateways(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
@@ -167,9 +166,9 @@ func TestPermissionMatrixOnTwoGateways(t *testing.T) {
 	if err := c.a.Members.RuleMembership(context.Background(), "out", "wa", store.RuledOut); err != nil {
 		t.Fatal(err)
 	}
-	var all []asker
+	var all []matrixSender
 	for i, g := range gateways {
-		all = append(all, askers(t, g, owns[i])...)
+		all = append(all, matrixSenders(t, g, owns[i])...)
 	}
 	for _, g := range gateways {
 		until(t, "the memberships", func() bool {
@@ -231,7 +230,7 @@ func TestPermissionMatrixOnTwoGateways(t *testing.T) {
 	}
 	t.Logf("%d decisions, %d of them stored", asked, yes)
 
-	// The readers of exclusive addresses get what was stored, and no more.
+	// The consumers of exclusive addresses get exactly the stored messages.
 	for _, ws := range append(owns, "third") {
 		to := policytest.Address("ag", ws, "")
 		bridge := all[len(all)-1].peer
@@ -278,7 +277,7 @@ func TestRulesReachEveryGateway(t *testing.T) {
 	if got := outcome(here, "br::slack::1"); got != denied {
 		t.Errorf("a user whom the rule does not name: %q", got)
 	}
-	// A denial wins, whichever came first.
+	// A deny rule wins, regardless of the order of the rules.
 	addRule(t, c.b, policytest.Rule{Effect: "deny", Principal: "*::*", Action: "send", Address: "br::slack::1", Grammar: "subtree"})
 	if got := outcome(there, "br::slack::1"); got != denied {
 		t.Errorf("with a rule that denies: %q", got)
@@ -298,8 +297,8 @@ func TestRulesReachEveryGateway(t *testing.T) {
 	}
 }
 
-// Who calls itself by a wildcard is not let in, and a rule for an
-// address is none for another that begins like it.
+// An identity with a wildcard is rejected. A rule for an address does not match a longer address
+// with the same beginning.
 func TestWildcardsAtConnect(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -330,7 +329,7 @@ func TestWildcardsAtConnect(t *testing.T) {
 	}
 }
 
-// A rule about status:read decides who learns where a message is.
+// A status:read rule decides who may query a message's status.
 func TestRuleGuardsMessageStatus(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -339,13 +338,13 @@ func TestRuleGuardsMessageStatus(t *testing.T) {
 	other := gatewaytest.MustDial(t, g.Addr, token, gatewaytest.AgentInit("w", "echo", "2"))
 	sender.Send(withID(send("ag::w::echo::3", "x", "r"), "m1"))
 	sender.Receipt()
-	where(t, sender, "m1", aetherv1.MessageStatus_STATE_STORED)
-	where(t, other, "m1", aetherv1.MessageStatus_STATE_UNKNOWN)
+	awaitStatus(t, sender, "m1", aetherv1.MessageStatus_STATE_STORED)
+	awaitStatus(t, other, "m1", aetherv1.MessageStatus_STATE_UNKNOWN)
 	addRule(t, g, policytest.Rule{Effect: "allow", Principal: "ag::w::echo::2", Action: "status:read", Address: "ag::w::echo::*", Grammar: "strict"})
-	where(t, other, "m1", aetherv1.MessageStatus_STATE_STORED)
+	awaitStatus(t, other, "m1", aetherv1.MessageStatus_STATE_STORED)
 	addRule(t, g, policytest.Rule{Effect: "deny", Principal: "ag::w::*", Action: "status:read", Address: "ag::w::echo::3", Grammar: "subtree"})
-	where(t, other, "m1", aetherv1.MessageStatus_STATE_UNKNOWN)
-	where(t, sender, "m1", aetherv1.MessageStatus_STATE_UNKNOWN)
+	awaitStatus(t, other, "m1", aetherv1.MessageStatus_STATE_UNKNOWN)
+	awaitStatus(t, sender, "m1", aetherv1.MessageStatus_STATE_UNKNOWN)
 }
 
 // A status:read rule decides who may query a connection status.

@@ -40,7 +40,7 @@ const (
 func TestEveryFrameThatReachesAnAgentIsCheckedAsASend(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	target, a := agentHand(t, g, "echo", "1"), agentHand(t, g, "a", "1")
+	target, a := agentClient(t, g, "echo", "1"), agentClient(t, g, "a", "1")
 	create := func() *aetherv1.CreateTaskRequest {
 		return &aetherv1.CreateTaskRequest{
 			RequestId: "id", TaskType: "job", Workspace: "w", AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: target.name,

@@ -37,7 +37,7 @@ func (p *pair) agent(t *testing.T) *gatewaytest.Peer {
 	return gatewaytest.MustDial(t, p.g.Addr, p.token, gatewaytest.AgentInit("w", "echo", "1"))
 }
 
-// auto connects the agent as a client that knows no acknowledgements.
+// auto connects the agent in AUTO mode.
 func (p *pair) auto(t *testing.T) *gatewaytest.Peer {
 	t.Helper()
 	init := gatewaytest.AgentInit("w", "echo", "1")
@@ -48,7 +48,7 @@ func (p *pair) auto(t *testing.T) *gatewaytest.Peer {
 // retry dials until the identity's lease is free.
 func (p *pair) retry(t *testing.T, init *aetherv1.InitConnection) *gatewaytest.Peer {
 	t.Helper()
-	deadline := time.Now().Add(patience)
+	deadline := time.Now().Add(waitLimit)
 	for {
 		peer, err := gatewaytest.Dial(t, p.g.Addr, p.token, init)
 		if err == nil {
@@ -70,7 +70,7 @@ func (p *pair) send(t *testing.T, texts ...string) {
 	}
 }
 
-func wants(t *testing.T, peer *gatewaytest.Peer, texts ...string) {
+func expectPayloads(t *testing.T, peer *gatewaytest.Peer, texts ...string) {
 	t.Helper()
 	for _, text := range texts {
 		if m := peer.Message(); string(m.GetPayload()) != text {
@@ -79,45 +79,43 @@ func wants(t *testing.T, peer *gatewaytest.Peer, texts ...string) {
 	}
 }
 
-// Delivery rule A: a client that half-closes and reads to the end is done with
-// all that was written.
+// Delivery rule A: if a client half-closes and reads to the end, all written messages are done.
 func TestAutoHalfClose(t *testing.T) {
 	t.Parallel()
 	p := newPair(t)
 	p.send(t, "1", "2")
 	agent := p.auto(t)
-	wants(t, agent, "1", "2")
+	expectPayloads(t, agent, "1", "2")
 	_ = agent.Leave()
 	p.send(t, "3")
-	wants(t, p.auto(t), "3")
+	expectPayloads(t, p.auto(t), "3")
 }
 
-// Delivery rule A: what a connection that is closed had not proved to have
-// taken comes again.
+// Delivery rule A: if the connection closes, messages without proof of receipt are redelivered.
 func TestAutoConnectionClosed(t *testing.T) {
 	t.Parallel()
 	p := newPair(t)
 	p.send(t, "1", "2")
 	agent := p.auto(t)
-	wants(t, agent, "1", "2")
+	expectPayloads(t, agent, "1", "2")
 	agent.Cut()
-	wants(t, p.auto(t), "1", "2")
+	expectPayloads(t, p.auto(t), "1", "2")
 }
 
-// Delivery rule A: a stream that is cancelled on a live connection is done
-// with what was written more than a second before.
+// Delivery rule A: if a stream is cancelled on a live connection, messages written more than a
+// second earlier are done.
 func TestAutoCancel(t *testing.T) {
 	t.Parallel()
 	p := newPair(t)
 	p.send(t, "1")
 	agent := p.auto(t)
-	wants(t, agent, "1")
+	expectPayloads(t, agent, "1")
 	agent.Cancel() // at once: too early
 	agent = p.auto(t)
-	wants(t, agent, "1")
-	// The gateway counts only time in which it ran, so that on a busy machine
-	// more than the second may have to pass: a session that was too short gets
-	// the message again, and the next one lasts longer.
+	expectPayloads(t, agent, "1")
+	// The gateway counts only the time in which it ran, so a busy machine may need more than a
+	// second. If a session was too short, the message is redelivered and the next session lasts
+	// longer.
 	for lasts := 3 * time.Second; ; lasts *= 2 {
 		hold(agent, lasts)
 		agent.Cancel()
@@ -127,17 +125,17 @@ func TestAutoCancel(t *testing.T) {
 		if first == "2" {
 			return
 		}
-		if lasts > patience || first != "1" {
+		if lasts > waitLimit || first != "1" {
 			t.Fatalf("after %v on the stream, %q came again", lasts, first)
 		}
-		wants(t, agent, "2")
+		expectPayloads(t, agent, "2")
 	}
 }
 
-// patience is longer than a gateway may need to notice that time went on.
-const patience = testtier.HangGuard
+// waitLimit bounds the wait for a gateway's timers.
+const waitLimit = testtier.HangGuard
 
-// hold keeps a stream open: heartbeats are answered meanwhile.
+// hold keeps a stream open for a duration, and exchanges heartbeats meanwhile.
 func hold(peer *gatewaytest.Peer, lasts time.Duration) {
 	for start := time.Now(); time.Since(start) < lasts; {
 		peer.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Heartbeat{Heartbeat: &aetherv1.Heartbeat{}}})
@@ -155,14 +153,13 @@ func TestDuplicateIdentity(t *testing.T) {
 	}
 }
 
-// A session that names its predecessor takes its place at once; the old stream
-// is told why it ends.
+// A session that names its predecessor replaces it at once. The old stream gets the reason.
 func TestResume(t *testing.T) {
 	t.Parallel()
 	p := newPair(t)
 	old := p.agent(t)
 	p.send(t, "1")
-	wants(t, old, "1")
+	expectPayloads(t, old, "1")
 
 	wrong := gatewaytest.AgentInit("w", "echo", "1")
 	wrong.ResumeSessionId = p.user.Ack.GetSessionId()
@@ -182,7 +179,7 @@ func TestResume(t *testing.T) {
 	if _, err := old.Recv(); status.Code(err) != codes.Aborted {
 		t.Fatalf("the old stream ended with %v", err)
 	}
-	wants(t, agent, "1")
+	expectPayloads(t, agent, "1")
 }
 
 func TestCredentialExpires(t *testing.T) {
@@ -206,7 +203,7 @@ func TestNoInit(t *testing.T) {
 	}
 }
 
-// A stream that takes nothing is ended, its messages stay.
+// A stream that stops reading is ended, and its messages stay in the backlog.
 func TestWriteTimeout(t *testing.T) {
 	t.Parallel()
 	p := newPair(t, func(o *gateway.Options) { o.WriteTimeout = 2 * time.Second })
@@ -230,8 +227,7 @@ func TestWriteTimeout(t *testing.T) {
 	stuck.Cut()
 }
 
-// Shutting down tells every client when to come back, and stores what was
-// accepted.
+// A shutdown gives every client a retry delay, and stores the accepted messages.
 func TestStop(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -260,18 +256,17 @@ func TestStop(t *testing.T) {
 		}
 	}
 	if !signalled {
-		t.Fatal("the client was not told")
+		t.Fatal("the client got no signal")
 	}
 	g = gatewaytest.StartIn(t, dir)
 	init := gatewaytest.AgentInit("w", "echo", "2")
 	other := gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), init)
 	for i := range accepted + 1 {
-		wants(t, other, fmt.Sprint(i))
+		expectPayloads(t, other, fmt.Sprint(i))
 	}
 }
 
-// What the gateway cannot do is said for each frame, and the stream stays
-// open.
+// Each invalid frame gets its own error, and the stream stays open.
 func TestFrameErrors(t *testing.T) {
 	t.Parallel()
 	p := newPair(t)
@@ -307,14 +302,14 @@ func TestFrameErrors(t *testing.T) {
 		}
 	}
 	p.send(t, "still open")
-	wants(t, p.agent(t), "still open")
+	expectPayloads(t, p.agent(t), "still open")
 }
 
 func sendFrame(m *aetherv1.SendMessage) *aetherv1.UpstreamMessage {
 	return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Send{Send: m}}
 }
 
-// A gateway whose sessions do not go in time says so.
+// Stop returns an error if the sessions do not end in time.
 func TestStopTimeout(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -322,6 +317,6 @@ func TestStopTimeout(t *testing.T) {
 	cancel()
 	gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1"))
 	if err := g.Sessions.Drain(ctx); err == nil {
-		t.Fatal("it says that all have gone")
+		t.Fatal("Stop reported a clean shutdown")
 	}
 }

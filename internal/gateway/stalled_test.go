@@ -19,8 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// stall connects an agent that reads nothing and has more waiting for it than
-// all buffers hold.
+// stall connects an agent that reads nothing, and sends it more than all buffers hold.
 func (p *pair) stall(t *testing.T, init *aetherv1.InitConnection) *gatewaytest.Peer {
 	t.Helper()
 	if init.Delivery != nil {
@@ -40,8 +39,8 @@ func number(m *aetherv1.IncomingMessage) string {
 	return n
 }
 
-// Delivery rule A: who half-closes and then does not read to the end has not
-// taken what was written.
+// Delivery rule A: if a client half-closes but does not read to the end, the written messages are
+// not done.
 func TestAutoHalfCloseStalled(t *testing.T) {
 	t.Parallel()
 	p := newPair(t)
@@ -55,15 +54,14 @@ func TestAutoHalfCloseStalled(t *testing.T) {
 	}
 }
 
-// A client that never reads keeps nothing but what the transport holds of its
-// stream: when its session has ended, its goroutines have too, although its
-// connection is open.
+// When the session of a client that never reads has ended, its goroutines have ended too, although
+// the connection is open. Only the transport's buffers remain.
 func TestStalledLeavesNoGoroutines(t *testing.T) {
 	t.Parallel()
 	p := newPair(t, func(o *gateway.Options) { o.WriteTimeout = time.Second })
 	p.stall(t, gatewaytest.AgentInit("w", "echo", "1"))
 	p.user.Cut()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), waitLimit)
 	defer cancel()
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
@@ -79,7 +77,7 @@ func TestStalledLeavesNoGoroutines(t *testing.T) {
 	}
 }
 
-// scripted is a stream by hand.
+// scripted is a stream whose reads and writes the test supplies.
 type scripted struct {
 	token string
 	auto  bool
@@ -127,7 +125,7 @@ func script(t *testing.T, g *gatewaytest.Gateway) *scripted {
 	return s
 }
 
-// A client that did not even read the first frame could not be ended.
+// A session can be ended even if its client never reads the first frame.
 func TestEndBeforeGreeting(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -141,7 +139,7 @@ func TestEndBeforeGreeting(t *testing.T) {
 	served := make(chan error, 1)
 	go func() { served <- g.Sessions.Serve(s) }()
 	<-sending
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), waitLimit)
 	defer cancel()
 	if err := g.Sessions.Drain(ctx); err != nil {
 		t.Fatal(err)
@@ -151,8 +149,8 @@ func TestEndBeforeGreeting(t *testing.T) {
 	}
 }
 
-// A panic in what a client sent, or was sent, ended the process: it happened
-// beside the goroutine that catches it.
+// A panic in the receive loop or the pump ends only the stream. Each of these goroutines needs its
+// own recover.
 func TestPanicEndsTheStreamOnly(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -169,8 +167,7 @@ func TestPanicEndsTheStreamOnly(t *testing.T) {
 	gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1"))
 }
 
-// A session whose pump always had something to send did not see its end: it
-// went on delivering for two seconds.
+// A pump that always has frames to send must still notice that its session has ended.
 func TestEndWhileBusy(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -202,7 +199,7 @@ func TestEndWhileBusy(t *testing.T) {
 	if err := <-served; err != nil {
 		t.Fatal(err)
 	}
-	if most := 1500 / 2; sent > most { // what fits into 1.5 s on any machine
+	if most := 1500 / 2; sent > most { // the most that fits into 1.5 s on any machine
 		t.Errorf("the session sent %d more frames, want at most %d", sent, most)
 	}
 }
@@ -218,7 +215,7 @@ func TestAutoCancelWhileSending(t *testing.T) {
 	ctx, cancel := context.WithCancel(s.ctx)
 	s.ctx = ctx
 	s.auto = true
-	hung := make(chan struct{}) // the receiver notices nothing
+	hung := make(chan struct{}) // the receive loop does not notice
 	t.Cleanup(func() { close(hung) })
 	s.recv = func(int) (*aetherv1.UpstreamMessage, error) {
 		<-hung
@@ -240,16 +237,16 @@ func TestAutoCancelWhileSending(t *testing.T) {
 	served := make(chan error, 1)
 	go func() { served <- p.g.Sessions.Serve(s) }()
 	<-wrote
-	where(t, p.user, "first", aetherv1.MessageStatus_STATE_ACKED)
+	awaitStatus(t, p.user, "first", aetherv1.MessageStatus_STATE_ACKED)
 	p.user.Send(send("ag::w::echo::1", "2", ""))
 	if err := <-served; status.Code(err) != codes.Canceled {
 		t.Fatalf("got %v", err)
 	}
-	wants(t, p.auto(t), "2")
+	expectPayloads(t, p.auto(t), "2")
 }
 
-// What an expired credential sends is not stored, also before the clock has
-// looked.
+// A send with an expired credential is not stored, even before the periodic check notices the
+// expiry.
 func TestNothingAfterExpiry(t *testing.T) {
 	t.Parallel()
 	clock := &gatewaytest.Clock{}

@@ -54,7 +54,7 @@ func (s *heldStream) Send(frame []byte) error {
 func TestSlowSupersededStreamGetsItsSignal(t *testing.T) {
 	t.Parallel()
 	p := newPair(t)
-	ctx, cancel := context.WithCancel(within(t, patience))
+	ctx, cancel := context.WithCancel(within(t, waitLimit))
 	old := &heldStream{ctx: ctx, token: p.token, init: make(chan *aetherv1.UpstreamMessage, 1), frames: make(chan *aetherv1.DownstreamMessage)}
 	old.init <- &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Init{Init: gatewaytest.AgentInit("w", "echo", "1")}}
 	ended := make(chan error, 1)

@@ -23,9 +23,8 @@ func switchTo(peer *gatewaytest.Peer, workspace string) {
 	peer.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SwitchWorkspace{SwitchWorkspace: &aetherv1.SwitchWorkspace{NewWorkspaceId: workspace}}})
 }
 
-// switched changes the workspace and returns the code of the refusal, "" if the
-// user is in the new one. What comes before that is handed to seen, which may be
-// nil.
+// switched switches the workspace and returns the error code, or "" on success. It passes earlier
+// frames to seen, which may be nil.
 func switched(t *testing.T, peer *gatewaytest.Peer, workspace string, seen func(*aetherv1.DownstreamMessage)) (refusal string) {
 	t.Helper()
 	switchTo(peer, workspace)
@@ -47,8 +46,8 @@ func switched(t *testing.T, peer *gatewaytest.Peer, workspace string, seen func(
 	return ""
 }
 
-// window connects a window of u, whose token covers workspaces, in the first of
-// them; "" is none.
+// window connects a window of user u, whose token covers workspaces. The window starts in the
+// workspace in, or in none if that is "".
 func window(t *testing.T, g *gatewaytest.Gateway, name, in string, workspaces ...string) *gatewaytest.Peer {
 	t.Helper()
 	init := gatewaytest.UserInit("u", name)
@@ -56,7 +55,7 @@ func window(t *testing.T, g *gatewaytest.Gateway, name, in string, workspaces ..
 	return gatewaytest.MustDial(t, g.Addr, g.UserToken("u", workspaces...), init)
 }
 
-// bridge is one, which may write everywhere.
+// bridge connects a bridge, which may send to every workspace.
 func bridge(t *testing.T, g *gatewaytest.Gateway) *gatewaytest.Peer {
 	t.Helper()
 	return bridgeCalled(t, g, "1")
@@ -71,49 +70,48 @@ func bridgeCalled(t *testing.T, g *gatewaytest.Gateway, name string) *gatewaytes
 	})
 }
 
-// shouts sends to all that is shared with u in a workspace, and waits until it is
-// stored.
-func shouts(t *testing.T, from *gatewaytest.Peer, workspace, text string) {
+// broadcastIn sends to each shared address of u in a workspace, and waits for the receipts.
+func broadcastIn(t *testing.T, from *gatewaytest.Peer, workspace, text string) {
 	t.Helper()
 	for _, to := range []string{"gu::" + workspace, "uw::u::" + workspace, "pg::" + workspace} {
-		if code := answers(from, send(to, text+" "+workspace, to)); code != "" {
+		if code := sendCode(from, send(to, text+" "+workspace, to)); code != "" {
 			t.Fatalf("%s: %s", to, code)
 		}
 	}
 }
 
-// hears wants that a peer hears a workspace's three shared addresses and nothing
-// before.
-func hears(t *testing.T, peer *gatewaytest.Peer, workspace, text string) {
+// expectBroadcasts expects a peer's next messages to be those on a workspace's three shared
+// addresses.
+func expectBroadcasts(t *testing.T, peer *gatewaytest.Peer, workspace, text string) {
 	t.Helper()
 	for range 3 {
 		if m := peer.Message(); string(m.GetPayload()) != text+" "+workspace {
-			t.Fatalf("got %q by %s, want what was sent in %s", m.GetPayload(), m.GetTopic(), workspace)
+			t.Fatalf("got %q by %s, want the broadcast in %s", m.GetPayload(), m.GetTopic(), workspace)
 		}
 	}
 }
 
-// A change of workspace, on two gateways.
+// Users switch workspaces on two gateways.
 func TestWorkspaceSwitch(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
-	r := newRealm(t, "w", "v", "x")
+	r := newDeployment(t, "w", "v", "x")
 	t.Run("a user changes workspaces", r.changes)
 	t.Run("a slow reader's queue is dropped", r.slow)
 	t.Run("nothing of the old workspace", r.canaries)
-	t.Run("what an operator rules counts in the workspace in which the user is by now", r.rulings)
+	t.Run("an override applies to the user's current workspace", r.overrides)
 }
 
-// changes: what is pipelined before and after goes with the old and the new
-// workspace; who may not is left where they are.
-func (r *realm) changes(t *testing.T) {
+// changes: frames pipelined before and after a switch use the old and the new workspace. A denied
+// switch leaves the user in the old one.
+func (r *deployment) changes(t *testing.T) {
 	user := window(t, r.a, "1", "w", "w", "v")
 	other := bridge(t, r.b)
 	for _, ws := range []string{"w", "v", "x"} {
 		r.agent(t, r.a, ws, "1")
 	}
-	shouts(t, other, "w", "1")
-	hears(t, user, "w", "1")
+	broadcastIn(t, other, "w", "1")
+	expectBroadcasts(t, user, "w", "1")
 	for name, code := range map[string]string{
 		"x": "ERR_PERMISSION_DENIED", "nowhere": "ERR_PERMISSION_DENIED", "": "ERR_INVALID_ARGUMENT", "a b": "ERR_INVALID_ARGUMENT",
 		"a::b": "ERR_INVALID_ARGUMENT", "receiver1": "ERR_INVALID_ARGUMENT", strings.Repeat("x", 200): "ERR_INVALID_ARGUMENT",
@@ -122,8 +120,8 @@ func (r *realm) changes(t *testing.T) {
 			t.Errorf("%q: %s, want %s", name, got, code)
 		}
 	}
-	shouts(t, other, "w", "2")
-	hears(t, user, "w", "2")
+	broadcastIn(t, other, "w", "2")
+	expectBroadcasts(t, user, "w", "2")
 	// Pipelined.
 	user.Send(send("ag::w::echo::1", "before", "before"))
 	switchTo(user, "v")
@@ -147,22 +145,22 @@ func (r *realm) changes(t *testing.T) {
 	if fmt.Sprint(outcome) != fmt.Sprint(want) {
 		t.Errorf("got %v, want %v", outcome, want)
 	}
-	shouts(t, other, "w", "3")
-	shouts(t, other, "v", "3")
-	hears(t, user, "v", "3")
-	// There already, and back.
+	broadcastIn(t, other, "w", "3")
+	broadcastIn(t, other, "v", "3")
+	expectBroadcasts(t, user, "v", "3")
+	// To the current workspace, and back.
 	for _, ws := range []string{"v", "w"} {
 		if code := switched(t, user, ws, nil); code != "" {
 			t.Errorf("%s: %s", ws, code)
 		}
 	}
-	shouts(t, other, "v", "4")
-	shouts(t, other, "w", "4")
-	hears(t, user, "w", "4")
+	broadcastIn(t, other, "v", "4")
+	broadcastIn(t, other, "w", "4")
+	expectBroadcasts(t, user, "w", "4")
 	if list, _ := r.a.Sessions.List(session.Filter{IdentityPrefix: "us::u::1"}, 1); len(list) != 1 || list[0].Workspace != "w" {
 		t.Errorf("listed as %+v", list)
 	}
-	// Others have no workspace to change.
+	// Only users can switch.
 	agent := r.agent(t, r.b, "w", "2")
 	if code := switched(t, agent, "v", nil); code != "ERR_INVALID_PRINCIPAL" {
 		t.Errorf("an agent: %s", code)
@@ -170,11 +168,11 @@ func (r *realm) changes(t *testing.T) {
 }
 
 // slow: queued messages and gap notices of the old workspace do not arrive after the switch.
-func (r *realm) slow(t *testing.T) {
+func (r *deployment) slow(t *testing.T) {
 	user := window(t, r.a, "slow", "w", "w", "v")
 	other := bridgeCalled(t, r.b, "fast")
 	large := strings.Repeat("x", 32<<10)
-	for i := range 100 { // more than the queue and what lies below it hold
+	for i := range 100 { // more than the queue and the transport's buffers hold
 		other.Send(send("gu::w", large, fmt.Sprint(i)))
 	}
 	for range 100 {
@@ -185,7 +183,7 @@ func (r *realm) slow(t *testing.T) {
 		list, _ := r.a.Sessions.List(session.Filter{IdentityPrefix: "us::u::slow"}, 1)
 		return len(list) == 1 && list[0].Workspace == "v"
 	})
-	shouts(t, other, "v", "after")
+	broadcastIn(t, other, "v", "after")
 	before := 0
 	user.Until(func(m *aetherv1.DownstreamMessage) bool {
 		if m.GetMsg() != nil {
@@ -194,7 +192,7 @@ func (r *realm) slow(t *testing.T) {
 		return m.GetWorkspaceSwitched() != nil
 	})
 	if before == 100 {
-		t.Error("nothing was dropped: the test shows nothing")
+		t.Error("nothing was dropped: the test proves nothing")
 	}
 	marks := 0
 	user.Until(func(m *aetherv1.DownstreamMessage) bool {
@@ -207,10 +205,10 @@ func (r *realm) slow(t *testing.T) {
 	})
 }
 
-// canaries: users change workspaces while all that is shared in both is written
-// to from two gateways. Between a change and the next request for one nothing of
-// another workspace comes, and what is sent after the change does.
-func (r *realm) canaries(t *testing.T) {
+// canaries: users switch workspaces while two gateways broadcast in both. Between a switch and the
+// next request for one, nothing from another workspace arrives, and every message sent after the
+// switch does.
+func (r *deployment) canaries(t *testing.T) {
 	windows, rounds := 6, 8
 	if os.Getenv("AETHER_TEST_LONG") != "" {
 		windows, rounds = 20, 50 // 1,000 in all
@@ -246,7 +244,7 @@ func (r *realm) canaries(t *testing.T) {
 		marks := bridgeCalled(t, []*gatewaytest.Gateway{r.b, r.a}[i%2], fmt.Sprint("mark", i))
 		users.Go(func() {
 			in := "w"
-			// check wants that a frame is of the workspace in which the user is.
+			// check expects a frame to belong to the user's current workspace.
 			check := func(m *aetherv1.DownstreamMessage) {
 				ws := m.GetProgressUpdate().GetSummary()
 				if m.GetMsg() != nil {
@@ -279,7 +277,7 @@ func (r *realm) canaries(t *testing.T) {
 						delete(left, m.GetMsg().GetTopic())
 					}
 					if m.GetGap() != nil {
-						sendMarks() // it did not keep up: a mark may be among what is missing
+						sendMarks() // the user fell behind, so a mark may be lost
 					}
 					return len(left) == 0
 				})
@@ -291,13 +289,13 @@ func (r *realm) canaries(t *testing.T) {
 	writers.Wait()
 }
 
-func (r *realm) rulings(t *testing.T) {
+func (r *deployment) overrides(t *testing.T) {
 	rule := func(workspace string, ruling store.Ruling) {
 		t.Helper()
 		if err := r.a.Members.RuleMembership(context.Background(), "u", workspace, ruling); err != nil {
 			t.Fatal(err)
 		}
-		eventually(t, "the ruling is known", func() bool {
+		eventually(t, "the override is known", func() bool {
 			return r.a.Router.Members().Barred("u", workspace) == (ruling == store.RuledOut) &&
 				r.a.Router.Members().InWorkspace("u", workspace) == (ruling == store.RuledIn)
 		})
@@ -305,31 +303,30 @@ func (r *realm) rulings(t *testing.T) {
 	user := window(t, r.a, "3", "w", "w", "v")
 	rule("x", store.RuledIn)
 	if code := switched(t, user, "x", nil); code != "" {
-		t.Fatalf("where an operator has put the user: %s", code)
+		t.Fatalf("a workspace that an operator added the user to: %s", code)
 	}
-	// Removed from where they are not any more.
+	// Remove the user from the workspace that they have left.
 	rule("w", store.RuledOut)
 	if code := switched(t, user, "w", nil); code != "ERR_PERMISSION_DENIED" {
-		t.Errorf("where the user is kept out: %s", code)
+		t.Errorf("a workspace that excludes the user: %s", code)
 	}
-	// Their token may be replaced there, and they may come back there, as long as
-	// they are let in.
+	// While the override lasts, they can renew their token there and switch back to it.
 	if _, refusal := user.Reauthenticate(r.a.UserToken("u", "w")); refusal != nil {
 		t.Errorf("a new token: %v", refusal)
 	}
 	back := window(t, r.a, "4", "x", "w")
-	shouts(t, bridgeCalled(t, r.b, "2"), "x", "still")
-	hears(t, user, "x", "still")
-	hears(t, back, "x", "still")
+	broadcastIn(t, bridgeCalled(t, r.b, "2"), "x", "still")
+	expectBroadcasts(t, user, "x", "still")
+	expectBroadcasts(t, back, "x", "still")
 	rule("x", store.RuledOut)
 	ended(t, user, "MEMBERSHIP_REVOKED")
 	ended(t, back, "MEMBERSHIP_REVOKED")
 	again := gatewaytest.UserInit("u", "5")
 	again.Workspace = "x"
 	if _, err := gatewaytest.Dial(t, r.a.Addr, r.a.UserToken("u", "w"), again); status.Code(err) != codes.PermissionDenied {
-		t.Errorf("connecting where the user is kept out: %v", err)
+		t.Errorf("connecting a workspace that excludes the user: %v", err)
 	}
-	// The workspace is deleted under a user who has come into it by a switch.
+	// Delete the workspace that a user has switched to.
 	user = window(t, r.a, "2", "", "w", "v")
 	if code := switched(t, user, "v", nil); code != "" {
 		t.Fatal(code)

@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// A non-unique task once got another id when it resumed after a lost connection, which stranded its
+// A non-unique task keeps its id when it resumes after a lost connection. A new id would strand its
 // backlog.
 func TestTaskResumesItsId(t *testing.T) {
 	t.Parallel()
@@ -27,19 +27,19 @@ func TestTaskResumesItsId(t *testing.T) {
 	task := gatewaytest.MustDial(t, p.g.Addr, token, init(""))
 	first, id := task.Ack.GetSessionId(), task.Ack.GetAssignedId()
 	if err := task.Leave(); err == nil {
-		t.Fatal("it does not leave")
+		t.Fatal("the stream ended without a status")
 	}
 	p.user.Send(send("ta::w::job::"+id, "mail", "r"))
 	p.user.Receipt()
 	other := gatewaytest.MustDial(t, p.g.Addr, token, init("somebody-else"))
 	if other.Ack.GetAssignedId() == id {
-		t.Fatal("anybody gets it")
+		t.Fatal("another client got the task's id")
 	}
 	task = gatewaytest.MustDial(t, p.g.Addr, token, init(first))
 	if got := task.Ack.GetAssignedId(); got != id {
 		t.Fatalf("it is %s, was %s", got, id)
 	}
-	wants(t, task, "mail")
+	expectPayloads(t, task, "mail")
 }
 
 func TestOnlyItsResumeSecretProvesATaskAddress(t *testing.T) {

@@ -12,13 +12,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// An operator sees all tasks, follows one with its progress, and moves it.
+// An operator lists all tasks, watches one with its progress, and retries or cancels it.
 func TestOperatorsSeeTasks(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	g := gatewaytest.Start(t)
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("op"))
-	boss, worker := agentHand(t, g, "boss", "1"), agentHand(t, g, "worker", "1")
+	boss, worker := agentClient(t, g, "boss", "1"), agentClient(t, g, "worker", "1")
 	id := boss.create(&aetherv1.CreateTaskRequest{TaskType: "review", AssignmentMode: targeted, TargetAgentId: worker.name}).GetTaskId()
 	worker.assignment()
 
@@ -52,8 +52,8 @@ func TestOperatorsSeeTasks(t *testing.T) {
 	if err != nil || moved.GetTask().GetStatus() != "cancelled" || moved.GetTask().GetError() != "not needed" {
 		t.Errorf("%v, %v", moved, err)
 	}
-	boss.told(id, "cancelled")
-	worker.told(id, "cancelled")
+	boss.awaitNotice(id, "cancelled")
+	worker.awaitNotice(id, "cancelled")
 	for last := ""; ; {
 		r, err := watch.Recv()
 		if err != nil {

@@ -11,18 +11,17 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 )
 
-// shortGrace is the grace window of gateways whose tests let it end.
+// shortGrace is the grace window in tests that wait for it to end.
 const shortGrace = 300 * time.Millisecond
 
-// graceEnds lets workers go from tasks that run: the task fails, or is tried
-// again as often as its policy says; one whose gateway vanished as well is found
-// by the sweep.
+// graceEnds disconnects the workers of running tasks. Each task fails, or is retried as its policy
+// allows. The sweep finds a task whose gateway vanished too.
 func graceEnds(t *testing.T, g *gatewaytest.Gateway) {
 	t.Helper()
-	boss := agentHand(t, g, "boss", "1")
-	running := func(impl string, r *aetherv1.CreateTaskRequest) (*hand, string) {
+	boss := agentClient(t, g, "boss", "1")
+	running := func(impl string, r *aetherv1.CreateTaskRequest) (*taskClient, string) {
 		t.Helper()
-		w := workerHand(t, g, impl)
+		w := workerClient(t, g, impl)
 		r.AssignmentMode, r.TargetImplementation = pooled, impl
 		id := boss.create(r).GetTaskId()
 		if a := w.assignment(); a.GetTaskId() != id {
@@ -33,26 +32,25 @@ func graceEnds(t *testing.T, g *gatewaytest.Gateway) {
 	}
 	worker, once := running("once", &aetherv1.CreateTaskRequest{})
 	worker.Cut()
-	if u := boss.told(once, "failed"); u.GetSummary() != "its worker did not reconnect in time" {
+	if u := boss.awaitNotice(once, "failed"); u.GetSummary() != "its worker did not reconnect in time" {
 		t.Errorf("%v", u)
 	}
 
 	worker, twice := running("twice", &aetherv1.CreateTaskRequest{RetryPolicy: &aetherv1.RetryPolicy{MaxAttempts: 2, InitialDelayMs: 1}})
 	worker.Cut()
-	boss.told(twice, "queued")
-	worker = workerHand(t, g, "twice")
+	boss.awaitNotice(twice, "queued")
+	worker = workerClient(t, g, "twice")
 	if a := worker.assignment(); a.GetTaskId() != twice {
 		t.Errorf("%v", a)
 	}
 	done(t, worker.op(opClaim, twice), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
 	worker.Cut()
-	boss.told(twice, "failed")
+	boss.awaitNotice(twice, "failed")
 	if info := boss.get(twice); info.GetAttempt() != 2 {
 		t.Errorf("%v", info)
 	}
 
-	// What a gateway leaves behind that was killed with its worker: a task that
-	// is handed out, and one that runs.
+	// A gateway that is killed with its worker leaves an assigned task and a running one.
 	vanished := func(impl string, events ...task.Event) string {
 		t.Helper()
 		id := boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: pooled, TargetImplementation: impl}).GetTaskId()
@@ -72,7 +70,7 @@ func graceEnds(t *testing.T, g *gatewaytest.Gateway) {
 		return id
 	}
 	handed, ran := vanished("handed", task.Assign), vanished("ran", task.Assign, task.Run)
-	worker = workerHand(t, g, "handed")
+	worker = workerClient(t, g, "handed")
 	if a := worker.assignment(); a.GetTaskId() != handed {
 		t.Errorf("%v", a)
 	}
@@ -81,23 +79,23 @@ func graceEnds(t *testing.T, g *gatewaytest.Gateway) {
 	})
 }
 
-// lasting is a task that a worker is at while its database goes and comes back.
-type lasting struct {
-	boss, worker *hand
+// outageTask is a task that keeps running during a database outage.
+type outageTask struct {
+	boss, worker *taskClient
 	id           string
 }
 
-func newLasting(t *testing.T, g *gatewaytest.Gateway) *lasting {
+func newOutageTask(t *testing.T, g *gatewaytest.Gateway) *outageTask {
 	t.Helper()
-	l := &lasting{boss: agentHand(t, g, "boss", "2"), worker: agentHand(t, g, "worker", "2")}
+	l := &outageTask{boss: agentClient(t, g, "boss", "2"), worker: agentClient(t, g, "worker", "2")}
 	l.id = l.boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: targeted, TargetAgentId: l.worker.name}).GetTaskId()
 	l.worker.assignment()
 	done(t, l.worker.op(opClaim, l.id), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
 	return l
 }
 
-// refused wants what needs the database to be refused as something to repeat.
-func (l *lasting) refused(t *testing.T) {
+// expectUnavailable expects requests that need the database to fail with a retryable error.
+func (l *outageTask) expectUnavailable(t *testing.T) {
 	t.Helper()
 	refusedOp(t, l.worker.op(opComplete, l.id), "ERR_UNAVAILABLE")
 	if r := l.boss.create(&aetherv1.CreateTaskRequest{IdempotencyKey: "later"}); r.GetSuccess() || r.GetErrorCode() != "ERR_UNAVAILABLE" {
@@ -105,8 +103,8 @@ func (l *lasting) refused(t *testing.T) {
 	}
 }
 
-// goesOn wants the same, repeated, to succeed.
-func (l *lasting) goesOn(t *testing.T) {
+// expectRecovery expects the same requests to succeed.
+func (l *outageTask) expectRecovery(t *testing.T) {
 	t.Helper()
 	var r *aetherv1.TaskOperationResponse
 	eventually(t, "the task is completed", func() bool {
@@ -114,7 +112,7 @@ func (l *lasting) goesOn(t *testing.T) {
 		return r.GetSuccess()
 	})
 	done(t, r, aetherv1.TaskStatus_TASK_STATUS_COMPLETED)
-	l.boss.told(l.id, "completed")
+	l.boss.awaitNotice(l.id, "completed")
 	if r := l.boss.create(&aetherv1.CreateTaskRequest{IdempotencyKey: "later"}); !r.GetSuccess() {
 		t.Errorf("%v", r)
 	}

@@ -8,7 +8,7 @@ import (
 )
 
 // follow subscribes to a task.
-func (h *hand) follow(t *testing.T, id string) {
+func (h *taskClient) follow(t *testing.T, id string) {
 	t.Helper()
 	h.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskSubscriptionOp{TaskSubscriptionOp: &aetherv1.TaskSubscriptionOperation{
 		Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: id,
@@ -19,22 +19,21 @@ func (h *hand) follow(t *testing.T, id string) {
 	}
 }
 
-// event returns the next event of a subscription that want takes.
-func (h *hand) event(want func(*aetherv1.TaskEvent) bool) *aetherv1.TaskEvent {
+// event returns the next subscription event that want accepts.
+func (h *taskClient) event(want func(*aetherv1.TaskEvent) bool) *aetherv1.TaskEvent {
 	return h.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetTaskEvent() != nil && want(m.GetTaskEvent()) }).GetTaskEvent()
 }
 
-func (h *hand) report(r *aetherv1.ProgressReport) {
+func (h *taskClient) report(r *aetherv1.ProgressReport) {
 	h.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Progress{Progress: r}})
 }
 
-// What a worker creates while it works on one task belongs to that task, and who
-// follows that sees it, and how far the worker is; what it reports to one alone
-// is not seen.
+// A task that a worker creates while it works on one task is that task's child. A subscriber sees
+// the child and the worker's progress, but no report that has a recipient.
 func TestSubscriberFollowsAWorkersTasks(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	boss, worker := agentHand(t, g, "boss", "1"), workerHand(t, g, "worker")
+	boss, worker := agentClient(t, g, "boss", "1"), workerClient(t, g, "worker")
 	id := boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: pooled, TargetImplementation: "worker"}).GetTaskId()
 	worker.assignment()
 	boss.follow(t, id)

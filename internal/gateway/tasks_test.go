@@ -11,63 +11,63 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// hand is a client of tasks.
-type hand struct {
+// taskClient is a peer that makes task requests.
+type taskClient struct {
 	*gatewaytest.Peer
 	name string
 	n    int
 }
 
-func agentHand(t *testing.T, g *gatewaytest.Gateway, impl, spec string) *hand {
+func agentClient(t *testing.T, g *gatewaytest.Gateway, impl, spec string) *taskClient {
 	t.Helper()
-	return &hand{Peer: gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", impl), gatewaytest.AgentInit("w", impl, spec)), name: "ag::w::" + impl + "::" + spec}
+	return &taskClient{Peer: gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", impl), gatewaytest.AgentInit("w", impl, spec)), name: "ag::w::" + impl + "::" + spec}
 }
 
-// workerHand is a worker whose id the gateway draws.
-func workerHand(t *testing.T, g *gatewaytest.Gateway, impl string) *hand {
+// workerClient connects a worker whose id the gateway assigns.
+func workerClient(t *testing.T, g *gatewaytest.Gateway, impl string) *taskClient {
 	t.Helper()
 	p := gatewaytest.MustDial(t, g.Addr, g.Token(auth.Claims{Kind: auth.KindTask, Workspaces: []string{"w"}, Impl: impl}), &aetherv1.InitConnection{
 		Identity: &aetherv1.InitConnection_Task{Task: &aetherv1.TaskIdentity{Workspace: "w", Implementation: impl}},
 		Delivery: &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT},
 	})
-	return &hand{Peer: p, name: "ta::w::" + impl + "::" + p.Ack.GetAssignedId()}
+	return &taskClient{Peer: p, name: "ta::w::" + impl + "::" + p.Ack.GetAssignedId()}
 }
 
-func (h *hand) next() string {
+func (h *taskClient) next() string {
 	h.n++
 	return fmt.Sprint(h.n)
 }
 
 // create creates a task and returns the answer.
-func (h *hand) create(r *aetherv1.CreateTaskRequest) *aetherv1.CreateTaskResponse {
+func (h *taskClient) create(r *aetherv1.CreateTaskRequest) *aetherv1.CreateTaskResponse {
 	r.RequestId = h.next()
 	h.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: r}})
 	return h.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetCreateTask().GetRequestId() == r.RequestId }).GetCreateTask()
 }
 
-func (h *hand) op(op aetherv1.TaskOperation_OpType, id string) *aetherv1.TaskOperationResponse {
+func (h *taskClient) op(op aetherv1.TaskOperation_OpType, id string) *aetherv1.TaskOperationResponse {
 	request := h.next()
 	h.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{TaskOp: &aetherv1.TaskOperation{Op: op, TaskId: id, RequestId: request}}})
 	return h.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetTaskOp().GetRequestId() == request }).GetTaskOp()
 }
 
-func (h *hand) query(q *aetherv1.TaskQuery) *aetherv1.TaskQueryResponse {
+func (h *taskClient) query(q *aetherv1.TaskQuery) *aetherv1.TaskQueryResponse {
 	q.RequestId = h.next()
 	h.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskQuery{TaskQuery: q}})
 	return h.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetTaskQuery().GetRequestId() == q.RequestId }).GetTaskQuery()
 }
 
-func (h *hand) get(id string) *aetherv1.TaskInfo {
+func (h *taskClient) get(id string) *aetherv1.TaskInfo {
 	return h.query(&aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id}).GetTask()
 }
 
-func (h *hand) assignment() *aetherv1.TaskAssignment {
+func (h *taskClient) assignment() *aetherv1.TaskAssignment {
 	return h.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetTaskAssignment() != nil }).GetTaskAssignment()
 }
 
-// told reads until the gateway has told the creator of a state of a task.
-// Progress comes as a frame of its own, or as a message of the workspace.
-func (h *hand) told(id, state string) *aetherv1.ProgressUpdate {
+// awaitNotice reads until the creator is notified of a task's state. Progress arrives as its own
+// frame, or as a message of the workspace.
+func (h *taskClient) awaitNotice(id, state string) *aetherv1.ProgressUpdate {
 	return h.Until(func(m *aetherv1.DownstreamMessage) bool {
 		u := m.GetProgressUpdate()
 		return u.GetTaskId() == id && u.GetMetadata()["status"] == state && u.GetKind() == aetherv1.ProgressKind_PROGRESS_KIND_TASK
@@ -97,7 +97,7 @@ func done(t *testing.T, r *aetherv1.TaskOperationResponse, want aetherv1.TaskSta
 	}
 }
 
-// refusedOp checks that an operation was refused with a code.
+// refusedOp checks that an operation was rejected with a code.
 func refusedOp(t *testing.T, r *aetherv1.TaskOperationResponse, code string) {
 	t.Helper()
 	if r.GetSuccess() || !strings.HasPrefix(r.GetError(), code+": ") || r.GetTask() != nil {
@@ -110,7 +110,7 @@ func refusedOp(t *testing.T, r *aetherv1.TaskOperationResponse, code string) {
 func TestTargetedTask(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	boss, worker, stranger := agentHand(t, g, "boss", "1"), agentHand(t, g, "worker", "1"), agentHand(t, g, "boss", "2")
+	boss, worker, stranger := agentClient(t, g, "boss", "1"), agentClient(t, g, "worker", "1"), agentClient(t, g, "boss", "2")
 	created := boss.create(&aetherv1.CreateTaskRequest{
 		TaskType: "review", AssignmentMode: targeted, TargetAgentId: worker.name, Payload: []byte("read this"),
 		Metadata: map[string]string{"k": "v"}, ContextId: "ctx",
@@ -125,7 +125,7 @@ func TestTargetedTask(t *testing.T) {
 		t.Errorf("%v", a)
 	}
 	done(t, worker.op(opClaim, id), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
-	if u := boss.told(id, "running"); u.GetSource() != worker.name || u.GetRecipient() != boss.name || u.GetMetadata()["task_type"] != "review" || u.GetMetadata()["started_at_ms"] == "0" {
+	if u := boss.awaitNotice(id, "running"); u.GetSource() != worker.name || u.GetRecipient() != boss.name || u.GetMetadata()["task_type"] != "review" || u.GetMetadata()["started_at_ms"] == "0" {
 		t.Errorf("%v", u)
 	}
 	for _, op := range []aetherv1.TaskOperation_OpType{opRetry, opCancel, opComplete, opFail, opPause, opResume, opReject, opClaim} {
@@ -140,7 +140,7 @@ func TestTargetedTask(t *testing.T) {
 		t.Errorf("%v", list)
 	}
 	done(t, worker.op(opComplete, id), aetherv1.TaskStatus_TASK_STATUS_COMPLETED)
-	boss.told(id, "completed")
+	boss.awaitNotice(id, "completed")
 	refusedOp(t, worker.op(opComplete, id), "ERR_INVALID_ARGUMENT")
 	refusedOp(t, worker.op(opRetry, id), "ERR_PERMISSION_DENIED")
 	info := boss.get(id)
@@ -148,7 +148,7 @@ func TestTargetedTask(t *testing.T) {
 		info.GetCompletedAt() == 0 || info.GetStartedAt() == 0 || info.GetContextId() != "ctx" || info.GetAssignedTo() != worker.name {
 		t.Errorf("%v", info)
 	}
-	// A new attempt of what has ended is the creator's to ask for.
+	// The creator may retry an ended task.
 	done(t, boss.op(opRetry, id), aetherv1.TaskStatus_TASK_STATUS_QUEUED)
 	if a := worker.assignment(); a.GetTaskId() != id {
 		t.Errorf("%v", a)
@@ -156,10 +156,10 @@ func TestTargetedTask(t *testing.T) {
 	if info := boss.get(id); info.GetAttempt() != 2 {
 		t.Errorf("%v", info)
 	}
-	// A creator that completes it itself has the worker told to stop.
+	// If the creator completes the task, the worker is notified to stop.
 	done(t, worker.op(opClaim, id), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
 	done(t, boss.op(opComplete, id), aetherv1.TaskStatus_TASK_STATUS_COMPLETED)
-	if u := worker.told(id, "completed"); u.GetSource() != boss.name {
+	if u := worker.awaitNotice(id, "completed"); u.GetSource() != boss.name {
 		t.Errorf("%v", u)
 	}
 }
@@ -168,35 +168,34 @@ func TestTargetedTask(t *testing.T) {
 func TestTargetedTaskWaits(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	boss := agentHand(t, g, "boss", "1")
+	boss := agentClient(t, g, "boss", "1")
 	created := boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: targeted, TargetAgentId: "ag::w::worker::1"})
 	if !created.GetSuccess() || created.GetAssignedTo() != "" {
 		t.Fatalf("%v", created)
 	}
-	worker := agentHand(t, g, "worker", "1")
+	worker := agentClient(t, g, "worker", "1")
 	if a := worker.assignment(); a.GetTaskId() != created.GetTaskId() {
 		t.Errorf("%v", a)
 	}
-	// A worker that goes before it has begun is handed it again.
+	// A worker that disconnects before it has begun gets the task again.
 	if err := worker.Leave(); err == nil {
-		t.Fatal("it does not leave")
+		t.Fatal("the stream ended without a status")
 	}
-	boss.told(created.GetTaskId(), "queued")
-	worker = agentHand(t, g, "worker", "1")
+	boss.awaitNotice(created.GetTaskId(), "queued")
+	worker = agentClient(t, g, "worker", "1")
 	if a := worker.assignment(); a.GetTaskId() != created.GetTaskId() {
 		t.Errorf("%v", a)
 	}
 	done(t, worker.op(opFail, created.GetTaskId()), aetherv1.TaskStatus_TASK_STATUS_FAILED)
-	boss.told(created.GetTaskId(), "failed")
+	boss.awaitNotice(created.GetTaskId(), "failed")
 }
 
-// A task of a pool has one worker; one that refuses it, or goes, is followed by
-// another.
+// A pool's task has one worker. If that worker rejects it or disconnects, another one gets it.
 func TestPoolHandsOver(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	boss := agentHand(t, g, "boss", "1")
-	first := workerHand(t, g, "worker")
+	boss := agentClient(t, g, "boss", "1")
+	first := workerClient(t, g, "worker")
 	created := boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: pooled, TargetImplementation: "worker", Payload: []byte("p")})
 	if !created.GetSuccess() || created.GetStatus() != "pending_pool" {
 		t.Fatalf("%v", created)
@@ -205,31 +204,30 @@ func TestPoolHandsOver(t *testing.T) {
 	if a := first.assignment(); a.GetTaskId() != id || string(a.GetPayload()) != "p" || a.GetAssignedTo() != first.name {
 		t.Errorf("%v", a)
 	}
-	second := workerHand(t, g, "worker")
+	second := workerClient(t, g, "worker")
 	done(t, first.op(opReject, id), aetherv1.TaskStatus_TASK_STATUS_QUEUED)
 	if a := second.assignment(); a.GetTaskId() != id {
 		t.Errorf("%v", a)
 	}
 	refusedOp(t, first.op(opComplete, id), "ERR_NOT_FOUND") // late
-	third := workerHand(t, g, "worker")
+	third := workerClient(t, g, "worker")
 	second.Cut()
 	if a := third.assignment(); a.GetTaskId() != id {
 		t.Errorf("%v", a)
 	}
 	done(t, third.op(opComplete, id), aetherv1.TaskStatus_TASK_STATUS_COMPLETED)
-	boss.told(id, "completed")
+	boss.awaitNotice(id, "completed")
 }
 
-// Of many who claim a task at the same time one has it, and of many who
-// complete it one does.
+// Of many concurrent claims of a task, one succeeds. The same holds for completions.
 func TestConcurrentTaskOperationsHaveOneWinner(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	boss := agentHand(t, g, "boss", "1")
+	boss := agentClient(t, g, "boss", "1")
 	const n = 20
-	var workers []*hand
+	var workers []*taskClient
 	for i := range n {
-		workers = append(workers, agentHand(t, g, "worker", fmt.Sprint(i)))
+		workers = append(workers, agentClient(t, g, "worker", fmt.Sprint(i)))
 	}
 	id := boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: pooled, TargetImplementation: "worker"}).GetTaskId()
 	race := func(op aetherv1.TaskOperation_OpType) (won int) {

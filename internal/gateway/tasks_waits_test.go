@@ -9,12 +9,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// A task that waits for another one goes on when that has ended; who subscribes
-// sees it.
+// A task that waits for another resumes when that one ends, and subscribers see it.
 func TestTaskWaitsForAnother(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	boss := agentHand(t, g, "boss", "1")
+	boss := agentClient(t, g, "boss", "1")
 	first := boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: selfAssign}).GetTaskId()
 	second := boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: selfAssign}).GetTaskId()
 	wait := func(id, on string) *aetherv1.TaskOperationResponse {
@@ -26,7 +25,7 @@ func TestTaskWaitsForAnother(t *testing.T) {
 		return boss.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetTaskOp().GetRequestId() == request }).GetTaskOp()
 	}
 	done(t, wait(second, first), aetherv1.TaskStatus_TASK_STATUS_WAITING_DEPENDENCY)
-	refusedOp(t, wait(first, second), "ERR_INVALID_ARGUMENT") // a circle
+	refusedOp(t, wait(first, second), "ERR_INVALID_ARGUMENT") // a cycle
 	refusedOp(t, wait(first, "none"), "ERR_NOT_FOUND")
 	boss.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskSubscriptionOp{TaskSubscriptionOp: &aetherv1.TaskSubscriptionOperation{
 		Op: aetherv1.TaskSubscriptionOperation_OP_TYPE_SUBSCRIBE, TaskId: second, ClientRequestId: "s",
@@ -55,12 +54,11 @@ func TestTaskWaitsForAnother(t *testing.T) {
 	done(t, boss.op(opResume, second), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
 }
 
-// What cannot be a task is refused with a code that says why, and nothing is
-// half-done.
+// An invalid task is rejected with a specific code, and nothing is stored.
 func TestTaskBadInput(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	boss := agentHand(t, g, "boss", "1")
+	boss := agentClient(t, g, "boss", "1")
 	for name, x := range map[string]struct {
 		r    *aetherv1.CreateTaskRequest
 		code string

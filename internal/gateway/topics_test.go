@@ -25,7 +25,7 @@ func TestTopics(t *testing.T) {
 		t.Helper()
 		all := map[string]*adminv1.Topic{}
 		for r := (&adminv1.ListTopicsRequest{Prefix: prefix, PageSize: size}); ; {
-			page, err := op.ListTopics(within(t, patience), r)
+			page, err := op.ListTopics(within(t, waitLimit), r)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -79,12 +79,12 @@ func TestTopics(t *testing.T) {
 	if x := topics(echo, 0)[echo]; x.GetBacklog() != 5 || !x.GetBacklogExact() || x.GetOldestUnreadMs() == 0 {
 		t.Errorf("far behind: %v", x)
 	}
-	if _, err := op.ListTopics(within(t, patience), &adminv1.ListTopicsRequest{Prefix: "a\x00"}); status.Code(err) != codes.InvalidArgument {
-		t.Errorf("a prefix that is no text: %v", err)
+	if _, err := op.ListTopics(within(t, waitLimit), &adminv1.ListTopicsRequest{Prefix: "a\x00"}); status.Code(err) != codes.InvalidArgument {
+		t.Errorf("a prefix that is not valid text: %v", err)
 	}
 }
 
-// Each listing once stored the backlog index, so an open console caused a write per poll.
+// A listing must not store the backlog index, or an open console would cause a write per poll.
 func TestListingTopicsStoresNothing(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Placement.Partitions = 1 })
@@ -96,7 +96,7 @@ func TestListingTopicsStoresNothing(t *testing.T) {
 		user.Send(send(echo, "x", fmt.Sprint(sent)))
 		user.Receipt()
 		eventually(t, "the listing counts the message", func() bool {
-			page, err := op.ListTopics(within(t, patience), &adminv1.ListTopicsRequest{Prefix: echo})
+			page, err := op.ListTopics(within(t, waitLimit), &adminv1.ListTopicsRequest{Prefix: echo})
 			return err == nil && len(page.GetTopics()) == 1 && page.GetTopics()[0].GetBacklog() == sent
 		})
 	}
@@ -122,7 +122,7 @@ func TestListingHasAnAddressAfterItsFirstReceipt(t *testing.T) {
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
 	sendAll(user, 1, 1)
 	began := time.Now()
-	page, err := op.ListTopics(within(t, patience), &adminv1.ListTopicsRequest{Prefix: echo})
+	page, err := op.ListTopics(within(t, waitLimit), &adminv1.ListTopicsRequest{Prefix: echo})
 	check(t, err)
 	// A listing waits for the tail for at most a second, which a stalled machine may exceed.
 	if len(page.GetTopics()) != 1 && time.Since(began) < time.Second {

@@ -20,8 +20,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// waiting is a gateway with an operator, and a user in workspace w.
-type waiting struct {
+// totalsFixture is a gateway with an operator, and a user in workspace w.
+type totalsFixture struct {
 	*gatewaytest.Gateway
 	t     *testing.T
 	ctx   context.Context
@@ -31,22 +31,22 @@ type waiting struct {
 	user  *client.Client
 }
 
-func newWaiting(t *testing.T) *waiting {
-	w := &waiting{t: t, ctx: within(t, patience)}
+func newTotalsFixture(t *testing.T) *totalsFixture {
+	w := &totalsFixture{t: t, ctx: within(t, waitLimit)}
 	w.Gateway = gatewaytest.Start(t, gatewaytest.Shared(t), func(o *gateway.Options) { w.store, w.log, o.Retry.MaxAttempts = o.Store, o.Driver, 2 })
 	w.op = gatewaytest.Operator(t, w.Addr, w.OperatorToken("ops"))
 	w.user = w.connect(client.Options{Identity: client.User("u", "1"), Workspace: "w", Token: w.UserToken("u", "w")})
 	return w
 }
 
-func (w *waiting) check(err error) {
+func (w *totalsFixture) check(err error) {
 	w.t.Helper()
 	if err != nil {
 		w.t.Fatal(err)
 	}
 }
 
-func (w *waiting) connect(o client.Options) *client.Client {
+func (w *totalsFixture) connect(o client.Options) *client.Client {
 	w.t.Helper()
 	o.Addr = w.Addr
 	c, err := client.Connect(w.ctx, o)
@@ -55,7 +55,7 @@ func (w *waiting) connect(o client.Options) *client.Client {
 	return c
 }
 
-func (w *waiting) send(to string, n int, options ...client.SendOption) {
+func (w *totalsFixture) send(to string, n int, options ...client.SendOption) {
 	w.t.Helper()
 	for i := range n {
 		_, err := w.user.Send(w.ctx, to, fmt.Append(nil, i), options...)
@@ -64,7 +64,7 @@ func (w *waiting) send(to string, n int, options ...client.SendOption) {
 }
 
 // awaitTotals waits for the numbers of messages, addresses, tasks and dead letters.
-func (w *waiting) awaitTotals(want [4]int64) {
+func (w *totalsFixture) awaitTotals(want [4]int64) {
 	w.t.Helper()
 	eventually(w.t, fmt.Sprint("the totals are ", want), func() bool {
 		r, err := w.op.Totals(w.ctx, &adminv1.TotalsRequest{})
@@ -74,7 +74,7 @@ func (w *waiting) awaitTotals(want [4]int64) {
 }
 
 // backlogs lists the backlogs in pages of two.
-func (w *waiting) backlogs(prefix, order string) string {
+func (w *totalsFixture) backlogs(prefix, order string) string {
 	w.t.Helper()
 	var rows []string
 	for r := (&adminv1.ListBacklogsRequest{Prefix: prefix, Order: order, PageSize: 2}); ; {
@@ -90,7 +90,7 @@ func (w *waiting) backlogs(prefix, order string) string {
 }
 
 // deadLetters makes n dead letters, whose payloads count from 0.
-func (w *waiting) deadLetters(n int) {
+func (w *totalsFixture) deadLetters(n int) {
 	agent := w.connect(client.Options{
 		Identity: client.Agent("w", "broken", "1"), Token: w.AgentToken("w", "broken"),
 		Handler: func(_ context.Context, m *client.Message) error {
@@ -107,7 +107,7 @@ func (w *waiting) deadLetters(n int) {
 
 func TestTotalsAndRankings(t *testing.T) {
 	t.Parallel()
-	w := newWaiting(t)
+	w := newTotalsFixture(t)
 	w.awaitTotals([4]int64{})
 	w.send("ag::w::a::old", 1)
 	time.Sleep(2 * time.Millisecond) // ages have a resolution of 1 ms
@@ -165,7 +165,7 @@ func TestTotalsAndRankings(t *testing.T) {
 
 func TestDeadLettersNewestFirst(t *testing.T) {
 	t.Parallel()
-	w := newWaiting(t)
+	w := newTotalsFixture(t)
 	w.deadLetters(5)
 	w.awaitTotals([4]int64{0, 0, 0, 5})
 	newest := func(errorText string) (payloads string) {
@@ -215,7 +215,7 @@ func TestDeadLettersNewestFirst(t *testing.T) {
 
 func TestDeletedWorkspaceLeavesNoDeadLettersOrOutput(t *testing.T) {
 	t.Parallel()
-	w := newWaiting(t)
+	w := newTotalsFixture(t)
 	w.deadLetters(2)
 	w.send("ag::w::a::1", 1)
 	agent := w.connect(client.Options{Identity: client.Agent("w", "writer", "1"), Token: w.AgentToken("w", "writer")})

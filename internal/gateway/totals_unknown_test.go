@@ -48,8 +48,8 @@ func (l agedLog) OpenConsumer(ctx context.Context, partition int, from streams.S
 	return l.Driver.OpenConsumer(ctx, partition, from, handle)
 }
 
-func (s *hinderedStore) start(t *testing.T, shared gatewaytest.Option) *waiting {
-	w := &waiting{t: t, ctx: within(t, patience)}
+func (s *hinderedStore) start(t *testing.T, shared gatewaytest.Option) *totalsFixture {
+	w := &totalsFixture{t: t, ctx: within(t, waitLimit)}
 	w.Gateway = gatewaytest.Start(t, shared, func(o *gateway.Options) {
 		if s.Store == nil {
 			s.Store = o.Store
@@ -60,7 +60,7 @@ func (s *hinderedStore) start(t *testing.T, shared gatewaytest.Option) *waiting 
 	return w
 }
 
-func (w *waiting) wantUnknownBacklog() {
+func (w *totalsFixture) wantUnknownBacklog() {
 	w.t.Helper()
 	r, err := w.op.Totals(w.ctx, &adminv1.TotalsRequest{})
 	if err != nil || !slices.Contains(r.GetUnavailable(), "backlog") {

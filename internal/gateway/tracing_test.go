@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 )
 
-// spanCollector keeps the spans that it is sent.
+// spanCollector records the spans that it receives.
 type spanCollector struct {
 	collector.UnimplementedTraceServiceServer
 	mu   sync.Mutex
@@ -34,8 +34,8 @@ func (c *spanCollector) Export(_ context.Context, r *collector.ExportTraceServic
 	return &collector.ExportTraceServiceResponse{}, nil
 }
 
-// A message is sent, stored, and delivered later out of the log: one trace, whose
-// context the receiver gets in the metadata. Without a tracer it gets none.
+// A message's send, its write and its later delivery from the log form one trace, whose context the
+// receiver gets in the metadata. Without a tracer it gets none.
 func TestTracesGoThroughTheLog(t *testing.T) {
 	t.Parallel()
 	lis, err := net.Listen("tcp", "127.0.0.1:0")

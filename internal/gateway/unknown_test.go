@@ -68,7 +68,7 @@ func TestSendWithAnAccessCheckIsRejected(t *testing.T) {
 				withField(harmless, number, value)
 			}
 			user.Send(harmless)
-			wants(t, agent, "harmless")
+			expectPayloads(t, agent, "harmless")
 		})
 	}
 }
@@ -76,7 +76,7 @@ func TestSendWithAnAccessCheckIsRejected(t *testing.T) {
 // The test takes the requests from the protocol, so it also covers one that is added later.
 func TestEveryRequestRejectsAnUnknownArgument(t *testing.T) {
 	t.Parallel()
-	a := agentHand(t, gatewaytest.Start(t), "a", "1")
+	a := agentClient(t, gatewaytest.Start(t), "a", "1")
 	members := (&aetherv1.UpstreamMessage{}).ProtoReflect().Descriptor().Oneofs().ByName("payload").Fields()
 	for i := range members.Len() {
 		member := members.Get(i)

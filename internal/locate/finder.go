@@ -81,7 +81,7 @@ func New(r Router, dir Directory, p *rpc.Peers, moves Moves, now func() time.Tim
 		now = time.Now
 	}
 	f := &Finder{router: r, dir: dir, peers: p, moves: moves, now: now}
-	p.Handle(kindProgress, f.answerProgress)
+	p.Handle(kindProgress, f.serveProgress)
 	p.Handle(kindRejections, f.serveRejections)
 	return f
 }
@@ -144,7 +144,7 @@ func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 		s.State, s.Reason = inspect.StateExpired, "its workspace was deleted or its receiver was removed from it; whether it was delivered before is not kept"
 		return s
 	}
-	over := m.ExpiresAtMS != 0 && f.now().UnixMilli() > m.ExpiresAtMS
+	expired := m.ExpiresAtMS != 0 && f.now().UnixMilli() > m.ExpiresAtMS
 	switch a.Prefix().Mode() {
 	case address.Exclusive:
 		f.exclusive(ctx, a, &s)
@@ -153,10 +153,10 @@ func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
 		}
 		switch {
 		case s.Disposition != inspect.NoDisposition:
-		case s.State == inspect.StateStored && over:
+		case s.State == inspect.StateStored && expired:
 			s.State, s.Reason = inspect.StateExpired, "it expired before delivery or redelivery"
 		case s.State == inspect.StateAcked && f.checkSkipped(ctx, &s):
-		case s.State == inspect.StateAcked && over:
+		case s.State == inspect.StateAcked && expired:
 			s.Reason = "acknowledged or expired; the gateway remembers expiries only briefly"
 		}
 	case address.Workers:
@@ -197,7 +197,7 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 	state, deliveries, held := f.router.Progress(s.Topic, s.Position)
 	if !held {
 		if e, known := f.dir.Lookup(s.Topic); known && e.Instance != f.dir.Self().ID {
-			state, deliveries, held = f.ask(ctx, e.Instance, s)
+			state, deliveries, held = f.remoteProgress(ctx, e.Instance, s)
 			if !held {
 				s.Reason = "its receiver's gateway did not respond; this status comes from the store"
 			}
@@ -247,8 +247,8 @@ func (f *Finder) retryReason(row *store.Retry) string {
 
 // workers asks all gateways about a job.
 func (f *Finder) workers(ctx context.Context, s *Status) {
-	answers, _ := f.peers.CallAll(ctx, kindProgress, question(s))
-	for _, a := range answers {
+	responses, _ := f.peers.CallAll(ctx, kindProgress, encodeRequest(s))
+	for _, a := range responses {
 		if p, ok := readProgress(a.Payload, a.Err); ok && p.State == inspect.StateDelivered {
 			s.State, s.Deliveries = p.State, p.Deliveries
 		}
@@ -258,8 +258,8 @@ func (f *Finder) workers(ctx context.Context, s *Status) {
 // disposition asks all gateways why a message that looks acknowledged is done.
 func (f *Finder) disposition(ctx context.Context, s *Status) {
 	if s.Disposition = f.router.Disposition(s.Topic, s.Origin, s.Seq, s.Position); s.Disposition == inspect.NoDisposition {
-		answers, _ := f.peers.CallAll(ctx, kindProgress, question(s))
-		for _, a := range answers {
+		responses, _ := f.peers.CallAll(ctx, kindProgress, encodeRequest(s))
+		for _, a := range responses {
 			var p progress
 			if a.Err == nil && json.Unmarshal(a.Payload, &p) == nil && p.Disposition != inspect.NoDisposition {
 				s.Disposition = p.Disposition
@@ -287,16 +287,16 @@ type progress struct {
 	Disposition inspect.Disposition `json:"fate,omitempty"`
 }
 
-// place is the request that identifies a message.
-type place struct {
+// progressRequest identifies a message in a request for its progress.
+type progressRequest struct {
 	Topic    string `json:"topic"`
 	Position uint64 `json:"position"`
 	Origin   uint64 `json:"origin"`
 	Seq      uint64 `json:"seq"`
 }
 
-func question(s *Status) []byte {
-	b, _ := json.Marshal(place{s.Topic, s.Position, s.Origin, s.Seq})
+func encodeRequest(s *Status) []byte {
+	b, _ := json.Marshal(progressRequest{s.Topic, s.Position, s.Origin, s.Seq})
 	return b
 }
 
@@ -305,14 +305,14 @@ func readProgress(payload []byte, err error) (p progress, ok bool) {
 	return p, ok
 }
 
-func (f *Finder) ask(ctx context.Context, instance string, s *Status) (inspect.State, uint32, bool) {
-	payload, err := f.peers.Call(ctx, instance, kindProgress, question(s))
+func (f *Finder) remoteProgress(ctx context.Context, instance string, s *Status) (inspect.State, uint32, bool) {
+	payload, err := f.peers.Call(ctx, instance, kindProgress, encodeRequest(s))
 	p, ok := readProgress(payload, err)
 	return p.State, p.Deliveries, ok
 }
 
-func (f *Finder) answerProgress(_ context.Context, b []byte) []byte {
-	var at place
+func (f *Finder) serveProgress(_ context.Context, b []byte) []byte {
+	var at progressRequest
 	var p progress
 	if json.Unmarshal(b, &at) == nil {
 		p.State, p.Deliveries, p.Held = f.router.Progress(at.Topic, at.Position)
@@ -324,8 +324,8 @@ func (f *Finder) answerProgress(_ context.Context, b []byte) []byte {
 
 // rejections asks all gateways for their rejections of an id.
 func (f *Finder) rejections(ctx context.Context, id string) (all []inspect.Rejection) {
-	answers, _ := f.peers.CallAll(ctx, kindRejections, []byte(id))
-	for _, a := range answers {
+	responses, _ := f.peers.CallAll(ctx, kindRejections, []byte(id))
+	for _, a := range responses {
 		var list []inspect.Rejection
 		if a.Err == nil && json.Unmarshal(a.Payload, &list) == nil {
 			all = append(all, list...)

@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// FuzzReadProgress: what another gateway says is read as it would say it, or not
-// at all.
+// FuzzReadProgress checks that a peer's response either round-trips or is rejected.
 func FuzzReadProgress(f *testing.F) {
 	for _, s := range []string{"", "{}", "null", `{"held":true,"state":2,"deliveries":1}`, `{"held":true,"state":256}`, `{"held":true,"deliveries":-1}`} {
 		f.Add([]byte(s))

@@ -35,16 +35,16 @@ func FindCycles(pipelines []Pipeline, takes func(consumed, published string) boo
 		if done[start] {
 			continue
 		}
-		way := shortest(next, start)
-		if way == nil {
+		cycle := shortest(next, start)
+		if cycle == nil {
 			continue
 		}
 		var nodes []string
-		for k, i := range way[:len(way)-1] {
+		for k, i := range cycle[:len(cycle)-1] {
 			done[i] = true
-			before := way[len(way)-2]
+			before := cycle[len(cycle)-2]
 			if k > 0 {
-				before = way[k-1]
+				before = cycle[k-1]
 			}
 			nodes = append(nodes, "topic:"+via[[2]int{before, i}], pipelines[i].ID)
 		}
@@ -62,13 +62,13 @@ func shortest(next [][]int, start int) []int {
 		queue = queue[1:]
 		for _, j := range next[i] {
 			if j == start {
-				way := []int{start}
+				cycle := []int{start}
 				for k := i; k != start; k = from[k] {
-					way = append(way, k)
+					cycle = append(cycle, k)
 				}
-				way = append(way, start)
-				slices.Reverse(way)
-				return way
+				cycle = append(cycle, start)
+				slices.Reverse(cycle)
+				return cycle
 			}
 			if _, seen := from[j]; !seen {
 				from[j] = i

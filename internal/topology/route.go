@@ -133,21 +133,21 @@ func CheckRoutes(routes []Route) []Fault {
 		sources[r.From.text] = r.From
 		pipelines = append(pipelines, Pipeline{ID: r.Name, Consumes: []string{r.From.text}, Publishes: []string{r.To.String()}})
 	}
-	for _, way := range FindCycles(pipelines, func(consumed, published string) bool { return sources[consumed].Takes(published) }) {
-		names := make([]string, 0, len(way))
-		for _, node := range way {
+	for _, cycle := range FindCycles(pipelines, func(consumed, published string) bool { return sources[consumed].Takes(published) }) {
+		names := make([]string, 0, len(cycle))
+		for _, node := range cycle {
 			names = append(names, strings.TrimPrefix(node, "topic:"))
 		}
-		faults = append(faults, faultf(at(seen[way[1]]), Cycle, "%s is a cycle; routes must not return a message to an earlier address: remove one of %s",
-			strings.Join(names, " → "), strings.Join(steps(way), ", ")))
+		faults = append(faults, faultf(at(seen[cycle[1]]), Cycle, "%s is a cycle; routes must not return a message to an earlier address: remove one of %s",
+			strings.Join(names, " → "), strings.Join(steps(cycle), ", ")))
 	}
 	return faults
 }
 
 // steps returns the pipelines of a cycle.
-func steps(way []string) (ids []string) {
-	for i := 1; i < len(way); i += 2 {
-		ids = append(ids, way[i])
+func steps(cycle []string) (ids []string) {
+	for i := 1; i < len(cycle); i += 2 {
+		ids = append(ids, cycle[i])
 	}
 	return ids
 }

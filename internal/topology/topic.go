@@ -176,12 +176,12 @@ func CheckRetention(topics []Topic, log time.Duration) []Fault {
 // nothing.
 type Table struct {
 	addresses  map[string]*Topic
-	prefixed   map[place]*Topic
+	prefixed   map[prefixInWorkspace]*Topic
 	prefixes   map[address.Prefix]*Topic
 	workspaces map[string]*Topic
 }
 
-type place struct {
+type prefixInWorkspace struct {
 	prefix    address.Prefix
 	workspace string
 }
@@ -189,7 +189,7 @@ type place struct {
 // NewTable returns a table of topics that have no faults.
 func NewTable(topics []Topic) *Table {
 	t := &Table{
-		addresses: map[string]*Topic{}, prefixed: map[place]*Topic{},
+		addresses: map[string]*Topic{}, prefixed: map[prefixInWorkspace]*Topic{},
 		prefixes: map[address.Prefix]*Topic{}, workspaces: map[string]*Topic{},
 	}
 	for i := range topics {
@@ -197,7 +197,7 @@ func NewTable(topics []Topic) *Table {
 		case !d.Address.IsZero():
 			t.addresses[d.Address.String()] = d
 		case d.Prefix != 0 && d.Workspace != "":
-			t.prefixed[place{d.Prefix, d.Workspace}] = d
+			t.prefixed[prefixInWorkspace{d.Prefix, d.Workspace}] = d
 		case d.Prefix != 0:
 			t.prefixes[d.Prefix] = d
 		default:
@@ -262,7 +262,7 @@ func (t *Table) matching(a address.Address) (all [4]*Topic) {
 	}
 	all[0], all[2] = t.addresses[a.String()], t.prefixes[a.Prefix()]
 	if ws := a.Workspace(); ws != "" && hasWorkspace(a.Prefix()) {
-		all[1], all[3] = t.prefixed[place{a.Prefix(), ws}], t.workspaces[ws]
+		all[1], all[3] = t.prefixed[prefixInWorkspace{a.Prefix(), ws}], t.workspaces[ws]
 	}
 	return all
 }

@@ -18,7 +18,7 @@ func parsed(t *testing.T, s string) address.Address {
 	return a
 }
 
-// The most particular declaration counts.
+// The most specific declaration applies.
 func TestTableOf(t *testing.T) {
 	declared := func(ring int) Settings {
 		s := Defaults()
@@ -44,7 +44,7 @@ func TestTableOf(t *testing.T) {
 		}
 	}
 	if (*Table)(nil).Of(parsed(t, "ga::w")) != nil || new(Table).Of(parsed(t, "ga::w")) != nil {
-		t.Error("nothing is declared, and something is found")
+		t.Error("an empty table returned settings")
 	}
 	if n := testing.AllocsPerRun(100, func() { table.Of(table.addresses["ga::x"].Address) }); n > 0 {
 		t.Errorf("%v allocations", n)
@@ -86,7 +86,7 @@ func TestRouteTakes(t *testing.T) {
 	}
 }
 
-// One cycle is reported for each set of routes that lie in circles together.
+// One cycle is reported for each set of routes that feed each other.
 func TestFindCycles(t *testing.T) {
 	t.Parallel()
 	one := func(id, from, to string) Pipeline { return Pipeline{id, []string{from}, []string{to}} }
@@ -99,8 +99,8 @@ func TestFindCycles(t *testing.T) {
 	}
 }
 
-// FuzzParseSource: what is taken for a source is read again as the same one, and
-// takes itself if it is one address.
+// FuzzParseSource checks that an accepted source round-trips, and matches itself if it is a single
+// address.
 func FuzzParseSource(f *testing.F) {
 	for _, s := range []string{"", "ag::w", "ag::w::i::s", "tb::w::i", "metric::*", "metric::w", "pg::w", "ag::", "::w", "ag::w::", "us::u::w", "xx::w"} {
 		f.Add(s)
@@ -119,7 +119,7 @@ func FuzzParseSource(f *testing.F) {
 	})
 }
 
-// A declaration of something else must not switch retention off.
+// A more specific declaration of another option must not disable retention.
 func TestMaxAgeIsInherited(t *testing.T) {
 	t.Parallel()
 	a, err := address.Parse("ag::w::i::s")

@@ -1,6 +1,6 @@
-// Package version says which build of the gateway this is.
+// Package version identifies the build of the gateway.
 //
-// It imports nothing of ours, so that every package may ask.
+// It imports none of our packages, so that every package can import it.
 package version
 
 import (
@@ -8,7 +8,7 @@ import (
 	"sync"
 )
 
-// What the linker was told, as `make build` does:
+// `make build` sets these through the linker:
 //
 //	-ldflags "-X github.com/aether-gateway/gateway/internal/version.version=v1.2.3"
 var (
@@ -16,15 +16,15 @@ var (
 	commit  string
 )
 
-// unknown stands for what neither the linker nor the Go command recorded.
+// unknown is the commit if neither the linker nor the go command recorded one.
 const unknown = "unknown"
 
-// Version returns the release, "v1.2.3" or "v1.2.3-4-g0a1b2c3" between
-// releases; "devel" for a build that nobody named.
+// Version returns the release: "v1.2.3", "v1.2.3-4-g0a1b2c3" between releases, or "devel" for a
+// build without a version.
 func Version() string { return build().version }
 
-// Commit returns the revision that was built, with "-dirty" appended if it had
-// been changed; "unknown" if nobody recorded it.
+// Commit returns the revision that was built, with "-dirty" appended if the working tree had
+// changes. It returns "unknown" if the build did not record one.
 func Commit() string { return build().commit }
 
 // String returns both, for logs and `gateway version`.
@@ -40,7 +40,7 @@ var build = sync.OnceValue(func() identity {
 	return identify(version, commit, info)
 })
 
-// identify prefers what the linker was told to what the Go command recorded.
+// identify prefers the values from the linker to those that the go command recorded.
 func identify(version, commit string, info *debug.BuildInfo) identity {
 	if version == "" {
 		version = info.Main.Version

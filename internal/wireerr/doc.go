@@ -1,14 +1,13 @@
-// Package wireerr is the one table of the errors that clients see: for each
-// code whether a retry may help, whether the session ends, whose fault it is and
-// what to do. The page docs/reference/errors.md is made from it.
+// Package wireerr is the table of the errors that clients see. For each code it states whether a
+// retry may help, whether the session ends, who is at fault and what to do. The documentation page
+// of the errors is generated from it.
 //
-// An [Error] is what every package that refuses a client's frame returns; the
-// session turns it into an ErrorResponse. The package knows neither protocol
-// messages nor sessions and imports nothing of ours.
+// Every package that rejects a client's frame returns an [Error], which the session converts to an
+// ErrorResponse. The package knows neither protocol messages nor sessions, and imports none of our
+// packages.
 //
-// It refuses to carry what must not leave the process: an error that is not an
-// *Error becomes ERR_INTERNAL with a fixed text (see [From]), causes stay out of
-// the message, and texts are bounded and made valid UTF-8.
+// Internal details do not reach clients. An error that is not an *Error becomes ERR_INTERNAL with a
+// fixed text (see [From]), causes stay out of the message, and texts are bounded and valid UTF-8.
 package wireerr
 
 //go:generate go test -run TestPage -update .

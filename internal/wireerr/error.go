@@ -16,26 +16,25 @@ const (
 	maxDetail  = 256  // bytes of each key and each value
 )
 
-// Error is one refusal, ready for the wire. New fills it from the table; the
-// fields may be changed until it is handed on, after which it is read only.
+// Error is an error for a client. New fills it from the table. Its creator may change the fields
+// before it returns the error; after that they are read-only.
 type Error struct {
 	Code      Code
-	Message   string // for people; valid UTF-8, at most 1 KiB
+	Message   string // human-readable; valid UTF-8, at most 1 KiB
 	Retryable bool
 	Terminal  bool
 	// RetryAfter is how long to wait before a retry; 0 gives no hint. Only a
 	// retryable error has one.
 	RetryAfter time.Duration
-	// Details are facts for programs, such as `limit`, `size`, `topic`. It may
-	// be nil. Use With, which bounds it.
+	// Details are machine-readable facts, such as `limit`, `size` or `topic`. The map may be nil.
+	// Add to it with [Error.With], which bounds it.
 	Details map[string]string
 
 	cause error
 }
 
-// New makes an error of a code with that code's properties. The text is
-// formatted as by fmt.Sprintf and must hold no secret. A code that is not in
-// the table becomes Internal.
+// New returns an error with the properties of its code. The text is formatted as by fmt.Sprintf and
+// must not contain a secret. A code that is not in the table becomes Internal.
 func New(code Code, format string, args ...any) *Error {
 	e, ok := byCode[code]
 	if !ok {
@@ -58,8 +57,8 @@ func From(err error) *Error {
 	return New(Internal, "internal error").Because(err)
 }
 
-// With adds one detail and returns e. Keys and values are bounded, and so is
-// their number; what is over is dropped.
+// With adds one detail and returns e. It truncates a long key or value, and drops details beyond
+// the limit.
 func (e *Error) With(key, value string) *Error {
 	if len(e.Details) >= maxDetails {
 		return e
@@ -71,20 +70,20 @@ func (e *Error) With(key, value string) *Error {
 	return e
 }
 
-// After sets the hint when to retry, marks the error retryable and returns e.
+// After sets the retry delay, marks the error retryable and returns e.
 func (e *Error) After(d time.Duration) *Error {
 	e.Retryable, e.RetryAfter = true, max(d, 0)
 	return e
 }
 
-// RetryAfterMillis is the hint in the unit of the wire, rounded up, so that a
-// client never comes back too early.
+// RetryAfterMillis returns the retry delay in milliseconds. It rounds up, so that a client never
+// retries too early.
 func (e *Error) RetryAfterMillis() int64 {
 	return int64((e.RetryAfter + time.Millisecond - 1) / time.Millisecond)
 }
 
-// Because keeps the cause for logs and errors.Is and returns e. The cause is
-// never part of the message.
+// Because records the cause for logs and errors.Is, and returns e. The cause is never part of the
+// message.
 func (e *Error) Because(cause error) *Error {
 	e.cause = cause
 	return e
@@ -93,7 +92,7 @@ func (e *Error) Because(cause error) *Error {
 // Error implements error. It is the code and the message, without the cause.
 func (e *Error) Error() string { return string(e.Code) + ": " + e.Message }
 
-// Unwrap is the cause, or nil.
+// Unwrap returns the cause, or nil.
 func (e *Error) Unwrap() error { return e.cause }
 
 // GRPC is the status code with which a stream ends, or a unary call fails, for
@@ -105,8 +104,8 @@ func (e *Error) GRPC() codes.Code {
 	return codes.Internal
 }
 
-// bound makes s valid UTF-8, as protocol strings must be, and cuts it to n
-// bytes at a character's edge.
+// bound truncates s to n bytes at a character boundary and makes it valid UTF-8, as protobuf
+// strings must be.
 func bound(s string, n int) string {
 	if len(s) > n {
 		s = s[:n]

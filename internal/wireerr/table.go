@@ -6,7 +6,7 @@ import (
 	"google.golang.org/grpc/codes"
 )
 
-// Code is an error code as it stands in ErrorResponse.code.
+// Code is the value of ErrorResponse.code.
 type Code string
 
 // The codes.
@@ -44,12 +44,12 @@ const (
 type Fault uint8
 
 const (
-	// Client: the request itself is at fault.
+	// Client means that the request is invalid.
 	Client Fault = iota + 1
-	// Server: the gateway or what it depends on is at fault.
+	// Server means that the gateway or one of its dependencies failed.
 	Server
-	// Policy: the request is well-formed, but a rule or a limit stands against
-	// it, which an operator could change.
+	// Policy means that the request is well-formed, but violates a rule or a limit that an operator
+	// could change.
 	Policy
 )
 
@@ -66,14 +66,14 @@ func (f Fault) String() string {
 	return "unknown"
 }
 
-// Entry is what is true of a code wherever it is used.
+// Entry holds the properties of a code.
 type Entry struct {
 	Code Code
-	// Retryable: the same request may succeed later, unchanged. A send is
-	// retried with the same message_id, so that it is stored once.
+	// Retryable means that the same request may succeed later. A client retries a send with the
+	// same message_id, so that it is stored once.
 	Retryable bool
-	// Terminal: the session cannot go on as it is, and the stream ends unless
-	// the client mends it. All other errors concern one request only.
+	// Terminal means that the stream ends unless the client corrects the cause. All other errors
+	// affect only one request.
 	Terminal bool
 	Fault    Fault
 	// GRPC is the status with which a stream ends, or a unary call fails, for

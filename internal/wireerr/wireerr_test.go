@@ -121,11 +121,11 @@ func TestTable(t *testing.T) {
 		case e.GRPC == codes.OK || e.GRPC == codes.Unknown:
 			t.Errorf("%s: gRPC status %s", e.Code, e.GRPC)
 		case !strings.HasSuffix(e.Sentence, ".") || strings.Contains(e.Sentence, "|"):
-			t.Errorf("%s: %q is no sentence for a table", e.Code, e.Sentence)
+			t.Errorf("%s: %q is not a sentence for the table", e.Code, e.Sentence)
 		case e.Retryable && e.Fault == Client:
-			t.Errorf("%s: the client's fault, and yet to be retried unchanged", e.Code)
+			t.Errorf("%s: a client's fault must not be retryable", e.Code)
 		case e.Retryable && e.Terminal:
-			t.Errorf("%s: to be retried in a session that has ended", e.Code)
+			t.Errorf("%s: a terminal error must not be retryable", e.Code)
 		}
 		seen[e.Code] = true
 		if got, ok := Lookup(e.Code); !ok || got != e {

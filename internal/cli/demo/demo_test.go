@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// What is printed as an example is what the compiler has seen.
+// The printed example is the program that the build compiles.
 func TestExampleIsTheProgram(t *testing.T) {
 	t.Parallel()
 	program, err := os.ReadFile("../../../examples/echo/main.go")
@@ -32,7 +32,7 @@ func TestExampleIsTheProgram(t *testing.T) {
 	}
 }
 
-// A payload is somebody else's text and goes to a terminal.
+// A payload is untrusted text, and must not control the terminal.
 func TestLinesAreClean(t *testing.T) {
 	t.Parallel()
 	for _, k := range []Kind{Scene, Connected, Left, Stored, Received, Waited, Refused, Called, Read, Good, Bad, "other"} {

@@ -20,7 +20,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// to is a way to connect agents to a gateway.
+// to returns a function that connects agents to a gateway.
 func to(g *gatewaytest.Gateway) func(context.Context, string, client.Options) (*client.Client, error) {
 	token := g.Token(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"w"}, Impl: "bench", Spec: "*"})
 	return func(ctx context.Context, specifier string, o client.Options) (*client.Client, error) {
@@ -29,8 +29,8 @@ func to(g *gatewaytest.Gateway) func(context.Context, string, client.Options) (*
 	}
 }
 
-// until makes connections by which so many messages, in all, end the context
-// that is returned: however slow the machine is, so many are measured.
+// until returns a connect function, and a context that ends after its connections have received
+// that many messages. The measurement thus has the same size on any machine.
 func until(t *testing.T, g *gatewaytest.Gateway, messages int64) (context.Context, func(context.Context, string, client.Options) (*client.Client, error)) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	t.Cleanup(cancel)
@@ -73,7 +73,7 @@ func TestRun(t *testing.T) {
 	}
 }
 
-// A limit of the deployment slows the senders, and is no fault.
+// A rate limit slows the senders, and does not count as a fault.
 func TestLimited(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Limits.Identity = limits.Rate{Messages: 20} })
@@ -84,8 +84,8 @@ func TestLimited(t *testing.T) {
 	}
 }
 
-// Who ends the measurement early gets what was measured; a session that ends is
-// an error, and what is not allowed is not tried.
+// A cancelled run returns its partial measurement, an ended session is an error, and invalid
+// options are rejected before connecting.
 func TestRunEnds(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -25,9 +25,9 @@ import (
 // Gateway is a gateway of a test. It is stopped when the test ends.
 type Gateway struct {
 	*gateway.Gateway
-	// Addr is host and port of its gRPC server.
+	// Addr is the address of its gRPC server.
 	Addr string
-	// Members is the store's, for what an operator rules.
+	// Members is the store, for setting membership overrides.
 	Members store.Members
 
 	tb   testing.TB
@@ -46,8 +46,8 @@ func Key(tb testing.TB) auth.Key {
 // Option changes how a gateway is started.
 type Option func(*gateway.Options)
 
-// WithRedis makes the gateway one of those that share a Redis. Its time limits are so long that a
-// stalled machine fails no call and ends no session. changes may alter the presence's options.
+// WithRedis gives the gateway a shared Redis. Its timeouts are so long that a stalled machine fails
+// no call and ends no session. changes may alter the presence's options.
 func WithRedis(tb testing.TB, url string, changes ...func(*redis.Options)) Option {
 	return func(o *gateway.Options) {
 		tb.Helper()
@@ -86,17 +86,17 @@ func SharedAt(tb testing.TB, now func() time.Time) Option {
 	}
 }
 
-// Clock is a clock that a test sets forward. It is safe for concurrent use.
+// Clock is a clock that a test can advance. It is safe for concurrent use.
 type Clock struct{ ahead atomic.Int64 }
 
-// Now is the time on it.
+// Now returns the clock's time.
 func (c *Clock) Now() time.Time { return time.Now().Add(time.Duration(c.ahead.Load())) }
 
-// Forward sets the clock forward.
+// Forward advances the clock.
 func (c *Clock) Forward(d time.Duration) { c.ahead.Add(int64(d)) }
 
-// WithClock makes credentials expire by a clock of the test. Streams are not
-// taken for blocked when it is set forward.
+// WithClock makes credentials expire by a test's clock. It also raises the write timeout, so that
+// advancing the clock does not end streams as blocked.
 func WithClock(c *Clock) Option {
 	return func(o *gateway.Options) { o.Now, o.WriteTimeout = c.Now, 10_000*time.Hour }
 }
@@ -108,8 +108,7 @@ func Start(tb testing.TB, options ...Option) *Gateway {
 	return StartIn(tb, tb.TempDir(), options...)
 }
 
-// StartIn is Start with the data in dir, where an earlier gateway of the test
-// may have left some.
+// StartIn is Start with the data in dir, which may hold the data of an earlier gateway.
 func StartIn(tb testing.TB, dir string, options ...Option) *Gateway {
 	tb.Helper()
 	key := Key(tb)
@@ -181,8 +180,7 @@ func openEmbedded(tb testing.TB, dir string, now func() time.Time, o *gateway.Op
 // Stop stops the gateway before the test ends.
 func (g *Gateway) Stop() { g.stop() }
 
-// Token returns a token for claims that is good for an hour, unless they say
-// otherwise.
+// Token returns a token for claims. It is valid for an hour unless they set an expiry.
 func (g *Gateway) Token(c auth.Claims) string {
 	g.tb.Helper()
 	if c.ExpiresAt.IsZero() {

@@ -17,7 +17,7 @@ func (g *Gateway) OperatorToken(name string) string {
 	return g.Token(auth.Claims{Kind: auth.KindOperator, Subject: name, Workspaces: []string{auth.AllWorkspaces}})
 }
 
-// Operator connects to the operators' service with a token; empty: without one.
+// Operator connects to the admin service with a token, or without one if token is empty.
 func Operator(tb testing.TB, addr, token string) adminv1.AdminClient {
 	tb.Helper()
 	with := func(ctx context.Context) context.Context {

@@ -17,8 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/test/grpcweb"
 )
 
-// Peer is a client that does nothing by itself: what a test does not send is
-// not sent, what it does not read is not read.
+// Peer is a raw client. It sends and reads frames only when the test asks it to.
 type Peer struct {
 	Ack  *aetherv1.ConnectionAck
 	tb   testing.TB
@@ -27,8 +26,8 @@ type Peer struct {
 	stop context.CancelFunc
 }
 
-// patience is how long a test waits for what must come.
-const patience = testtier.HangGuard
+// frameTimeout bounds the wait for an expected frame.
+const frameTimeout = testtier.HangGuard
 
 // Dial opens a stream and sends init with a token. The peer is closed when the
 // test ends.
@@ -46,19 +45,18 @@ func Dial(tb testing.TB, addr, token string, init *aetherv1.InitConnection) (*Pe
 		return nil, err
 	}
 	if p.Ack = m.GetConnectionAck(); p.Ack == nil {
-		return nil, errors.New("the first frame is no ConnectionAck")
+		return nil, errors.New("the first frame is not a ConnectionAck")
 	}
 	return p, nil
 }
 
-// Open opens a stream and sends nothing. An address that is a URL is one of
-// [Gateway.Web].
+// Open opens a stream and sends nothing. If addr is a URL from [Gateway.Web], it uses gRPC-Web.
 func Open(tb testing.TB, addr string) *Peer {
 	tb.Helper()
 	if strings.Contains(addr, "://") {
 		transport := &http.Transport{MaxIdleConnsPerHost: 32}
 		ctx, stop := context.WithCancel(context.Background())
-		p := &Peer{tb: tb, conn: idle{transport}, stop: stop}
+		p := &Peer{tb: tb, conn: idleCloser{transport}, stop: stop}
 		p.st = grpcweb.Connect(ctx, &grpcweb.Client{Base: addr, HTTP: &http.Client{Transport: transport}})
 		tb.Cleanup(p.Cut)
 		return p
@@ -73,15 +71,15 @@ func Open(tb testing.TB, addr string) *Peer {
 	return p
 }
 
-// idle closes the connections that are left of a client.
-type idle struct{ *http.Transport }
+// idleCloser closes the idle connections of an HTTP client.
+type idleCloser struct{ *http.Transport }
 
-func (i idle) Close() error {
+func (i idleCloser) Close() error {
 	i.CloseIdleConnections()
 	return nil
 }
 
-// MustDial is Dial that ends the test on an error.
+// MustDial is Dial that fails the test on an error.
 func MustDial(tb testing.TB, addr, token string, init *aetherv1.InitConnection) *Peer {
 	tb.Helper()
 	p, err := Dial(tb, addr, token, init)
@@ -125,18 +123,18 @@ func (p *Peer) Acknowledge(a *aetherv1.DeliveryAck) {
 	p.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Ack{Ack: a}})
 }
 
-// Recv returns the next frame. It gives up after a while.
+// Recv returns the next frame. It cancels the stream after a timeout.
 func (p *Peer) Recv() (*aetherv1.DownstreamMessage, error) {
-	timer := time.AfterFunc(patience, p.stop)
+	timer := time.AfterFunc(frameTimeout, p.stop)
 	defer timer.Stop()
 	return p.st.Recv()
 }
 
-// Until reads frames until want takes one, which it returns. What want does
-// not take is passed over. It gives up after a while, whatever comes meanwhile.
+// Until returns the next frame that want accepts, and discards the frames before it. The timeout
+// covers the whole call.
 func (p *Peer) Until(want func(*aetherv1.DownstreamMessage) bool) *aetherv1.DownstreamMessage {
 	p.tb.Helper()
-	timer := time.AfterFunc(patience, p.stop)
+	timer := time.AfterFunc(frameTimeout, p.stop)
 	defer timer.Stop()
 	for {
 		m, err := p.st.Recv()
@@ -167,8 +165,7 @@ func (p *Peer) Error() *aetherv1.ErrorResponse {
 	return p.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetError() != nil }).GetError()
 }
 
-// Reauthenticate shows a new token and returns the answer: when it expires, or
-// the refusal.
+// Reauthenticate presents a new token and returns the confirmation or the error.
 func (p *Peer) Reauthenticate(token string) (*aetherv1.Reauthenticated, *aetherv1.ErrorResponse) {
 	p.tb.Helper()
 	p.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Reauthenticate{
@@ -180,11 +177,11 @@ func (p *Peer) Reauthenticate(token string) (*aetherv1.Reauthenticated, *aetherv
 	return m.GetReauthenticated(), m.GetError()
 }
 
-// Ended reads to the end of the stream and returns its status; what comes before
-// is handed to seen, which may be nil.
+// Ended reads to the end of the stream and returns its status. It passes each frame to seen, which
+// may be nil.
 func (p *Peer) Ended(seen func(*aetherv1.DownstreamMessage)) error {
 	p.tb.Helper()
-	timer := time.AfterFunc(patience, p.stop)
+	timer := time.AfterFunc(frameTimeout, p.stop)
 	defer timer.Stop()
 	for {
 		m, err := p.st.Recv()
@@ -197,7 +194,7 @@ func (p *Peer) Ended(seen func(*aetherv1.DownstreamMessage)) error {
 	}
 }
 
-// SessionID returns the id of the peer's session; empty for no peer.
+// SessionID returns the id of the peer's session, or "" for a nil peer.
 func (p *Peer) SessionID() string {
 	if p == nil {
 		return ""
@@ -205,8 +202,8 @@ func (p *Peer) SessionID() string {
 	return p.Ack.GetSessionId()
 }
 
-// Heartbeat sends a heartbeat and waits for the answer: what was sent before
-// has been acted on. What else comes meanwhile is passed over.
+// Heartbeat sends a heartbeat and waits for the response, which shows that the gateway has read all
+// earlier frames. It discards other frames meanwhile.
 func (p *Peer) Heartbeat() {
 	p.tb.Helper()
 	p.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Heartbeat{Heartbeat: &aetherv1.Heartbeat{}}})
@@ -223,10 +220,9 @@ func (p *Peer) Leave() error {
 	}
 }
 
-// End reads to the end of the stream, which the gateway makes; it returns the
-// status.
+// End waits for the gateway to end the stream, and returns the status.
 func (p *Peer) End() error {
-	timer := time.AfterFunc(patience, p.stop)
+	timer := time.AfterFunc(frameTimeout, p.stop)
 	defer timer.Stop()
 	for {
 		if _, err := p.st.Recv(); err != nil {
@@ -245,5 +241,5 @@ func (p *Peer) Cancel() { p.stop() }
 func (p *Peer) Cut() {
 	_ = p.conn.Close()
 	p.stop()
-	_ = p.conn.Close() // what was not idle before
+	_ = p.conn.Close() // the cancellation has made more connections idle
 }

@@ -11,9 +11,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 
-// Web serves the gateway to browsers and returns the URL: a [Peer] that is opened
-// there comes by gRPC-Web. config is its TLS; nil serves in plain text. It ends
-// with the test, before the gateway.
+// Web serves the gateway to browsers and returns the URL. A [Peer] that is opened there uses
+// gRPC-Web. config is the TLS configuration; nil serves in plain text. The server stops when the
+// test ends.
 func (g *Gateway) Web(config *tls.Config, o server.WebOptions) (url string) {
 	g.tb.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")

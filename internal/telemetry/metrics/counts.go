@@ -13,7 +13,7 @@ type Counts struct {
 	Ready bool
 	// Refusals counts rejected client requests by their wireerr code.
 	Refusals map[string]uint64
-	// ActionsDone and ActionsFailed count what operators did, or tried to.
+	// ActionsDone and ActionsFailed count the operators' actions.
 	ActionsDone, ActionsFailed uint64
 	// AuditEvents counts all audit events, AuditOverflowed those without a record of their own, and
 	// AuditFailures failed writes.
@@ -72,14 +72,14 @@ type Counts struct {
 	Tasks, Starts, Keys []uint64
 }
 
-// metric is a family with what to read for each value of its label, or for the
-// one series of a family without a label.
+// metric is a family with one reader for each value of its label, or a single reader if it has no
+// label.
 type metric struct {
 	Family
 	read []func(*Counts) float64
 }
 
-// table is the one list of metrics.
+// table defines every metric.
 var table = slices.Concat(deploymentTable, gatewayTable)
 
 // gatewayTable lists the metrics that describe one gateway.
@@ -377,7 +377,7 @@ var gatewayTable = []metric{
 	},
 }
 
-// SenderClasses are the kinds of senders that fair queues tell apart.
+// SenderClasses are the kinds of senders that fair queues distinguish.
 var SenderClasses = []string{"system", "user", "agent"}
 
 // RateScopes are the scopes of rate limits.
@@ -390,7 +390,7 @@ var (
 	KeyOutcomes = []string{"read", "listed", "changed", "purged", "checkpoint", "refused", "failed"}
 )
 
-// each reads the number of each value of a label.
+// each returns a reader for each value of a label, from a list of numbers in the same order.
 func each(values []string, numbers func(*Counts) []uint64) []func(*Counts) float64 {
 	all := make([]func(*Counts) float64, len(values))
 	for i := range values {
@@ -423,7 +423,7 @@ func byCode() []func(*Counts) float64 {
 // Dependencies are the services that a gateway may depend on.
 var Dependencies = []string{"log", "postgres", "redis", "disk", "jwks"}
 
-// dependencies reads each one; NaN is no series.
+// dependencies returns a reader for each dependency. NaN omits the series.
 func dependencies() []func(*Counts) float64 {
 	all := make([]func(*Counts) float64, len(Dependencies))
 	for i, name := range Dependencies {

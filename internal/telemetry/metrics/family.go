@@ -3,8 +3,7 @@ package metrics
 // Family describes one metric.
 type Family struct {
 	Name, Type, Help string
-	// Label is the metric's only label, "" for none. Values are all that it
-	// takes.
+	// Label is the metric's only label, or "". Values lists all of its values.
 	Label  string
 	Values []string
 }

@@ -109,7 +109,7 @@ aether_build_info{version="v1"} 1
 		}
 	}
 	if strings.Contains(got, "mallory") {
-		t.Error("what is no code became a label")
+		t.Error("an unknown code became a label")
 	}
 	if strings.Contains(got, `dependency="redis"`) {
 		t.Error("a dependency that is not used has a series")

@@ -8,15 +8,15 @@ import (
 	"strings"
 )
 
-// Live answers that the process is alive.
+// Live returns the liveness handler, which always responds with 200.
 func Live() http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		text(w, http.StatusOK, "alive\n")
 	})
 }
 
-// Readyz answers 200 or 503: one word, or, with reasons, a line for each
-// check. With reasons, each parameter exclude=NAME keeps one check from deciding.
+// Readyz returns the readiness handler, which responds with 200 or 503. With reasons, it adds a
+// line for each check, and each parameter exclude=NAME ignores one check's failure.
 func (h *Health) Readyz(reasons bool) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ready, results := h.Ready(r.Context())
@@ -67,7 +67,7 @@ func Public(h *Health, metrics http.Handler, dev bool, others map[string]http.Ha
 	return mux
 }
 
-// Operators is the operators' listener: everything, with reasons.
+// Operators is the handler of the operations port: health with reasons, metrics and profiles.
 func Operators(h *Health, metrics http.Handler) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /healthz", Live())

@@ -10,8 +10,8 @@ import (
 	"time"
 )
 
-// Check reports whether one dependency works: nil, or the reason why not. It
-// must end when its context does.
+// Check returns nil if a dependency is healthy, and otherwise the reason. It must return when its
+// context ends.
 type Check func(context.Context) error
 
 const (
@@ -22,41 +22,40 @@ const (
 	checkAge = 500 * time.Millisecond
 )
 
-// ErrDraining is the reason of a gateway that is shutting down.
+// ErrDraining reports that the gateway is shutting down.
 var ErrDraining = errors.New("the gateway is shutting down")
 
-// ErrStarting is the reason of a gateway that has not started yet.
+// ErrStarting reports that the gateway has not started yet.
 var ErrStarting = errors.New("the gateway is starting")
 
-// Result is what one check said.
+// Result is the outcome of one check.
 type Result struct {
 	Name string
-	Err  error // nil if it works
+	Err  error // nil if it passed
 }
 
-// Health knows whether a gateway is ready: it has started, every check
-// passes, and it is not shutting down. It is safe for concurrent use; the zero
-// value is ready to use and has not started.
+// Health tracks whether a gateway is ready: it has started, every check passes, and it is not
+// shutting down. It is safe for concurrent use. The zero value is usable and reports "starting".
 type Health struct {
 	// OnChange, if set before use, is called at each change of readiness, on the goroutine that
 	// noticed it.
 	OnChange func(ready bool)
 
-	mu      sync.Mutex
-	names   []string
-	checks  map[string]Check
-	secrets []string
-	phase   error // overrides the checks; nil when serving
-	serving bool
-	was     bool
+	mu       sync.Mutex
+	names    []string
+	checks   map[string]Check
+	secrets  []string
+	phase    error // overrides the checks; nil when serving
+	serving  bool
+	wasReady bool
 
-	asking  sync.Mutex // one round of checks at a time
-	last    []Result
-	lastEnd time.Time
-	clock   func() time.Time
+	checking sync.Mutex // serialises runs of the checks; guards last and lastEnd
+	last     []Result
+	lastEnd  time.Time
+	clock    func() time.Time
 }
 
-// Register adds a check. A name that is registered already is replaced.
+// Register adds a check, or replaces the check of that name.
 func (h *Health) Register(name string, c Check) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -69,7 +68,7 @@ func (h *Health) Register(name string, c Check) {
 	h.checks[name] = c
 }
 
-// Unregister takes a check out. One that is not registered is no error.
+// Unregister removes a check, if it is registered.
 func (h *Health) Unregister(name string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -89,7 +88,7 @@ func (h *Health) Hide(secrets ...string) {
 	}
 }
 
-// hide is err without secrets.
+// hide returns err with its secrets redacted.
 func (h *Health) hide(err error) error {
 	if err == nil {
 		return nil
@@ -107,12 +106,12 @@ func (h *Health) hide(err error) error {
 
 // Last returns the latest results without running the checks; nil before the first run.
 func (h *Health) Last() []Result {
-	h.asking.Lock()
-	defer h.asking.Unlock()
+	h.checking.Lock()
+	defer h.checking.Unlock()
 	return h.last
 }
 
-// Serving says that the gateway has started: from now on the checks decide.
+// Serving marks the gateway as started. From then on the checks decide its readiness.
 func (h *Health) Serving() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -141,11 +140,11 @@ func (h *Health) state() error {
 func (h *Health) Ready(ctx context.Context) (bool, []Result) {
 	switch err := h.state(); {
 	case errors.Is(err, ErrStarting):
-		return false, append([]Result{{Name: "gateway", Err: err}}, h.ask(ctx)...)
+		return false, append([]Result{{Name: "gateway", Err: err}}, h.runChecks(ctx)...)
 	case err != nil:
 		return false, []Result{{Name: "gateway", Err: err}}
 	}
-	results := h.ask(ctx)
+	results := h.runChecks(ctx)
 	ready := true
 	for _, r := range results {
 		ready = ready && r.Err == nil
@@ -163,19 +162,19 @@ func (h *Health) changed(ready bool) {
 	if h.phase != nil {
 		ready = false
 	}
-	change := ready != h.was
-	h.was = ready
-	tell := h.OnChange
+	change := ready != h.wasReady
+	h.wasReady = ready
+	notify := h.OnChange
 	h.mu.Unlock()
-	if change && tell != nil {
-		tell(ready)
+	if change && notify != nil {
+		notify(ready)
 	}
 }
 
-// ask runs all checks concurrently, or returns their cached results.
-func (h *Health) ask(ctx context.Context) []Result {
-	h.asking.Lock()
-	defer h.asking.Unlock()
+// runChecks runs all checks concurrently, or returns their cached results.
+func (h *Health) runChecks(ctx context.Context) []Result {
+	h.checking.Lock()
+	defer h.checking.Unlock()
 	now := h.clock
 	if now == nil {
 		now = time.Now

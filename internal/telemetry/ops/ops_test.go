@@ -67,7 +67,7 @@ func TestPublicPortGivesNoReasons(t *testing.T) {
 	}
 }
 
-// What a dependency's client words may hold the password that it was given.
+// The error of a dependency's client library may contain its password.
 func TestReasonsHideSecrets(t *testing.T) {
 	t.Parallel()
 	h := &Health{}
@@ -84,7 +84,7 @@ func TestReasonsHideSecrets(t *testing.T) {
 	}
 }
 
-func TestReadinessFollowsLife(t *testing.T) {
+func TestReadinessFollowsTheLifecycle(t *testing.T) {
 	t.Parallel()
 	var changes []bool
 	now := time.Unix(0, 0)
@@ -122,7 +122,7 @@ func TestReadinessFollowsLife(t *testing.T) {
 	}
 }
 
-func TestAskingOftenCostsNothing(t *testing.T) {
+func TestCheckResultsAreCached(t *testing.T) {
 	t.Parallel()
 	now := time.Unix(0, 0)
 	h := &Health{clock: func() time.Time { return now }}
@@ -142,7 +142,7 @@ func TestAskingOftenCostsNothing(t *testing.T) {
 	}
 }
 
-func TestOneAskerLeavingDoesNotSpoilTheAnswer(t *testing.T) {
+func TestCancelledProbeDoesNotFailTheChecks(t *testing.T) {
 	t.Parallel()
 	h := &Health{}
 	h.Register("db", func(ctx context.Context) error { return ctx.Err() })
@@ -159,7 +159,7 @@ func TestOneAskerLeavingDoesNotSpoilTheAnswer(t *testing.T) {
 	}
 }
 
-func TestOthersHaveTheirPaths(t *testing.T) {
+func TestOtherHandlersKeepTheirPaths(t *testing.T) {
 	t.Parallel()
 	site := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "site") })
 	public := Public(&Health{}, fakeMetrics, false, map[string]http.Handler{"/": site})

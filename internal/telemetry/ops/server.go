@@ -13,10 +13,10 @@ import (
 	"time"
 )
 
-// writeTimeout is how long an answer may take.
+// writeTimeout bounds the writing of a response.
 const writeTimeout = 30 * time.Second
 
-// Server serves a handler on a listener. Make it with [Serve].
+// Server serves a handler on a listener. Create it with [Serve].
 type Server struct {
 	http *http.Server
 	done chan struct{}
@@ -42,7 +42,7 @@ func Serve(lis net.Listener, h http.Handler) *Server {
 			// The server detects a silent client within 15 s. A browser's streams beyond the limit wait
 			// for another to end.
 			HTTP2:    &http.HTTP2Config{SendPingTimeout: 10 * time.Second, PingTimeout: 5 * time.Second, MaxConcurrentStreams: 250},
-			ErrorLog: log.New(quiet{os.Stderr}, "", 0),
+			ErrorLog: log.New(handshakeFilter{os.Stderr}, "", 0),
 		},
 		done: make(chan struct{}),
 	}
@@ -79,10 +79,10 @@ func withoutGRPC(h http.Handler) http.Handler {
 	})
 }
 
-// quiet keeps failed TLS handshakes out of the log, because every port scan causes them.
-type quiet struct{ io.Writer }
+// handshakeFilter keeps failed TLS handshakes out of the log, because every port scan causes them.
+type handshakeFilter struct{ io.Writer }
 
-func (q quiet) Write(line []byte) (int, error) {
+func (q handshakeFilter) Write(line []byte) (int, error) {
 	if bytes.Contains(line, []byte("TLS handshake error")) {
 		return len(line), nil
 	}
@@ -92,11 +92,11 @@ func (q quiet) Write(line []byte) (int, error) {
 // Done is closed when the server has stopped.
 func (s *Server) Done() <-chan struct{} { return s.done }
 
-// Err is why it ended, nil if it was closed. It is valid after Done.
+// Err returns why the server stopped, or nil if it was closed. It is valid after Done.
 func (s *Server) Err() error { return s.err }
 
-// Close ends the server: it lets requests finish until the context ends, then
-// cuts them. It waits until everything has ended.
+// Close lets open requests finish until ctx ends, and then aborts them. It returns when the server
+// has stopped.
 func (s *Server) Close(ctx context.Context) {
 	if s.http.Shutdown(ctx) != nil {
 		_ = s.http.Close()

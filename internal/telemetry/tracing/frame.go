@@ -19,8 +19,8 @@ const (
 	fieldMetadata    = 106
 )
 
-// Delivered makes a span of a downstream frame that was written to its client,
-// if it holds a message of a trace.
+// Delivered records a span for a frame that was written to its client, if the frame holds a message
+// of a sampled trace.
 func (t *Tracer) Delivered(frame []byte) {
 	if t == nil {
 		return
@@ -32,11 +32,11 @@ func (t *Tracer) delivered(frame []byte) {
 	var id, topic []byte
 	var metadata propagation.MapCarrier
 	redelivered := false
-	each(frame, func(field protowire.Number, message []byte, _ uint64) {
+	eachField(frame, func(field protowire.Number, message []byte, _ uint64) {
 		if field != fieldMessage {
 			return
 		}
-		each(message, func(field protowire.Number, val []byte, n uint64) {
+		eachField(message, func(field protowire.Number, val []byte, n uint64) {
 			switch field {
 			case fieldMessageID:
 				id = val
@@ -45,7 +45,7 @@ func (t *Tracer) delivered(frame []byte) {
 			case fieldRedelivered:
 				redelivered = n != 0
 			case fieldMetadata:
-				metadata = with(metadata, val)
+				metadata = withTraceEntry(metadata, val)
 			}
 		})
 	})
@@ -62,10 +62,10 @@ func (t *Tracer) delivered(frame []byte) {
 	s.End("")
 }
 
-// with adds an entry of metadata if it is one of trace context.
-func with(m propagation.MapCarrier, entry []byte) propagation.MapCarrier {
+// withTraceEntry adds an encoded metadata entry to m if it is part of the trace context.
+func withTraceEntry(m propagation.MapCarrier, entry []byte) propagation.MapCarrier {
 	var key, val []byte
-	each(entry, func(field protowire.Number, b []byte, _ uint64) {
+	eachField(entry, func(field protowire.Number, b []byte, _ uint64) {
 		switch field {
 		case 1:
 			key = b
@@ -82,9 +82,9 @@ func with(m propagation.MapCarrier, entry []byte) propagation.MapCarrier {
 	return m
 }
 
-// each calls f for every field of bytes and every number in b, as far as b can be
-// read.
-func each(b []byte, f func(field protowire.Number, val []byte, n uint64)) {
+// eachField calls f for every bytes and varint field of an encoded message. It stops at malformed
+// input.
+func eachField(b []byte, f func(field protowire.Number, val []byte, n uint64)) {
 	for len(b) > 0 {
 		num, typ, n := protowire.ConsumeTag(b)
 		if n < 0 {

@@ -50,17 +50,17 @@ func Open(ctx context.Context, o Options) (*Tracer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("tracing: %w", err)
 	}
-	return open(sdk.WithBatcher(telling{exporter, o.Failed}), o), nil
+	return open(sdk.WithBatcher(reportingExporter{exporter, o.Failed}), o), nil
 }
 
-// telling is an exporter that reports its failures.
-type telling struct {
+// reportingExporter passes export failures to a callback.
+type reportingExporter struct {
 	sdk.SpanExporter
 	failed func(error)
 }
 
 // ExportSpans implements [sdk.SpanExporter].
-func (e telling) ExportSpans(ctx context.Context, spans []sdk.ReadOnlySpan) error {
+func (e reportingExporter) ExportSpans(ctx context.Context, spans []sdk.ReadOnlySpan) error {
 	if err := e.SpanExporter.ExportSpans(ctx, spans); err != nil && e.failed != nil {
 		e.failed(err)
 	}
@@ -88,19 +88,19 @@ func (t *Tracer) Close(ctx context.Context) error {
 	return t.provider.Shutdown(ctx)
 }
 
-// Span is something that a gateway does with a message. Methods may be called
-// concurrently. End is called once; later calls change nothing.
+// Span is one step in the handling of a message. Its methods are safe for concurrent use. Only the
+// first call of End has an effect.
 type Span struct {
 	t    *Tracer
 	ctx  context.Context
 	span trace.Span
 }
 
-// carrier is the metadata of a message.
+// carrier reads and writes the trace context in a message's metadata.
 var carrier = propagation.TraceContext{}
 
-// Start begins a span of a message with that metadata, in the trace that they
-// name or a new one. It is nil if the message is not traced.
+// Start begins a span in the trace that a message's metadata names, or in a new trace. It returns
+// nil if the message is not sampled.
 func (t *Tracer) Start(name string, metadata map[string]string) *Span {
 	if t == nil {
 		return nil
@@ -146,7 +146,7 @@ func (s *Span) Of(messageID, prefix string) {
 	}
 }
 
-// End ends the span. outcome is "" if all went well, else what went wrong.
+// End ends the span. outcome is "" for success, and otherwise describes the failure.
 func (s *Span) End(outcome string) {
 	if s == nil {
 		return

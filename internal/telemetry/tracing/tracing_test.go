@@ -15,7 +15,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// setup is a tracer whose spans are kept.
+// setup returns a tracer and the recorder of its spans.
 func setup(t *testing.T, oneIn int64) (*Tracer, *tracetest.SpanRecorder) {
 	t.Helper()
 	kept := tracetest.NewSpanRecorder()
@@ -39,7 +39,7 @@ func frameOf(t testing.TB, metadata map[string]string) []byte {
 	return frame
 }
 
-// What is sent, stored and delivered is one trace, which the metadata carry.
+// The send, the write to the log and the delivery form one trace, which the metadata carries.
 func TestSpansAreLinked(t *testing.T) {
 	t.Parallel()
 	tracer, kept := setup(t, 1)
@@ -70,10 +70,10 @@ func TestSpansAreLinked(t *testing.T) {
 	}
 }
 
-// A message of a trace that the client began is traced as the client says.
+// A message in a client's trace follows the client's sampling decision.
 func TestTraceOfTheClient(t *testing.T) {
 	t.Parallel()
-	tracer, kept := setup(t, 1<<40) // none of its own
+	tracer, kept := setup(t, 1<<40) // the gateway samples almost nothing itself
 	const id = "0af7651916cd43dd8448eb211c80319c"
 	tracer.Start("aether.send", map[string]string{"traceparent": "00-" + id + "-b7ad6b7169203331-01"}).End("")
 	for _, metadata := range []map[string]string{
@@ -108,7 +108,7 @@ func TestDisabledTracingAllocatesNothing(t *testing.T) {
 	}
 }
 
-// FuzzDelivered: whatever a frame is, looking at it ends.
+// FuzzDelivered checks that Delivered returns for any frame.
 func FuzzDelivered(f *testing.F) {
 	f.Add(frameOf(f, map[string]string{"traceparent": "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "tracestate": "a=b"}))
 	f.Add([]byte{0x0a, 0x80})

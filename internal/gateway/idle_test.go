@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// pumps counts the goroutines of the process that send for a session.
+// pumps counts the pump goroutines of all sessions in the process.
 func pumps() int {
 	stacks := make([]byte, 8<<20)
 	stacks = stacks[:runtime.Stack(stacks, true)]
@@ -23,15 +23,14 @@ func noPumps(t *testing.T, when string) {
 	t.Helper()
 	for end := time.Now().Add(testtier.HangGuard); pumps() > 0; <-time.After(100 * time.Millisecond) {
 		if time.Now().After(end) {
-			t.Fatalf("%s: %d goroutines send", when, pumps())
+			t.Fatalf("%s: %d pumps are running", when, pumps())
 		}
 	}
 }
 
-// An idle session took three goroutines, a third of its memory: the one that
-// sends is there only while something is sent now and then. Not parallel: it
-// counts the goroutines of the process.
-func TestIdleSessionsDoNotSend(t *testing.T) {
+// An idle session has no pump goroutine, which would be a third of its memory. The test is not
+// parallel, because it counts the goroutines of the process.
+func TestIdleSessionsHaveNoPump(t *testing.T) {
 	p := newPair(t)
 	var agents []*gatewaytest.Peer
 	for i := range 5 {

@@ -17,12 +17,12 @@ import (
 
 // mountMCP adds the MCP endpoints and their OAuth metadata to the services of the HTTP port.
 func (g *running) mountMCP(services map[string]http.Handler) {
-	metadata := metadataOf(g.cfg, g.front.PublicURL())
+	metadata := mcpMetadata(g.cfg, g.front.PublicURL())
 	services[mcp.Path] = mcp.New(g.front, connectors{g})
 	services[mcp.MetadataPath], services[mcp.MetadataPath+"/"] = metadata, metadata
 }
 
-func metadataOf(cfg *config.Config, publicURL string) mcp.Metadata {
+func mcpMetadata(cfg *config.Config, publicURL string) mcp.Metadata {
 	return mcp.Metadata{PublicURL: strings.TrimRight(publicURL, "/"), Issuers: cfg.AuthorizationServers()}
 }
 

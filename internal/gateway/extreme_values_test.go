@@ -31,8 +31,8 @@ func TestMalformedResumeIDs(t *testing.T) {
 	}
 }
 
-// A window of 0 is the default, and one beyond the limit is the limit.
-func TestAbsurdWindows(t *testing.T) {
+// A window of 0 selects the default, and one above the limit is capped.
+func TestWindowsOutOfRange(t *testing.T) {
 	t.Parallel()
 	for asked, given := range map[uint32]int{0: 3, math.MaxUint32: 5} {
 		g := gatewaytest.Start(t, func(o *gateway.Options) { o.MaxUnacked, o.MaxWindow = 3, 5 })
@@ -43,7 +43,7 @@ func TestAbsurdWindows(t *testing.T) {
 		last := reads(t, agent, 1, given)
 		agent.Up(heartbeat)
 		if m := agent.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetHeartbeat() != nil || m.GetMsg() != nil }); m.GetMsg() != nil {
-			t.Fatalf("who asks for a window of %d gets more than %d", asked, given)
+			t.Fatalf("a client that asks for a window of %d gets more than %d", asked, given)
 		}
 		agent.Acknowledge(&aetherv1.DeliveryAck{UpTo: last.GetDeliveryId()})
 		reads(t, agent, given+1, given+1)
@@ -52,7 +52,7 @@ func TestAbsurdWindows(t *testing.T) {
 
 var heartbeat = &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Heartbeat{Heartbeat: &aetherv1.Heartbeat{}}}
 
-// Heartbeats in a flood share their answers, and the session goes on.
+// A flood of heartbeats gets coalesced responses, and the session continues.
 func TestFloodOfHeartbeats(t *testing.T) {
 	t.Parallel()
 	const flood = 20_000

@@ -9,11 +9,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/server"
 )
 
-// frontOf returns the front for callers without a session. It allows the same origins as web.
-func frontOf(cfg *config.Config, listener net.Addr, web *server.Web) *front.Front {
+// newFront returns the front for callers without a session. It allows the same origins as web.
+func newFront(cfg *config.Config, listener net.Addr, web *server.Web) *front.Front {
 	publicURL := cmp.Or(cfg.HTTP.PublicURL, webURL(dialable(listener), "", cfg.TLS.CertFile != ""))
 	return front.New(front.Options{
-		PublicURL: publicURL, Challenge: metadataOf(cfg, publicURL).Challenge,
+		PublicURL: publicURL, Challenge: mcpMetadata(cfg, publicURL).Challenge,
 		AllowsOrigin: web.AllowsOrigin, WriteTimeout: cfg.Session.WriteTimeout,
 	})
 }

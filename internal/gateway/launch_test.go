@@ -17,11 +17,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// register has an implementation be started.
+// register registers an implementation for on-demand launch.
 func register(t *testing.T, g *gatewaytest.Gateway, implementation, profile string) {
 	t.Helper()
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
-	_, err := op.RegisterImplementation(within(t, patience), &adminv1.RegisterImplementationRequest{Implementation: &adminv1.Implementation{
+	_, err := op.RegisterImplementation(within(t, waitLimit), &adminv1.RegisterImplementationRequest{Implementation: &adminv1.Implementation{
 		Implementation: implementation, Profile: profile, LaunchParams: map[string]string{"model": "m"},
 	}})
 	if err != nil {
@@ -29,7 +29,7 @@ func register(t *testing.T, g *gatewaytest.Gateway, implementation, profile stri
 	}
 }
 
-// orchestrator connects one that starts what it is given.
+// orchestrator connects an orchestrator with profiles.
 func orchestrator(t *testing.T, g *gatewaytest.Gateway, name string, profiles ...string) *gatewaytest.Peer {
 	t.Helper()
 	token := g.Token(auth.Claims{Kind: auth.KindOrchestrator, Impl: "local", Spec: "*", Workspaces: []string{auth.AllWorkspaces}})
@@ -38,12 +38,12 @@ func orchestrator(t *testing.T, g *gatewaytest.Gateway, name string, profiles ..
 	}})
 }
 
-// assignment returns the next one.
+// assignment returns a peer's next task assignment.
 func assignment(p *gatewaytest.Peer) *aetherv1.TaskAssignment {
 	return p.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetTaskAssignment() != nil }).GetTaskAssignment()
 }
 
-// worker connects who is to be started, with the token of an assignment.
+// worker connects the launched agent, with the token of its assignment.
 func worker(t *testing.T, g *gatewaytest.Gateway, a *aetherv1.TaskAssignment) (*gatewaytest.Peer, error) {
 	t.Helper()
 	init := gatewaytest.AgentInit(a.GetWorkspace(), a.GetTargetImplementation(), a.GetSpecifier())
@@ -51,10 +51,9 @@ func worker(t *testing.T, g *gatewaytest.Gateway, a *aetherv1.TaskAssignment) (*
 	return gatewaytest.Dial(t, g.Addr, "", init)
 }
 
-// 200 senders on two gateways write to one agent that is not
-// there: one start, at an orchestrator on one of them; the agent gets all of it.
-// When the orchestrator is gone before the agent has come, another one gets the
-// start at once, as a second attempt, and the first token is worth nothing.
+// 200 senders on two gateways write to one offline agent. That causes one launch, and the agent
+// gets all messages. If the orchestrator disconnects before the agent connects, another one gets
+// the launch at once as a second attempt, and the first token becomes invalid.
 func TestManySendersCauseOneLaunch(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -66,8 +65,8 @@ func TestManySendersCauseOneLaunch(t *testing.T) {
 		g := []*gatewaytest.Gateway{c.a, c.b}[i%2]
 		all.Go(func() {
 			user, err := gatewaytest.Dial(t, g.Addr, g.UserToken(fmt.Sprint("u", i), "w"), gatewaytest.UserInit(fmt.Sprint("u", i), "1"))
-			// So many at once keep a busy machine from telling Redis in time that the gateway lives.
-			for deadline := time.Now().Add(patience); status.Code(err) == codes.Unavailable && time.Now().Before(deadline); {
+			// On a busy machine, this many connects can delay the gateway's heartbeat to Redis.
+			for deadline := time.Now().Add(waitLimit); status.Code(err) == codes.Unavailable && time.Now().Before(deadline); {
 				user, err = gatewaytest.Dial(t, g.Addr, g.UserToken(fmt.Sprint("u", i), "w"), gatewaytest.UserInit(fmt.Sprint("u", i), "1"))
 			}
 			if err != nil {
@@ -114,10 +113,10 @@ func TestManySendersCauseOneLaunch(t *testing.T) {
 	if len(seen) != senders {
 		t.Errorf("messages of %d senders", len(seen))
 	}
-	// What it creates belongs to the task that its token is for.
-	works := &hand{Peer: agent}
+	// A task that the agent creates is a child of its launch.
+	works := &taskClient{Peer: agent}
 	if child := works.get(works.create(&aetherv1.CreateTaskRequest{AssignmentMode: selfAssign}).GetTaskId()); child.GetParentTaskId() != b.GetTaskId() {
-		t.Errorf("a child of the start: %v", child)
+		t.Errorf("a child of the launch: %v", child)
 	}
 	if n := c.a.Orchestration.Stats().Started.Load() + c.b.Orchestration.Stats().Started.Load(); n != 1 {
 		t.Errorf("%d starts", n)
@@ -144,11 +143,11 @@ func TestCompletedLaunchIsFollowedByAnother(t *testing.T) {
 		user.Receipt()
 		a := assignment(orc)
 		if a.GetTaskId() == last {
-			t.Fatalf("round %d: the same start again", i)
+			t.Fatalf("round %d: the same launch again", i)
 		}
 		last = a.GetTaskId()
-		claims := &hand{Peer: orc, n: 100 * i}
-		for range 2 { // it says, and says again, that it is at it
+		claims := &taskClient{Peer: orc, n: 100 * i}
+		for range 2 { // the worker reports twice that it is running
 			done(t, claims.op(opClaim, last), aetherv1.TaskStatus_TASK_STATUS_QUEUED)
 		}
 		agent, err := worker(t, g, a)
@@ -163,19 +162,19 @@ func TestCompletedLaunchIsFollowedByAnother(t *testing.T) {
 		if err := agent.Leave(); !errors.Is(err, io.EOF) {
 			t.Errorf("the worker's end: %v", err)
 		}
-		until(t, "the end of the start", func() bool { // stored right after the stream's
-			got, err := op.GetTask(within(t, patience), &adminv1.GetTaskRequest{TaskId: last})
+		until(t, "the end of the launch", func() bool { // stored right after the stream ends
+			got, err := op.GetTask(within(t, waitLimit), &adminv1.GetTaskRequest{TaskId: last})
 			return err == nil && got.GetTask().GetStatus() == "completed"
 		})
 		if _, err := worker(t, g, a); status.Code(err) == codes.OK {
-			t.Error("the token is good after the end")
+			t.Error("the token is still valid after the launch ended")
 		}
 	}
 }
 
 // The backlog of an unregistered implementation stays, and launches the agent once it is
 // registered.
-func TestStartWhenRegistered(t *testing.T) {
+func TestLaunchWhenRegistered(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	orc := orchestrator(t, g, "1", "process")
@@ -188,7 +187,7 @@ func TestStartWhenRegistered(t *testing.T) {
 	}
 }
 
-func TestStartIsToldToTheSender(t *testing.T) {
+func TestSenderIsNotifiedOfTheLaunch(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	register(t, c.a, "echo", "process")
@@ -202,5 +201,5 @@ func TestStartIsToldToTheSender(t *testing.T) {
 	if _, err := worker(t, c.b, a); err != nil {
 		t.Fatal(err)
 	}
-	(&hand{Peer: user}).told(a.GetTaskId(), "running")
+	(&taskClient{Peer: user}).awaitNotice(a.GetTaskId(), "running")
 }

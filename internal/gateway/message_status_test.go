@@ -16,13 +16,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// where asks a session until a message is in a state, because gateways learn of
-// each other's doings a moment later.
-func where(t *testing.T, peer *gatewaytest.Peer, id string, want aetherv1.MessageStatus_State) *aetherv1.MessageStatus {
+// awaitStatus polls a message's status until it is in a state, because the gateways learn of each
+// other's changes with a delay.
+func awaitStatus(t *testing.T, peer *gatewaytest.Peer, id string, want aetherv1.MessageStatus_State) *aetherv1.MessageStatus {
 	t.Helper()
 	tick := time.NewTicker(60 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(patience); ; <-tick.C {
+	for deadline := time.Now().Add(waitLimit); ; <-tick.C {
 		peer.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_WhereIs{
 			WhereIs: &aetherv1.MessageStatusRequest{RequestId: "where", MessageId: id},
 		}})
@@ -45,10 +45,9 @@ func withID(m *aetherv1.SendMessage, id string) *aetherv1.SendMessage {
 	return m
 }
 
-// Where a message is, asked by its sender and its receiver on different
-// gateways, from its refusal to its acknowledgement; to others it does not
-// exist.
-func TestWhereIs(t *testing.T) {
+// The sender and the receiver, on different gateways, see each status of a message from rejection
+// to ack. For other principals the message does not exist.
+func TestMessageStatus(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	user, stranger := c.user(t, c.a), gatewaytest.MustDial(t, c.a.Addr, c.token, gatewaytest.AgentInit("w", "echo", "stranger"))
@@ -56,7 +55,7 @@ func TestWhereIs(t *testing.T) {
 	operator := func(id, state string) *adminv1.MessagePlace {
 		t.Helper()
 		catchUp(t, c.b)
-		found, err := op.FindMessage(within(t, patience), &adminv1.FindMessageRequest{MessageId: id})
+		found, err := op.FindMessage(within(t, waitLimit), &adminv1.FindMessageRequest{MessageId: id})
 		if err != nil || len(found.GetMessages()) != 1 || found.GetMessages()[0].GetState() != state {
 			t.Fatalf("%s for the operator: %v, %v; want %s", id, found, err, state)
 		}
@@ -65,56 +64,56 @@ func TestWhereIs(t *testing.T) {
 
 	user.Send(withID(send("sv::i::s", "1", "1"), "refused"))
 	user.Error()
-	if s := where(t, user, "refused", aetherv1.MessageStatus_STATE_REFUSED); s.GetReason() == "" || s.GetStoredAtMs() != 0 {
+	if s := awaitStatus(t, user, "refused", aetherv1.MessageStatus_STATE_REFUSED); s.GetReason() == "" || s.GetStoredAtMs() != 0 {
 		t.Errorf("refused: %v", s)
 	}
 	operator("refused", "refused")
 
 	user.Send(withID(send(echo, "1", "1"), "m1"))
 	user.Receipt()
-	if s := where(t, user, "m1", aetherv1.MessageStatus_STATE_STORED); s.GetTopic() != echo || s.GetStoredAtMs() == 0 {
+	if s := awaitStatus(t, user, "m1", aetherv1.MessageStatus_STATE_STORED); s.GetTopic() != echo || s.GetStoredAtMs() == 0 {
 		t.Errorf("stored: %v", s)
 	}
 	operator("m1", "stored")
 
 	agent := c.agent(t, c.b, nil)
 	got := agent.Message()
-	if s := where(t, user, "m1", aetherv1.MessageStatus_STATE_DELIVERED); s.GetDeliveries() != 1 {
+	if s := awaitStatus(t, user, "m1", aetherv1.MessageStatus_STATE_DELIVERED); s.GetDeliveries() != 1 {
 		t.Errorf("delivered: %v", s)
 	}
-	where(t, agent, "m1", aetherv1.MessageStatus_STATE_DELIVERED)
+	awaitStatus(t, agent, "m1", aetherv1.MessageStatus_STATE_DELIVERED)
 	operator("m1", "delivered")
-	where(t, stranger, "m1", aetherv1.MessageStatus_STATE_UNKNOWN)
-	where(t, stranger, "refused", aetherv1.MessageStatus_STATE_UNKNOWN)
-	where(t, stranger, "no such message", aetherv1.MessageStatus_STATE_UNKNOWN)
+	awaitStatus(t, stranger, "m1", aetherv1.MessageStatus_STATE_UNKNOWN)
+	awaitStatus(t, stranger, "refused", aetherv1.MessageStatus_STATE_UNKNOWN)
+	awaitStatus(t, stranger, "no such message", aetherv1.MessageStatus_STATE_UNKNOWN)
 
 	agent.Acknowledge(&aetherv1.DeliveryAck{UpTo: got.GetDeliveryId()})
-	where(t, user, "m1", aetherv1.MessageStatus_STATE_ACKED)
+	awaitStatus(t, user, "m1", aetherv1.MessageStatus_STATE_ACKED)
 	operator("m1", "acked")
 	_ = agent.Leave()
-	where(t, user, "m1", aetherv1.MessageStatus_STATE_ACKED) // by what the store has
+	awaitStatus(t, user, "m1", aetherv1.MessageStatus_STATE_ACKED) // from the stored position
 
 	late := withID(send(echo, "2", "2"), "late")
 	late.TtlMs = 1
 	user.Send(late)
 	user.Receipt()
-	where(t, user, "late", aetherv1.MessageStatus_STATE_EXPIRED)
+	awaitStatus(t, user, "late", aetherv1.MessageStatus_STATE_EXPIRED)
 	operator("late", "expired")
 
 	many := withID(send("ga::w", "3", "3"), "many")
 	user.Send(many)
 	user.Receipt()
-	if s := where(t, stranger, "many", aetherv1.MessageStatus_STATE_STORED); s.GetReason() == "" {
+	if s := awaitStatus(t, stranger, "many", aetherv1.MessageStatus_STATE_STORED); s.GetReason() == "" {
 		t.Errorf("to many: %v", s)
 	}
-	if _, err := op.FindMessage(within(t, patience), &adminv1.FindMessageRequest{}); status.Code(err) != codes.InvalidArgument {
+	if _, err := op.FindMessage(within(t, waitLimit), &adminv1.FindMessageRequest{}); status.Code(err) != codes.InvalidArgument {
 		t.Errorf("no id: %v", err)
 	}
 }
 
-// A message that is in no gateway's memory any more is found in the log, before and after the
-// index has stored its id.
-func TestWhereInTheLog(t *testing.T) {
+// A message that has left every gateway's memory is found in the log, before and after the index
+// has stored its id.
+func TestMessageStatusFromTheLog(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.CacheBytes = 64 << 10 })
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
@@ -129,7 +128,7 @@ func TestWhereInTheLog(t *testing.T) {
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
 	find := func(id string, since int64) *adminv1.FindMessageResponse {
 		t.Helper()
-		found, err := op.FindMessage(within(t, patience), &adminv1.FindMessageRequest{MessageId: id, SinceMs: since})
+		found, err := op.FindMessage(within(t, waitLimit), &adminv1.FindMessageRequest{MessageId: id, SinceMs: since})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -149,38 +148,39 @@ func TestWhereInTheLog(t *testing.T) {
 		}
 	}
 	check()
-	if err := g.Router.FlushIndex(within(t, patience)); err != nil {
+	if err := g.Router.FlushIndex(within(t, waitLimit)); err != nil {
 		t.Fatal(err)
 	}
 	check()
 }
 
-// What its receiver's filter left out is stored, not acknowledged, whichever
-// gateway is asked.
-func TestWhereIsWhatAFilterLeftOut(t *testing.T) {
+// A message that the receiver's filter excluded has the status stored, not acknowledged, on every
+// gateway.
+func TestStatusOfFilteredMessages(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
 	from := bridge(t, c.a)
 	engine := gatewaytest.MustDial(t, c.b.Addr, c.a.Token(auth.Claims{Kind: auth.KindWorkflowEngine, Workspaces: []string{"w"}, Spec: "*"}), &aetherv1.InitConnection{
 		Identity: &aetherv1.InitConnection_WorkflowEngine{WorkflowEngine: &aetherv1.WorkflowEngineIdentity{InstanceId: "1"}},
-		Delivery: &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, Filters: []*aetherv1.TopicFilter{takes("event", "order.#")}},
+		Delivery: &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, Filters: []*aetherv1.TopicFilter{subjectFilter("event", "order.#")}},
 	})
 	for _, subject := range []string{"bill", "order.v1"} {
 		m := withID(fitting("event::w", "w", subject), subject)
 		m.Subject = subject
-		if code := answers(from, m); code != "" {
+		if code := sendCode(from, m); code != "" {
 			t.Fatal(code)
 		}
 	}
 	m := engine.Message()
 	engine.Acknowledge(&aetherv1.DeliveryAck{UpTo: m.GetDeliveryId()})
-	where(t, from, "order.v1", aetherv1.MessageStatus_STATE_ACKED)
-	if s := where(t, from, "bill", aetherv1.MessageStatus_STATE_STORED); s.GetReason() == "" {
+	awaitStatus(t, from, "order.v1", aetherv1.MessageStatus_STATE_ACKED)
+	if s := awaitStatus(t, from, "bill", aetherv1.MessageStatus_STATE_STORED); s.GetReason() == "" {
 		t.Errorf("got %v", s)
 	}
 }
 
-// A nacked message once looked like one in flight, and a dropped one like an acked one.
+// The status distinguishes a nacked message from one in flight, and a dropped one from an acked
+// one.
 func TestStatusShowsNacks(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t)
@@ -188,7 +188,7 @@ func TestStatusShowsNacks(t *testing.T) {
 	shows := func(id, state, reason string) {
 		t.Helper()
 		eventually(t, fmt.Sprintf("%s is %s: %s", id, state, reason), func() bool {
-			found, _ := op.FindMessage(within(t, patience), &adminv1.FindMessageRequest{MessageId: id})
+			found, _ := op.FindMessage(within(t, waitLimit), &adminv1.FindMessageRequest{MessageId: id})
 			list := found.GetMessages()
 			return len(list) == 1 && list[0].GetState() == state && strings.Contains(list[0].GetReason(), reason)
 		})
@@ -213,7 +213,7 @@ func TestStatusShowsNacks(t *testing.T) {
 	nacks(agent, false)
 	user.Receipt()
 	shows("live", "dropped", dropped)
-	where(t, user, "live", aetherv1.MessageStatus_STATE_ACKED) // clients keep the state of the first release
+	awaitStatus(t, user, "live", aetherv1.MessageStatus_STATE_ACKED) // clients keep the state of the first release
 	sends(echo, "requeued")
 	nacks(agent, true)
 	shows("requeued", "delivered", retried)

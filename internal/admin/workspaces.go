@@ -45,14 +45,14 @@ func checkName(name string) error {
 
 // CreateWorkspace implements the service.
 func (s *Service) CreateWorkspace(ctx context.Context, r *adminv1.CreateWorkspaceRequest) (*adminv1.CreateWorkspaceResponse, error) {
-	if err := cmp.Or(checkName(r.GetName()), plain("the workspace", r.GetName())); err != nil {
+	if err := cmp.Or(checkName(r.GetName()), checkVisible("the workspace", r.GetName())); err != nil {
 		return nil, err
 	}
 	w, created, err := s.o.Spaces.Create(ctx, r.GetName(), operatorOf(ctx).Name)
 	if err != nil {
-		err = s.spaceError("create the workspace", err)
+		err = s.workspaceError("create the workspace", err)
 	}
-	s.acted(ctx, audit.Rule, "workspace create", r.GetName(), err)
+	s.recordAction(ctx, audit.Rule, "workspace create", r.GetName(), err)
 	if err != nil {
 		return nil, err
 	}
@@ -63,7 +63,7 @@ func (s *Service) CreateWorkspace(ctx context.Context, r *adminv1.CreateWorkspac
 func (s *Service) ListWorkspaces(ctx context.Context, r *adminv1.ListWorkspacesRequest) (*adminv1.ListWorkspacesResponse, error) {
 	all, err := s.o.Spaces.List(ctx)
 	if err != nil {
-		return nil, s.spaceError("list the workspaces", err)
+		return nil, s.workspaceError("list the workspaces", err)
 	}
 	page, n := &adminv1.ListWorkspacesResponse{}, pageSize(r.GetPageSize())
 	for _, w := range all {
@@ -81,7 +81,7 @@ func (s *Service) ListWorkspaces(ctx context.Context, r *adminv1.ListWorkspacesR
 	}
 	usage, err := s.o.Storage.Report(ctx)
 	if err != nil {
-		return nil, s.spaceError("read the storage usage", err)
+		return nil, s.workspaceError("read the storage usage", err)
 	}
 	for _, w := range page.Workspaces {
 		w.Storage = storageOf(usage[w.GetName()], s.o.Storage.Limit())
@@ -103,9 +103,9 @@ func (s *Service) DeleteWorkspace(ctx context.Context, r *adminv1.DeleteWorkspac
 	}
 	err := s.o.Spaces.Delete(ctx, r.GetName())
 	if err != nil {
-		err = s.spaceError("delete the workspace", err)
+		err = s.workspaceError("delete the workspace", err)
 	}
-	s.acted(ctx, audit.Rule, "workspace delete", r.GetName(), err)
+	s.recordAction(ctx, audit.Rule, "workspace delete", r.GetName(), err)
 	if err != nil {
 		return nil, err
 	}
@@ -121,7 +121,7 @@ func (s *Service) ListMembers(ctx context.Context, r *adminv1.ListMembersRequest
 	n := pageSize(r.GetPageSize())
 	list, err := s.o.Spaces.ListMembers(ctx, r.GetWorkspace(), r.GetPageToken(), n+1)
 	if err != nil {
-		return nil, s.spaceError("list the members", err)
+		return nil, s.workspaceError("list the members", err)
 	}
 	page := &adminv1.ListMembersResponse{}
 	if len(list) > n {
@@ -138,7 +138,7 @@ func (s *Service) ListMembers(ctx context.Context, r *adminv1.ListMembersRequest
 	return page, nil
 }
 
-var rulings = map[string]store.Ruling{
+var overrides = map[string]store.Ruling{
 	store.RuledIn.String(): store.RuledIn, store.RuledOut.String(): store.RuledOut, store.Unruled.String(): store.Unruled,
 }
 
@@ -150,29 +150,29 @@ func (s *Service) RuleMember(ctx context.Context, r *adminv1.RuleMemberRequest) 
 	if err := address.ValidSegment(r.GetUser()); err != nil {
 		return nil, status.Errorf(codes.InvalidArgument, "the user: %v", err)
 	}
-	ruling, ok := rulings[r.GetRuling()]
+	ruling, ok := overrides[r.GetRuling()]
 	if !ok {
 		return nil, status.Errorf(codes.InvalidArgument, "unknown ruling %.32q; expected in, out or none", r.GetRuling())
 	}
 	if ruling == store.RuledIn {
-		if err := plain("the user", r.GetUser()); err != nil {
+		if err := checkVisible("the user", r.GetUser()); err != nil {
 			return nil, err
 		}
 	}
 	was := s.o.Members.InWorkspace(r.GetUser(), r.GetWorkspace())
 	err := s.o.Spaces.SetOverride(ctx, r.GetWorkspace(), r.GetUser(), ruling)
 	if err != nil {
-		err = s.spaceError("record the membership override", err)
+		err = s.workspaceError("record the membership override", err)
 	}
-	s.acted(ctx, audit.Rule, "member "+r.GetRuling(), fmt.Sprintf("%s in %s", r.GetUser(), r.GetWorkspace()), err)
+	s.recordAction(ctx, audit.Rule, "member "+r.GetRuling(), fmt.Sprintf("%s in %s", r.GetUser(), r.GetWorkspace()), err)
 	if err != nil {
 		return nil, err
 	}
 	return &adminv1.RuleMemberResponse{WasMember: was}, nil
 }
 
-// spaceError is the status of a call about workspaces that failed.
-func (s *Service) spaceError(what string, err error) error {
+// workspaceError is the status of a call about workspaces that failed.
+func (s *Service) workspaceError(what string, err error) error {
 	var rest *store.RestError
 	switch {
 	case errors.As(err, &rest):
@@ -188,5 +188,5 @@ func (s *Service) spaceError(what string, err error) error {
 	case errors.Is(err, workspace.ErrNoStore):
 		return status.Error(codes.FailedPrecondition, "this gateway does not store workspaces")
 	}
-	return s.storeAway(what, err)
+	return s.storeError(what, err)
 }

@@ -7,17 +7,17 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// mail finds backlogs in the backlog index.
-type mail struct {
+// backlogs gives the launcher access to the backlog index.
+type backlogs struct {
 	router    *router.Router
 	mailboxes store.Mailboxes
 }
 
-func (m mail) Unread(ctx context.Context, addresses []string) (unread, unknown map[string]bool, err error) {
+func (m backlogs) Unread(ctx context.Context, addresses []string) (unread, unknown map[string]bool, err error) {
 	return m.router.NeedConsumers(ctx, addresses)
 }
 
-func (m mail) Waiting(ctx context.Context, prefix, after string, limit int) ([]string, error) {
+func (m backlogs) Waiting(ctx context.Context, prefix, after string, limit int) ([]string, error) {
 	if after == "" { // the first page
 		if err := m.router.FlushIndex(ctx); err != nil {
 			return nil, err
@@ -26,6 +26,6 @@ func (m mail) Waiting(ctx context.Context, prefix, after string, limit int) ([]s
 	return m.mailboxes.WaitingAddresses(ctx, prefix, after, limit)
 }
 
-func (m mail) ReadAt(ctx context.Context, identity string) (position uint64, ok bool, err error) {
+func (m backlogs) ReadAt(ctx context.Context, identity string) (position uint64, ok bool, err error) {
 	return m.router.Inspector().ProgressOf(ctx, identity)
 }

@@ -12,13 +12,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// An operator creates a workspace, lets users in, puts one out, whose session
-// ends, and deletes it; names that are none change nothing.
+// An operator creates a workspace, adds users, removes one, whose session ends, and deletes the
+// workspace. Invalid names change nothing.
 func TestWorkspacesByOperators(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.AutoCreate = false })
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
-	ctx := within(t, patience)
+	ctx := within(t, waitLimit)
 	for _, name := range []string{"", "*", "a::b", "receiver0", "a b", "'; drop table members; --", "\x00"} {
 		if _, err := op.CreateWorkspace(ctx, &adminv1.CreateWorkspaceRequest{Name: name}); status.Code(err) != codes.InvalidArgument {
 			t.Errorf("created %q: %v", name, err)
@@ -67,17 +67,17 @@ func TestWorkspacesByOperators(t *testing.T) {
 		}
 	}
 	if _, err := op.RuleMember(ctx, &adminv1.RuleMemberRequest{Workspace: "none", User: "u", Ruling: "in"}); status.Code(err) != codes.NotFound {
-		t.Errorf("in a workspace that is none: %v", err)
+		t.Errorf("in an unknown workspace: %v", err)
 	}
 	if _, err := op.ListMembers(ctx, &adminv1.ListMembersRequest{Workspace: "none"}); status.Code(err) != codes.NotFound {
-		t.Errorf("members of a workspace that is none: %v", err)
+		t.Errorf("members of an unknown workspace: %v", err)
 	}
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
 	if _, err := op.RuleMember(ctx, &adminv1.RuleMemberRequest{Workspace: "w", User: "u", Ruling: "out"}); err != nil {
 		t.Fatal(err)
 	}
 	if err := user.End(); status.Code(err) != codes.PermissionDenied {
-		t.Errorf("who was put out ended with %v", err)
+		t.Errorf("the removed user's session ended with %v", err)
 	}
 	members := map[string]string{}
 	for r := (&adminv1.ListMembersRequest{Workspace: "w", PageSize: 1}); ; {

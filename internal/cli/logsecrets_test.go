@@ -39,7 +39,7 @@ func TestLogHoldsNoSecrets(t *testing.T) {
 	g.stop(t)
 	log := g.stderr.String()
 	if !strings.Contains(log, "us::u::1") {
-		t.Error("nothing of it is logged: the test shows nothing")
+		t.Error("the expected events are not logged, so the test proves nothing")
 	}
 	signature := token[strings.LastIndexByte(token, '.')+1:]
 	secret := key[strings.LastIndexByte(key, '_')+1:]
@@ -52,8 +52,8 @@ func TestLogHoldsNoSecrets(t *testing.T) {
 	}
 }
 
-// TestHealthAndReflection: the health service answers for the gateway and its main
-// service; reflection lists what there is under dev, and nothing if it is off.
+// The health service responds for the gateway and its main service. Reflection lists the services
+// under dev, and nothing if it is off.
 func TestHealthAndReflection(t *testing.T) {
 	t.Parallel()
 	for _, on := range []bool{true, false} {
@@ -79,7 +79,7 @@ func TestHealthAndReflection(t *testing.T) {
 			t.Fatal(err)
 		}
 		ask := &reflectionpb.ServerReflectionRequest{MessageRequest: &reflectionpb.ServerReflectionRequest_ListServices{}}
-		_ = stream.Send(ask) // what is wrong is told by Recv
+		_ = stream.Send(ask) // Recv reports a failure
 		list, err := stream.Recv()
 		if !on {
 			if status.Code(err) != codes.Unimplemented {

@@ -41,7 +41,7 @@ func (m *mailbox) agent() *gatewaytest.Peer {
 func (m *mailbox) peek(from, to int) (all []*adminv1.StoredMessage) {
 	m.t.Helper()
 	for r := (&adminv1.PeekMailRequest{Address: echo, PageSize: 3}); ; {
-		page, err := m.op.PeekMail(within(m.t, patience), r)
+		page, err := m.op.PeekMail(within(m.t, waitLimit), r)
 		if err != nil || page.GetIncomplete() {
 			m.t.Fatalf("%v, %v", page, err)
 		}
@@ -66,14 +66,14 @@ func (m *mailbox) peek(from, to int) (all []*adminv1.StoredMessage) {
 func (m *mailbox) skip(r *adminv1.SkipMailRequest) *adminv1.SkipMailResponse {
 	m.t.Helper()
 	r.Address = echo
-	done, err := m.op.SkipMail(within(m.t, patience), r)
+	done, err := m.op.SkipMail(within(m.t, waitLimit), r)
 	if err != nil {
 		m.t.Fatal(err)
 	}
 	return done
 }
 
-// reads has the agent get exactly these, acknowledges them and sends it away.
+// reads connects the agent, expects exactly these messages, acks them and disconnects.
 func (m *mailbox) reads(from, to int) {
 	m.t.Helper()
 	agent := m.agent()
@@ -93,7 +93,7 @@ func (m *mailbox) reads(from, to int) {
 
 // An operator can peek at a backlog, and skip messages by count, up to a position or all. The
 // others are delivered. This holds whether or not the consumer has connected before.
-func TestMail(t *testing.T) {
+func TestBacklogPeekAndSkip(t *testing.T) {
 	t.Parallel()
 	for _, before := range []string{"never there", "has left"} {
 		t.Run(before, func(t *testing.T) {
@@ -105,7 +105,7 @@ func TestMail(t *testing.T) {
 			m.peek(1, 0)
 			sendAll(m.user, 1, 10)
 			m.peek(1, 10)
-			all := m.peek(1, 10) // and again: nothing was taken
+			all := m.peek(1, 10) // again, because a peek consumes nothing
 			if done := m.skip(&adminv1.SkipMailRequest{Extent: &adminv1.SkipMailRequest_Count{Count: 2}}); done.GetSkipped() != 2 {
 				t.Errorf("skipped %v", done)
 			}
@@ -116,7 +116,7 @@ func TestMail(t *testing.T) {
 			sendAll(m.user, 11, 15)
 			m.skip(&adminv1.SkipMailRequest{Extent: &adminv1.SkipMailRequest_All{All: true}})
 			m.peek(1, 0)
-			_, err := m.op.SkipMail(within(t, patience), &adminv1.SkipMailRequest{Address: echo, Extent: &adminv1.SkipMailRequest_Count{Count: 1}})
+			_, err := m.op.SkipMail(within(t, waitLimit), &adminv1.SkipMailRequest{Address: echo, Extent: &adminv1.SkipMailRequest_Count{Count: 1}})
 			if status.Code(err) != codes.NotFound {
 				t.Errorf("skipped nothing: %v", err)
 			}
@@ -127,8 +127,8 @@ func TestMail(t *testing.T) {
 	}
 }
 
-// What was acknowledged can be had again, by position and by time.
-func TestMailReplay(t *testing.T) {
+// Acknowledged messages can be replayed, by position or by time.
+func TestBacklogReplay(t *testing.T) {
 	t.Parallel()
 	m := newMailbox(t)
 	sendAll(m.user, 1, 5)
@@ -137,27 +137,27 @@ func TestMailReplay(t *testing.T) {
 	last := reads(t, agent, 1, 5)
 	agent.Acknowledge(&aetherv1.DeliveryAck{UpTo: last.GetDeliveryId()})
 	agent.Heartbeat()
-	_, err := m.op.ReplayMail(within(t, patience), &adminv1.ReplayMailRequest{Address: echo, Start: &adminv1.ReplayMailRequest_FromPosition{FromPosition: 1}})
+	_, err := m.op.ReplayMail(within(t, waitLimit), &adminv1.ReplayMailRequest{Address: echo, Start: &adminv1.ReplayMailRequest_FromPosition{FromPosition: 1}})
 	if status.Code(err) != codes.FailedPrecondition {
-		t.Errorf("under a reader that is there: %v", err)
+		t.Errorf("while the consumer is connected: %v", err)
 	}
 	_ = agent.Leave()
 	m.peek(1, 0)
-	done, err := m.op.ReplayMail(within(t, patience), &adminv1.ReplayMailRequest{
+	done, err := m.op.ReplayMail(within(t, waitLimit), &adminv1.ReplayMailRequest{
 		Address: echo, Start: &adminv1.ReplayMailRequest_FromPosition{FromPosition: all[2].GetPosition()},
 	})
 	if err != nil || done.GetPosition() != all[2].GetPosition() {
 		t.Fatalf("%v, %v", done, err)
 	}
 	m.peek(3, 5)
-	done, err = m.op.ReplayMail(within(t, patience), &adminv1.ReplayMailRequest{
+	done, err = m.op.ReplayMail(within(t, waitLimit), &adminv1.ReplayMailRequest{
 		Address: echo, Start: &adminv1.ReplayMailRequest_SinceMs{SinceMs: time.Now().Add(-time.Hour).UnixMilli()},
 	})
 	if err != nil || done.GetPosition() != all[0].GetPosition() {
 		t.Fatalf("%v, %v", done, err)
 	}
 	m.reads(1, 5)
-	_, err = m.op.ReplayMail(within(t, patience), &adminv1.ReplayMailRequest{
+	_, err = m.op.ReplayMail(within(t, waitLimit), &adminv1.ReplayMailRequest{
 		Address: "ag::w::echo::nobody", Start: &adminv1.ReplayMailRequest_SinceMs{SinceMs: time.Now().Add(-time.Hour).UnixMilli()},
 	})
 	if status.Code(err) != codes.NotFound {
@@ -165,16 +165,16 @@ func TestMailReplay(t *testing.T) {
 	}
 }
 
-// What an operator has passed over is not said to be acknowledged, neither to an
-// operator nor to its sender, until it was replayed and read.
-func TestWherePassedOver(t *testing.T) {
+// A skipped message is not reported as acknowledged, to an operator or to its sender, until it is
+// replayed and read.
+func TestStatusOfSkippedMessages(t *testing.T) {
 	t.Parallel()
 	m := newMailbox(t)
 	state := func(id, want string) *adminv1.MessagePlace {
 		t.Helper()
 		var place *adminv1.MessagePlace
 		eventually(t, id+" is "+want, func() bool {
-			found, err := m.op.FindMessage(within(t, patience), &adminv1.FindMessageRequest{MessageId: id})
+			found, err := m.op.FindMessage(within(t, waitLimit), &adminv1.FindMessageRequest{MessageId: id})
 			if err != nil || len(found.GetMessages()) != 1 {
 				return false
 			}
@@ -195,10 +195,10 @@ func TestWherePassedOver(t *testing.T) {
 	m.skip(&adminv1.SkipMailRequest{Extent: &adminv1.SkipMailRequest_All{All: true}})
 	state("m2", "skipped")
 	state("m3", "skipped")
-	if s := where(t, m.user, "m3", aetherv1.MessageStatus_STATE_EXPIRED); !strings.Contains(s.GetReason(), "an operator skipped it") || strings.Contains(s.GetReason(), "ops") {
+	if s := awaitStatus(t, m.user, "m3", aetherv1.MessageStatus_STATE_EXPIRED); !strings.Contains(s.GetReason(), "an operator skipped it") || strings.Contains(s.GetReason(), "ops") {
 		t.Errorf("for its sender: %v", s)
 	}
-	_, err := m.op.ReplayMail(within(t, patience), &adminv1.ReplayMailRequest{
+	_, err := m.op.ReplayMail(within(t, waitLimit), &adminv1.ReplayMailRequest{
 		Address: echo, Start: &adminv1.ReplayMailRequest_FromPosition{FromPosition: state("m2", "skipped").GetPosition()},
 	})
 	if err != nil {
@@ -210,11 +210,11 @@ func TestWherePassedOver(t *testing.T) {
 	state("m3", "acked")
 }
 
-// Requests that make no sense are refused, and change nothing.
-func TestMailRefusals(t *testing.T) {
+// Invalid requests are rejected and change nothing.
+func TestInvalidBacklogRequests(t *testing.T) {
 	t.Parallel()
 	m := newMailbox(t)
-	ctx := within(t, patience)
+	ctx := within(t, waitLimit)
 	for _, a := range []string{"", "ga::w", "tb::w::i", "'; drop table positions; --", "../../etc"} {
 		if _, err := m.op.PeekMail(ctx, &adminv1.PeekMailRequest{Address: a}); status.Code(err) != codes.InvalidArgument {
 			t.Errorf("peek %q: %v", a, err)
@@ -237,22 +237,22 @@ func TestMailRefusals(t *testing.T) {
 			t.Errorf("%v: %v", r, err)
 		}
 	}
-	// What had not been sent yet counted as done.
+	// A position beyond the end of the log would mark future messages as done.
 	sendAll(m.user, 1, 3)
 	beyond := m.peek(1, 3)[2].GetPosition() + 1_000_000
 	_, err := m.op.SkipMail(ctx, &adminv1.SkipMailRequest{Address: echo, Extent: &adminv1.SkipMailRequest_ToPosition{ToPosition: beyond}})
 	if status.Code(err) != codes.InvalidArgument {
-		t.Errorf("skipped behind the end: %v", err)
+		t.Errorf("skipped beyond the end: %v", err)
 	}
 	_, err = m.op.ReplayMail(ctx, &adminv1.ReplayMailRequest{Address: echo, Start: &adminv1.ReplayMailRequest_FromPosition{FromPosition: beyond}})
 	if status.Code(err) != codes.InvalidArgument {
-		t.Errorf("replayed from behind the end: %v", err)
+		t.Errorf("replayed from beyond the end: %v", err)
 	}
 	m.peek(1, 3)
 	if _, err := m.op.ReplayMail(ctx, &adminv1.ReplayMailRequest{Address: echo}); status.Code(err) != codes.InvalidArgument {
-		t.Errorf("replay from nowhere: %v", err)
+		t.Errorf("replay without a start: %v", err)
 	}
 	if _, err := m.op.PeekMail(ctx, &adminv1.PeekMailRequest{Address: echo, PageToken: "-1"}); status.Code(err) != codes.InvalidArgument {
-		t.Errorf("a foreign token: %v", err)
+		t.Errorf("an invalid page token: %v", err)
 	}
 }

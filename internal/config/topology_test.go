@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/topology"
 )
 
-// scenario is one of the vectors about declarations.
+// scenario is a test vector for declarations.
 type scenario struct {
 	ID, Group, Why string
 	Config         struct {
@@ -36,7 +36,7 @@ type scenario struct {
 	}
 }
 
-// vectors reads the file of vectors into a value.
+// vectors decodes the file of test vectors.
 func vectors(t *testing.T, into any) {
 	t.Helper()
 	file := os.Getenv("AETHER_VECTORS")
@@ -52,8 +52,8 @@ func vectors(t *testing.T, into any) {
 	}
 }
 
-// Topics are named by addresses, which have vectors of their own; these say which
-// names count as none at all.
+// Topic names are addresses, which have their own vectors. These vectors cover names that count as
+// empty.
 func TestTopicNameVectors(t *testing.T) {
 	t.Parallel()
 	var all struct {
@@ -96,7 +96,7 @@ func scenarios(t *testing.T, group string) (list []scenario) {
 	return list
 }
 
-// renamed are the vectors' names of options, and ours.
+// renamed maps the vectors' option names to ours.
 var renamed = map[string]string{
 	"balanced.queue_capacity": "capacity.queue", "balanced.on_full": "queue_on_full",
 	"broadcast.queue_capacity": "capacity.ring", "broadcast.on_lag": "on_lag", "broadcast.ack_mode": "ack.mode",
@@ -104,7 +104,7 @@ var renamed = map[string]string{
 	"ack_propagation.timeout_ms": "ack.timeout",
 }
 
-// entryOf is the policies of a vector as an entry of topics.
+// entryOf converts the policies of a vector to an entry of topics.
 func entryOf(policies map[string]any) map[string]any {
 	entry := map[string]any{}
 	put := func(path string, v any) {
@@ -138,7 +138,7 @@ func entryOf(policies map[string]any) map[string]any {
 	return entry
 }
 
-// order is that in which the vectors check.
+// order is the order in which the vectors expect faults.
 var order = []topology.Code{
 	topology.NameEmpty, topology.UnknownField, topology.WrongType, topology.UnknownValue, topology.QueueCapacityZero, topology.RingCapacityZero,
 	topology.MaxInFlightZero, topology.TimeoutZero, "unsupported_backend", topology.AllRequiresBroadcast, topology.AllRequiresDisconnect, topology.AllRequiresTracking,
@@ -180,7 +180,7 @@ func (s *scenario) validate() map[string]any {
 	}}}
 }
 
-// subset reports whether got has all that want names.
+// subset reports whether got contains everything in want.
 func subset(want, got any) bool {
 	w, ok := want.(map[string]any)
 	if !ok {
@@ -237,12 +237,12 @@ func asList(v any) []any {
 	return list
 }
 
-// Every fault of topics and routes, with its path, its value and what would do.
+// Every fault of topics and routes is reported with its path, its value and the accepted values.
 func TestTopicsAndRoutes(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
 		yaml string
-		want []string // each problem's key, and a part of its text after a blank
+		want []string // each problem's key, a space, and a part of its text
 	}{
 		{"topics: {}", []string{"topics is a mapping"}},
 		{"topics: {ga: {capacity: 1}}", []string{"topics has nested keys; expected a list"}},
@@ -275,7 +275,7 @@ func TestTopicsAndRoutes(t *testing.T) {
 		{"routes: [{name: a, from: 'ga::w', to: 'ga::v', principal: 'sv::a::b'}, {name: a, from: 'ga::w', to: 'ga::x', principal: 'sv::a::b'}]", []string{`routes[1].name "a" is already the name of routes[0]`}},
 		{"routes: [{from: 'ga::w', to: 'tb::w::i', principal: 'sv::a::b', filter: 'ord*'}]", []string{"routes[0].filter must be a whole segment"}},
 		{"topics: [{prefix: ag, ack: {mode: all}}]", []string{"topics[0].ack.mode this one is exclusive"}},
-		// What is right.
+		// Valid declarations.
 		{"topics: [{prefix: tb, observers: true, capacity: {queue: 7, ring: 9}}, {prefix: ga, workspace: w, on_lag: disconnect, ack: {mode: all, tracking: auto}}]", nil},
 		{"routes: [{from: 'ga::w', to: 'tb::w::i', principal: 'sv::a::b', filter: 'a.#'}]", []string{"routes[0].filter grammar: segmented"}},
 		{"routes: [{from: 'ga::w', to: 'tb::w::i', principal: 'sv::a::b', filter: 'a.#', grammar: segmented}]", nil},
@@ -299,7 +299,7 @@ func TestTopicsAndRoutes(t *testing.T) {
 	}
 }
 
-// What is printed of topics and routes can be set again, and means the same.
+// Printed topics and routes can be set again and yield the same declarations.
 func TestTopicsAndRoutesArePrinted(t *testing.T) {
 	t.Parallel()
 	first, err := Load(Options{Mode: Dev, File: writeFile(t, `
@@ -339,7 +339,7 @@ routes:
 	if !slices.ContainsFunc(notes, func(p Problem) bool {
 		return p.Key == "routes[0].filter" && strings.Contains(p.Text, "grammar: subtree")
 	}) {
-		t.Errorf("nothing is said of a pattern that looks like a subtree: %v", notes)
+		t.Errorf("no note for a pattern that looks like a subtree: %v", notes)
 	}
 }
 

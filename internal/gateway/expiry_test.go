@@ -17,50 +17,49 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// mortal is a gateway with a clock of its own.
-type mortal struct {
+// clockedGateway is a gateway whose clock the test advances.
+type clockedGateway struct {
 	*gatewaytest.Gateway
 	clock *gatewaytest.Clock
 }
 
-func newMortal(t *testing.T, options ...gatewaytest.Option) *mortal {
+func newClockedGateway(t *testing.T, options ...gatewaytest.Option) *clockedGateway {
 	t.Helper()
 	clock := &gatewaytest.Clock{}
-	return &mortal{gatewaytest.Start(t, append(options, gatewaytest.WithClock(clock))...), clock}
+	return &clockedGateway{gatewaytest.Start(t, append(options, gatewaytest.WithClock(clock))...), clock}
 }
 
-// life is a token's in these tests: long enough for the real clock not to count.
-const life = 1000 * time.Second
+// tokenLife is so long that real time does not matter in these tests.
+const tokenLife = 1000 * time.Second
 
-// token is one for agents that is issued now and lasts for a while.
-func (m *mortal) token(spec string, lasts time.Duration) string {
+// token returns an agent's token that is issued now and valid for a duration.
+func (m *clockedGateway) token(spec string, lasts time.Duration) string {
 	now := m.clock.Now()
 	return m.Token(auth.Claims{
 		Kind: auth.KindAgent, Workspaces: []string{"w"}, Impl: "echo", Spec: spec, IssuedAt: now, ExpiresAt: now.Add(lasts),
 	})
 }
 
-func (m *mortal) agent(t *testing.T, spec, token string) *gatewaytest.Peer {
+func (m *clockedGateway) agent(t *testing.T, spec, token string) *gatewaytest.Peer {
 	t.Helper()
 	return gatewaytest.MustDial(t, m.Addr, token, gatewaytest.AgentInit("w", "echo", spec))
 }
 
-// expiring waits for the warning, and returns what it says.
+// expiring waits for the expiry warning, and returns its time.
 func expiring(p *gatewaytest.Peer) int64 {
 	return p.Until(func(f *aetherv1.DownstreamMessage) bool { return f.GetCredentialExpiring() != nil }).GetCredentialExpiring().GetExpiresAtMs()
 }
 
-// A client is warned after three quarters of its token's life, once and not
-// before; when it is over, nothing that it sends is acted on, nothing is
-// delivered to it, and the stream ends.
+// A client is warned once, after three quarters of its token's lifetime. After the expiry, the
+// gateway ignores its frames, delivers nothing, and ends the stream.
 func TestTokenWarningAndExpiry(t *testing.T) {
 	t.Parallel()
-	m := newMortal(t)
-	agent := m.agent(t, "1", m.token("1", life))
-	other := m.agent(t, "2", m.token("2", 10*life))
+	m := newClockedGateway(t)
+	agent := m.agent(t, "1", m.token("1", tokenLife))
+	other := m.agent(t, "2", m.token("2", 10*tokenLife))
 	ends := agent.Ack.GetCredentialExpiresAtMs()
 
-	m.clock.Forward(life * 74 / 100)
+	m.clock.Forward(tokenLife * 74 / 100)
 	warned := false
 	agent.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Heartbeat{Heartbeat: &aetherv1.Heartbeat{}}})
 	agent.Until(func(f *aetherv1.DownstreamMessage) bool {
@@ -70,7 +69,7 @@ func TestTokenWarningAndExpiry(t *testing.T) {
 	if warned {
 		t.Error("warned before three quarters of the lifetime")
 	}
-	m.clock.Forward(life * 2 / 100)
+	m.clock.Forward(tokenLife * 2 / 100)
 	if at := expiring(agent); at != ends {
 		t.Errorf("warned of %d, the token ends at %d", at, ends)
 	}
@@ -78,9 +77,9 @@ func TestTokenWarningAndExpiry(t *testing.T) {
 	if r := agent.Receipt(); r.GetRequestId() != "before" {
 		t.Fatalf("got %v", r)
 	}
-	wants(t, other, "before")
+	expectPayloads(t, other, "before")
 
-	m.clock.Forward(life)
+	m.clock.Forward(tokenLife)
 	agent.Send(send("ag::w::echo::2", "after", "after"))
 	other.Send(send("ag::w::echo::1", "late", "late"))
 	if r := other.Receipt(); r.GetRequestId() != "late" {
@@ -94,22 +93,22 @@ func TestTokenWarningAndExpiry(t *testing.T) {
 	if status.Code(err) != codes.Unauthenticated {
 		t.Errorf("ended with %v", err)
 	}
-	// The message waits for who comes with a good token; what was sent too late
+	// The message stays in the backlog for a client with a valid token. The send after the expiry
 	// is not stored.
-	again := m.agent(t, "1", m.token("1", life))
-	wants(t, again, "late")
+	again := m.agent(t, "1", m.token("1", tokenLife))
+	expectPayloads(t, again, "late")
 	again.Send(send("ag::w::echo::2", "again", "again"))
-	wants(t, other, "again")
+	expectPayloads(t, other, "again")
 }
 
-// Clients that do not know the extension are not warned, and end all the same.
+// A client without the extension gets no warning, but its session still ends.
 func TestTokenExpiresWithoutTheExtension(t *testing.T) {
 	t.Parallel()
-	m := newMortal(t)
+	m := newClockedGateway(t)
 	init := gatewaytest.AgentInit("w", "echo", "1")
 	init.Delivery = nil
-	agent := gatewaytest.MustDial(t, m.Addr, m.token("1", life), init)
-	m.clock.Forward(2 * life)
+	agent := gatewaytest.MustDial(t, m.Addr, m.token("1", tokenLife), init)
+	m.clock.Forward(2 * tokenLife)
 	err := agent.Ended(func(f *aetherv1.DownstreamMessage) {
 		if f.GetConfig() == nil {
 			t.Errorf("got %v", f)
@@ -120,22 +119,22 @@ func TestTokenExpiresWithoutTheExtension(t *testing.T) {
 	}
 }
 
-// A session goes on with a new token of the same identity. One that is bad, or of
-// another identity, is refused, and the session goes on with the old one.
+// A session continues with a new token for the same identity. An invalid token, or one for another
+// identity, is rejected, and the old one stays in force.
 func TestSessionContinuesWithANewToken(t *testing.T) {
 	t.Parallel()
-	m := newMortal(t)
-	agent := m.agent(t, "1", m.token("1", life))
+	m := newClockedGateway(t)
+	agent := m.agent(t, "1", m.token("1", tokenLife))
 	user := gatewaytest.MustDial(t, m.Addr, m.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
 
-	good := m.token("1", 2*life)
+	good := m.token("1", 2*tokenLife)
 	for _, c := range []struct{ what, token, code string }{
 		{"no token", "", "ERR_UNAUTHENTICATED"},
 		{"no JWT", "x.y.z", "ERR_UNAUTHENTICATED"},
 		{"a broken signature", good[:len(good)-8] + "AAAAAAAA", "ERR_UNAUTHENTICATED"},
 		{"an expired one", m.token("1", -time.Minute), "ERR_UNAUTHENTICATED"},
 		{"one within the leeway of a connect", m.token("1", -time.Second), "ERR_UNAUTHENTICATED"},
-		{"another specifier", m.token("2", life), "ERR_PERMISSION_DENIED"},
+		{"another specifier", m.token("2", tokenLife), "ERR_PERMISSION_DENIED"},
 		{"another kind", m.UserToken("u", "w"), "ERR_PERMISSION_DENIED"},
 		{"another workspace", m.AgentToken("v", "echo"), "ERR_PERMISSION_DENIED"},
 	} {
@@ -144,23 +143,23 @@ func TestSessionContinuesWithANewToken(t *testing.T) {
 		}
 	}
 	user.Send(send("ag::w::echo::1", "still", "still"))
-	wants(t, agent, "still")
+	expectPayloads(t, agent, "still")
 
 	done, refusal := agent.Reauthenticate(good)
 	if refusal != nil || done.GetExpiresAtMs() <= agent.Ack.GetCredentialExpiresAtMs() {
 		t.Fatalf("got %v, %v", done, refusal)
 	}
-	m.clock.Forward(life + time.Minute) // the old one is over
+	m.clock.Forward(tokenLife + time.Minute) // the old token has expired
 	agent.Heartbeat()
 	user.Send(send("ag::w::echo::1", "on", "on"))
-	wants(t, agent, "on")
-	m.clock.Forward(life / 2)
+	expectPayloads(t, agent, "on")
+	m.clock.Forward(tokenLife / 2)
 	if at := expiring(agent); at != done.GetExpiresAtMs() {
 		t.Errorf("warned of %d, want %d", at, done.GetExpiresAtMs())
 	}
 }
 
-// What a new token covers, no more and no less, counts from the answer on.
+// From the response on, the session has exactly the workspaces of the new token.
 func TestReauthenticateChangesWhatIsCovered(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -189,9 +188,8 @@ func TestReauthenticateChangesWhatIsCovered(t *testing.T) {
 	}
 }
 
-// A user who has not said in which workspace to begin is in one all the same: a
-// new token has to cover that one. It was taken for another, and the session
-// stayed in a workspace that no credential covered any more.
+// A user who named no workspace at connect is still in one, and a new token must cover it.
+// Otherwise the session would stay in a workspace that no credential covers.
 func TestReauthenticateOfAUserCoversItsWorkspace(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -206,15 +204,15 @@ func TestReauthenticateOfAUserCoversItsWorkspace(t *testing.T) {
 	}
 }
 
-// Where an operator has put a user in, a token need not cover it, also a new one;
-// the session ends when that is taken back.
-func TestReauthenticateWhereAnOperatorHasPutTheUser(t *testing.T) {
+// A new token need not cover a workspace to which an operator has added the user. The session ends
+// when the override is cleared.
+func TestReauthenticateWithAMembershipOverride(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	op := gatewaytest.Operator(t, g.Addr, g.OperatorToken("ops"))
 	rule := func(ruling string) {
 		t.Helper()
-		if _, err := op.RuleMember(within(t, patience), &adminv1.RuleMemberRequest{Workspace: "b", User: "u", Ruling: ruling}); err != nil {
+		if _, err := op.RuleMember(within(t, waitLimit), &adminv1.RuleMemberRequest{Workspace: "b", User: "u", Ruling: ruling}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -226,7 +224,7 @@ func TestReauthenticateWhereAnOperatorHasPutTheUser(t *testing.T) {
 		if code == "" {
 			break
 		}
-		if time.Since(start) > patience {
+		if time.Since(start) > waitLimit {
 			t.Fatal("not switched: ", code)
 		}
 	}
@@ -237,8 +235,7 @@ func TestReauthenticateWhereAnOperatorHasPutTheUser(t *testing.T) {
 	ended(t, user, "MEMBERSHIP_REVOKED")
 }
 
-// An engine's leases are on the workspaces of its token: it cannot change them
-// in place.
+// An engine holds leases on the workspaces of its token, so a new token cannot change them.
 func TestReauthenticateOfAnEngine(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -259,10 +256,10 @@ func TestReauthenticateOfAnEngine(t *testing.T) {
 	}
 }
 
-// slowMembers hang once they are told to, until the test lets them go on.
+// slowMembers is a store whose membership writes block on demand, until the test releases them.
 type slowMembers struct {
 	store.Store
-	hang    chan struct{} // closed: from now on
+	hang    chan struct{} // closed to start blocking
 	release chan struct{}
 }
 

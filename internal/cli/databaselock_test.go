@@ -21,9 +21,8 @@ func (s *storedPlacement) ReplacePlacement(context.Context, string, string) (boo
 	return false, nil
 }
 
-// A deployment whose number of partitions was changed once started and did not
-// find the messages that were stored before.
-// Delivery rule C9.
+// A gateway with a changed number of partitions would not find the stored messages, so it must not
+// start (delivery rule C9).
 func TestChangedPlacementStopsTheStart(t *testing.T) {
 	t.Parallel()
 	var s storedPlacement

@@ -27,20 +27,20 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// site is two gateways, each with connections of its own to real services. Those
-// of b can be cut off, so that it is as dead to the others.
+// site is two gateways, each with its own connections to real servers. Those of b can be cut, so
+// that b appears dead.
 type site struct {
 	*cluster
 	database *testservices.Database
 	broker   *testservices.Broker
-	rows     *postgres.Store // of the test
+	rows     *postgres.Store // the test's own connection
 	ways     []*faultproxy.Proxy
-	starting chan struct{} // closed when a start is about to be stored
-	may      chan struct{} // closed when it may be
+	starting chan struct{} // closed when a launch is about to be stored
+	may      chan struct{} // closed to let it be stored
 	once     sync.Once
 }
 
-// slowTasks has starts wait until they may be stored.
+// slowTasks blocks the storing of launches until the test allows it.
 type slowTasks struct {
 	store.Store
 	s *site
@@ -97,7 +97,8 @@ func (s *site) open(t *testing.T, address string) *postgres.Store {
 	return rows
 }
 
-// gateway returns the options of one that reaches its services by way.
+// gateway returns the options of a gateway that reaches each server at the address that way
+// returns.
 func (s *site) gateway(t *testing.T, way func(string) string) []gatewaytest.Option {
 	t.Helper()
 	place := streams.Placement{Partitions: 2}
@@ -116,17 +117,17 @@ func (s *site) gateway(t *testing.T, way func(string) string) []gatewaytest.Opti
 	}
 }
 
-// vanish cuts b off from everything: its sessions, and what it holds.
+// vanish cuts b off from all servers, or reconnects it.
 func (s *site) vanish(off bool) {
 	for _, way := range s.ways {
 		way.Blackhole(off)
 	}
 }
 
-// starts are those of an identity, the youngest first.
-func (s *site) starts(t *testing.T, identity string) []store.Task {
+// launches returns the launches of an identity, newest first.
+func (s *site) launches(t *testing.T, identity string) []store.Task {
 	t.Helper()
-	list, err := s.rows.Tasks(within(t, patience), store.TaskFilter{AssignedTo: identity, Modes: []store.TaskMode{store.TaskStart}}, store.TaskPage{}, 10)
+	list, err := s.rows.Tasks(within(t, waitLimit), store.TaskFilter{AssignedTo: identity, Modes: []store.TaskMode{store.TaskStart}}, store.TaskPage{}, 10)
 	check(t, err)
 	return list
 }
@@ -148,8 +149,8 @@ func TestLaunchOnRealServices(t *testing.T) {
 	}
 	select {
 	case <-s.starting:
-	case <-time.After(patience):
-		t.Fatal("nothing is started")
+	case <-time.After(waitLimit):
+		t.Fatal("no launch began")
 	}
 	s.database.Kill()
 	close(s.may)
@@ -171,7 +172,7 @@ func TestLaunchOnRealServices(t *testing.T) {
 		t.Errorf("the worker's end: %v", err)
 	}
 	s.await(t, echo, store.TaskCompleted, 1)
-	if list := s.starts(t, echo); len(list) != 1 {
+	if list := s.launches(t, echo); len(list) != 1 {
 		t.Errorf("%d starts", len(list))
 	}
 
@@ -207,21 +208,21 @@ func TestLaunchOnRealServices(t *testing.T) {
 		t.Errorf("with the broker down: %v", refusal)
 	}
 	user.Heartbeat()
-	if list := s.starts(t, third); len(list) != 0 {
-		t.Errorf("started without a message: %v", list)
+	if list := s.launches(t, third); len(list) != 0 {
+		t.Errorf("launched without a message: %v", list)
 	}
-	if list := s.starts(t, second); len(list) != 1 {
-		t.Errorf("%d starts of %s", len(list), second)
+	if list := s.launches(t, second); len(list) != 1 {
+		t.Errorf("%d launches of %s", len(list), second)
 	}
 }
 
-// await waits for the youngest start of an identity to be so.
+// await waits until the newest launch of an identity has a state and an attempt.
 func (s *site) await(t *testing.T, identity string, state store.TaskState, attempt int32) {
 	t.Helper()
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(patience); ; <-tick.C {
-		list := s.starts(t, identity)
+	for deadline := time.Now().Add(waitLimit); ; <-tick.C {
+		list := s.launches(t, identity)
 		if len(list) > 0 && list[0].State == state && list[0].Attempt == attempt {
 			return
 		}

@@ -20,22 +20,21 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// realm is two gateways in which an operator creates workspaces.
-type realm struct {
+// deployment is two gateways whose workspaces an operator must create.
+type deployment struct {
 	a, b  *gatewaytest.Gateway
-	later atomic.Int64 // by how much the store's clock is ahead, in ns
+	later atomic.Int64 // how far the store's clock is ahead, in ns
 }
 
-func newRealm(t *testing.T, workspaces ...string) *realm {
+func newDeployment(t *testing.T, workspaces ...string) *deployment {
 	t.Helper()
-	return realmOn(t, func(*gateway.Options, func() time.Time) {}, workspaces...)
+	return deploymentOn(t, func(*gateway.Options, func() time.Time) {}, workspaces...)
 }
 
-// realmOn is newRealm with another store than that of the embedded log, for each
-// gateway.
-func realmOn(t *testing.T, store func(*gateway.Options, func() time.Time), workspaces ...string) *realm {
+// deploymentOn is newDeployment with a custom store for each gateway.
+func deploymentOn(t *testing.T, store func(*gateway.Options, func() time.Time), workspaces ...string) *deployment {
 	t.Helper()
-	r := &realm{}
+	r := &deployment{}
 	redis := redistest.Aged(t)
 	now := func() time.Time { return time.Now().Add(time.Duration(r.later.Load())) }
 	shared := gatewaytest.SharedAt(t, now)
@@ -57,7 +56,7 @@ func realmOn(t *testing.T, store func(*gateway.Options, func() time.Time), works
 }
 
 // create creates a workspace on one gateway and waits for the other.
-func (r *realm) create(t *testing.T, name string) {
+func (r *deployment) create(t *testing.T, name string) {
 	t.Helper()
 	if _, created, err := r.a.Router.Workspaces().Create(context.Background(), name, "test"); err != nil || !created {
 		t.Fatalf("workspace %q was not created: %v", name, err)
@@ -70,7 +69,7 @@ func (r *realm) create(t *testing.T, name string) {
 
 func eventually(t *testing.T, what string, is func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(patience); !is(); {
+	for deadline := time.Now().Add(waitLimit); !is(); {
 		if time.Now().After(deadline) {
 			t.Fatal("not so: " + what)
 		}
@@ -80,19 +79,19 @@ func eventually(t *testing.T, what string, is func() bool) {
 
 // user connects a window of a user who has a token for the workspaces, in the
 // first of them.
-func (r *realm) user(t *testing.T, g *gatewaytest.Gateway, window string, workspaces ...string) (*gatewaytest.Peer, error) {
+func (r *deployment) user(t *testing.T, g *gatewaytest.Gateway, window string, workspaces ...string) (*gatewaytest.Peer, error) {
 	t.Helper()
 	init := gatewaytest.UserInit("u", window)
 	init.Workspace = workspaces[0]
 	return gatewaytest.Dial(t, g.Addr, g.UserToken("u", workspaces...), init)
 }
 
-func (r *realm) agent(t *testing.T, g *gatewaytest.Gateway, workspace, spec string) *gatewaytest.Peer {
+func (r *deployment) agent(t *testing.T, g *gatewaytest.Gateway, workspace, spec string) *gatewaytest.Peer {
 	t.Helper()
 	return gatewaytest.MustDial(t, g.Addr, g.AgentToken(workspace, "echo"), gatewaytest.AgentInit(workspace, "echo", spec))
 }
 
-func (r *realm) service(t *testing.T, g *gatewaytest.Gateway) *gatewaytest.Peer {
+func (r *deployment) service(t *testing.T, g *gatewaytest.Gateway) *gatewaytest.Peer {
 	t.Helper()
 	token := g.Token(auth.Claims{Kind: auth.KindService, Workspaces: []string{"*"}, Impl: "i", Spec: "*"})
 	return gatewaytest.MustDial(t, g.Addr, token, &aetherv1.InitConnection{
@@ -101,8 +100,7 @@ func (r *realm) service(t *testing.T, g *gatewaytest.Gateway) *gatewaytest.Peer 
 	})
 }
 
-// ended wants a session to end with a signal and a status, and nothing to be
-// delivered before that.
+// ended expects a session to end with a signal and a status, without a delivery before that.
 func ended(t *testing.T, peer *gatewaytest.Peer, code string) {
 	t.Helper()
 	signalled := ""
@@ -122,8 +120,8 @@ func ended(t *testing.T, peer *gatewaytest.Peer, code string) {
 	}
 }
 
-// answers sends a message and returns the code of the refusal, "" for a receipt.
-func answers(peer *gatewaytest.Peer, m *aetherv1.SendMessage) string {
+// sendCode sends a message and returns the error code, or "" for a receipt.
+func sendCode(peer *gatewaytest.Peer, m *aetherv1.SendMessage) string {
 	peer.Send(m)
 	frame := peer.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetReceipt() != nil || m.GetError() != nil })
 	return frame.GetError().GetCode()
@@ -132,7 +130,7 @@ func answers(peer *gatewaytest.Peer, m *aetherv1.SendMessage) string {
 // Connecting or sending to an unknown workspace fails with advice.
 func TestUnknownWorkspaceIsRejected(t *testing.T) {
 	t.Parallel()
-	r := newRealm(t, "w")
+	r := newDeployment(t, "w")
 	for _, name := range []string{"nowhere", "';drop_table_workspaces;--", "../../etc", "W"} {
 		_, err := gatewaytest.Dial(t, r.b.Addr, r.b.AgentToken(name, "echo"), gatewaytest.AgentInit(name, "echo", "1"))
 		if status.Code(err) != codes.FailedPrecondition || !strings.Contains(err.Error(), "gateway workspace create") {
@@ -143,14 +141,14 @@ func TestUnknownWorkspaceIsRejected(t *testing.T) {
 		}
 	}
 	service := r.service(t, r.b)
-	if code := answers(service, send("ag::nowhere::echo::1", "lost", "m1")); code != "ERR_NOT_FOUND" {
-		t.Errorf("a send to nowhere: %q", code)
+	if code := sendCode(service, send("ag::nowhere::echo::1", "lost", "m1")); code != "ERR_NOT_FOUND" {
+		t.Errorf("a send to an unknown workspace: %q", code)
 	}
-	if code := answers(service, send("ag::w::echo::1", "kept", "m2")); code != "" {
+	if code := sendCode(service, send("ag::w::echo::1", "kept", "m2")); code != "" {
 		t.Errorf("a send to w: %q", code)
 	}
 	r.create(t, "nowhere")
-	if code := answers(service, send("ag::nowhere::echo::1", "found", "m3")); code != "" {
+	if code := sendCode(service, send("ag::nowhere::echo::1", "found", "m3")); code != "" {
 		t.Errorf("a send to a new workspace: %q", code)
 	}
 	if m := r.agent(t, r.a, "nowhere", "1").Message(); string(m.GetPayload()) != "found" {
@@ -158,22 +156,21 @@ func TestUnknownWorkspaceIsRejected(t *testing.T) {
 	}
 }
 
-// A member who is removed gets nothing more from the workspace, on either
-// gateway: not on the streams that are open, not on new ones, not what was sent
-// to them before and waits.
+// A removed member receives nothing more from the workspace on either gateway: not on open streams,
+// not on new ones, and not from the backlog.
 func TestRemovedMemberGetsNothingMore(t *testing.T) {
 	t.Parallel()
 	t.Run("embedded", func(t *testing.T) {
 		t.Parallel()
-		removeMember(t, newRealm(t, "w", "v"))
+		removeMember(t, newDeployment(t, "w", "v"))
 	})
 	t.Run("PostgreSQL", func(t *testing.T) {
 		t.Parallel()
-		removeMember(t, realmOn(t, onPostgres(t), "w", "v"))
+		removeMember(t, deploymentOn(t, onPostgres(t), "w", "v"))
 	})
 }
 
-func removeMember(t *testing.T, r *realm) {
+func removeMember(t *testing.T, r *deployment) {
 	t.Helper()
 	ctx := context.Background()
 	agent := r.agent(t, r.b, "w", "1")
@@ -186,17 +183,17 @@ func removeMember(t *testing.T, r *realm) {
 	here.Heartbeat()
 	// To an offline window; it is the last permitted send.
 	eventually(t, "the agent's gateway knows the member", func() bool {
-		return answers(agent, send("us::u::4", "canary", fmt.Sprint("w", time.Now().UnixNano()))) == ""
+		return sendCode(agent, send("us::u::4", "canary", fmt.Sprint("w", time.Now().UnixNano()))) == ""
 	})
 
 	check(t, r.a.Router.Workspaces().SetOverride(ctx, "w", "u", store.RuledOut))
 	ended(t, here, "MEMBERSHIP_REVOKED")
 	ended(t, there, "MEMBERSHIP_REVOKED")
 	eventually(t, "the agent may not write to the user", func() bool {
-		return answers(agent, send("us::u::3", "", fmt.Sprint("x", time.Now().UnixNano()))) == "ERR_PERMISSION_DENIED"
+		return sendCode(agent, send("us::u::3", "", fmt.Sprint("x", time.Now().UnixNano()))) == "ERR_PERMISSION_DENIED"
 	})
 	for _, to := range []string{"gu::w", "uw::u::w"} {
-		answers(agent, send(to, "canary", "c-"+to))
+		sendCode(agent, send(to, "canary", "c-"+to))
 	}
 	for _, g := range []*gatewaytest.Gateway{r.a, r.b} {
 		if _, err := r.user(t, g, "1", "w", "v"); status.Code(err) != codes.PermissionDenied {
@@ -208,7 +205,7 @@ func removeMember(t *testing.T, r *realm) {
 	check(t, err)
 	colleague := r.agent(t, r.a, "v", "1")
 	for _, to := range []string{"us::u::3", "us::u::4"} {
-		if code := answers(colleague, send(to, "from v", "v-"+to)); code != "" {
+		if code := sendCode(colleague, send(to, "from v", "v-"+to)); code != "" {
 			t.Errorf("%s from v: %s", to, code)
 		}
 	}
@@ -223,7 +220,7 @@ func removeMember(t *testing.T, r *realm) {
 			}
 		}
 	}
-	// Until it is ruled otherwise.
+	// Clearing the override restores the membership.
 	check(t, r.b.Router.Workspaces().SetOverride(ctx, "w", "u", store.Unruled))
 	eventually(t, "the user is a member again", func() bool {
 		_, err := r.user(t, r.a, "1", "w", "v")
@@ -236,15 +233,15 @@ func TestDeletedWorkspace(t *testing.T) {
 	t.Parallel()
 	t.Run("embedded", func(t *testing.T) {
 		t.Parallel()
-		deleteWorkspace(t, newRealm(t, "w", "v"))
+		deleteWorkspace(t, newDeployment(t, "w", "v"))
 	})
 	t.Run("PostgreSQL", func(t *testing.T) {
 		t.Parallel()
-		deleteWorkspace(t, realmOn(t, onPostgres(t), "w", "v"))
+		deleteWorkspace(t, deploymentOn(t, onPostgres(t), "w", "v"))
 	})
 }
 
-func deleteWorkspace(t *testing.T, r *realm) {
+func deleteWorkspace(t *testing.T, r *deployment) {
 	t.Helper()
 	ctx := context.Background()
 	service := r.service(t, r.a)
@@ -254,7 +251,7 @@ func deleteWorkspace(t *testing.T, r *realm) {
 	bystander := r.agent(t, r.b, "v", "1")
 	// Two are offline.
 	for i, spec := range []string{"3", "4"} {
-		if code := answers(service, send("ag::w::echo::"+spec, "old", fmt.Sprint("old", i))); code != "" {
+		if code := sendCode(service, send("ag::w::echo::"+spec, "old", fmt.Sprint("old", i))); code != "" {
 			t.Fatalf("a send: %s", code)
 		}
 	}
@@ -263,10 +260,10 @@ func deleteWorkspace(t *testing.T, r *realm) {
 	for _, peer := range []*gatewaytest.Peer{here, there, user} {
 		ended(t, peer, "WORKSPACE_DELETED")
 	}
-	if code := answers(service, send("ag::w::echo::1", "late", "late")); code != "ERR_NOT_FOUND" {
+	if code := sendCode(service, send("ag::w::echo::1", "late", "late")); code != "ERR_NOT_FOUND" {
 		t.Errorf("a send to a deleted workspace: %q", code)
 	}
-	if code := answers(service, send("ag::v::echo::1", "v", "v")); code != "" || string(bystander.Message().GetPayload()) != "v" {
+	if code := sendCode(service, send("ag::v::echo::1", "v", "v")); code != "" || string(bystander.Message().GetPayload()) != "v" {
 		t.Errorf("another workspace: %q", code)
 	}
 	for _, g := range []*gatewaytest.Gateway{r.a, r.b} {
@@ -275,22 +272,22 @@ func deleteWorkspace(t *testing.T, r *realm) {
 		}
 	}
 	if _, _, err := r.a.Router.Workspaces().Create(ctx, "w", "test"); err == nil {
-		t.Error("the name did not rest")
+		t.Error("the name was reusable at once")
 	}
 
 	r.later.Add(int64(store.WorkspaceRest))
 	r.create(t, "w")
-	eventually(t, "the first gateway knows of the new era", func() bool {
+	eventually(t, "the first gateway knows of the new generation", func() bool {
 		era, exists := r.a.Router.Workspaces().Check("w")
 		return exists && era == 1
 	})
-	if code := answers(service, send("ag::w::echo::3", "new", "new")); code != "" {
+	if code := sendCode(service, send("ag::w::echo::3", "new", "new")); code != "" {
 		t.Errorf("a send to the new workspace: %q", code)
 	}
 	for _, g := range []*gatewaytest.Gateway{r.b, r.a} {
 		agent := r.agent(t, g, "w", map[bool]string{true: "3", false: "4"}[g == r.b])
 		if g == r.a {
-			if code := answers(service, send("ag::w::echo::4", "new", "new4")); code != "" {
+			if code := sendCode(service, send("ag::w::echo::4", "new", "new4")); code != "" {
 				t.Errorf("a send to the new workspace: %q", code)
 			}
 		}
@@ -298,8 +295,8 @@ func deleteWorkspace(t *testing.T, r *realm) {
 			t.Errorf("the new workspace gets %q", m.GetPayload())
 		}
 	}
-	// Who was a member by an earlier connect is none now.
-	if code := answers(r.agent(t, r.a, "w", "5"), send("us::u::1", "us", "us")); code != "ERR_PERMISSION_DENIED" {
+	// A membership from a connect before the deletion is gone.
+	if code := sendCode(r.agent(t, r.a, "w", "5"), send("us::u::1", "us", "us")); code != "ERR_PERMISSION_DENIED" {
 		t.Errorf("a member of the deleted workspace: %q", code)
 	}
 }
@@ -311,11 +308,11 @@ func check(t *testing.T, err error) {
 	}
 }
 
-// A message id of a deleted workspace once counted in its successor: the send was answered as a
-// duplicate, nothing was delivered, and the message was reported as acknowledged.
+// A message id of a deleted workspace must not count in its successor. The send would be taken for
+// a duplicate and never delivered.
 func TestRecreatedWorkspaceForgetsMessageIDs(t *testing.T) {
 	t.Parallel()
-	r := newRealm(t, "w")
+	r := newDeployment(t, "w")
 	const to = "ag::w::echo::1"
 	service := r.service(t, r.a)
 	stores := func(id string) {
@@ -341,6 +338,6 @@ func TestRecreatedWorkspaceForgetsMessageIDs(t *testing.T) {
 			t.Fatalf("got %q, want %q", got, want)
 		}
 	}
-	where(t, service, "reused", aetherv1.MessageStatus_STATE_DELIVERED)
-	where(t, service, "old", aetherv1.MessageStatus_STATE_EXPIRED)
+	awaitStatus(t, service, "reused", aetherv1.MessageStatus_STATE_DELIVERED)
+	awaitStatus(t, service, "old", aetherv1.MessageStatus_STATE_EXPIRED)
 }

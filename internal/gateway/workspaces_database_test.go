@@ -28,7 +28,7 @@ func onPostgres(t *testing.T) func(*gateway.Options, func() time.Time) {
 	t.Helper()
 	url := testservices.PostgresLike(t, migrateUp).URL()
 	return func(o *gateway.Options, now func() time.Time) {
-		s, err := postgres.Open(context.Background(), url, postgres.Options{Now: now, Timeout: patience})
+		s, err := postgres.Open(context.Background(), url, postgres.Options{Now: now, Timeout: waitLimit})
 		if err != nil {
 			t.Error(err)
 			return
@@ -38,9 +38,9 @@ func onPostgres(t *testing.T) func(*gateway.Options, func() time.Time) {
 	}
 }
 
-// A database that hangs or dies costs operators a retry and newcomers a
-// moment; who is connected goes on, and tasks with them. Nothing is half-done, and what was changed
-// behind a gateway's back is known when the database answers again.
+// While the database hangs or is down, operators and new clients get retryable errors, and
+// connected sessions and their tasks continue. No change is partial. A gateway learns of changes
+// that it missed when the database is back.
 func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -57,14 +57,14 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 		o.AutoCreate = false
 		o.Store, o.TaskGrace = own, shortGrace
 	})
-	r := &realm{a: g, b: g}
+	r := &deployment{a: g, b: g}
 	for _, name := range []string{"w", "v"} {
 		r.create(t, name)
 	}
 	service, agent, other := r.service(t, g), r.agent(t, g, "w", "1"), r.agent(t, g, "v", "1")
 	talks := func(text string) {
 		t.Helper()
-		if code := answers(service, send("ag::v::echo::1", text, text)); code != "" {
+		if code := sendCode(service, send("ag::v::echo::1", text, text)); code != "" {
 			t.Errorf("a send: %s", code)
 		}
 		if m := other.Message(); string(m.GetPayload()) != text {
@@ -73,7 +73,7 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 	}
 
 	graceEnds(t, g)
-	work := newLasting(t, g)
+	work := newOutageTask(t, g)
 
 	db.Stop()
 	talks("while it hangs")
@@ -94,12 +94,12 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 			t.Errorf("a user connects: %v", err)
 		}
 	})
-	calls.Go(func() { work.refused(t) })
+	calls.Go(func() { work.expectUnavailable(t) })
 	calls.Wait()
 	talks("still")
 	db.Cont()
 
-	// What failed was not done, or wholly: it can be repeated.
+	// Each failed call had no effect or its full effect, so it can be retried.
 	eventually(t, "the database answers", func() bool { return own.Ping(ctx) == nil })
 	if _, _, err := g.Router.Workspaces().Create(ctx, "x", "test"); err != nil {
 		t.Errorf("create again: %v", err)
@@ -107,9 +107,9 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 	talks("again")
 	db.Kill()
 	talks("while it is dead")
-	work.refused(t)
+	work.expectUnavailable(t)
 	db.Start()
-	work.goesOn(t)
+	work.expectRecovery(t)
 	eventually(t, "the operator deletes a workspace", func() bool {
 		deleted, err := operator.DeleteWorkspace(ctx, "w")
 		return err == nil && deleted

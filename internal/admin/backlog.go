@@ -18,8 +18,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// mailAddress parses an address that has a backlog.
-func mailAddress(text string) (address.Address, error) {
+// backlogAddress parses an address that has a backlog.
+func backlogAddress(text string) (address.Address, error) {
 	a, err := address.Parse(text)
 	if err != nil {
 		return a, status.Errorf(codes.InvalidArgument, "the address: %v", err)
@@ -35,7 +35,7 @@ func mailAddress(text string) (address.Address, error) {
 
 // PeekMail implements the service.
 func (s *Service) PeekMail(ctx context.Context, r *adminv1.PeekMailRequest) (*adminv1.PeekMailResponse, error) {
-	a, err := mailAddress(r.GetAddress())
+	a, err := backlogAddress(r.GetAddress())
 	if err != nil {
 		return nil, err
 	}
@@ -47,9 +47,9 @@ func (s *Service) PeekMail(ctx context.Context, r *adminv1.PeekMailRequest) (*ad
 	}
 	list, more, whole, err := s.o.Inspector.Peek(ctx, a, behind, pageSize(r.GetPageSize()))
 	if err != nil {
-		err = s.mailAway("read the backlog", err)
+		err = s.backlogError("read the backlog", err)
 	}
-	s.acted(ctx, audit.Operate, "mail peek", a.String(), err)
+	s.recordAction(ctx, audit.Operate, "mail peek", a.String(), err)
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func (s *Service) PeekMail(ctx context.Context, r *adminv1.PeekMailRequest) (*ad
 
 // SkipMail implements the service.
 func (s *Service) SkipMail(ctx context.Context, r *adminv1.SkipMailRequest) (*adminv1.SkipMailResponse, error) {
-	a, err := mailAddress(r.GetAddress())
+	a, err := backlogAddress(r.GetAddress())
 	if err != nil {
 		return nil, err
 	}
@@ -76,7 +76,7 @@ func (s *Service) SkipMail(ctx context.Context, r *adminv1.SkipMailRequest) (*ad
 		action = audit.MailPurge
 	}
 	response, detail, err := s.skip(ctx, a, r)
-	s.actedOn(ctx, audit.Operate, action, a.String(), detail, err)
+	s.recordActionDetail(ctx, audit.Operate, action, a.String(), detail, err)
 	return response, err
 }
 
@@ -93,7 +93,7 @@ func (s *Service) skip(ctx context.Context, a address.Address, r *adminv1.SkipMa
 		}
 		known, err := s.o.Inspector.Known(ctx, a)
 		if err != nil {
-			return nil, "", s.mailAway("read the backlog", err)
+			return nil, "", s.backlogError("read the backlog", err)
 		}
 		if _, connected := s.o.Leases.Holder(a.String()); !known && !connected {
 			return &adminv1.SkipMailResponse{UnknownAddress: true}, "", nil
@@ -103,7 +103,7 @@ func (s *Service) skip(ctx context.Context, a address.Address, r *adminv1.SkipMa
 	default:
 		return nil, "", status.Error(codes.InvalidArgument, "set one of count, to_position and all")
 	}
-	err = s.holding(ctx, a, func(lease presence.Lease) error {
+	err = s.withLease(ctx, a, func(lease presence.Lease) error {
 		var to *uint64
 		if !r.GetAll() {
 			to = &response.Position
@@ -128,14 +128,14 @@ func (s *Service) skip(ctx context.Context, a address.Address, r *adminv1.SkipMa
 		return err
 	})
 	if err != nil {
-		return nil, "", s.mailAway("move the position", err)
+		return nil, "", s.backlogError("move the position", err)
 	}
 	return response, detail, nil
 }
 
 // ReplayMail implements the service.
 func (s *Service) ReplayMail(ctx context.Context, r *adminv1.ReplayMailRequest) (*adminv1.ReplayMailResponse, error) {
-	a, err := mailAddress(r.GetAddress())
+	a, err := backlogAddress(r.GetAddress())
 	if err != nil {
 		return nil, err
 	}
@@ -144,7 +144,7 @@ func (s *Service) ReplayMail(ctx context.Context, r *adminv1.ReplayMailRequest) 
 	if err == nil {
 		detail = audit.ReplayedFrom(response.GetPosition())
 	}
-	s.actedOn(ctx, audit.Operate, audit.MailReplay, a.String(), detail, err)
+	s.recordActionDetail(ctx, audit.Operate, audit.MailReplay, a.String(), detail, err)
 	return response, err
 }
 
@@ -156,7 +156,7 @@ func (s *Service) replay(ctx context.Context, a address.Address, r *adminv1.Repl
 	case *adminv1.ReplayMailRequest_SinceMs:
 		position, ok, err := s.o.Inspector.PositionSince(ctx, a, time.UnixMilli(x.SinceMs))
 		if err != nil {
-			return nil, s.mailAway("read the log", err)
+			return nil, s.backlogError("read the log", err)
 		}
 		if !ok {
 			return nil, status.Errorf(codes.NotFound, "the log has no message to %s since that time", a)
@@ -165,9 +165,9 @@ func (s *Service) replay(ctx context.Context, a address.Address, r *adminv1.Repl
 	default:
 		return nil, status.Error(codes.InvalidArgument, "set one of from_position and since_ms")
 	}
-	err := s.holding(ctx, a, func(lease presence.Lease) error { return s.o.Inspector.Replay(ctx, a, lease, response.Position) })
+	err := s.withLease(ctx, a, func(lease presence.Lease) error { return s.o.Inspector.Replay(ctx, a, lease, response.Position) })
 	if err != nil {
-		return nil, s.mailAway("move the position", err)
+		return nil, s.backlogError("move the position", err)
 	}
 	return response, nil
 }
@@ -178,8 +178,9 @@ const (
 	releaseTimeout = 2 * time.Second
 )
 
-// holding calls f with the lease on an address. That keeps consumers out and fences earlier ones.
-func (s *Service) holding(ctx context.Context, a address.Address, f func(presence.Lease) error) error {
+// withLease calls f while it holds the lease on an address. The lease keeps consumers out and
+// fences earlier ones.
+func (s *Service) withLease(ctx context.Context, a address.Address, f func(presence.Lease) error) error {
 	ctx, cancel := context.WithTimeout(ctx, holdTimeout)
 	defer cancel()
 	lease, err := s.o.Leases.Acquire(ctx, uuid.NewString(), a.String())
@@ -199,8 +200,8 @@ func (s *Service) holding(ctx context.Context, a address.Address, f func(presenc
 	return f(lease)
 }
 
-// mailAway is the status of a call whose dependency failed, unless err already has a status.
-func (s *Service) mailAway(what string, err error) error {
+// backlogError is the status of a call whose dependency failed, unless err already has a status.
+func (s *Service) backlogError(what string, err error) error {
 	if _, ok := status.FromError(err); ok {
 		return err
 	}
@@ -212,5 +213,5 @@ func (s *Service) mailAway(what string, err error) error {
 	case errors.Is(err, store.ErrFenced):
 		return status.Error(codes.Aborted, "a session started during the operation; nothing was changed")
 	}
-	return s.storeAway(what, err)
+	return s.storeError(what, err)
 }

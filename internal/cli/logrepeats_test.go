@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-func TestQuiet(t *testing.T) {
+func TestRepeatFilter(t *testing.T) {
 	t.Parallel()
 	var out buffer
 	h := newLogger(&out, "info", "json").Handler()
@@ -37,11 +37,11 @@ func TestQuiet(t *testing.T) {
 		t.Errorf("logged:\n%s", text)
 	}
 
-	// What it remembers is bounded.
-	for n := range 3 * maxSaid {
+	// The number of remembered warnings is bounded.
+	for n := range 3 * maxRecentWarnings {
 		log(h, 0, slog.LevelWarn, fmt.Sprint(n))
 	}
-	if n := len(h.(*quiet).said.texts); n > maxSaid {
+	if n := len(h.(*repeatFilter).recent.texts); n > maxRecentWarnings {
 		t.Errorf("%d texts are remembered", n)
 	}
 }

@@ -13,23 +13,24 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 )
 
-// aloneRetry is how often a starting gateway checks whether its predecessor has stopped.
-const aloneRetry = 500 * time.Millisecond
+// lockRetry is how often a starting gateway checks whether its predecessor has stopped.
+const lockRetry = 500 * time.Millisecond
 
 // errReplaced stops a gateway that another one has replaced.
 var errReplaced = errors.New("another gateway started on the same database while this one was disconnected from it")
 
-// whyLost words the reason for which a gateway has lost its right to serve.
-func whyLost(reason error) error {
+// explainLoss returns the error to report when a gateway has lost its lock on the database.
+func explainLoss(reason error) error {
 	if errors.Is(reason, postgres.ErrNotAlone) {
 		return errReplaced
 	}
 	return reason
 }
 
-// serveOn takes the right to serve on the database. Without Redis, leases live in one process, so
-// only one gateway may serve. serveOn then waits for a predecessor that is stopping.
-func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bool) (*postgres.Right, error) {
+// lockDatabase takes the lock that lets a gateway serve on the database. Without Redis, leases live
+// in one process, so the lock is exclusive. lockDatabase then waits for a predecessor that is
+// stopping.
+func lockDatabase(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bool) (*postgres.Right, error) {
 	take, told := s.BeAlone, false
 	if shared {
 		take = s.BeAmong
@@ -38,7 +39,7 @@ func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bo
 		right, err := take(ctx)
 		switch {
 		case told && err != nil && ctx.Err() != nil:
-			// The timeout interrupted an attempt. The previous error says more.
+			// The timeout interrupted an attempt. The previous error is more informative.
 		case !errors.Is(err, postgres.ErrNotAlone):
 			return right, err
 		}
@@ -46,7 +47,7 @@ func serveOn(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bo
 			told = true
 			log.Warn("another gateway is using this database; waiting for it to stop")
 		}
-		pause := time.NewTimer(aloneRetry)
+		pause := time.NewTimer(lockRetry)
 		select {
 		case <-pause.C:
 		case <-ctx.Done():
@@ -71,7 +72,7 @@ func settlePlacement(ctx context.Context, cfg *config.Config, log *slog.Logger, 
 		return nil
 	}
 	if old := formerPlacement(cfg, stored); old != nil {
-		log.Warn("configuration: the stored messages have the placement that earlier releases read, which stays in use: " + describe(stored) +
+		log.Warn("configuration: the stored messages have the placement that earlier releases read, which stays in use: " + describePlacement(stored) +
 			"; write streams.partitions and streams.placement with those values")
 		cfg.Streams.Partitions, cfg.Streams.Placement = old.Streams.Partitions, old.Streams.Placement
 		return nil
@@ -88,11 +89,11 @@ func formerPlacement(cfg *config.Config, stored string) *config.Config {
 }
 
 func errPlacement(stored, own string) error {
-	return fmt.Errorf("the messages were stored with %s, not with %s: restore streams.partitions and streams.placement, which cannot change after the first start", describe(stored), describe(own))
+	return fmt.Errorf("the messages were stored with %s, not with %s: restore streams.partitions and streams.placement, which cannot change after the first start", describePlacement(stored), describePlacement(own))
 }
 
-// describe returns the readable beginning of a placement's fingerprint.
-func describe(fingerprint string) string {
+// describePlacement formats a placement's fingerprint for an error message.
+func describePlacement(fingerprint string) string {
 	var partitions, rules int
 	if _, err := fmt.Sscanf(fingerprint, "p%d-r%d-", &partitions, &rules); err != nil {
 		return "the placement " + fingerprint

@@ -12,7 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/limits"
 )
 
-// A token of a user says where that token lets them, whatever others say.
+// A user can switch only to workspaces that the session's own token covers, regardless of their
+// other tokens.
 func TestSwitchNeedsACoveringToken(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -23,8 +24,8 @@ func TestSwitchNeedsACoveringToken(t *testing.T) {
 	}
 }
 
-// A user that names no workspace and has several is in none until the first
-// switch; a client without the extension is told nothing of it.
+// A user with several workspaces who names none is in none until the first switch. A client without
+// the extension gets no confirmation of a switch.
 func TestUserWithoutAWorkspaceSwitches(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -32,7 +33,7 @@ func TestUserWithoutAWorkspaceSwitches(t *testing.T) {
 		Identity: &aetherv1.InitConnection_User{User: &aetherv1.UserIdentity{UserId: "u", WindowId: "1"}},
 	})
 	agent := gatewaytest.MustDial(t, g.Addr, g.AgentToken("v", "echo"), gatewaytest.AgentInit("v", "echo", "1"))
-	if code := answers(user, send("ag::v::echo::1", "none", "none")); code != "ERR_PERMISSION_DENIED" {
+	if code := sendCode(user, send("ag::v::echo::1", "none", "none")); code != "ERR_PERMISSION_DENIED" {
 		t.Errorf("in no workspace: %s", code)
 	}
 	switchTo(user, "v")
@@ -41,16 +42,16 @@ func TestUserWithoutAWorkspaceSwitches(t *testing.T) {
 	if err != nil || m.GetReceipt().GetRequestId() != "r" {
 		t.Fatalf("got %v, %v", m, err)
 	}
-	wants(t, agent, "x")
+	expectPayloads(t, agent, "x")
 	agent.Send(send("gu::v", "to all", "all"))
-	wants(t, user, "to all")
+	expectPayloads(t, user, "to all")
 	switchTo(user, "x")
 	if e := user.Error(); e.GetCode() != "ERR_PERMISSION_DENIED" {
 		t.Errorf("got %v", e)
 	}
 }
 
-// Where there is no room the user does not come in, and counts where they are.
+// A switch into a workspace at its session limit fails, and the user still counts in the old one.
 func TestSwitchIntoAFullWorkspaceFails(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Limits = limits.Options{WorkspaceSessions: 1} })
@@ -62,14 +63,14 @@ func TestSwitchIntoAFullWorkspaceFails(t *testing.T) {
 	if code := switched(t, there, "x", nil); code != "" {
 		t.Errorf("no limit: %q", code)
 	}
-	for _, ws := range []string{"v", "w"} { // there is room, and back
+	for _, ws := range []string{"v", "w"} { // to the freed place, and back
 		if code := switched(t, user, ws, nil); code != "" {
 			t.Errorf("%s: %q", ws, code)
 		}
 	}
 }
 
-// Changes beyond the rate are refused with a time, and change nothing.
+// Switches above the rate limit are rejected with a retry delay, and change nothing.
 func TestSwitchesAreRateLimited(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -90,9 +91,9 @@ func TestSwitchesAreRateLimited(t *testing.T) {
 		}
 	}
 	t.Logf("%d of %d refused", refused, n)
-	for deadline := time.Now().Add(patience); switched(t, user, "v", nil) != ""; {
+	for deadline := time.Now().Add(waitLimit); switched(t, user, "v", nil) != ""; {
 		if time.Now().After(deadline) {
-			t.Fatal("refused for ever")
+			t.Fatal("the switch stays throttled")
 		}
 	}
 }
