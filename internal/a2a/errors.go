@@ -53,7 +53,7 @@ func invalid(format string, args ...any) error {
 
 // failed returns the A2A error for an error of the front. An error that A2A does not define also
 // sets the HTTP status.
-func (x *exchange) failed(err error) error {
+func (x *agentRequest) failed(err error) error {
 	rejection := front.RejectionOf(err)
 	if code := rejection.Err.Code; !errors.Is(kinds[code], a2a.ErrInvalidParams) && code != wireerr.TurnEnded {
 		x.failure.Store(rejection)
@@ -62,7 +62,7 @@ func (x *exchange) failed(err error) error {
 }
 
 // taskFailed is failed for an operation on a task.
-func (x *exchange) taskFailed(id a2a.TaskID, err error) error {
+func (x *agentRequest) taskFailed(id a2a.TaskID, err error) error {
 	if wireerr.From(err).Code == wireerr.NotFound {
 		return noTask(id)
 	}

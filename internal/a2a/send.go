@@ -26,7 +26,7 @@ const maxMessageID = 256
 
 // SendMessage implements [a2asrv.RequestHandler]. A caller that hangs up cancels nothing.
 func (handler) SendMessage(ctx context.Context, r *a2a.SendMessageRequest) (a2a.SendMessageResult, error) {
-	x := exchangeOf(ctx)
+	x := requestOf(ctx)
 	call, err := x.send(ctx, r)
 	if err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func (handler) SendMessage(ctx context.Context, r *a2a.SendMessageRequest) (a2a.
 // SendStreamingMessage implements [a2asrv.RequestHandler].
 func (handler) SendStreamingMessage(ctx context.Context, r *a2a.SendMessageRequest) iter.Seq2[a2a.Event, error] {
 	return func(yield func(a2a.Event, error) bool) {
-		x := exchangeOf(ctx)
+		x := requestOf(ctx)
 		if before, err := x.send(ctx, r); err != nil {
 			yield(nil, err)
 		} else {
@@ -74,7 +74,7 @@ func discard(r *a2a.SendMessageRequest) a2a.SendMessageConfig {
 
 // send makes a call, or gives the message to the one that it names. It returns the call as it was
 // at that moment, so that a stream has all later output as updates.
-func (x *exchange) send(ctx context.Context, r *a2a.SendMessageRequest) (*front.Call, error) {
+func (x *agentRequest) send(ctx context.Context, r *a2a.SendMessageRequest) (*front.Call, error) {
 	if err := checkRequest(r); err != nil {
 		return nil, err
 	}
@@ -105,7 +105,7 @@ func (x *exchange) send(ctx context.Context, r *a2a.SendMessageRequest) (*front.
 	return x.reply(ctx, r.Message, in)
 }
 
-func (x *exchange) start(ctx context.Context, r *a2a.SendMessageRequest, in front.Input) (*front.Call, error) {
+func (x *agentRequest) start(ctx context.Context, r *a2a.SendMessageRequest, in front.Input) (*front.Call, error) {
 	metadata := map[string]string{transcript.MessageIDKey: r.Message.ID}
 	if len(r.Message.Metadata) > 0 && in.MediaType != transcript.RequestType {
 		encoded, err := json.Marshal(r.Message.Metadata)
@@ -135,7 +135,7 @@ func (x *exchange) start(ctx context.Context, r *a2a.SendMessageRequest, in fron
 	return queuedAgain(call, true), nil
 }
 
-func (x *exchange) reply(ctx context.Context, m *a2a.Message, in front.Input) (*front.Call, error) {
+func (x *agentRequest) reply(ctx context.Context, m *a2a.Message, in front.Input) (*front.Call, error) {
 	call, err := x.read(ctx, m.TaskID, x.caller.Read)
 	if err != nil {
 		return nil, err

@@ -58,8 +58,8 @@ func New(f *front.Front, logger *slog.Logger) *Server {
 	}
 }
 
-// exchange is one request to an agent's URL, and its response.
-type exchange struct {
+// agentRequest is one request to an agent's URL, and its response.
+type agentRequest struct {
 	http.ResponseWriter
 	caller *front.Caller
 	target address.Address
@@ -68,15 +68,15 @@ type exchange struct {
 	// snapshot is set while the task at the start of a stream is not written yet.
 	snapshot atomic.Bool
 	started  bool
-	// An HTTP+JSON error repeats its status, so the exchange replaces the library's body as well.
+	// An HTTP+JSON error repeats its status, so agentRequest replaces the library's body as well.
 	isREST, replaced bool
 }
 
-type exchangeKey struct{}
+type requestKey struct{}
 
-func exchangeOf(ctx context.Context) *exchange { return ctx.Value(exchangeKey{}).(*exchange) }
+func requestOf(ctx context.Context) *agentRequest { return ctx.Value(requestKey{}).(*agentRequest) }
 
-func (x *exchange) WriteHeader(status int) {
+func (x *agentRequest) WriteHeader(status int) {
 	if failure := x.failure.Load(); failure != nil && x.Header().Get("Content-Type") != "text/event-stream" {
 		status = failure.Status
 		front.SetRetryAfter(x.Header(), failure.Err.RetryAfter)
@@ -89,7 +89,7 @@ func (x *exchange) WriteHeader(status int) {
 	x.ResponseWriter.WriteHeader(status)
 }
 
-func (x *exchange) Write(p []byte) (int, error) {
+func (x *agentRequest) Write(p []byte) (int, error) {
 	if !x.started {
 		x.WriteHeader(http.StatusOK)
 	}
@@ -104,7 +104,7 @@ func (x *exchange) Write(p []byte) (int, error) {
 }
 
 // Flush implements [http.Flusher].
-func (x *exchange) Flush() { _ = http.NewResponseController(x.ResponseWriter).Flush() }
+func (x *agentRequest) Flush() { _ = http.NewResponseController(x.ResponseWriter).Flush() }
 
 // ServeHTTP implements [http.Handler].
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
@@ -131,8 +131,8 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request, target address
 			a2a.NewError(a2a.ErrUnsupportedContentType, fmt.Sprintf("the content type must be application/json, not %.64q", name)))
 		return
 	}
-	x := &exchange{ResponseWriter: w, caller: front.CallerOf(r.Context()), target: target, isREST: rest != ""}
-	r = r.WithContext(log.AttachLogger(context.WithValue(r.Context(), exchangeKey{}, x), quiet))
+	x := &agentRequest{ResponseWriter: w, caller: front.CallerOf(r.Context()), target: target, isREST: rest != ""}
+	r = r.WithContext(log.AttachLogger(context.WithValue(r.Context(), requestKey{}, x), quiet))
 	version := versionOf(r)
 	r.Header.Set(a2a.SvcParamVersion, string(version))
 	switch {

@@ -19,13 +19,13 @@ import (
 // The default and the largest number of tasks in a page, as A2A defines them.
 const defaultPage, maxPage = 50, 100
 
-// handler answers the requests of all bindings. Its state is the exchange in their context.
+// handler answers the requests of all bindings. Its state is the agentRequest in their context.
 type handler struct{}
 
 var _ a2asrv.RequestHandler = handler{}
 
-// read reads a call to the exchange's agent.
-func (x *exchange) read(ctx context.Context, id a2a.TaskID, read func(context.Context, string) (*front.Call, error)) (*front.Call, error) {
+// read reads a call to the request's agent.
+func (x *agentRequest) read(ctx context.Context, id a2a.TaskID, read func(context.Context, string) (*front.Call, error)) (*front.Call, error) {
 	call, err := read(ctx, string(id))
 	switch {
 	case err != nil:
@@ -48,7 +48,7 @@ func (handler) GetTask(ctx context.Context, r *a2a.GetTaskRequest) (*a2a.Task, e
 	if err := checkHistoryLength(r.HistoryLength); err != nil {
 		return nil, err
 	}
-	x := exchangeOf(ctx)
+	x := requestOf(ctx)
 	call, err := x.read(ctx, r.ID, x.caller.Read)
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func (handler) GetTask(ctx context.Context, r *a2a.GetTaskRequest) (*a2a.Task, e
 // SubscribeToTask implements [a2asrv.RequestHandler].
 func (handler) SubscribeToTask(ctx context.Context, r *a2a.SubscribeToTaskRequest) iter.Seq2[a2a.Event, error] {
 	return func(yield func(a2a.Event, error) bool) {
-		x := exchangeOf(ctx)
+		x := requestOf(ctx)
 		switch call, err := x.read(ctx, r.ID, x.caller.Read); {
 		case err != nil:
 			yield(nil, err)
@@ -73,7 +73,7 @@ func (handler) SubscribeToTask(ctx context.Context, r *a2a.SubscribeToTaskReques
 
 // CancelTask implements [a2asrv.RequestHandler]. Cancelling a cancelled task is no error.
 func (h handler) CancelTask(ctx context.Context, r *a2a.CancelTaskRequest) (*a2a.Task, error) {
-	x := exchangeOf(ctx)
+	x := requestOf(ctx)
 	call, err := x.read(ctx, r.ID, x.caller.Outline)
 	if err != nil {
 		return nil, err
@@ -106,7 +106,7 @@ func (handler) ListTasks(ctx context.Context, r *a2a.ListTasksRequest) (*a2a.Lis
 	if err := checkHistoryLength(r.HistoryLength); err != nil {
 		return nil, err
 	}
-	x, f := exchangeOf(ctx), filters[r.Status]
+	x, f := requestOf(ctx), filters[r.Status]
 	f.Target, f.ContextID, f.Limit, f.PageToken = x.target, r.ContextID, cmp.Or(r.PageSize, defaultPage), r.PageToken
 	f.Events = r.IncludeArtifacts || r.HistoryLength == nil || *r.HistoryLength > 0
 	if after := r.StatusTimestampAfter; after != nil && after.UnixMilli() > 1 {

@@ -84,7 +84,7 @@ func (v *view) task(historyLength *int) *a2a.Task {
 }
 
 // stream yields a call as a task, and then its later events until it ends or asks.
-func (x *exchange) stream(ctx context.Context, call *front.Call, historyLength *int, yield func(a2a.Event, error) bool) {
+func (x *agentRequest) stream(ctx context.Context, call *front.Call, historyLength *int, yield func(a2a.Event, error) bool) {
 	v := viewOf(call)
 	first := v.task(historyLength)
 	state := first.Status.State

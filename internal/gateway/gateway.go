@@ -160,7 +160,7 @@ type Gateway struct {
 	Presence  presence.Gateway
 	Peers     *rpc.Peers
 	Relay     *rpc.Relay
-	Proxy     *proxy.Relay
+	Proxy     *proxy.Service
 	Admin     *admin.Service
 	Census    *census.Census
 	Audit     *audit.Recorder

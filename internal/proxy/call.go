@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
-// call is an open call. The relay's lock guards the fields that change.
+// call is an open call. The proxy's lock guards the fields that change.
 type call struct {
 	caller   *Port
 	callerID string // the caller's request id
@@ -21,14 +21,14 @@ type call struct {
 	target, held *Port
 
 	began, active       time.Time
-	timeout, streamIdle time.Duration // 0: only the relay's idle timeout
+	timeout, streamIdle time.Duration // 0: only the proxy's idle timeout
 	maxBody, received   int64         // of the response; a maxBody of 0 means no limit
 
 	uploading, responded, ended bool
 }
 
 // begin registers a call that has no target yet. The lock is held.
-func (r *Relay) begin(p *Port, name string, req *aetherv1.ProxyHttpRequest) (*call, *httpcall.Error) {
+func (r *Service) begin(p *Port, name string, req *aetherv1.ProxyHttpRequest) (*call, *httpcall.Error) {
 	if other := p.calling[req.GetRequestId()]; other != nil {
 		// The caller cannot tell which of the two calls an error is for, so it ends both.
 		r.abandon(other, "the caller reused the request id")
@@ -69,7 +69,7 @@ func milliseconds(ms int64) time.Duration {
 }
 
 // connect gives a call its target, and queues the encoded request. The lock is held.
-func (r *Relay) connect(c *call, target *Port, request *[]byte) {
+func (r *Service) connect(c *call, target *Port, request *[]byte) {
 	if target.serving == nil {
 		target.serving = map[string]*call{}
 	}
@@ -87,7 +87,7 @@ func (r *Relay) connect(c *call, target *Port, request *[]byte) {
 }
 
 // finish removes a call and counts its outcome. The lock is held.
-func (r *Relay) finish(c *call, outcome *atomic.Uint64) {
+func (r *Service) finish(c *call, outcome *atomic.Uint64) {
 	c.ended = true
 	outcome.Add(1)
 	delete(r.calls, c)
@@ -104,14 +104,14 @@ func (r *Relay) finish(c *call, outcome *atomic.Uint64) {
 }
 
 // fail ends a call with an error to both sides. The lock is held.
-func (r *Relay) fail(c *call, err *httpcall.Error) {
+func (r *Service) fail(c *call, err *httpcall.Error) {
 	r.finish(c, &r.stats.Failed)
 	c.caller.pushError(c.callerID, err)
 	c.stopTarget(err)
 }
 
 // abandon ends a call whose caller expects nothing more. The lock is held.
-func (r *Relay) abandon(c *call, reason string) {
+func (r *Service) abandon(c *call, reason string) {
 	r.finish(c, &r.stats.Cancelled)
 	c.caller.drop(func(q queued) bool { return q.call == c })
 	c.stopTarget(httpcall.Errorf(httpcall.Unavailable, "%s", reason))
@@ -178,7 +178,7 @@ func (p *Port) Response(m *aetherv1.ProxyHttpResponse) {
 
 // toCaller queues a part of the response, unless err or the call's limit ends the call. The lock is
 // held.
-func (r *Relay) toCaller(c *call, q queued, bytes int, last bool, err *httpcall.Error) {
+func (r *Service) toCaller(c *call, q queued, bytes int, last bool, err *httpcall.Error) {
 	if c.received += int64(bytes); err == nil && c.maxBody > 0 && c.received > c.maxBody {
 		err = httpcall.Errorf(httpcall.TooLarge, "the response exceeds max_response_body_bytes (%d)", c.maxBody)
 	}
@@ -251,7 +251,7 @@ func (p *Port) Chunk(m *aetherv1.ProxyHttpBodyChunk, data mem.BufferSlice) {
 }
 
 // toTarget queues a chunk of the request, unless err ends the call. The lock is held.
-func (r *Relay) toTarget(c *call, q queued, last bool, err *httpcall.Error) {
+func (r *Service) toTarget(c *call, q queued, last bool, err *httpcall.Error) {
 	if !c.uploading {
 		err = httpcall.Errorf(httpcall.Invalid, "the request has no chunked body, or its last chunk was sent")
 	}
@@ -293,7 +293,7 @@ func (p *Port) Control(m *aetherv1.ProxyHttpControl) {
 }
 
 // creditFor grants credit for a chunk that a party without flow control is taking. The lock is held.
-func (r *Relay) creditFor(p *Port, q queued) {
+func (r *Service) creditFor(p *Port, q queued) {
 	if c := q.call; !c.ended {
 		c.active = r.o.Now()
 		r.grant(c, p == c.caller, uint32(q.data))
@@ -301,7 +301,7 @@ func (r *Relay) creditFor(p *Port, q queued) {
 }
 
 // grant queues credit for the other side of a call, if that has flow control. The lock is held.
-func (r *Relay) grant(c *call, fromCaller bool, credit uint32) {
+func (r *Service) grant(c *call, fromCaller bool, credit uint32) {
 	to, id := c.caller, c.callerID
 	if fromCaller {
 		to, id = c.target, c.wireID

@@ -32,7 +32,7 @@ var (
 
 // portTo returns the port for a new call to a gateway. Without a direct connection, it asks for one
 // and returns the port of the link. The lock is held.
-func (r *Relay) portTo(gateway string) *Port {
+func (r *Service) portTo(gateway string) *Port {
 	if p := r.direct[gateway]; p != nil && !p.closed {
 		return p
 	}
@@ -43,14 +43,14 @@ func (r *Relay) portTo(gateway string) *Port {
 }
 
 // Connections returns the number of gateways to which new calls take a direct connection.
-func (r *Relay) Connections() int {
+func (r *Service) Connections() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return len(r.direct)
 }
 
 // connected takes a direct connection over.
-func (r *Relay) connected(gateway string, c direct.Conn) {
+func (r *Service) connected(gateway string, c direct.Conn) {
 	ctx, cancel := context.WithCancelCause(r.ctx)
 	context.AfterFunc(ctx, func() { _ = c.Conn.Close() })
 	wake := newWaker()

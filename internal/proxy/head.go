@@ -19,7 +19,7 @@ const (
 	// maxBody bounds the body bytes of one frame. It leaves room for the head in the 4 MiB that
 	// gRPC clients accept.
 	maxBody = 3 << 20
-	// maxDepth is the number of nested calls at which the relay assumes a loop.
+	// maxDepth is the number of nested calls at which the proxy assumes a loop.
 	maxDepth = 8
 )
 
@@ -92,7 +92,7 @@ func invalidHeader(headers map[string]string) (string, bool) {
 	return "", false
 }
 
-// reserved reports whether the relay removes a caller's header. Some servers read an underscore as
+// reserved reports whether the proxy removes a caller's header. Some servers read an underscore as
 // a hyphen. Connection could make a target's proxy drop the identity headers.
 func reserved(name string) bool {
 	begins := func(prefix string) bool {

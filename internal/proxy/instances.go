@@ -49,7 +49,7 @@ type instanceList struct {
 
 // pickInstance selects an instance of a service that the caller may call, at random. It prefers
 // those of this gateway.
-func (r *Relay) pickInstance(ctx context.Context, q *request, wait bool) (address.Address, *httpcall.Error) {
+func (r *Service) pickInstance(ctx context.Context, q *request, wait bool) (address.Address, *httpcall.Error) {
 	query := instancesQuery{Service: q.service, Workspace: q.from.Workspace}
 	refusal := httpcall.Errorf(httpcall.Unavailable, "no instance of sv::%s is connected", q.service)
 	pick := func(list []instance) (address.Address, bool) {
@@ -85,7 +85,7 @@ func (r *Relay) pickInstance(ctx context.Context, q *request, wait bool) (addres
 	return address.Address{}, refusal
 }
 
-func (r *Relay) localInstances(q instancesQuery) []instance {
+func (r *Service) localInstances(q instancesQuery) []instance {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	ports := r.services[q.Service]
@@ -98,7 +98,7 @@ func (r *Relay) localInstances(q instancesQuery) []instance {
 
 // listInstances answers another gateway. If the list does not fit, it sends a random part, with the
 // open instances first.
-func (r *Relay) listInstances(_ context.Context, request []byte) []byte {
+func (r *Service) listInstances(_ context.Context, request []byte) []byte {
 	var q instancesQuery
 	if json.Unmarshal(request, &q) != nil {
 		return nil
@@ -136,7 +136,7 @@ func (l *instanceList) finished() bool {
 }
 
 // askPeers lists the instances of a service at the other gateways. Concurrent calls share one query.
-func (r *Relay) askPeers(ctx context.Context, q instancesQuery) []instance {
+func (r *Service) askPeers(ctx context.Context, q instancesQuery) []instance {
 	s := &r.remote
 	s.mu.Lock()
 	l, ok := s.lists.Get(q)

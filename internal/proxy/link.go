@@ -38,7 +38,7 @@ type link struct {
 	silent    atomic.Int32  // sweeps since the last packet
 	partial   []byte        // the start of a record; only onPacket uses it
 
-	mu       sync.Mutex // orders the packets; taken before the relay's lock
+	mu       sync.Mutex // orders the packets; taken before the proxy's lock
 	sent     uint64     // the position in our stream
 	reported uint64     // the last value of received that was sent
 	batch    Batch
@@ -76,7 +76,7 @@ func cost(data int) uint64 {
 }
 
 // linkTo returns the link to a gateway, and creates it if necessary. The lock is held.
-func (r *Relay) linkTo(gateway string) *link {
+func (r *Service) linkTo(gateway string) *link {
 	if l := r.links[gateway]; l != nil && !l.port.closed {
 		return l
 	}
@@ -88,7 +88,7 @@ func (r *Relay) linkTo(gateway string) *link {
 }
 
 // breakLink fails the calls of a link. The lock is held.
-func (r *Relay) breakLink(l *link, why string) {
+func (r *Service) breakLink(l *link, why string) {
 	if calls := len(l.port.calling) + len(l.port.serving); calls > 0 {
 		r.o.Logger.Warn("the link to a gateway broke; its HTTP calls failed", "gateway", l.gateway, "reason", why, "calls", calls)
 	}
@@ -140,7 +140,7 @@ func (l *link) fill(b []byte) []byte {
 }
 
 // onPacket handles a notice of another gateway. One goroutine calls it.
-func (r *Relay) onPacket(n presence.Notice) {
+func (r *Service) onPacket(n presence.Notice) {
 	h, data, ok := parsePacket(n.Payload)
 	if !ok {
 		return
@@ -161,7 +161,7 @@ func (r *Relay) onPacket(n presence.Notice) {
 
 // accept returns the current link to a packet's sender. fresh reports that the link is new, so that
 // the peer must learn its epoch. inOrder reports that the packet is the link's next one.
-func (r *Relay) accept(from string, h packet) (l *link, fresh, inOrder bool) {
+func (r *Service) accept(from string, h packet) (l *link, fresh, inOrder bool) {
 	r.mu.Lock()
 	defer r.unlock()
 	before := r.links[from]
@@ -212,7 +212,7 @@ func (l *link) consume(data []byte) bool {
 
 // checkLinks breaks the links to dead or silent gateways, and sends a heartbeat on the others. The
 // heartbeat shows the peer whether the last packets were lost.
-func (r *Relay) checkLinks() {
+func (r *Service) checkLinks() {
 	live, certain := r.o.Network.Instances()
 	r.mu.Lock()
 	defer r.unlock()

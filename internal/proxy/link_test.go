@@ -18,9 +18,9 @@ import (
 
 const testTarget = "ag::w::i::1"
 
-// receive hands a peer's byte stream to a new relay: in notices of a size, or for 0 on a connection.
+// receive hands a peer's byte stream to a new proxy: in notices of a size, or for 0 on a connection.
 // It returns the chunks' data
-// that the relay queues for the target, and whether the stream was well-formed.
+// that the proxy queues for the target, and whether the stream was well-formed.
 func receive(t *testing.T, stream []byte, size int) (body []byte, ok bool) {
 	network := local.New(nil)
 	peers := rpc.NewPeers(network, nil)

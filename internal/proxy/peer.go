@@ -8,12 +8,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
-// needsHeader carries the condition of [Relay.permit] to the target's gateway, which removes it. A
+// needsHeader carries the condition of [Service.permit] to the target's gateway, which removes it. A
 // caller cannot set it, because its name is reserved.
 const needsHeader = "x-aether-needs-workspace"
 
 // forward hands a stamped request to the gateway of its target.
-func (r *Relay) forward(c *call, m *aetherv1.ProxyHttpRequest, needs, gateway string) *httpcall.Error {
+func (r *Service) forward(c *call, m *aetherv1.ProxyHttpRequest, needs, gateway string) *httpcall.Error {
 	m.RequestId, m.Headers[needsHeader] = c.wireID, needs
 	buf := encodeRequest(m)
 	r.mu.Lock()

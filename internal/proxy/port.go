@@ -41,16 +41,16 @@ func (w waker) wake() {
 	}
 }
 
-// Port is one party's side of its calls. The relay's lock guards its state.
+// Port is one party's side of its calls. The proxy's lock guards its state.
 type Port struct {
-	r *Relay
+	r *Service
 	Party
 	peer    bool        // the party is another gateway
 	waiting atomic.Bool // the queue is not empty
 
 	closed  bool
 	calling map[string]*call // by the party's id
-	serving map[string]*call // by the relay's id
+	serving map[string]*call // by the proxy's id
 	queue   []queued
 	bytes   int
 }
@@ -78,7 +78,7 @@ func (q queued) free() {
 }
 
 // Attach returns the port of a session. The caller must close it.
-func (r *Relay) Attach(party Party) *Port {
+func (r *Service) Attach(party Party) *Port {
 	p := &Port{r: r, Party: party}
 	if !callable(party.Address) {
 		return p
@@ -178,8 +178,8 @@ func (p *Port) drop(match func(queued) bool) {
 	p.charge(-freed)
 }
 
-// enforceBounds ends calls until p and the whole relay are within their bounds. The lock is held.
-func (r *Relay) enforceBounds(p *Port) {
+// enforceBounds ends calls until p and the whole proxy are within their bounds. The lock is held.
+func (r *Service) enforceBounds(p *Port) {
 	limit := r.o.BufferBytes
 	if p.peer {
 		limit *= gatewayShare // it carries the calls of many sessions

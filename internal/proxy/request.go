@@ -23,7 +23,7 @@ type Caller struct {
 	Session string
 	// Account is charged one message per call; nil charges nothing.
 	Account *limits.Account
-	// MayGrow is [httpcall.Options.MayGrow] for [Relay.RoundTrip].
+	// MayGrow is [httpcall.Options.MayGrow] for [Service.RoundTrip].
 	MayGrow func(bytes int) bool
 }
 
@@ -137,7 +137,7 @@ func (q *request) parseTarget() *httpcall.Error {
 
 // route checks permission and hands the request to its target. Without wait it returns errLookup
 // instead of blocking.
-func (r *Relay) route(ctx context.Context, q *request, wait bool) *httpcall.Error {
+func (r *Service) route(ctx context.Context, q *request, wait bool) *httpcall.Error {
 	to := q.to
 	if q.service != "" {
 		var err *httpcall.Error
@@ -166,7 +166,7 @@ func (r *Relay) route(ctx context.Context, q *request, wait bool) *httpcall.Erro
 // permit decides whether p may call an address. If needs is not empty, p may call the service only
 // if that serves HTTP and its credential covers the workspace needs. Only the service's gateway knows
 // that.
-func (r *Relay) permit(p *acl.Principal, to address.Address) (needs string, err *httpcall.Error) {
+func (r *Service) permit(p *acl.Principal, to address.Address) (needs string, err *httpcall.Error) {
 	if to.Prefix() != address.PrefixService {
 		if d := acl.DecideWith(p, to, nil, r.o.Rules); !d.Allowed {
 			return "", httpcall.Errorf(httpcall.Denied, "%s", d.Message(p, to))
@@ -184,7 +184,7 @@ func (r *Relay) permit(p *acl.Principal, to address.Address) (needs string, err 
 	return "", errNeedsRule(to.String())
 }
 
-// errOffline is the refusal of a call whose target has not seen it. [Relay.RoundTrip] recognises it by
+// errOffline is the refusal of a call whose target has not seen it. [Service.RoundTrip] recognises it by
 // its text, also when it comes from another gateway.
 func errOffline(target string) *httpcall.Error {
 	return httpcall.Errorf(httpcall.Unavailable, "%s is not connected", target)
@@ -195,7 +195,7 @@ func errNeedsRule(target string) *httpcall.Error {
 }
 
 // authorize checks a request's grant. The result is nil if the caller acts for itself.
-func (r *Relay) authorize(ctx context.Context, q *request, to address.Address, wait bool) (*aetherv1.AuthorizationContext, *httpcall.Error) {
+func (r *Service) authorize(ctx context.Context, q *request, to address.Address, wait bool) (*aetherv1.AuthorizationContext, *httpcall.Error) {
 	a := q.frame.GetAuthorization()
 	authority, unknown, err := r.o.Grants.Authority(&q.from, q.session, a, to, q.workspace)
 	if unknown {
@@ -214,7 +214,7 @@ func (r *Relay) authorize(ctx context.Context, q *request, to address.Address, w
 }
 
 // deliver hands a stamped request to a session of this gateway.
-func (r *Relay) deliver(c *call, m *aetherv1.ProxyHttpRequest, needs string) *httpcall.Error {
+func (r *Service) deliver(c *call, m *aetherv1.ProxyHttpRequest, needs string) *httpcall.Error {
 	m.RequestId = c.wireID
 	buf := encodeRequest(m)
 	r.mu.Lock()
@@ -239,7 +239,7 @@ func (r *Relay) deliver(c *call, m *aetherv1.ProxyHttpRequest, needs string) *ht
 }
 
 // routed ends a call if its routing failed.
-func (r *Relay) routed(q *request, err *httpcall.Error) {
+func (r *Service) routed(q *request, err *httpcall.Error) {
 	if err != nil {
 		r.reject(q.call, err)
 		r.record(q.from.Name(), q.frame.GetTargetTopic(), err)
@@ -247,7 +247,7 @@ func (r *Relay) routed(q *request, err *httpcall.Error) {
 }
 
 // reject ends a call that no target has seen.
-func (r *Relay) reject(c *call, err *httpcall.Error) {
+func (r *Service) reject(c *call, err *httpcall.Error) {
 	r.mu.Lock()
 	defer r.unlock()
 	if !c.ended {
@@ -257,7 +257,7 @@ func (r *Relay) reject(c *call, err *httpcall.Error) {
 }
 
 // record audits a refusal, unless the target's absence caused it.
-func (r *Relay) record(caller, target string, err *httpcall.Error) {
+func (r *Service) record(caller, target string, err *httpcall.Error) {
 	var code wireerr.Code
 	switch {
 	case err.RetryAfter > 0:

@@ -15,10 +15,10 @@ import (
 
 // RoundTrip makes a call for a caller without a session, with the same checks, limits and audit as
 // for a session. It has the duties of an [http.RoundTripper], and streams both bodies. It sends all
-// headers of req that the relay does not reserve, including credentials. The errors of the relay and
+// headers of req that the proxy does not reserve, including credentials. The errors of the proxy and
 // of the target are an [*httpcall.Error]. The end of the request's context, or closing the response's
 // body, cancels the call.
-func (r *Relay) RoundTrip(from Caller, target string, req *http.Request) (*http.Response, error) {
+func (r *Service) RoundTrip(from Caller, target string, req *http.Request) (*http.Response, error) {
 	wake := newWaker()
 	port := r.Attach(Party{Flow: true, Wake: wake.wake})
 	endpoint := httpcall.New(httpcall.Options{Send: port.sender(from), MayGrow: from.MayGrow})
@@ -72,8 +72,8 @@ func (p *Port) Handle(from Caller, frame *aetherv1.UpstreamMessage) bool {
 	return true
 }
 
-// pump passes a port's frames to an endpoint until ctx or the relay ends.
-func (r *Relay) pump(ctx context.Context, port *Port, wake <-chan struct{}, endpoint *httpcall.Endpoint) {
+// pump passes a port's frames to an endpoint until ctx or the proxy ends.
+func (r *Service) pump(ctx context.Context, port *Port, wake <-chan struct{}, endpoint *httpcall.Endpoint) {
 	defer port.Close()
 	var batch Batch
 	for {

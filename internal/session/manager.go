@@ -69,7 +69,7 @@ type Options struct {
 	Router   *router.Router
 	Presence presence.Gateway // to be started with the manager as its handler
 	Verifier *auth.Verifier
-	Proxy    *proxy.Relay
+	Proxy    *proxy.Service
 	// Failures slows addresses whose credentials fail; nil slows none.
 	Failures *auth.Failures
 	// Revocations says which credentials count no more. Nil: none are revoked.

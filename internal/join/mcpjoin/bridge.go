@@ -64,7 +64,7 @@ func (b *bridge) intercept(next sdk.MethodHandler) sdk.MethodHandler {
 		if !ok {
 			return nil, errors.New("the request did not come over HTTP")
 		}
-		x := &exchange{bridge: b, ctx: ctx, http: r, mcp: req}
+		x := &bridgedRequest{bridge: b, ctx: ctx, http: r, mcp: req}
 		switch s := b.session; params := req.GetParams().(type) {
 		case *sdk.CallToolParamsRaw:
 			call := &sdk.CallToolParams{Meta: params.Meta, Name: params.Name}
@@ -91,8 +91,8 @@ func (b *bridge) intercept(next sdk.MethodHandler) sdk.MethodHandler {
 	}
 }
 
-// exchange is one request that is passed on.
-type exchange struct {
+// bridgedRequest is one request that is passed on.
+type bridgedRequest struct {
 	*bridge
 	ctx  context.Context // the library's, which ties notifications to the response
 	http *http.Request
@@ -106,7 +106,7 @@ func forward[P, R any, PP interface {
 }, PR interface {
 	*R
 	sdk.Result
-}](x *exchange, send func(context.Context, PP) (PR, error), params PP) (sdk.Result, error) {
+}](x *bridgedRequest, send func(context.Context, PP) (PR, error), params PP) (sdk.Result, error) {
 	if params == nil {
 		params = new(P)
 	}

@@ -1,6 +1,6 @@
 // Package proxy relays HTTP calls between sessions, on one gateway or two.
 //
-// The relay checks permission, stamps the caller's identity, exchanges the request ids and bounds
+// The proxy checks permission, stamps the caller's identity, exchanges the request ids and bounds
 // what it buffers. It speaks no HTTP, opens no connection to a server, and never stores or retries a
 // frame. Each side of a call is a [Port]: a session, a caller inside the gateway, or a link or a
 // direct connection to another gateway.
@@ -27,7 +27,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Limits bound the relay. A zero field selects its default.
+// Limits bound the proxy. A zero field selects its default.
 type Limits struct {
 	// MaxCalls bounds the open calls of one caller; default 256. A target takes targetShare times
 	// as many. Further calls are refused.
@@ -55,13 +55,13 @@ type Grants interface {
 	Look(ctx context.Context) error
 }
 
-// Network is the part of presence that the relay uses.
+// Network is the part of presence that the proxy uses.
 type Network interface {
 	presence.Directory
 	presence.Notices
 }
 
-// Options configure a [Relay]. Network, Peers, Rules and Grants are required.
+// Options configure a [Service]. Network, Peers, Rules and Grants are required.
 type Options struct {
 	Limits
 	Network Network
@@ -76,15 +76,15 @@ type Options struct {
 	Now func() time.Time
 }
 
-// Stats are the relay's counters. A call between two gateways counts on both.
+// Stats are the proxy's counters. A call between two gateways counts on both.
 type Stats struct {
 	// Completed counts the calls with a complete response, Cancelled those that the caller abandoned,
 	// and Failed the others, including the refused ones.
 	Completed, Cancelled, Failed atomic.Uint64
 }
 
-// Relay holds the HTTP calls of a gateway. It is safe for concurrent use, and must be closed.
-type Relay struct {
+// Service holds the HTTP calls of a gateway. It is safe for concurrent use, and must be closed.
+type Service struct {
 	o        Options
 	stats    Stats
 	idPrefix string
@@ -109,14 +109,14 @@ type Relay struct {
 	due       []func()           // wake-ups, for unlock
 }
 
-// New starts a relay over a network that may not have started yet.
-func New(o Options) *Relay {
+// New starts a proxy over a network that may not have started yet.
+func New(o Options) *Service {
 	o.MaxCalls, o.BufferBytes, o.IdleTimeout = cmp.Or(o.MaxCalls, 256), cmp.Or(o.BufferBytes, 32<<20), cmp.Or(o.IdleTimeout, 5*time.Minute)
 	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	r := &Relay{
+	r := &Service{
 		o: o, idPrefix: "_aether/wire/" + rand.Text()[:13] + "-",
 		calls: map[*call]struct{}{}, open: map[string]int{}, targets: map[string]*Port{},
 		services: map[string][]*Port{}, links: map[string]*link{}, direct: map[string]*Port{}, loaded: map[*Port]struct{}{},
@@ -133,17 +133,17 @@ func New(o Options) *Relay {
 }
 
 // Stats returns the counters.
-func (r *Relay) Stats() *Stats { return &r.stats }
+func (r *Service) Stats() *Stats { return &r.stats }
 
 // Load returns the number of open calls, and the bytes that are queued for them.
-func (r *Relay) Load() (calls, bytes int) {
+func (r *Service) Load() (calls, bytes int) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return len(r.calls), r.buffered
 }
 
 // unlock releases the lock, and then wakes the writers of the ports that have new frames.
-func (r *Relay) unlock() {
+func (r *Service) unlock() {
 	due := r.due
 	r.due = nil
 	r.mu.Unlock()
@@ -152,7 +152,7 @@ func (r *Relay) unlock() {
 	}
 }
 
-func (r *Relay) watch() {
+func (r *Service) watch() {
 	tick := time.NewTicker(sweepInterval)
 	defer tick.Stop()
 	for {
@@ -166,7 +166,7 @@ func (r *Relay) watch() {
 	}
 }
 
-func (r *Relay) expireCalls() {
+func (r *Service) expireCalls() {
 	now := r.o.Now()
 	r.mu.Lock()
 	defer r.unlock()
@@ -187,7 +187,7 @@ func errShutdown() *httpcall.Error {
 }
 
 // Close fails all calls and refuses new ones. The network must still be open.
-func (r *Relay) Close() {
+func (r *Service) Close() {
 	r.mu.Lock()
 	r.closed = true
 	for c := range r.calls {

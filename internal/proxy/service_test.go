@@ -49,7 +49,7 @@ func (noGrants) Authority(*acl.Principal, string, *aetherv1.AuthorizationContext
 	return nil, false, nil
 }
 
-func (n *node) start(t *testing.T) *Relay {
+func (n *node) start(t *testing.T) *Service {
 	peers := rpc.NewPeers(n, nil)
 	r := New(Options{Network: n, Peers: peers, Grants: noGrants{}})
 	t.Cleanup(func() {
@@ -61,7 +61,7 @@ func (n *node) start(t *testing.T) *Relay {
 }
 
 // serveEcho attaches a target that returns each request's body.
-func serveEcho(t *testing.T, r *Relay, a address.Address) {
+func serveEcho(t *testing.T, r *Service, a address.Address) {
 	wake := newWaker()
 	port := r.Attach(Party{Address: a, Flow: true, Serves: true, Wake: wake.wake})
 	go r.pump(t.Context(), port, wake, httpcall.New(httpcall.Options{
@@ -75,7 +75,7 @@ func TestCancelledCallsDoNotDisturbOthers(t *testing.T) {
 	t.Parallel()
 	near, far := &node{id: "near"}, &node{id: "far"}
 	near.other, far.other = far, near
-	relays := []*Relay{near.start(t), far.start(t)}
+	relays := []*Service{near.start(t), far.start(t)}
 	a, _ := address.Parse(testTarget)
 	serveEcho(t, relays[1], a)
 	from := Caller{Principal: &acl.Principal{Kind: acl.Agent, Address: a, Workspace: "w"}}
