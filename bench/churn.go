@@ -72,7 +72,8 @@ func (ch *churn) run(ctx context.Context, system string, round int) (o outcome, 
 			return o, err
 		}
 	}
-	if o.Before, err = ch.footprint(ctx, system); err != nil {
+	o.Before, err = ch.footprint(ctx, system)
+	if err != nil {
 		return o, err
 	}
 	begin, repeated := time.Now(), ch.repeated.Load()
@@ -86,7 +87,8 @@ func (ch *churn) run(ctx context.Context, system string, round int) (o outcome, 
 
 // footprint measures when the process has come to rest.
 func (ch *churn) footprint(ctx context.Context, system string) (f footprint, err error) {
-	if f.Memory, err = settledMemory(ctx, ch.site.gateways[system].pid); err != nil {
+	f.Memory, err = settledMemory(ctx, ch.site.gateways[system].pid)
+	if err != nil {
 		return f, err
 	}
 	text, ok := ch.site.scrape(ctx, system)

@@ -39,7 +39,8 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 		d.sdk, err = d.startJetStream(ctx, system == nameJetStreamSync)
 		return d, err
 	case nameRabbitMQ:
-		if d.services, err = startDurableServices(s.broker); err != nil {
+		d.services, err = startDurableServices(s.broker)
+		if err != nil {
 			return nil, err
 		}
 	}

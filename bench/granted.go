@@ -63,7 +63,8 @@ func (g *granted) run(ctx context.Context, system string, _ int) (outcome, error
 		return outcome{}, err
 	}
 	var o outcome
-	if o.Granted, err = receipted(ctx, sender, reader.Address(), client.WithGrant(id)); err != nil {
+	o.Granted, err = receipted(ctx, sender, reader.Address(), client.WithGrant(id))
+	if err != nil {
 		return o, err
 	}
 	o.Ungranted, err = receipted(ctx, sender, reader.Address())

@@ -88,7 +88,8 @@ func (h *httpStage) open(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if h.caller, err = client.Connect(ctx, client.Options{Addr: first, Token: s.token, Identity: httpTarget("http-caller")}); err != nil {
+	h.caller, err = client.Connect(ctx, client.Options{Addr: first, Token: s.token, Identity: httpTarget("http-caller")})
+	if err != nil {
 		return err
 	}
 	h.proxy, h.transports = "http://"+next, map[string]http.RoundTripper{nameReverseProxy: new(http.Transport)}
@@ -119,7 +120,8 @@ func (h *httpStage) close() (err error) {
 }
 
 func (h *httpStage) run(ctx context.Context, system string, _ int) (o outcome, err error) {
-	if o.RoundTrips, err = h.repeat(ctx, system, smallResponse); err != nil {
+	o.RoundTrips, err = h.repeat(ctx, system, smallResponse)
+	if err != nil {
 		return o, err
 	}
 	downloads, err := h.repeat(ctx, system, largeResponse)

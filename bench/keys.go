@@ -41,7 +41,8 @@ func openKeys(ctx context.Context, s *site, systems []string) (*keys, error) {
 	k := &keys{site: s, none: map[string][]time.Duration{}}
 	for _, system := range systems {
 		var err error
-		if k.none[system], err = k.come(ctx, system, 0); err != nil {
+		k.none[system], err = k.come(ctx, system, 0)
+		if err != nil {
 			return nil, err
 		}
 		if err = k.fill(ctx, system); err != nil {

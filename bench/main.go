@@ -85,7 +85,8 @@ func parseFlags(args []string) (options, error) {
 		}
 	}
 	var err error
-	if o.systems, err = list(*systems, systemNames...); err != nil {
+	o.systems, err = list(*systems, systemNames...)
+	if err != nil {
 		return o, err
 	}
 	o.cells, err = list(*cells, append([]string{versusJetStream}, every...)...)
@@ -187,7 +188,8 @@ func bench(ctx context.Context, o options) (err error) {
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
 	if slices.ContainsFunc(cells, cell.needsNATS) {
-		if r.Facts.Versions["nats-server"], err = natsVersion(); err != nil {
+		r.Facts.Versions["nats-server"], err = natsVersion()
+		if err != nil {
 			return err
 		}
 	}
@@ -199,7 +201,8 @@ func bench(ctx context.Context, o options) (err error) {
 	}
 	if o.everything() && len(o.cells) == 0 {
 		var failure error
-		if r.Structures, failure = structures(ctx, benchFor(o), o.rounds); failure != nil {
+		r.Structures, failure = structures(ctx, benchFor(o), o.rounds)
+		if failure != nil {
 			r.Failed = append(r.Failed, failure.Error())
 		}
 	}

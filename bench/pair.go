@@ -80,13 +80,16 @@ func newPair(ctx context.Context, from, to target, i int, l load, run uint64, fa
 		p.receipt = make([]time.Duration, 0, n)
 	}
 	receiver := fmt.Sprintf("receiver-%d", i)
-	if p.template, err = newTemplate(address(receiver), l.Payload, run, l.IDs); err != nil {
+	p.template, err = newTemplate(address(receiver), l.Payload, run, l.IDs)
+	if err != nil {
 		return nil, err
 	}
-	if p.in, err = to.dial(ctx, receiver, l.Unacked); err != nil {
+	p.in, err = to.dial(ctx, receiver, l.Unacked)
+	if err != nil {
 		return nil, err
 	}
-	if p.out, err = from.dial(ctx, fmt.Sprintf("sender-%d", i), l.Unacked); err != nil {
+	p.out, err = from.dial(ctx, fmt.Sprintf("sender-%d", i), l.Unacked)
+	if err != nil {
 		p.in.cut()
 		return nil, err
 	}

@@ -95,7 +95,8 @@ func (p *peer) open(ctx context.Context, t target, name string, unacked int) (er
 	if len(n.list) != 1 || n.list[0].kind != noticeAck {
 		return errors.New("the first frame is not a ConnectionAck")
 	}
-	if p.batch = n.list[0].batch; p.batch != t.batch {
+	p.batch = n.list[0].batch
+	if p.batch != t.batch {
 		return errors.New("the server does not support batches")
 	}
 	return nil

@@ -176,7 +176,8 @@ func plan(o options) []cell {
 				systems = append(systems, name)
 			}
 		}
-		if c.Systems = systems; len(systems) > 0 {
+		c.Systems = systems
+		if len(systems) > 0 {
 			chosen = append(chosen, c)
 		}
 	}

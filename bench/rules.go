@@ -42,13 +42,16 @@ type rules struct {
 func openRules() (*rules, error) {
 	r := &rules{}
 	var err error
-	if r.few, err = ruleSet(fewRules); err != nil {
+	r.few, err = ruleSet(fewRules)
+	if err != nil {
 		return nil, err
 	}
-	if r.many, err = ruleSet(manyRules); err != nil {
+	r.many, err = ruleSet(manyRules)
+	if err != nil {
 		return nil, err
 	}
-	if r.who, err = policy.PrincipalOf("ag::own::impl::0"); err != nil {
+	r.who, err = policy.PrincipalOf("ag::own::impl::0")
+	if err != nil {
 		return nil, err
 	}
 	// What rules of both sets allow, what they deny, and what none is about.

@@ -86,10 +86,12 @@ func openSite(ctx context.Context, o options) (_ *site, err error) {
 	if err := os.Setenv("TMPDIR", dir); err != nil {
 		return nil, err
 	}
-	if s.token, s.key, err = mint(s.dir); err != nil {
+	s.token, s.key, err = mint(s.dir)
+	if err != nil {
 		return nil, err
 	}
-	if s.self, err = os.Executable(); err != nil {
+	s.self, err = os.Executable()
+	if err != nil {
 		return nil, err
 	}
 	s.binary, err = s.build(ctx)
@@ -101,7 +103,8 @@ func (s *site) prepare(ctx context.Context, c cell) (err error) {
 	if c.Isolated || s.services != nil {
 		return nil
 	}
-	if s.services, err = startServices(s.broker); err != nil {
+	s.services, err = startServices(s.broker)
+	if err != nil {
 		return err
 	}
 	s.systems[nameRaw] = &raw{url: s.services.streams.URL(), cpu: []process{{"broker", s.services.broker.PID}, clients}}

@@ -172,7 +172,8 @@ func (w *wave) work(a *client.Assignment) {
 		Handler: func(context.Context, *client.Message) error {
 			w.mu.Lock()
 			defer w.mu.Unlock()
-			if w.read[a.Identity]++; len(w.read) == startedAgents && w.read[a.Identity] == 1 {
+			w.read[a.Identity]++
+			if len(w.read) == startedAgents && w.read[a.Identity] == 1 {
 				close(w.done)
 			}
 			select {

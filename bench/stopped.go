@@ -102,7 +102,8 @@ func (c *audience) take(l *listener, n *notice, counts bool) error {
 		if l.stops.Load() {
 			<-l.stopped
 		}
-		if l.got++; l.got < n.load.number {
+		l.got++
+		if l.got < n.load.number {
 			l.lost.Store(true)
 		}
 		return nil

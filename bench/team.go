@@ -172,7 +172,8 @@ func (t *team) stream(from *member, window int, next func(i int) *member) (sent 
 			}
 		}
 		s.payload = t.payloadFor(to, s.payload)
-		if s.wait, err = from.agent.sendAsync(t.ctx, to.name, s.payload); err != nil {
+		s.wait, err = from.agent.sendAsync(t.ctx, to.name, s.payload)
+		if err != nil {
 			return sent, err
 		}
 		sent++

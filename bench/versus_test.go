@@ -23,7 +23,8 @@ func testSite(t *testing.T) *site {
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	s := newSite(dir, options{})
 	s.binary = binary
-	if s.token, s.key, err = mint(s.dir); err != nil {
+	s.token, s.key, err = mint(s.dir)
+	if err != nil {
 		t.Fatal(err)
 	}
 	return s

@@ -26,7 +26,8 @@ func (c *Client) SaveCheckpoint(ctx context.Context, key string, data []byte, tt
 	op := &aetherv1.CheckpointOperation{Op: aetherv1.CheckpointOperation_OP_TYPE_SAVE, Key: key, Data: data, Ttl: -1}
 	if ttl != DefaultTTL {
 		var e *Error
-		if op.Ttl, e = seconds(ttl); e != nil {
+		op.Ttl, e = seconds(ttl)
+		if e != nil {
 			return e
 		}
 	}

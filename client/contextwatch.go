@@ -27,7 +27,8 @@ func (q *sendQueue) watch(ctx context.Context, o *outgoing) {
 
 // unwatch ends a watch with its last send.
 func (q *sendQueue) unwatch(w *contextWatch) {
-	if w.sends--; w.sends > 0 {
+	w.sends--
+	if w.sends > 0 {
 		return
 	}
 	w.stop()

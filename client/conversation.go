@@ -128,7 +128,8 @@ func newCallRecord(entry *aetherv1.ConversationEntry) CallRecord {
 			if n > 0 && r.Messages[n-1].Role == RoleAgent && !r.Messages[n-1].Question {
 				m, r.Messages = r.Messages[n-1], r.Messages[:n-1]
 			}
-			if m.Text += e.Text; e.Kind != EventText || e.Name != "" {
+			m.Text += e.Text
+			if e.Kind != EventText || e.Name != "" {
 				m.Parts = append(m.Parts, e)
 			}
 		}

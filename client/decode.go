@@ -172,7 +172,8 @@ func delimited(number uint64) uint64 { return number<<3 | uint64(protowire.Bytes
 // next reads a field. It reports false unless that is a valid varint or length-delimited one.
 func (f *field) next() bool {
 	var n int
-	if f.tag, n = protowire.ConsumeVarint(f.rest); n < 0 {
+	f.tag, n = protowire.ConsumeVarint(f.rest)
+	if n < 0 {
 		return false
 	}
 	value := f.rest[n:]

@@ -75,7 +75,8 @@ func seconds(ttl time.Duration) (int64, *Error) {
 
 func (k *Keys) do(ctx context.Context, op *aetherv1.KVOperation, ttl time.Duration) (*aetherv1.KVResponse, error) {
 	var e *Error
-	if op.Ttl, e = seconds(ttl); e != nil {
+	op.Ttl, e = seconds(ttl)
+	if e != nil {
 		return nil, e
 	}
 	op.Scope, op.Workspace, op.UserId = aetherv1.KVOperation_Scope(k.space.Scope), k.space.Workspace, k.space.User

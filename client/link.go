@@ -88,7 +88,8 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 	watch := context.AfterFunc(ctx, func() { l.cancel(context.Cause(ctx)) })
 	defer watch()
 	var err error
-	if l.stream, err = aetherv1.NewAetherGatewayClient(l.conn).Connect(l.ctx); err != nil {
+	l.stream, err = aetherv1.NewAetherGatewayClient(l.conn).Connect(l.ctx)
+	if err != nil {
 		e := l.failure(err)
 		if e.Code == CodeUnavailable { // no gateway can have said so yet
 			e.Code = CodeConnection

@@ -168,7 +168,8 @@ func (n *notices) drain() {
 func (n *notices) take() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.taken = n.queue; n.missed > 0 {
+	n.taken = n.queue
+	if n.missed > 0 {
 		n.taken = slices.Insert(n.taken, 0, Notice(Missed{Count: n.missed}))
 	}
 	n.queue, n.missed = nil, 0

@@ -288,7 +288,8 @@ func (q *sendQueue) next(l *link) *outgoing {
 		m.RequestId = "" // a Post needs the receipt only to outlast throttling
 	}
 	o.inFlight = true
-	if o.writes++; o.writes == 1 {
+	o.writes++
+	if o.writes == 1 {
 		o.firstWrite = time.Now()
 	}
 	return o

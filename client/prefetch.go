@@ -143,7 +143,8 @@ func (r *receiver) jobSettled(m *Message) {
 // the oldest is overdue. It returns the time until the next check; 0 is none.
 func (r *receiver) checkUnstarted(now time.Time) time.Duration {
 	p := &r.prefetch
-	if p.timed = p.queued > 0; !p.timed {
+	p.timed = p.queued > 0
+	if !p.timed {
 		p.shrunkAt = time.Time{}
 		return 0
 	}

@@ -155,7 +155,8 @@ func TestFailFastAsksForNoOrder(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		for _, global := range []bool{false, true} {
 			o, opts := g.options(), []SendOption{WithFailFast()}
-			if o.FailFast = global; global {
+			o.FailFast = global
+			if global {
 				opts = nil
 			}
 			c, p := g.connect(o, g.welcomeFlow)

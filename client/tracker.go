@@ -91,7 +91,8 @@ func (tr *taskTracker) end(id string, outcome outcomeOfTask) {
 		}
 	}
 	if _, known := tr.ended[id]; !known {
-		if tr.endedOrder = append(tr.endedOrder, id); len(tr.endedOrder) > maxEnded {
+		tr.endedOrder = append(tr.endedOrder, id)
+		if len(tr.endedOrder) > maxEnded {
 			delete(tr.ended, tr.endedOrder[0])
 			tr.endedOrder = tr.endedOrder[1:]
 		}
@@ -157,7 +158,8 @@ func (tr *taskTracker) ending(id string) (attempt int32, done func(ended bool)) 
 	return t.attempt, func(ended bool) {
 		tr.mu.Lock()
 		defer tr.mu.Unlock()
-		if t.ending--; ended && tr.held[id] == t {
+		t.ending--
+		if ended && tr.held[id] == t {
 			delete(tr.held, id)
 		}
 	}

@@ -45,7 +45,8 @@ func Jitter() {
 	if second := uint32(nanotime() >> 30); s.second != second {
 		s.second, s.hits = second, 0
 	}
-	if s.hits++; s.hits > jitterHits {
+	s.hits++
+	if s.hits > jitterHits {
 		return
 	}
 	if draw := cheaprandn(jitterOdds + jitterSlope*s.hits); draw > 9 || draw >= jitterRate() || isSystemGoroutine(gp, false) {

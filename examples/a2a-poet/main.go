@@ -28,7 +28,8 @@ func (poet) Execute(_ context.Context, x *a2asrv.ExecutorContext) iter.Seq2[a2a.
 		poem := "You asked about " + x.Message.Parts[0].Text() + ".\nThe lights went out, the line went dead,\nand still you get each word I said.\n"
 		for i, word := range strings.SplitAfter(poem, " ") {
 			update := a2a.NewArtifactUpdateEvent(x, "poem", a2a.NewTextPart(word))
-			if update.Append = i > 0; !yield(update, nil) {
+			update.Append = i > 0
+			if !yield(update, nil) {
 				return
 			}
 			time.Sleep(50 * time.Millisecond)

@@ -87,10 +87,12 @@ func (x *agentRequest) send(ctx context.Context, r *a2a.SendMessageRequest) (*fr
 		return nil, err
 	}
 	in := front.Input{Name: r.Message.ID, Interject: true}
-	if in.Question, err = takeQuestion(r); err != nil {
+	in.Question, err = takeQuestion(r)
+	if err != nil {
 		return nil, err
 	}
-	if in.MediaType, in.Data, err = transcript.EncodeRequest(r, joined); err != nil {
+	in.MediaType, in.Data, err = transcript.EncodeRequest(r, joined)
+	if err != nil {
 		return nil, invalid("the message cannot be stored: %v", err)
 	}
 	// Some clients reuse a message id, so only the same content counts as a retry.

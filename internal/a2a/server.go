@@ -82,7 +82,8 @@ func (x *agentRequest) WriteHeader(status int) {
 		front.SetRetryAfter(x.Header(), failure.Err.RetryAfter)
 		x.replaced = x.isREST
 	}
-	if x.started = true; x.replaced {
+	x.started = true
+	if x.replaced {
 		writeError(x.ResponseWriter, false, status, errorOf(x.failure.Load().Err))
 		return
 	}

@@ -84,7 +84,8 @@ func (s *Service) CreateKey(ctx context.Context, r *adminv1.CreateKeyRequest) (*
 		Kind: k.GetKind(), Workspaces: k.GetWorkspaces(), Impl: k.GetImplementation(), Spec: k.GetSpecifier(), User: k.GetUser(),
 		Subject: k.GetSubject(), Roles: k.GetRoles(),
 	}}
-	if n.ExpiresAt, err = instant("expires_at", k.GetExpiresAt()); err != nil {
+	n.ExpiresAt, err = instant("expires_at", k.GetExpiresAt())
+	if err != nil {
 		return nil, err
 	}
 	text, made, err := c.CreateKey(ctx, n)
@@ -239,11 +240,13 @@ func (s *Service) Revoke(ctx context.Context, r *adminv1.RevokeRequest) (*adminv
 		return nil, status.Error(codes.InvalidArgument, "the value is a token; pass its id or fingerprint instead")
 	}
 	x := store.Revocation{What: what, ID: r.GetId(), Reason: r.GetReason(), By: operatorOf(ctx).Name}
-	if x.Until, err = instant("until", r.GetUntil()); err != nil {
+	x.Until, err = instant("until", r.GetUntil())
+	if err != nil {
 		return nil, err
 	}
 	if what == store.RevokedIdentity {
-		if x.ID, err = revokedIdentity(x.ID); err != nil {
+		x.ID, err = revokedIdentity(x.ID)
+		if err != nil {
 			return nil, err
 		}
 	}

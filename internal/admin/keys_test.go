@@ -49,7 +49,8 @@ func TestKeyPagesSkipNoKey(t *testing.T) {
 		for _, k := range page.GetKeys() {
 			got = append(got, k.GetKeyId())
 		}
-		if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+		r.PageToken = page.GetNextPageToken()
+		if r.PageToken == "" {
 			break
 		}
 		if len(got) == 2 {

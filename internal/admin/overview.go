@@ -132,7 +132,8 @@ func (s *Service) OpenConsole(ctx context.Context, r *adminv1.OpenConsoleRequest
 	case len(operator) > maxConsoleCredential || len(user) > maxConsoleCredential:
 		err = status.Errorf(codes.InvalidArgument, "a credential has more than %d bytes", maxConsoleCredential)
 	default:
-		if answer.Code, answer.ExpiresAt, err = s.o.Console.Keep(operator, user); err != nil {
+		answer.Code, answer.ExpiresAt, err = s.o.Console.Keep(operator, user)
+		if err != nil {
 			err = status.Error(codes.ResourceExhausted, err.Error())
 		}
 	}

@@ -71,7 +71,8 @@ func (s *Service) ListBacklogs(ctx context.Context, r *adminv1.ListBacklogsReque
 	if r.GetPrefix() == "" {
 		page.TotalAddresses, page.TotalMessages = ranking.Total.Queues, ranking.Total.Items
 	}
-	if matching, page.NextPageToken, err = pageOf(matching, compare, r.GetPageToken(), r.GetPageSize()); err != nil {
+	matching, page.NextPageToken, err = pageOf(matching, compare, r.GetPageToken(), r.GetPageSize())
+	if err != nil {
 		return nil, err
 	}
 	for _, b := range matching {
@@ -98,7 +99,8 @@ func (s *Service) ListTaskQueues(ctx context.Context, r *adminv1.ListTaskQueuesR
 		}
 	}
 	compare := func(a, b *store.TaskQueue) int { return census.LongestFirst(*a, *b) }
-	if matching, page.NextPageToken, err = pageOf(matching, compare, r.GetPageToken(), r.GetPageSize()); err != nil {
+	matching, page.NextPageToken, err = pageOf(matching, compare, r.GetPageToken(), r.GetPageSize())
+	if err != nil {
 		return nil, err
 	}
 	for _, q := range matching {

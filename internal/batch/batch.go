@@ -94,7 +94,8 @@ func (q *Queue[T]) gather() {
 	if time.Since(q.flushed) > forgetAfter {
 		q.sizes = [2]int{}
 	}
-	if q.want = min(q.Gather, max(q.sizes[0], q.sizes[1])); len(q.waiting) == 0 || len(q.waiting) >= q.want {
+	q.want = min(q.Gather, max(q.sizes[0], q.sizes[1]))
+	if len(q.waiting) == 0 || len(q.waiting) >= q.want {
 		return
 	}
 	full, timeout := make(chan struct{}), time.NewTimer(min(q.took, maxPatience))

@@ -114,7 +114,8 @@ func (c *Claim) add(n int64) {
 	n = max(n, -c.bytes)
 	c.bytes += n
 	b.total += n
-	if b.held[c.caller] += n; b.held[c.caller] == 0 {
+	b.held[c.caller] += n
+	if b.held[c.caller] == 0 {
 		delete(b.held, c.caller)
 	}
 }

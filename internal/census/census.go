@@ -144,10 +144,12 @@ func (c *Census) Totals(ctx context.Context) (t Totals) {
 	var all sync.WaitGroup
 	all.Go(func() {
 		var r *Ranking
-		if r, t.Backlog.At, t.Backlog.Err = c.Backlogs(ctx); t.Backlog.Err != nil {
+		r, t.Backlog.At, t.Backlog.Err = c.Backlogs(ctx)
+		if t.Backlog.Err != nil {
 			return
 		}
-		if t.Backlog.Err = r.uncounted; t.Backlog.Err == nil {
+		t.Backlog.Err = r.uncounted
+		if t.Backlog.Err == nil {
 			t.Backlog.Items, t.Backlog.Queues, t.Backlog.OldestMS = r.Total.Items, r.Total.Queues, r.Total.OldestMS
 		}
 	})

@@ -80,7 +80,8 @@ func (r *reused[T]) run(ctx context.Context) {
 	defer cancel()
 	next := &result[T]{at: time.Now()}
 	next.value, next.err = r.count(ctx)
-	if next.due = time.Now().Add(minReuse); next.err == nil {
+	next.due = time.Now().Add(minReuse)
+	if next.err == nil {
 		next.due = time.Now().Add(max(minReuse, reuseFactor*time.Since(next.at)))
 	}
 	r.mu.Lock()

@@ -54,7 +54,8 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 	as := clientFlags{Addr: f.Addr, Timeout: f.Timeout, keyFlags: keyFlags{DataDir: f.DataDir}}
 	t := &target{name: p.name(), keyFrom: as.source(p)}
 	var err error
-	if t.addr, t.from, err = as.address(p); err != nil {
+	t.addr, t.from, err = as.address(p)
+	if err != nil {
 		return nil, err
 	}
 	timeout, err := as.timeoutOr(cmp.Or(p.defaultTimeout, reachTimeout))

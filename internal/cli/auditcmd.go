@@ -26,7 +26,8 @@ func (c *auditListCmd) Run(p *program) error {
 		return usagef("--limit must be at least 1")
 	}
 	var err error
-	if request.SinceMs, err = sinceFlag(c.Since); err != nil {
+	request.SinceMs, err = sinceFlag(c.Since)
+	if err != nil {
 		return err
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {

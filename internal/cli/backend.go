@@ -131,7 +131,8 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 			return nil, err
 		}
 		o.ID = b.boot.String()
-		if b.presence, err = redis.New(o); err != nil {
+		b.presence, err = redis.New(o)
+		if err != nil {
 			return nil, fmt.Errorf("redis.url: %w", err)
 		}
 	}

@@ -43,17 +43,20 @@ type principal struct {
 func (f *clientFlags) connect(ctx context.Context, p *program, near string, o client.Options) (*client.Client, *target, error) {
 	t := &target{name: p.name(), keyFrom: f.source(p)}
 	var err error
-	if t.addr, t.from, err = f.address(p); err != nil {
+	t.addr, t.from, err = f.address(p)
+	if err != nil {
 		return nil, nil, err
 	}
 	addrs := strings.Split(t.addr, ",")
 	o.Addr, o.Others = addrs[0], addrs[1:]
-	if o.Token, t.token, err = p.givenToken(f.Token, f.TokenFile); err != nil {
+	o.Token, t.token, err = p.givenToken(f.Token, f.TokenFile)
+	if err != nil {
 		return nil, nil, err
 	}
 	t.apiKey = strings.HasPrefix(o.Token, auth.APIKeyPrefix)
 	var own bool
-	if o.TLS, own, err = f.transport(p); err != nil {
+	o.TLS, own, err = f.transport(p)
+	if err != nil {
 		return nil, nil, err
 	}
 	if own && o.Token == "" {
@@ -64,7 +67,8 @@ func (f *clientFlags) connect(ctx context.Context, p *program, near string, o cl
 		return nil, nil, err
 	}
 	if o.Token == "" && !own {
-		if o.Token, err = f.mint(p, who.claims); err != nil {
+		o.Token, err = f.mint(p, who.claims)
+		if err != nil {
 			return nil, nil, err
 		}
 		if f.renew {

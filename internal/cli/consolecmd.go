@@ -39,7 +39,8 @@ func (c *consoleCmd) Run(p *program) error {
 		c.User = demoUser
 	}
 	if c.User != "" {
-		if request.UserCredential, err = c.userCredential(p); err != nil {
+		request.UserCredential, err = c.userCredential(p)
+		if err != nil {
 			return err
 		}
 	} else if len(c.Workspace) > 0 {

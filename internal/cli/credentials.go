@@ -36,7 +36,8 @@ func openCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, fi
 	var sources auth.Sources
 	if len(files) > 0 {
 		var err error
-		if c.files, err = auth.OpenKeys(log, files...); err != nil {
+		c.files, err = auth.OpenKeys(log, files...)
+		if err != nil {
 			return nil, err
 		}
 		sources = append(sources, c.files)

@@ -63,7 +63,8 @@ func deadPositions(ctx context.Context, o *operator, request *adminv1.ListDeadLe
 		for _, d := range page.GetDeadLetters() {
 			positions = append(positions, d.GetPosition())
 		}
-		if request.PageToken = page.GetNextPageToken(); request.PageToken == "" {
+		request.PageToken = page.GetNextPageToken()
+		if request.PageToken == "" {
 			return positions, nil
 		}
 	}

@@ -92,7 +92,8 @@ func (c *doctorCmd) Run(p *program) error {
 	reports := make([]report, len(checks))
 	var running sync.WaitGroup
 	for i, check := range checks {
-		if reports[i].subject = check.subject; check.wanted {
+		reports[i].subject = check.subject
+		if check.wanted {
 			running.Go(func() { check.run(&reports[i]) })
 		}
 	}

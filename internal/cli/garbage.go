@@ -68,7 +68,8 @@ func collected(last collection) {
 		h.rate = float64(now.allocated-last.allocated) / max(now.at.Sub(last.at), time.Millisecond).Seconds()
 	}
 	// Each change stops the world, so the value moves in steps.
-	if now.percent = now.percentOf(h) / 5 * 5; now.percent != last.percent {
+	now.percent = now.percentOf(h) / 5 * 5
+	if now.percent != last.percent {
 		debug.SetGCPercent(now.percent)
 	}
 	// Without this, the garbage of a burst would stay until the runtime's collection after two minutes.

@@ -38,7 +38,8 @@ func (c *implRegisterCmd) Validate() error {
 func (c *implRegisterCmd) Run(p *program) (err error) {
 	put := &adminv1.PutCardRequest{Workspace: c.Workspace, Implementation: c.Impl}
 	if c.Card != "" {
-		if put.Card, err = readCard(c.Card); err != nil {
+		put.Card, err = readCard(c.Card)
+		if err != nil {
 			return err
 		}
 	}

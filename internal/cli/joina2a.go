@@ -21,11 +21,13 @@ type joinA2AFlags struct {
 func (f *joinA2AFlags) protocolAt(url string) (joinProtocol, error) {
 	connector := &a2ajoin.Connector{Public: f.PublicCard}
 	var err error
-	if connector.Timeout, err = config.ParseDuration(f.A2ATimeout); err != nil || connector.Timeout <= 0 {
+	connector.Timeout, err = config.ParseDuration(f.A2ATimeout)
+	if err != nil || connector.Timeout <= 0 {
 		return joinProtocol{}, usagef("--a2a-timeout: %q is not a positive duration", f.A2ATimeout)
 	}
 	if f.A2ATokenFile != "" {
-		if connector.Token, err = input.ReadValue(f.A2ATokenFile, 64<<10); err != nil {
+		connector.Token, err = input.ReadValue(f.A2ATokenFile, 64<<10)
+		if err != nil {
 			return joinProtocol{}, fmt.Errorf("--a2a-token-file: %w", err)
 		}
 	}

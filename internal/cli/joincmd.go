@@ -134,24 +134,28 @@ func (c *joinCmd) server(p *program, protocol joinProtocol, launched bool) (join
 	o := join.ServerOptions{Command: c.Command, Idle: defaultIdle, Output: p.stderr, Logger: newLogger(p.stderr, "info", "text")}
 	var err error
 	if _, stdio := protocol.connector.(join.StdioConnector); !stdio {
-		if o.URL, err = join.ParseURL(protocol.url); err != nil {
+		o.URL, err = join.ParseURL(protocol.url)
+		if err != nil {
 			return o, usagef("%s: %v", protocol.flag, err)
 		}
 	} else if len(c.Command) == 0 {
 		return o, usagef("%s needs a command after --", protocol.flag)
 	}
 	if c.Idle != "" {
-		if o.Idle, err = config.ParseDuration(c.Idle); err != nil || o.Idle < 0 {
+		o.Idle, err = config.ParseDuration(c.Idle)
+		if err != nil || o.Idle < 0 {
 			return o, usagef("--idle: %q is not a duration, such as 5m", c.Idle)
 		}
 		if len(c.Command) == 0 && !launched {
 			return o, usagef("--idle needs a command after --")
 		}
 	}
-	if o.StartTimeout, err = config.ParseDuration(c.StartTimeout); err != nil || o.StartTimeout <= 0 {
+	o.StartTimeout, err = config.ParseDuration(c.StartTimeout)
+	if err != nil || o.StartTimeout <= 0 {
 		return o, usagef("--start-timeout: %q is not a positive duration", c.StartTimeout)
 	}
-	if o.ResponseTimeout, err = config.ParseDuration(c.ResponseTimeout); err != nil || o.ResponseTimeout < 0 {
+	o.ResponseTimeout, err = config.ParseDuration(c.ResponseTimeout)
+	if err != nil || o.ResponseTimeout < 0 {
 		return o, usagef("--response-timeout: %q is not a duration, such as 45s", c.ResponseTimeout)
 	}
 	o.Probe = c.HTTP == "" // a tool call or an A2A message can be silent until its result

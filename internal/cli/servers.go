@@ -62,7 +62,8 @@ func serverTLS(section string, files config.ClientTLS) (*tls.Config, error) {
 	c := &tls.Config{MinVersion: tls.VersionTLS12}
 	if files.CAFile != "" {
 		var err error
-		if c.RootCAs, err = input.ReadCertPool(files.CAFile); err != nil {
+		c.RootCAs, err = input.ReadCertPool(files.CAFile)
+		if err != nil {
 			return nil, fmt.Errorf("%s.ca_file: %w", section, err)
 		}
 	}

@@ -82,7 +82,8 @@ func (h *taskHistory) status(e *adminv1.StoredEvent) {
 		h.attempts = append(h.attempts, taskAttempt{Attempt: e.GetAttempt()})
 	}
 	a := &h.attempts[len(h.attempts)-1]
-	if a.Status, a.Reason, a.ChangedMS = e.GetName(), reason, e.GetAtMs(); a.Status == "running" && a.StartedMS == 0 {
+	a.Status, a.Reason, a.ChangedMS = e.GetName(), reason, e.GetAtMs()
+	if a.Status == "running" && a.StartedMS == 0 {
 		a.StartedMS = e.GetAtMs()
 	}
 }

@@ -34,7 +34,8 @@ func (f *tlsFlags) transport(p *program) (config *tls.Config, own bool, err erro
 	}
 	config = &tls.Config{MinVersion: tls.VersionTLS12}
 	if ca != "" {
-		if config.RootCAs, err = input.ReadCertPool(ca); err != nil {
+		config.RootCAs, err = input.ReadCertPool(ca)
+		if err != nil {
 			return nil, false, fmt.Errorf("--ca: %w", err)
 		}
 	}

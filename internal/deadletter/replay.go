@@ -68,7 +68,8 @@ func (l *Log) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id string
 		Workspace: m.GetWorkspace(), Subject: m.GetSubject(),
 	}
 	if m.GetOnBehalfSubject() != nil {
-		if e.OnBehalf, err = proto.Marshal(m.GetOnBehalfSubject()); err != nil {
+		e.OnBehalf, err = proto.Marshal(m.GetOnBehalfSubject())
+		if err != nil {
 			return false, err
 		}
 	}

@@ -246,7 +246,8 @@ func (f *Forwarder) openReaders(ctx context.Context, lease presence.Lease) ([]*r
 			continue
 		}
 		var err error
-		if r.opened, err = f.o.Router.Log(ctx, partition); err != nil { // first: it may lower the positions
+		r.opened, err = f.o.Router.Log(ctx, partition)
+		if err != nil { // first: it may lower the positions
 			return nil, err
 		}
 		readers = append(readers, r)

@@ -22,19 +22,23 @@ func path(t *testing.T, name, from, filter, to string) topology.Route {
 	t.Helper()
 	r := topology.Route{Name: name}
 	var why string
-	if r.From, why = topology.ParseSource(from); why != "" {
+	r.From, why = topology.ParseSource(from)
+	if why != "" {
 		t.Fatal(why)
 	}
 	var err error
 	if filter != "" {
-		if r.Filter, err = subject.Compile(subject.Strict, filter); err != nil {
+		r.Filter, err = subject.Compile(subject.Strict, filter)
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	if r.To, err = address.Parse(to); err != nil {
+	r.To, err = address.Parse(to)
+	if err != nil {
 		t.Fatal(err)
 	}
-	if r.Principal, err = address.Service("router", "main"); err != nil {
+	r.Principal, err = address.Service("router", "main")
+	if err != nil {
 		t.Fatal(err)
 	}
 	return r

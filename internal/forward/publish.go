@@ -52,7 +52,8 @@ func (b *batch) settle(id uint64, err *wireerr.Error) {
 		return
 	}
 	b.known[i], b.errs[i] = true, err
-	if b.pending--; b.pending == 0 {
+	b.pending--
+	if b.pending == 0 {
 		close(b.settled)
 	}
 }

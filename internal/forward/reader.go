@@ -169,7 +169,8 @@ func (r *reader) dequeue() (list []match, upTo int64) {
 			r.bytes -= len(list[i].view.Raw())
 		}
 	}
-	if r.queue = r.queue[n:]; len(r.queue) > 0 {
+	r.queue = r.queue[n:]
+	if len(r.queue) > 0 {
 		upTo = r.queue[0].position - 1
 	} else {
 		r.queue, r.bytes = nil, 0

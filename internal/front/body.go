@@ -81,7 +81,8 @@ func (w *writer) limit(d time.Duration, final bool) {
 		return
 	}
 	var deadline time.Time
-	if w.ended = final; d > 0 {
+	w.ended = final
+	if d > 0 {
 		deadline = time.Now().Add(d)
 	}
 	_ = w.control.SetWriteDeadline(deadline)

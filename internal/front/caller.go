@@ -159,10 +159,12 @@ func (c *Caller) bind(ctx context.Context, shown auth.Shown) (err error) {
 	id := c.credential.Identity(c.workspace)
 	// An operator may have added the user to a workspace that the credential does not name.
 	added := id.Kind == acl.User && c.s.Router.Members().Added(id.UserID, c.workspace)
-	if c.Identity = id.String(); added {
+	c.Identity = id.String()
+	if added {
 		id.Workspace = ""
 	}
-	if c.Principal, err = c.credential.Bind(id); added {
+	c.Principal, err = c.credential.Bind(id)
+	if added {
 		c.Principal.Workspace = c.workspace
 	}
 	if err != nil {

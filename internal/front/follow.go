@@ -136,7 +136,8 @@ func (c *Caller) followOnce(ctx context.Context, r *aetherv1.SubscribeTaskEvents
 // yieldBatch advances r past a batch, and reports whether further ones are wanted.
 func yieldBatch(b *aetherv1.TaskEventBatch, r *aetherv1.SubscribeTaskEvents, yield func(Update, error) bool) bool {
 	for _, e := range b.GetEvents() {
-		if r.AfterSeq = e.GetSeq(); e.GetSeq() != b.GetStatus().GetSeq() && !yield(Update{Event: e}, nil) {
+		r.AfterSeq = e.GetSeq()
+		if e.GetSeq() != b.GetStatus().GetSeq() && !yield(Update{Event: e}, nil) {
 			return false
 		}
 	}

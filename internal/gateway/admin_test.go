@@ -88,7 +88,8 @@ func TestListSessions(t *testing.T) {
 						t.Errorf("not described: %v", s)
 					}
 				}
-				if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+				r.PageToken = page.GetNextPageToken()
+				if r.PageToken == "" {
 					break
 				}
 			}
@@ -251,7 +252,8 @@ func TestAudited(t *testing.T) {
 					t.Errorf("a payload is recorded: %v", x)
 				}
 			}
-			if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+			r.PageToken = page.GetNextPageToken()
+			if r.PageToken == "" {
 				break
 			}
 		}

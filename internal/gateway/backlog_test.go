@@ -46,7 +46,8 @@ func (m *mailbox) peek(from, to int) (all []*adminv1.StoredMessage) {
 			m.t.Fatalf("%v, %v", page, err)
 		}
 		all = append(all, page.GetMessages()...)
-		if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+		r.PageToken = page.GetNextPageToken()
+		if r.PageToken == "" {
 			break
 		}
 	}

@@ -40,7 +40,8 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 				t.Fatal(err)
 			}
 			all = append(all, page.GetDeadLetters()...)
-			if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+			r.PageToken = page.GetNextPageToken()
+			if r.PageToken == "" {
 				break
 			}
 		}

@@ -9,7 +9,8 @@ import (
 // accept task tokens yet: only a session notices the end of their task.
 func (g *Gateway) startCards(o Options) {
 	g.Cards = &card.Registry{Store: o.Store, AllowPublic: o.PublicCards, Logger: o.Logger}
-	if g.front = o.Front; g.front == nil {
+	g.front = o.Front
+	if g.front == nil {
 		return
 	}
 	g.Cards.BaseURL = g.front.PublicURL()

@@ -80,7 +80,8 @@ func TestKeysOfAgents(t *testing.T) {
 	// Pipelined, with rejected requests in between.
 	for i := range 30 {
 		op := kvPut("k", fmt.Sprint(i))
-		if op.RequestId = fmt.Sprint(i); i%3 == 1 {
+		op.RequestId = fmt.Sprint(i)
+		if i%3 == 1 {
 			op.Ttl = -1
 		}
 		a.Up(kvFrame(op))

@@ -110,7 +110,8 @@ func notReady(t *testing.T, away *postgres.Store) {
 		t.Fatal(err)
 	}
 	var o gateway.Options
-	if o.Verifier, err = auth.NewVerifier(auth.Options{Keys: keys}); err != nil {
+	o.Verifier, err = auth.NewVerifier(auth.Options{Keys: keys})
+	if err != nil {
 		t.Fatal(err)
 	}
 	gatewaytest.Shared(t)(&o)

@@ -58,7 +58,8 @@ func TestRulesByOperators(t *testing.T) {
 		for _, x := range page.GetRules() {
 			listed = append(listed, x.GetId())
 		}
-		if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+		r.PageToken = page.GetNextPageToken()
+		if r.PageToken == "" {
 			break
 		}
 	}

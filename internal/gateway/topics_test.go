@@ -35,7 +35,8 @@ func TestTopics(t *testing.T) {
 				}
 				all[x.GetTopic()] = x
 			}
-			if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+			r.PageToken = page.GetNextPageToken()
+			if r.PageToken == "" {
 				return all
 			}
 		}

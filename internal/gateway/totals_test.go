@@ -83,7 +83,8 @@ func (w *totalsFixture) backlogs(prefix, order string) string {
 		for _, b := range page.GetBacklogs() {
 			rows = append(rows, fmt.Sprintf("%s %d/%d", b.GetAddress(), b.GetMessages(), b.GetRetrying()))
 		}
-		if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+		r.PageToken = page.GetNextPageToken()
+		if r.PageToken == "" {
 			return strings.Join(rows, ", ")
 		}
 	}
@@ -175,7 +176,8 @@ func TestDeadLettersNewestFirst(t *testing.T) {
 			for _, d := range page.GetDeadLetters() {
 				payloads += string(d.GetMessage().GetPayload())
 			}
-			if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+			r.PageToken = page.GetNextPageToken()
+			if r.PageToken == "" {
 				return payloads
 			}
 		}

@@ -46,7 +46,8 @@ func TestWorkspacesByOperators(t *testing.T) {
 			t.Fatalf("%v, %v", page, err)
 		}
 		names = append(names, page.GetWorkspaces()[0].GetName())
-		if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+		r.PageToken = page.GetNextPageToken()
+		if r.PageToken == "" {
 			break
 		}
 	}
@@ -88,7 +89,8 @@ func TestWorkspacesByOperators(t *testing.T) {
 		for _, m := range page.GetMembers() {
 			members[m.GetUser()] = fmt.Sprint(m.GetRuling(), " ", m.GetMember())
 		}
-		if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+		r.PageToken = page.GetNextPageToken()
+		if r.PageToken == "" {
 			break
 		}
 	}

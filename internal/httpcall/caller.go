@@ -73,7 +73,8 @@ func (e *Endpoint) requestHead(target string, authorization *aetherv1.Authorizat
 		return nil, e.o.Wrap(Errorf(Invalid, "the target, the method, the URL and the grant must be valid UTF-8"))
 	}
 	var size int
-	if head.Headers, _, size = flatten(req.Header); size+len(texts) > MaxHead {
+	head.Headers, _, size = flatten(req.Header)
+	if size+len(texts) > MaxHead {
 		return nil, e.o.Wrap(Errorf(TooLarge, "the URL and the headers have %d bytes; the limit is %d", size+len(texts), MaxHead))
 	}
 	head.ProxyChainDepth, _ = req.Context().Value(depthKey{}).(uint32)

@@ -46,7 +46,8 @@ func TestAChunkInPartsIsTheSameFrame(t *testing.T) {
 	if got == nil {
 		t.Fatal("the frame was not split")
 	}
-	if got.Data = rest.Materialize(); !proto.Equal(got, want) {
+	got.Data = rest.Materialize()
+	if !proto.Equal(got, want) {
 		t.Error("the split chunk differs")
 	}
 	if got, _ := SplitChunk(inPieces(100), DownChunk); got != nil {

@@ -139,7 +139,8 @@ func (in *inbound) take(p []byte) (n, grant int, err error) {
 		first := &in.pieces[0]
 		copied := copy(p[n:], first.data)
 		n += copied
-		if first.data = first.data[copied:]; len(first.data) == 0 {
+		first.data = first.data[copied:]
+		if len(first.data) == 0 {
 			first.free()
 			*first, in.pieces = piece{}, in.pieces[1:]
 		}
@@ -152,7 +153,8 @@ func (in *inbound) take(p []byte) (n, grant int, err error) {
 		return n, 0, err
 	}
 	in.budget.buffered.Add(int64(-n))
-	if in.consumed += n; in.consumed >= in.window/4 {
+	in.consumed += n
+	if in.consumed >= in.window/4 {
 		grant, in.consumed = in.consumed+in.grow(), 0
 	}
 	return n, grant, nil

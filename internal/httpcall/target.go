@@ -67,7 +67,8 @@ func (e *Endpoint) admit(s *served) *Error {
 func (e *Endpoint) handlerReturned() {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.handlers--; e.handlers == 0 && e.drained != nil {
+	e.handlers--
+	if e.handlers == 0 && e.drained != nil {
 		close(e.drained)
 	}
 }

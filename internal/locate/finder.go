@@ -204,7 +204,8 @@ func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
 		}
 	}
 	if held {
-		if s.State, s.Deliveries = state, deliveries; state == inspect.StateDelivered {
+		s.State, s.Deliveries = state, deliveries
+		if state == inspect.StateDelivered {
 			f.describeRetry(ctx, a, s)
 		}
 		return
@@ -257,7 +258,8 @@ func (f *Finder) workers(ctx context.Context, s *Status) {
 
 // disposition asks all gateways why a message that looks acknowledged is done.
 func (f *Finder) disposition(ctx context.Context, s *Status) {
-	if s.Disposition = f.router.Disposition(s.Topic, s.Origin, s.Seq, s.Position); s.Disposition == inspect.NoDisposition {
+	s.Disposition = f.router.Disposition(s.Topic, s.Origin, s.Seq, s.Position)
+	if s.Disposition == inspect.NoDisposition {
 		responses, _ := f.peers.CallAll(ctx, kindProgress, encodeRequest(s))
 		for _, a := range responses {
 			var p progress

@@ -63,7 +63,8 @@ func show(call *front.Call) (*sdk.CallToolResult, taskView) {
 		view.Reason = t.Reason
 	}
 	result := &sdk.CallToolResult{Content: append(content, &sdk.TextContent{Text: view.summary()})}
-	if result.IsError = t.State == store.TaskFailed || t.State == store.TaskRejected; result.IsError {
+	result.IsError = t.State == store.TaskFailed || t.State == store.TaskRejected
+	if result.IsError {
 		result.StructuredContent = view // the library sets it only for a success
 	}
 	return result, view
@@ -97,7 +98,8 @@ func (v *taskView) addOutput(events []*aetherv1.StoredEvent) []sdk.Content {
 			continue
 		}
 		if len(data) > room {
-			if v.Truncated = true; !isText {
+			v.Truncated = true
+			if !isText {
 				continue
 			}
 			data = data[:room]
@@ -123,7 +125,8 @@ func (v *taskView) addOutput(events []*aetherv1.StoredEvent) []sdk.Content {
 		texts[name].Write(data)
 	}
 	var content []sdk.Content
-	if v.Output = texts[""].String(); v.Output != "" {
+	v.Output = texts[""].String()
+	if v.Output != "" {
 		content = append(content, &sdk.TextContent{Text: v.Output})
 	}
 	v.Outputs = map[string]string{}

@@ -92,7 +92,8 @@ func (r *Service) finish(c *call, outcome *atomic.Uint64) {
 	outcome.Add(1)
 	delete(r.calls, c)
 	delete(c.caller.calling, c.callerID)
-	if r.open[c.name]--; r.open[c.name] == 0 {
+	r.open[c.name]--
+	if r.open[c.name] == 0 {
 		delete(r.open, c.name)
 	}
 	if c.target != nil {
@@ -179,7 +180,8 @@ func (p *Port) Response(m *aetherv1.ProxyHttpResponse) {
 // toCaller queues a part of the response, unless err or the call's limit ends the call. The lock is
 // held.
 func (r *Service) toCaller(c *call, q queued, bytes int, last bool, err *httpcall.Error) {
-	if c.received += int64(bytes); err == nil && c.maxBody > 0 && c.received > c.maxBody {
+	c.received += int64(bytes)
+	if err == nil && c.maxBody > 0 && c.received > c.maxBody {
 		err = httpcall.Errorf(httpcall.TooLarge, "the response exceeds max_response_body_bytes (%d)", c.maxBody)
 	}
 	switch {

@@ -122,7 +122,8 @@ func (l *link) flush(always bool) {
 func (l *link) fill(b []byte) []byte {
 	for len(b)+binary.MaxVarintLen32 < presence.MaxNotice {
 		if l.next == len(l.batch.Frames) {
-			if l.next = 0; !l.port.Take(&l.batch) {
+			l.next = 0
+			if !l.port.Take(&l.batch) {
 				break
 			}
 		}
@@ -132,7 +133,8 @@ func (l *link) fill(b []byte) []byte {
 		}
 		n := min(len(frame)-l.offset, presence.MaxNotice-len(b))
 		b = append(b, frame[l.offset:l.offset+n]...)
-		if l.offset += n; l.offset == len(frame) {
+		l.offset += n
+		if l.offset == len(frame) {
 			l.next, l.offset = l.next+1, 0
 		}
 	}

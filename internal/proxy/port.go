@@ -126,7 +126,8 @@ func (p *Port) close(reason string) {
 		delete(r.targets, p.Address.String())
 	}
 	if impl := p.Address.Implementation(); p.Address.Prefix() == address.PrefixService {
-		if r.services[impl] = slices.DeleteFunc(r.services[impl], func(q *Port) bool { return q == p }); len(r.services[impl]) == 0 {
+		r.services[impl] = slices.DeleteFunc(r.services[impl], func(q *Port) bool { return q == p })
+		if len(r.services[impl]) == 0 {
 			delete(r.services, impl)
 		}
 	}

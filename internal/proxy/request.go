@@ -99,8 +99,10 @@ func (q *request) check(account *limits.Account) *httpcall.Error {
 	if app != "" && !acl.CoversWorkspace(&q.from, app) {
 		return httpcall.Errorf(httpcall.Denied, "app_workspace is not a workspace of the caller")
 	}
-	if q.workspace = q.from.Workspace; q.workspace == "" {
-		if q.workspace = q.to.Workspace(); q.workspace == "" {
+	q.workspace = q.from.Workspace
+	if q.workspace == "" {
+		q.workspace = q.to.Workspace()
+		if q.workspace == "" {
 			q.workspace = app
 		}
 	}
@@ -126,7 +128,8 @@ func (q *request) parseTarget() *httpcall.Error {
 		return nil
 	}
 	var err error
-	if q.to, err = address.Parse(text); err != nil {
+	q.to, err = address.Parse(text)
+	if err != nil {
 		return httpcall.Errorf(httpcall.Invalid, "the target is invalid: %v", err)
 	}
 	if !callable(q.to) {

@@ -103,7 +103,8 @@ func (r *reading) attempt(fd uintptr) bool {
 	for errors.Is(err, syscall.EINTR) {
 		n, err = read(fd, r.dst)
 	}
-	if r.n = max(n, 0); r.n == 0 && r.pool != nil {
+	r.n = max(n, 0)
+	if r.n == 0 && r.pool != nil {
 		r.pool.Put(r.buf)
 		r.buf, r.dst = nil, nil
 	}

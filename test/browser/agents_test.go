@@ -87,7 +87,8 @@ func (s *stage) enter(ctx context.Context, g *gateway, ca *tls.Config, p part) (
 			}
 		}
 	}
-	if a.c, err = client.Connect(ctx, o); err != nil {
+	a.c, err = client.Connect(ctx, o)
+	if err != nil {
 		return "", fmt.Errorf("%s: %w", p.As, err)
 	}
 	a.serve(ctx, p.Does)

@@ -40,7 +40,8 @@ func startTwo(tb testing.TB, two []*gateway) {
 	tb.Helper()
 	env := servers(tb)
 	for i, g := range two {
-		if g.env = append(g.env, env...); i == 0 {
+		g.env = append(g.env, env...)
+		if i == 0 {
 			migrate(tb, g)
 		}
 		tb.Cleanup(g.finish)

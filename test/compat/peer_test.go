@@ -60,7 +60,8 @@ func (g *gateway) connect(t *testing.T, o client.Options) (*peer, error) {
 	o.Addr, o.WaitForIdentity = g.grpc, timeout
 	o.OnNotice = func(n client.Notice) { p.notices <- n }
 	var err error
-	if p.Client, err = client.Connect(ctx, o); err == nil {
+	p.Client, err = client.Connect(ctx, o)
+	if err == nil {
 		t.Cleanup(func() { _ = p.Close(ctx) })
 	}
 	return p, err

@@ -60,7 +60,8 @@ func populate(t *testing.T, r *release, g *gateway) manifest {
 	g.operate(t, "key revoke revoked")
 	time.Sleep(5 * time.Second) // The release commits positions and the audit in the background.
 	for _, line := range listings {
-		if m.Listings[line] = g.list(t, line); len(m.Listings[line]) == 0 {
+		m.Listings[line] = g.list(t, line)
+		if len(m.Listings[line]) == 0 {
 			t.Fatalf("`gateway %s` lists nothing", line)
 		}
 	}

@@ -23,7 +23,8 @@ func testFilters(t *testing.T, g *gateway) {
 	every := connect(t, g, agent(ws, "i", "every"))
 	says := func(to, subject string) {
 		m := chat(to, subject)
-		if m.Subject = subject; to != "ga::"+ws {
+		m.Subject = subject
+		if to != "ga::"+ws {
 			m.MessageType = aetherv1.MessageType_MESSAGE_TYPE_EVENT
 		}
 		sender.accepted(m)

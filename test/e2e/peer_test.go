@@ -74,7 +74,8 @@ func tryOpen(addr string, md ...string) (*wire, error) {
 	}
 	ctx, cancel := context.WithCancel(metadata.AppendToOutgoingContext(context.Background(), md...))
 	w := &wire{conn: conn, cancel: cancel}
-	if w.stream, err = aetherv1.NewAetherGatewayClient(conn).Connect(ctx); err != nil {
+	w.stream, err = aetherv1.NewAetherGatewayClient(conn).Connect(ctx)
+	if err != nil {
 		w.cut()
 		return nil, err
 	}
@@ -90,7 +91,8 @@ func (w *wire) greet(init *aetherv1.InitConnection) error {
 	if err != nil {
 		return err
 	}
-	if w.ack = first.GetConnectionAck(); w.ack == nil {
+	w.ack = first.GetConnectionAck()
+	if w.ack == nil {
 		return fmt.Errorf("the first frame is no ConnectionAck: %v", first)
 	}
 	return nil

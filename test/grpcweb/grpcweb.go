@@ -84,7 +84,8 @@ func do(client *http.Client, r *http.Request) (*http.Response, error) {
 			return response, err
 		}
 		r = r.Clone(r.Context())
-		if r.Body, err = r.GetBody(); err != nil {
+		r.Body, err = r.GetBody()
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -156,7 +156,8 @@ func (g *gateway) stop() {
 
 func (d *deployment) token(c auth.Claims) string {
 	d.t.Helper()
-	if c.ExpiresAt = time.Now().Add(time.Hour); c.Workspaces == nil {
+	c.ExpiresAt = time.Now().Add(time.Hour)
+	if c.Workspaces == nil {
 		c.Workspaces = []string{workspace}
 	}
 	token, err := auth.Mint(d.key, c)

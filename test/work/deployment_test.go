@@ -179,7 +179,8 @@ func (s *sharedServers) retain(t *testing.T) {
 	t.Cleanup(func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		if s.users--; s.users > 0 {
+		s.users--
+		if s.users > 0 {
 			return
 		}
 		cleanups := s.owner.cleanups

@@ -69,7 +69,8 @@ func (d *deployment) deadLetters() []*adminv1.DeadLetter {
 				found = append(found, letter)
 			}
 		}
-		if request.PageToken = page.GetNextPageToken(); request.PageToken == "" {
+		request.PageToken = page.GetNextPageToken()
+		if request.PageToken == "" {
 			return found
 		}
 	}

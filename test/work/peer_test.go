@@ -59,7 +59,8 @@ func (d *deployment) dialAt(first int, opts client.Options) (*peer, error) {
 		}
 	}
 	var err error
-	if p.Client, err = client.Connect(bounded(d.t), opts); err != nil {
+	p.Client, err = client.Connect(bounded(d.t), opts)
+	if err != nil {
 		return nil, err
 	}
 	d.t.Cleanup(p.crash)

@@ -60,7 +60,8 @@ func Must[T any](value T, err error) func(testing.TB) T {
 
 // Connect connects an SDK client, by default as the agent at [Address]. It is closed with the test.
 func (g *Gateway) Connect(o client.Options) (*client.Client, error) {
-	if o.Addr = g.Addr; o.Token == "" {
+	o.Addr = g.Addr
+	if o.Token == "" {
 		o.Identity, o.Token = client.Agent("shop", "billing", "1"), g.AgentToken("shop", "billing")
 	}
 	c, err := client.Connect(g.Ctx, o)

@@ -45,7 +45,8 @@ func (a *Artifacts) Note(n *Note) *a2a.TaskArtifactUpdateEvent {
 	if n.Link != nil {
 		return nil
 	}
-	if a.note, a.hidden = n.Artifact, n.Artifact == nil; a.hidden || !a.note.Empty {
+	a.note, a.hidden = n.Artifact, n.Artifact == nil
+	if a.hidden || !a.note.Empty {
 		return nil
 	}
 	return a.Add(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_TEXT}) // A2A requires a part
@@ -75,21 +76,25 @@ func (a *Artifacts) Add(e *aetherv1.StoredEvent) *a2a.TaskArtifactUpdateEvent {
 		}
 	}
 	f, known := a.byID[header.ID]
-	if update.Append = known && !replace; !known {
+	update.Append = known && !replace
+	if !known {
 		if f = (&folded{}); a.byID == nil {
 			a.byID = map[a2a.ArtifactID]*folded{}
 		}
-		if a.byID[header.ID] = f; !a.discard {
+		a.byID[header.ID] = f
+		if !a.discard {
 			f.Artifact = &a2a.Artifact{}
 			a.List = append(a.List, f.Artifact)
 		}
 	}
-	if header.Parts = nil; !a.discard {
+	header.Parts = nil
+	if !a.discard {
 		if !update.Append {
 			*f.Artifact = header
 			f.Metadata = nil
 		}
-		if f.Metadata = merged(f.Metadata, header.Metadata); !update.Append || a.note == nil || !a.note.Empty {
+		f.Metadata = merged(f.Metadata, header.Metadata)
+		if !update.Append || a.note == nil || !a.note.Empty {
 			f.add(*part)
 		}
 	}

@@ -73,7 +73,8 @@ func withParts(m *a2a.Message) *a2a.Message {
 	if m == nil {
 		return nil
 	}
-	if m.Parts = slices.DeleteFunc(m.Parts, func(p *a2a.Part) bool { return p == nil }); len(m.Parts) == 0 {
+	m.Parts = slices.DeleteFunc(m.Parts, func(p *a2a.Part) bool { return p == nil })
+	if len(m.Parts) == 0 {
 		return nil
 	}
 	return m

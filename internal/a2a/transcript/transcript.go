@@ -88,7 +88,8 @@ func (t *Transcript) addStatus(e *aetherv1.StoredEvent) a2a.Event {
 	}
 	status := t.Status(e)
 	if Asks(status.State) && t.question == nil {
-		if t.question, t.asked, t.noted = &status, e.GetSeq(), nil; status.Message != nil {
+		t.question, t.asked, t.noted = &status, e.GetSeq(), nil
+		if status.Message != nil {
 			t.History = append(t.History, status.Message)
 		}
 	}
@@ -104,7 +105,8 @@ func (t *Transcript) addNote(n *Note, e *aetherv1.StoredEvent) a2a.Event {
 	case n.Message != nil:
 		t.Answer, t.noted = n.Message, &a2a.TaskStatus{State: a2a.TaskStateCompleted, Message: n.Message}
 	case n.Status != nil:
-		if t.noted = n.Status; !Settled(n.Status.State) {
+		t.noted = n.Status
+		if !Settled(n.Status.State) {
 			return t.update(t.Status(&aetherv1.StoredEvent{Status: aetherv1.TaskStatus_TASK_STATUS_RUNNING, AtMs: e.GetAtMs()}))
 		}
 	}
@@ -125,7 +127,8 @@ func (t *Transcript) Status(e *aetherv1.StoredEvent) a2a.TaskStatus {
 	case Asks(status.State) && t.question != nil:
 		return *t.question
 	case noted != nil && (noted.State == status.State || Asks(noted.State) && Asks(status.State)):
-		if status.State = noted.State; noted.Message != nil {
+		status.State = noted.State
+		if noted.Message != nil {
 			status.Message = t.own(noted.Message)
 		}
 	case len(e.GetData()) > 0:

@@ -143,7 +143,8 @@ func agentGoesAway(ctx context.Context, s *stage) error {
 
 func agentComesBack(ctx context.Context, s *stage) (err error) {
 	var waiting []*client.Message
-	if s.agent, waiting, err = s.enterAgent(ctx, "greeter"); err != nil {
+	s.agent, waiting, err = s.enterAgent(ctx, "greeter")
+	if err != nil {
 		return err
 	}
 	var got []string

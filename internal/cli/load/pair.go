@@ -44,7 +44,8 @@ func newPair(ctx context.Context, o *Options, run uint64, i int) (_ *pair, err e
 		return nil, err
 	}
 	p.to = p.in.Address()
-	if p.out, err = o.Connect(ctx, name("sender"), client.Options{MaxPending: o.Window, PendingBytes: o.Window * (o.Payload + 1024)}); err != nil {
+	p.out, err = o.Connect(ctx, name("sender"), client.Options{MaxPending: o.Window, PendingBytes: o.Window * (o.Payload + 1024)})
+	if err != nil {
 		closing, cancel := context.WithTimeout(context.WithoutCancel(ctx), drainTimeout)
 		defer cancel()
 		_ = p.in.Close(closing)

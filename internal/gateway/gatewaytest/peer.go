@@ -44,7 +44,8 @@ func Dial(tb testing.TB, addr, token string, init *aetherv1.InitConnection) (*Pe
 	if err != nil {
 		return nil, err
 	}
-	if p.Ack = m.GetConnectionAck(); p.Ack == nil {
+	p.Ack = m.GetConnectionAck()
+	if p.Ack == nil {
 		return nil, errors.New("the first frame is not a ConnectionAck")
 	}
 	return p, nil

@@ -70,7 +70,8 @@ func (c *Connector) Prepare(ctx context.Context, server *join.Server, o *client.
 	if err != nil {
 		return err
 	}
-	if c.remote, err = c.dial(ctx, card); err != nil {
+	c.remote, err = c.dial(ctx, card)
+	if err != nil {
 		return fmt.Errorf("the server's card offers no usable interface: %w", err)
 	}
 	c.streaming = card.Capabilities.Streaming

@@ -58,7 +58,8 @@ func (c *Connector) RoundTrip(r *http.Request) (*http.Response, error) {
 		for name := range configured.Query() {
 			own.Del(name)
 		}
-		if r.URL.RawQuery = configured.RawQuery; len(own) > 0 {
+		r.URL.RawQuery = configured.RawQuery
+		if len(own) > 0 {
 			r.URL.RawQuery += "&" + own.Encode()
 		}
 	}
@@ -91,7 +92,8 @@ func withoutURL(err error) error {
 func (c *Connector) fetchCard(ctx context.Context) (*a2a.AgentCard, error) {
 	resolver := &agentcard.Resolver{Client: c.httpClient(), CardParser: parseCard}
 	at := c.server.URL()
-	if at.RawQuery = ""; !strings.HasSuffix(at.Path, ".json") {
+	at.RawQuery = ""
+	if !strings.HasSuffix(at.Path, ".json") {
 		at = at.JoinPath(".well-known", "agent-card.json")
 	}
 	ctx, cancel := context.WithTimeout(ctx, c.Patience)
@@ -163,7 +165,8 @@ func announced(card *a2a.AgentCard, public bool) (*client.Card, error) {
 		}
 	}
 	var err error
-	if own.Document, err = json.Marshal(card); err != nil {
+	own.Document, err = json.Marshal(card)
+	if err != nil {
 		return nil, fmt.Errorf("cannot encode the server's card: %w", err)
 	}
 	return own, nil

@@ -106,7 +106,8 @@ func (t *turn) run(ctx context.Context) error {
 			}
 		})
 	})
-	if t.messages = make([]*a2a.SendMessageRequest, 1); !t.call.Resumed {
+	t.messages = make([]*a2a.SendMessageRequest, 1)
+	if !t.call.Resumed {
 		t.messages[0] = transcript.DecodeRequest(t.call.MediaType, t.call.Data, cmp.Or(t.call.Metadata[transcript.MessageIDKey], t.call.ID))
 	}
 	if t.call.Resumed || t.call.Attempt > 1 {
@@ -258,7 +259,8 @@ func (t *turn) takeStatus(status a2a.TaskStatus, metadata map[string]any, snapsh
 	if repeated && (!settled || time.Since(t.answered) < t.recovery()) {
 		return nil
 	}
-	if t.status = encoded; settled {
+	t.status = encoded
+	if settled {
 		t.outcome = &status
 	} else {
 		status.State = a2a.TaskStateWorking

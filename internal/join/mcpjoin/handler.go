@@ -85,7 +85,8 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 func withBody(r *http.Request, body []byte) *http.Request {
 	r = r.Clone(r.Context())
-	if r.Body, r.ContentLength = http.NoBody, int64(len(body)); len(body) > 0 {
+	r.Body, r.ContentLength = http.NoBody, int64(len(body))
+	if len(body) > 0 {
 		r.Body = io.NopCloser(bytes.NewReader(body))
 	}
 	return r
@@ -180,7 +181,8 @@ type sessionWriter struct {
 }
 
 func (w *sessionWriter) WriteHeader(status int) {
-	if w.lost = w.mayRepeat && status == http.StatusNotFound; w.lost {
+	w.lost = w.mayRepeat && status == http.StatusNotFound
+	if w.lost {
 		clear(w.Header())
 		return
 	}

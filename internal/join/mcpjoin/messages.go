@@ -36,7 +36,8 @@ type messageReader struct {
 func (m *messageReader) Read(p []byte) (int, error) {
 	for len(m.pending) == 0 {
 		var err error
-		if m.pending, err = m.next(); len(m.pending) == 0 && err != nil {
+		m.pending, err = m.next()
+		if len(m.pending) == 0 && err != nil {
 			return 0, err
 		}
 	}

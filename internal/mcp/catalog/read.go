@@ -34,7 +34,8 @@ func Read(ctx context.Context, server http.Handler) (c *Catalog, omitted []error
 	c = &Catalog{Lists: map[string][]json.RawMessage{}}
 	var oldErr, currentErr error
 	c.Initialize, oldErr = old.initialize(ctx, initializeParams())
-	if c.Sessions = old.header.Get(SessionHeader) != ""; c.Sessions {
+	c.Sessions = old.header.Get(SessionHeader) != ""
+	if c.Sessions {
 		defer old.send(ctx, http.MethodDelete, "", nil)
 	}
 	c.Discover, currentErr = current.call(ctx, "server/discover", nil)
@@ -55,7 +56,8 @@ func Read(ctx context.Context, server http.Handler) (c *Catalog, omitted []error
 			continue
 		}
 		items, err := from.list(ctx, l)
-		if c.Lists[l.method] = items; err == nil && len(c.Encode()) > maxBytes {
+		c.Lists[l.method] = items
+		if err == nil && len(c.Encode()) > maxBytes {
 			err = fmt.Errorf("%s: the catalog would have more than %d bytes", l.method, maxBytes)
 		}
 		if err != nil {

@@ -70,7 +70,8 @@ func PostgresLike(tb testing.TB, prepare func(url string) error) *Database {
 	c := sharedServer(tb)
 	const name = "prepared"
 	c.prepare.Do(func() {
-		if c.unprepared = c.exec("CREATE DATABASE " + name); c.unprepared == nil {
+		c.unprepared = c.exec("CREATE DATABASE " + name)
+		if c.unprepared == nil {
 			c.unprepared = prepare(c.url(name))
 		}
 	})

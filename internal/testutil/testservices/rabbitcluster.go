@@ -84,7 +84,8 @@ func (c *RabbitCluster) create(script, epmd string, advertise func(int) int) err
 			b.advertisedPort = advertise(b.streamPort)
 		}
 		b.node = fmt.Sprintf("test%d-%d@localhost", b.epmdPort, i)
-		if b.dir, err = newDir(fmt.Sprintf("rabbitmq-%d", i)); err != nil {
+		b.dir, err = newDir(fmt.Sprintf("rabbitmq-%d", i))
+		if err != nil {
 			return err
 		}
 		c.nodes = append(c.nodes, b)

@@ -367,7 +367,8 @@ func (j *judge) deadLetter(i int, e Event) {
 		j.violate(Foreign, e.Message(), e.Who, i, "a message that was never sent is among the dead letters")
 		return
 	}
-	if m.dead = true; !m.poison {
+	m.dead = true
+	if !m.poison {
 		j.violate(DeadLettered, m.Message, e.Who, i, "it is no poison; the reason is %q after %d attempts", e.Text, e.Attempt)
 	}
 }

@@ -50,7 +50,8 @@ func (p *peer) connect(ctx context.Context, f frame) (frame, error) {
 		}
 	}
 	var err error
-	if p.Client, err = client.Connect(ctx, opts); err != nil {
+	p.Client, err = client.Connect(ctx, opts)
+	if err != nil {
 		return frame{}, err
 	}
 	return frame{Source: p.Address()}, nil
