@@ -5,46 +5,44 @@ import (
 	"time"
 )
 
-// AuditRecord is something that happened, once or several times.
+// AuditRecord is an audited event, with its number of occurrences.
 type AuditRecord struct {
 	AuditKey
-	// Gateway is the configured name of the gateway that saw it.
+	// Gateway is the configured name of the gateway that recorded it.
 	Gateway string
-	// Kind sorts records; Actor did Action to Target, with Outcome. Reason is
-	// the code of a refusal, Detail a sentence for people.
+	// Kind is the category. Actor did Action to Target, with Outcome. Reason is the error code
+	// of a rejection, and Detail is free text.
 	Kind, Actor, Action, Target, Outcome, Reason, Detail string
-	// Count is how often it happened; at least 1.
+	// Count is the number of occurrences; at least 1.
 	Count int64
 }
 
-// AuditKey orders records by time, and tells them apart.
+// AuditKey identifies a record and orders records by time.
 type AuditKey struct {
-	// At is when it happened first, in milliseconds.
+	// At is the time of the first occurrence, to the millisecond.
 	At time.Time
-	// Origin is the process that recorded it, Seq its number there.
+	// Origin is the process that recorded it, and Seq its sequence number in that process.
 	Origin string
 	Seq    uint64
 }
 
-// AuditFilter chooses records. Empty fields choose all.
+// AuditFilter selects records. An empty field matches all.
 type AuditFilter struct {
 	Kind, Actor string
-	// Since leaves out what is older.
+	// Since excludes older records.
 	Since time.Time
-	// Before leaves out this record and what is newer.
+	// Before excludes this record and all newer ones.
 	Before *AuditKey
 }
 
-// Audit keeps what happened. Implementations are safe for concurrent use, also
-// by several gateways.
+// Audit stores the audit log.
 type Audit interface {
-	// RecordAudit makes records durable. It may be repeated: one that is there
-	// already, by origin and number, stays as it is. [ErrText] and [ErrRange]
-	// refuse the whole call; after another error any part of it may have been
-	// done.
+	// RecordAudit stores records. It is idempotent: a record with a known origin and sequence
+	// number is skipped. [ErrText] and [ErrRange] reject the whole call. After another error
+	// any part may have been stored.
 	RecordAudit(ctx context.Context, records []AuditRecord) error
 	// AuditRecords returns up to limit records, newest first.
 	AuditRecords(ctx context.Context, f AuditFilter, limit int) ([]AuditRecord, error)
-	// ExpireAudit removes records of before a time, and returns how many.
+	// ExpireAudit deletes the records from before a time, and returns their number.
 	ExpireAudit(ctx context.Context, before time.Time) (int64, error)
 }

@@ -75,10 +75,9 @@ type Backlog struct {
 	Segments []Segment
 }
 
-// Backlogs keeps the backlog index. The consumed position of an address is its committed
-// position or, for a pool, its floor. When that rises, the store removes the segments and
-// the range that end at or below it. Implementations are safe for concurrent use, also by
-// several gateways; a method that returned nil has made its change durable.
+// Backlogs stores the backlog index. The consumed position of an address is its committed
+// position or, for a pool, its floor. When that rises, the store removes the segments and the
+// range that end at or below it.
 type Backlogs interface {
 	// IndexMark returns the mark of a partition.
 	IndexMark(ctx context.Context, partition int) (IndexMark, error)

@@ -27,16 +27,15 @@ type Card struct {
 // MaxCards bounds the cards of a workspace.
 const MaxCards = 1000
 
-// Cards keeps the cards of agents. Implementations are safe for concurrent use, also by several
-// gateways. [ErrText] rejects a text.
+// Cards stores the cards of agents.
 type Cards interface {
-	// PutCard stores or replaces a card, and returns it with its time. [ErrFull]: its workspace has
-	// [MaxCards] others.
+	// PutCard stores or replaces a card, and returns it with its time. It returns [ErrFull] if
+	// the workspace has [MaxCards] other cards.
 	PutCard(ctx context.Context, c Card) (Card, error)
 	// RemoveCards removes cards and returns how many existed.
 	RemoveCards(ctx context.Context, keys ...CardKey) (int, error)
-	// CardsOf returns the cards that may hold for an agent: its own, those of its implementation in
-	// its workspace, and the operator's for all workspaces.
+	// CardsOf returns the cards that may apply to an agent: its own, those of its
+	// implementation in its workspace, and the operator's for all workspaces.
 	CardsOf(ctx context.Context, workspace, implementation, specifier string) ([]Card, error)
 	// Cards returns up to limit cards after a key. A workspace that is not empty selects its cards
 	// and those for all workspaces.

@@ -19,17 +19,17 @@ type RetryCount struct {
 	OldestMS int64
 }
 
-// TaskQueue describes the queued tasks that wait for the same workers.
+// TaskQueue describes the queued tasks of one target or pool.
 type TaskQueue struct {
 	Workspace, Target, Implementation string
 	Mode                              TaskMode
 	Tasks                             int64
-	// OldestMS is since when the oldest of them has been queued.
+	// OldestMS is the time at which the oldest of them was queued.
 	OldestMS int64
 }
 
-// Census reads what a count of all pending work needs. Its cost grows with that work, so
-// callers reuse their results. Implementations are safe for concurrent use.
+// Census reads the data for a count of all pending work. Its cost grows with that work, so
+// callers cache the results.
 type Census interface {
 	// PendingSegments returns up to limit segments of all addresses, ordered by address and
 	// position. They follow the segment after; the zero value selects the first.

@@ -6,38 +6,36 @@ import (
 )
 
 var (
-	// ErrRange is returned for a position or epoch above 2^63-1, which no
-	// engine can hold. Nothing of the call was done.
+	// ErrRange rejects a number that no engine can store, such as a position or epoch above
+	// 2^63-1. The call has changed nothing.
 	ErrRange = errors.New("store: a number exceeds 2^63-1")
-	// ErrText is returned for a text, such as an identity, address or prefix,
-	// that is not valid UTF-8 or contains a zero byte. Nothing of the call was
-	// done.
+	// ErrText rejects a string that is not valid UTF-8 or contains a zero byte. The call has
+	// changed nothing.
 	ErrText = errors.New("store: a string is not valid UTF-8 or contains a zero byte")
-	// ErrFenced is returned for a session that begins after one of a newer
-	// epoch. Nothing was done.
+	// ErrFenced rejects a session that begins after one with a newer epoch. The call has
+	// changed nothing.
 	ErrFenced = errors.New("store: a session with a newer epoch has begun")
-	// ErrRuling is returned for a ruling that is none of those known.
+	// ErrOverride rejects an unknown [Override].
 	ErrRuling = errors.New("store: invalid membership override")
-	// ErrRevoked is returned for a revocation of what cannot be revoked.
+	// ErrRevoked rejects a revocation with an unknown kind or without an id.
 	ErrRevoked = errors.New("store: invalid revocation kind")
-	// ErrNotFound is returned for a change of what does not exist.
+	// ErrNotFound reports that the row to change does not exist.
 	ErrNotFound = errors.New("store: not found")
-	// ErrFull is returned for one thing more than the store may keep.
+	// ErrFull rejects a write that would exceed a limit.
 	ErrFull = errors.New("store: limit reached")
-	// ErrActive is returned for the start of an identity of which another start
-	// is active.
+	// ErrActive rejects the launch of an identity that already has an active launch.
 	ErrActive = errors.New("store: another launch of it is active")
-	// ErrEffect is returned for an effect of a rule that is none of those known.
+	// ErrEffect rejects a rule whose effect is neither "allow" nor "deny".
 	ErrEffect = errors.New("store: invalid rule effect")
-	// ErrCursor is returned for a cursor beyond all changes, such as one from
-	// before the database was restored.
+	// ErrCursor rejects a cursor beyond the latest change, such as one from before a restore of
+	// the database.
 	ErrCursor = errors.New("store: the cursor is beyond the latest change; reload")
 )
 
-// NameError refuses a second thing of a name that only one may have.
+// NameError rejects a name that must be unique and is in use.
 type NameError struct {
 	Name string
-	// ID is that of the one that has it.
+	// ID identifies the row that has the name.
 	ID string
 }
 
@@ -45,11 +43,10 @@ func (e *NameError) Error() string {
 	return fmt.Sprintf("store: %q is already the name of %s", e.Name, e.ID)
 }
 
-// SchemaError says that the database's tables are not those that this program
-// works with.
+// SchemaError reports that the database has a different schema version than this program needs.
 type SchemaError struct {
-	// Have is the version of the database, 0 for an empty one; Want the one
-	// needed.
+	// Have is the database's version, or 0 for an empty database. Want is the version that this
+	// program needs.
 	Have, Want int64
 }
 

@@ -5,92 +5,82 @@ import (
 	"time"
 )
 
-// Grant lets a delegate act for a subject, as it is stored. Times are kept to the
-// millisecond; a zero time is none.
+// Grant lets a delegate act for a subject.
 type Grant struct {
-	// ID names the grant, RootID the first one of its chain: its own id if it is
-	// that. ParentID is empty for the first, Depth 0.
+	// RootID is the first grant of the delegation chain. A root grant has its own id there, an
+	// empty ParentID and Depth 0.
 	ID, RootID, ParentID string
 	Depth                int32
-	// SubjectType and SubjectID are for whom it lets act: a kind and an identity
-	// string, or the bare id of a user.
+	// SubjectType and SubjectID name the principal on whose behalf the delegate acts: a kind
+	// and an identity, or the bare id of a user.
 	SubjectType, SubjectID string
-	// DelegateType and DelegateID are who may act: as those of the subject. Both
-	// are empty as long as the delegate of a task is not known.
+	// DelegateType and DelegateID name the delegate in the same way. Both are empty while a
+	// task has no worker yet.
 	DelegateType, DelegateID string
-	// IssuedBy is who made it: an identity string, or an operator's name.
+	// IssuedBy is an identity or an operator's name.
 	IssuedBy string
-	// AudienceType and AudienceID bind it to a session, a task or a principal;
-	// empty: to nothing but the delegate.
+	// AudienceType and AudienceID bind the grant to a session, a task or a principal. If they
+	// are empty, it is bound only to the delegate.
 	AudienceType, AudienceID string
-	// Workspaces are those that it names: with any of them it ends.
+	// Workspaces are the workspaces that it names. Deleting any of them revokes it.
 	Workspaces []string
-	// Terms are what it allows, as a JSON object of package grants.
+	// Terms are its permissions, as a JSON object of package grants.
 	Terms     string
 	CreatedAt time.Time
 
-	// What follows changes, by the methods of [Grants] only.
+	// The methods of [Grants] change the remaining fields.
 
-	// ExpiresAt may be moved, up to RenewableUntil.
+	// A renewal moves ExpiresAt, up to RenewableUntil.
 	ExpiresAt, RenewableUntil, RenewedAt time.Time
 	RevokedAt                            time.Time
 	RevokedBy, RevokeReason              string
 }
 
-// GrantFilter chooses grants. Empty fields choose all.
+// GrantFilter selects grants. An empty field matches all.
 type GrantFilter struct {
 	SubjectType, SubjectID string
-	// Delegates are ids of delegates, of which one must be the grant's.
+	// Delegates matches a grant whose delegate has one of these ids.
 	Delegates                []string
 	AudienceType, AudienceID string
-	// Ended takes those, too, that were revoked or have expired.
+	// Ended includes revoked and expired grants.
 	Ended bool
 }
 
-// MaxGrants bounds how many grants there can be, as each gateway has a copy of
-// all that hold.
+// MaxGrants bounds the number of grants, because each gateway caches all valid ones.
 const MaxGrants = 50_000
 
-// GrantRest is how long a grant that was revoked or has expired stays, so that
-// every gateway that reaches the database has heard of it.
+// GrantRetention is how long a revoked or expired grant is kept, so that every gateway that
+// reaches the database sees its end.
 const GrantRest = time.Hour
 
-// Grants keeps grants. Implementations are safe for concurrent use, also by
-// several gateways; a method that returned nil has made its change durable, and
-// one that failed can be repeated. [ErrText] refuses a text.
-//
-// Changes are numbered as those of [Members] are.
+// Grants stores grants. Its methods are safe to retry. Changes are numbered as in [Members].
 type Grants interface {
-	// AddGrants stores new grants, all or none; of one that is there already
-	// nothing is changed. CreatedAt is set by the store. [ErrNotFound]: the parent of one does not exist,
-	// was revoked, or has expired. [ErrFull]: there are too many, in all or of
-	// the subject, which may have up to limit; what ended [GrantRest] ago makes
-	// room.
+	// AddGrants stores new grants atomically, and sets their CreatedAt. It skips a grant that
+	// already exists. It returns [ErrNotFound] if a parent is missing, revoked or expired. It
+	// returns [ErrFull] if there would be more than [MaxGrants], or more than limit for one
+	// subject. To make room for a subject, it deletes that subject's grants that ended more
+	// than [GrantRetention] ago.
 	AddGrants(ctx context.Context, list []Grant, limit int) error
-	// Grant returns a grant, also one that has ended; ok is false if there is
-	// none.
+	// Grant returns a grant, even one that has ended. ok is false if there is none.
 	Grant(ctx context.Context, id string) (g Grant, ok bool, err error)
-	// Grants returns up to limit grants after the first offset ones, the newest
-	// first, and how many there are in all.
+	// Grants returns up to limit grants after skipping offset, newest first, and the total
+	// number of matches.
 	Grants(ctx context.Context, f GrantFilter, offset, limit int) (list []Grant, total int, err error)
-	// RenewGrant moves the expiry of a grant that holds, and returns the grant as
-	// it is then. done is false, and nothing changes, if the grant has ended, or
-	// the time is not later than its expiry, or later than it may be renewed to,
-	// or later than its parent expires.
+	// RenewGrant extends a valid grant and returns the result. done is false, and nothing
+	// changes, if the grant has ended, or if until is not after its expiry, is after
+	// RenewableUntil, or is after its parent's expiry.
 	RenewGrant(ctx context.Context, id string, until time.Time) (g Grant, done bool, err error)
-	// RevokeGrants ends grants, and all that derive from them, for ever. Of
-	// those that were revoked before nothing is changed. It returns how many
-	// were not. Unknown ids are none.
+	// RevokeGrants permanently revokes grants and all grants derived from them. It skips
+	// unknown ids and revoked grants, and returns the number that it revoked.
 	RevokeGrants(ctx context.Context, ids []string, by, reason string) (int, error)
-	// RevokeGrantsOf ends all grants with an audience, as RevokeGrants does.
+	// RevokeGrantsOf is RevokeGrants for all grants with an audience.
 	RevokeGrantsOf(ctx context.Context, audienceType, audienceID, by, reason string) (int, error)
-	// DelegateGrants gives the grants that hold and have an audience to another
-	// delegate, and returns how many.
+	// DelegateGrants transfers the valid grants of an audience to another delegate, and returns
+	// their number.
 	DelegateGrants(ctx context.Context, audienceType, audienceID, delegateType, delegateID string) (int, error)
-	// GrantChanges returns up to limit grants that changed after the cursor,
-	// revoked ones too, as [Members.MembershipChanges] does.
+	// GrantChanges is like [Members.MembershipChanges], and includes revoked grants.
 	GrantChanges(ctx context.Context, after Cursor, limit int) ([]Grant, Cursor, error)
-	// ExpireGrants removes grants that ended before the time, and returns how
-	// many. A reader of changes drops them by itself.
+	// ExpireGrants deletes the grants that ended before a time, and returns their number. The
+	// deletion is not a change; caches drop such grants themselves.
 	ExpireGrants(ctx context.Context, before time.Time) (int64, error)
 }

@@ -5,41 +5,33 @@ import (
 	"time"
 )
 
-// Implementation is how the workers of an implementation are started: by an
-// orchestrator that announces its profile.
+// Implementation is an entry of the launch registry. An orchestrator that announces its Profile
+// launches the workers.
 type Implementation struct {
-	// Name is the implementation; Workspace the one that it is for, empty for
-	// all that have no entry of their own.
+	// An empty Workspace makes the entry the default for all workspaces without their own.
 	Name, Workspace string
 	Profile         string
-	// Params are the launch parameters. Those named in Overridable may be set
-	// otherwise by who asks for a start.
+	// Params are the launch parameters. The creator of a task may override those named in
+	// Overridable.
 	Params      map[string]string
 	Overridable []string
 	CreatedBy   string
 	CreatedAt   time.Time
 }
 
-// MaxImplementations bounds how many there can be, as each gateway has a copy of
-// all.
+// MaxImplementations bounds the registry, because each gateway caches all of it.
 const MaxImplementations = 10_000
 
-// Implementations keeps the registry of implementations that can be started.
-// Implementations of it are safe for concurrent use, also by several gateways; a
-// method that returned nil has made its change durable.
-//
-// Each change makes a new version of the whole. [ErrText] refuses a text.
+// Implementations stores the launch registry. Each change gives the registry a new version.
 type Implementations interface {
-	// PutImplementation stores an entry, in place of one of the same name and
-	// workspace, and returns it with its time. [ErrFull]: there are too many.
+	// PutImplementation stores an entry, replacing one with the same name and workspace, and
+	// returns it with its time. It returns [ErrFull] beyond [MaxImplementations].
 	PutImplementation(ctx context.Context, i Implementation) (Implementation, error)
-	// RemoveImplementation removes an entry and returns it. [ErrNotFound]: there
-	// is none.
+	// RemoveImplementation deletes an entry and returns it, or returns [ErrNotFound].
 	RemoveImplementation(ctx context.Context, name, workspace string) (Implementation, error)
-	// Implementations returns all entries, by name and workspace, and their
-	// version. It shows at least what that version has.
+	// Implementations returns all entries, ordered by name and workspace, and the version. The
+	// list is at least as new as the version.
 	Implementations(ctx context.Context) ([]Implementation, int64, error)
-	// ImplementationsVersion returns the version. It is another one after each
-	// change; 0 is the one of no entries ever.
+	// ImplementationsVersion returns the version. It is 0 before the first change.
 	ImplementationsVersion(ctx context.Context) (int64, error)
 }

@@ -6,38 +6,37 @@ import (
 	"time"
 )
 
-// KVSpace says whose keys: those of one scope of one owner. What scopes there
-// are, and which of the parts each has, is for those who use it.
+// KVSpace is a namespace of keys: one scope of one owner. Package kv defines the scopes and the
+// fields that each one uses.
 type KVSpace struct {
-	// Workspace is empty for keys that belong to none. With a workspace its keys
-	// go.
+	// Workspace is empty for keys outside any workspace. Deleting a workspace deletes its keys.
 	Workspace string
 	Scope     uint8
 	// Implementation and Owner are empty where the scope has none.
 	Implementation, Owner string
 }
 
-// KVRow is a key and what it holds.
+// KVRow is a key with its value.
 type KVRow struct {
 	Key   string
 	Value []byte
-	// Form says what the value is, for those who use it.
+	// Form is the type of the value, which package kv defines.
 	Form uint8
-	// ChangedAt is when it was written last, to the millisecond; ExpiresAt is
-	// zero for a key without an end.
+	// ChangedAt is the time of the last write. ExpiresAt is zero for a key that does not
+	// expire.
 	ChangedAt, ExpiresAt time.Time
 }
 
-// KVChange is what becomes of a key.
+// KVChange is the result of a [KV.ChangeKV] callback.
 type KVChange struct {
 	Verb KVVerb
-	// Value, Form and ExpiresAt are those of a key that is put.
+	// Value, Form and ExpiresAt apply to [KVPut].
 	Value     []byte
 	Form      uint8
 	ExpiresAt time.Time
 }
 
-// KVVerb is what is done to a key. The zero value leaves it as it is.
+// KVVerb is an operation on a key. The zero value leaves the key unchanged.
 type KVVerb uint8
 
 // The verbs.
@@ -47,12 +46,11 @@ const (
 	KVDelete
 )
 
-// KVAccount is who the keys are counted for, and how many there may be of them.
+// KVAccount is the account that keys count against, with its limits.
 type KVAccount struct {
 	Name string
-	// Keys and Bytes bound all keys of the account together, 0 is no limit. A
-	// change that makes no more of them is never refused. Bytes are counted in
-	// steps of [KVStep].
+	// Keys and Bytes limit the account's totals; 0 means no limit. A change that raises neither
+	// total always succeeds. Bytes are counted in steps of [KVStep].
 	Keys, Bytes int64
 	// Writer is the workspace whose storage quota counts a key of an account that is not a
 	// workspace's. A put moves the key to it. Empty means none.
@@ -62,47 +60,43 @@ type KVAccount struct {
 // KVWorkspaceAccount begins the name of a workspace's account. The workspace follows.
 const KVWorkspaceAccount = "workspace "
 
-// KVStep is in what steps the bytes of a key and its value are counted: most
-// changes of a value then change no count.
+// KVStep is the unit in which a key and its value are counted. Most updates therefore leave the
+// account unchanged.
 const KVStep = 1024
 
-// ErrUncertain is returned for a change of which it is not known whether it
-// took effect: the answer of the store was lost. It may be made later still.
+// ErrUncertain reports that the response to a commit was lost. The change may have taken
+// effect, or may still do so.
 var ErrUncertain = errors.New("store: the outcome of the change is not known")
 
-// KV keeps keys and values. Implementations are safe for concurrent use, also by
-// several gateways; a method that returned nil has made its change durable.
-// Keys compare by their bytes. A key that has expired, by the store's clock, is
-// as one that does not exist. [ErrText] refuses a text.
+// KV stores keys and values. Keys are ordered by their bytes. A key that has expired by the
+// store's clock counts as absent.
 type KV interface {
 	// GetKV returns a key; ok is false if there is none.
 	GetKV(ctx context.Context, space KVSpace, key string) (row KVRow, ok bool, err error)
-	// ChangeKV lets change decide what becomes of a key, while nobody else
-	// changes it. It is given the store's time, and nil if there is no such key;
-	// it may be called several times, waits for nobody, and an error of it undoes
-	// all and is returned. [ErrFull] refuses a key, or bytes, beyond the account's;
-	// a key stays with the account that it was made for. Of [ErrUncertain] any
-	// cause is in its chain, too; all other errors are certain to have changed
-	// nothing.
+	// ChangeKV is an atomic read-modify-write of a key. change gets the store's time and the
+	// current row, or nil. It may be called several times and must not block. Its error rolls
+	// the transaction back and is returned.
+	//
+	// ChangeKV returns [ErrFull] if the account's limits would be exceeded. A key stays with
+	// the account that created it. After [ErrUncertain], which is joined with its cause, the
+	// outcome is unknown. After any other error nothing has changed.
 	ChangeKV(ctx context.Context, space KVSpace, key string, account KVAccount,
 		change func(now time.Time, current *KVRow) (KVChange, error)) error
-	// ListKV returns, in order, up to limit keys that begin with prefix, taken
-	// literally, and come after a key ("" is from the first on), with as many as
-	// have up to so many bytes of keys and values, but at least one. more says
-	// that there are others behind them.
+	// ListKV returns, in order, up to limit keys that have the literal prefix and follow after.
+	// The keys and values total at most bytes, but there is at least one row. more reports that
+	// further keys follow.
 	ListKV(ctx context.Context, space KVSpace, prefix, after string, limit int, bytes int64) (rows []KVRow, more bool, err error)
-	// ListKVKeys is ListKV of the keys alone.
+	// ListKVKeys is ListKV without the values.
 	ListKVKeys(ctx context.Context, space KVSpace, prefix, after string, limit int) (keys []string, more bool, err error)
-	// SnapshotKV returns, from one look at the store, up to limit keys of a form
-	// of each of two spaces, in order, with as many as have up to so many bytes;
-	// those of the first go before. cut says that there are more.
+	// SnapshotKV reads two spaces in one consistent snapshot. It returns, in order, up to limit
+	// keys of the given form from each, totalling at most bytes. The first space has priority.
+	// cut reports that keys were omitted.
 	SnapshotKV(ctx context.Context, first, second KVSpace, form uint8, limit int, bytes int64) (rows [2][]KVRow, cut bool, err error)
-	// PurgeKV removes all keys of an owner, whatever their scope, and returns how
-	// many of them had not expired. It may be repeated.
+	// PurgeKV deletes an owner's keys in all scopes, and returns how many of them had not
+	// expired. It is safe to retry.
 	PurgeKV(ctx context.Context, owner string) (int64, error)
-	// ExpireKV removes keys that have expired, some thousands at most, and returns
-	// how many.
+	// ExpireKV deletes up to some thousands of expired keys, and returns their number.
 	ExpireKV(ctx context.Context) (int64, error)
-	// CountKV returns what is counted for an account.
+	// CountKV returns the totals of an account.
 	CountKV(ctx context.Context, account string) (keys, bytes int64, err error)
 }

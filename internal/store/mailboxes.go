@@ -2,11 +2,10 @@ package store
 
 import "context"
 
-// Mailboxes lists whose mail is kept.
+// Mailboxes lists the addresses that have stored delivery state.
 type Mailboxes interface {
-	// MailAddresses returns up to limit addresses that have a committed position
-	// or an indexed backlog, begin with prefix, taken literally, and lie behind
-	// after, in the order of their bytes.
+	// MailAddresses returns up to limit addresses that have a committed position or an indexed
+	// backlog. They have the literal prefix, follow after, and are ordered by their bytes.
 	MailAddresses(ctx context.Context, prefix, after string, limit int) ([]string, error)
 	// WaitingAddresses returns, in the same way, the exclusive addresses that may have a
 	// backlog: those with a segment, a range or a retry.

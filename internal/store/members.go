@@ -5,16 +5,15 @@ import (
 	"time"
 )
 
-// Ruling is what an operator decided about a membership.
+// Override is an operator's decision on a membership. It takes precedence over tokens.
 type Ruling int
 
 const (
-	// Unruled leaves the membership to the user's tokens.
+	// NoOverride leaves the membership to the user's tokens.
 	Unruled Ruling = iota
-	// RuledIn makes the user a member, with or without a token.
+	// OverrideIn makes the user a member, with or without a token.
 	RuledIn
-	// RuledOut keeps the user out, whatever any token says, until it is ruled
-	// otherwise.
+	// OverrideOut excludes the user, even with a valid token.
 	RuledOut
 )
 
@@ -30,18 +29,17 @@ func (r Ruling) String() string {
 	return "unknown"
 }
 
-// Membership is what is known of a user in a workspace.
+// Membership is the state of a user in a workspace.
 type Membership struct {
 	User, Workspace string
-	// Until is when the last of the user's verified tokens for the workspace
-	// expires; zero if there was none.
-	Until time.Time
-	// Ruling is the operator's.
+	// Until is the latest expiry of the user's verified tokens for the workspace, or zero if
+	// there was none.
+	Until  time.Time
 	Ruling Ruling
 }
 
-// Member reports whether the user is a member at a time: a ruling beats any
-// token, and a token is worth nothing from the instant of its expiry on.
+// Member reports whether the user is a member at a time. An override takes precedence. A token
+// is invalid from the instant of its expiry.
 func (m Membership) Member(now time.Time) bool {
 	switch m.Ruling {
 	case Unruled:
@@ -52,42 +50,37 @@ func (m Membership) Member(now time.Time) bool {
 	return false
 }
 
-// Cursor says how far a reader of changes has come. The zero value is the
-// beginning; others come from [Members].
+// Cursor is the number of the last change that a reader has seen. The zero value is the
+// beginning.
 type Cursor int64
 
-// Members keeps which users are in which workspaces. Implementations are safe
-// for concurrent use, also by several gateways; a method that returned nil has
-// made its change durable.
+// Members stores the memberships of workspaces.
 //
-// Changes are numbered in the order in which they become visible, so that a
-// gateway can keep a copy up to date by asking for what is new. For that they
-// wait for each other. [ErrText] refuses a text, [ErrRuling] a ruling.
+// Changes are numbered in the order in which they become visible, so a gateway can keep its
+// cache current by reading the changes after a [Cursor]. The numbering serialises the writers.
 type Members interface {
-	// LearnMembership records the workspaces of a user's verified token. Of
-	// two times the later is kept, rulings stay. A token that says nothing new
-	// changes nothing and waits for nobody. A time not after 1970 teaches
-	// nothing; one of which the milliseconds are cut off is earlier, never
-	// later.
+	// LearnMembership records the workspaces of a user's verified token. It keeps the later of
+	// two expiry times, and keeps overrides. A token without new information causes no write
+	// and takes no lock. until is rounded down to milliseconds, and ignored unless it is after
+	// 1970.
 	LearnMembership(ctx context.Context, user string, workspaces []string, until time.Time) error
-	// RuleMembership records what an operator decided; the last one counts.
-	// [Unruled] takes an earlier ruling back. [ErrNotFound] refuses it in a
-	// workspace that was deleted.
+	// OverrideMembership sets or, with [NoOverride], clears an override. It returns
+	// [ErrNotFound] for a deleted workspace and [ErrOverride] for an unknown value.
 	RuleMembership(ctx context.Context, user, workspace string, r Ruling) error
-	// MembershipsOf returns all that is known of a user, by workspace: also
-	// what has expired, and where the user is ruled out.
+	// MembershipsOf returns all of a user's memberships, ordered by workspace. It includes
+	// expired and excluded ones.
 	MembershipsOf(ctx context.Context, user string) ([]Membership, error)
-	// Ruled returns all memberships with a ruling, by workspace and user.
+	// Overrides returns the memberships with the given override, ordered by workspace and user.
 	Ruled(ctx context.Context, r Ruling) ([]Membership, error)
-	// MembershipChanges returns up to limit memberships that changed after the
-	// cursor, as they are now, in the order of their last change, and the
-	// cursor to ask with next. Fewer than limit means that there is no more
-	// for now. [ErrCursor] says that the store is not the one that the cursor
-	// came from; then the reader forgets its copy and begins at 0. So does one
-	// that has not asked for as long as [Members.ExpireMemberships] keeps what
-	// is over. The reader drops expired ones by itself. limit is at least 1.
+	// MembershipChanges returns the current state of up to limit memberships that changed after
+	// the cursor, in the order of their last change, and the next cursor. limit is at least 1.
+	// Fewer results than limit mean that the reader has caught up.
+	//
+	// After [ErrCursor] the reader must clear its cache and start from 0. So must a reader that
+	// has paused for longer than [Members.ExpireMemberships] keeps ended memberships. The
+	// reader drops expired memberships itself.
 	MembershipChanges(ctx context.Context, after Cursor, limit int) ([]Membership, Cursor, error)
-	// ExpireMemberships removes unruled memberships that ended and last
-	// changed before the time, and returns how many.
+	// ExpireMemberships deletes the memberships without an override that ended and last changed
+	// before a time, and returns their number.
 	ExpireMemberships(ctx context.Context, before time.Time) (int64, error)
 }

@@ -60,7 +60,7 @@ type PoolRetries interface {
 	Vouch(log LogRef) error
 }
 
-// Pools keeps worker pools. Implementations are safe for concurrent use.
+// Pools stores worker pools.
 type Pools interface {
 	// Pool returns a pool; found is false if there is none.
 	Pool(ctx context.Context, address string) (p PoolState, found bool, err error)

@@ -29,8 +29,7 @@ type Retry struct {
 	Consumer string
 }
 
-// Retries keeps the retries of exclusive addresses and reads those of pools.
-// Implementations are safe for concurrent use.
+// Retries stores the retries of exclusive addresses and reads those of pools.
 type Retries interface {
 	// Retries returns the retries of an address, ordered by position.
 	Retries(ctx context.Context, address string) ([]Retry, error)

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// Revoked says what a revocation names.
+// Revoked is the kind of thing that a revocation names.
 type Revoked string
 
-// What can be revoked, besides API keys, which say so themselves.
+// The kinds. An API key has its own [APIKey.RevokedAt] instead.
 const (
 	// RevokedToken is one token, by its id (the claim jti) or its fingerprint.
 	RevokedToken Revoked = "token"
@@ -16,11 +16,11 @@ const (
 	RevokedSubject Revoked = "subject"
 	// RevokedUser is all credentials of a user (the claim user).
 	RevokedUser Revoked = "user"
-	// RevokedIdentity is all credentials, as far as they are used for an identity.
+	// RevokedIdentity is all credentials, when they are used for one identity.
 	RevokedIdentity Revoked = "identity"
 )
 
-// Valid reports whether r is one of those.
+// Valid reports whether r is a known kind.
 func (r Revoked) Valid() bool {
 	switch r {
 	case RevokedToken, RevokedSubject, RevokedUser, RevokedIdentity:
@@ -29,42 +29,35 @@ func (r Revoked) Valid() bool {
 	return false
 }
 
-// Revocation takes credentials back before they expire.
+// Revocation invalidates credentials before they expire.
 type Revocation struct {
 	What Revoked
 	// ID is the token's id or fingerprint, the subject, the user, or the identity.
 	ID string
-	// Before spares credentials that were issued after it. It is not looked at
-	// for a token.
+	// Before exempts the credentials that were issued after it. It does not apply to
+	// [RevokedToken].
 	Before time.Time
-	// Until is when the last credential that it concerns has expired, so that it
-	// may be forgotten; zero: it is kept for ever.
+	// Until is the time by which all affected credentials have expired, so that the revocation
+	// can be deleted. Zero keeps it permanently.
 	Until time.Time
-	// Reason and By are for the audit, At is when it was stored.
+	// Reason and By are for the audit log. At is the time at which it was stored.
 	Reason, By string
 	At         time.Time
 }
 
-// MaxRevocations bounds how many revocations there can be, as each gateway has a
-// copy of all.
+// MaxRevocations bounds the number of revocations, because each gateway caches all.
 const MaxRevocations = 100_000
 
-// Revocations keeps what was revoked. Implementations are safe for concurrent
-// use, also by several gateways; a method that returned nil has made its change
-// durable. Times are kept to the millisecond. [ErrText] refuses a text.
-//
-// Changes are numbered as those of [Members] are. There is no way back: who is
-// to come again gets a new credential.
+// Revocations stores revocations. Changes are numbered as in [Members]. A revocation cannot be
+// undone; the principal needs a new credential.
 type Revocations interface {
-	// Revoke stores a revocation. Of one for the same thing the later Before and
-	// the later Until are kept. [ErrRevoked] refuses what cannot be revoked,
-	// [ErrFull]: there are too many.
+	// Revoke stores a revocation. If one with the same kind and id exists, the later Before and
+	// the later Until are kept. It returns [ErrRevoked] for an invalid revocation and [ErrFull]
+	// beyond [MaxRevocations].
 	Revoke(ctx context.Context, r Revocation) error
-	// RevocationChanges returns up to limit revocations that changed after the
-	// cursor, and the cursor to ask with next, as [Members.MembershipChanges]
-	// does. From 0 on it lists all.
+	// RevocationChanges is like [Members.MembershipChanges]. Cursor 0 lists all revocations.
 	RevocationChanges(ctx context.Context, after Cursor, limit int) ([]Revocation, Cursor, error)
-	// ExpireRevocations removes those whose Until is before the time, and returns
-	// how many. A reader of changes drops them by itself.
+	// ExpireRevocations deletes the revocations whose Until is before a time, and returns their
+	// number. The deletion is not a change; caches drop them themselves.
 	ExpireRevocations(ctx context.Context, before time.Time) (int64, error)
 }

@@ -24,8 +24,6 @@ type Resumption struct {
 }
 
 // Sessions records the newest session on each address, in the table marks.
-// Implementations are safe for concurrent use, also by several gateways; a method
-// that returned nil has made its change durable.
 type Sessions interface {
 	// BeginSession records a session. From then on no older epoch changes the
 	// committed position. It returns [ErrFenced] if a newer epoch has begun. It may be

@@ -1,8 +1,13 @@
-// Package store is the durable state of the gateway as small interfaces, with
-// one implementation on PostgreSQL and one on SQLite.
+// Package store defines the gateway's durable state as small interfaces. Package tables
+// implements them in SQL, on the engines postgres and sqlite, and package storetest checks
+// them. The store enforces guards such as epochs, revisions and limits. Its users decide what a
+// row means.
 //
-// It knows rows and their guards. What a row means for delivery is decided by
-// those who use it.
+// These rules apply to all interfaces:
+//   - Implementations are safe for concurrent use, also by several gateways.
+//   - A method that returns nil has made its change durable.
+//   - A string that cannot be stored is rejected with [ErrText].
+//   - Times are stored to the millisecond, and the zero time means "not set".
 package store
 
 import (
@@ -12,56 +17,51 @@ import (
 
 // Commit moves the committed position of an identity in an address's log.
 type Commit struct {
-	// Identity is the principal's identity string; Address the one that it
-	// reads.
+	// Identity is the consumer, and Address is the address that it reads.
 	Identity, Address string
-	// Position is the last one that is done (delivery rule C1). 0 is a
-	// position.
+	// Position is the last position that is done (delivery rule C1). 0 is a valid position.
 	Position uint64
-	// Epoch is the fencing number of the lease under which it was reached.
+	// Epoch is the fencing token of the consumer's lease.
 	Epoch uint64
 	// Log is the log that Position belongs to. [Positions.Commit] ignores a position of an earlier
 	// generation.
 	Log LogRef
 }
 
-// Position is a committed position as it is stored.
+// Position is a stored committed position.
 type Position struct {
 	Identity, Address string
 	Position          uint64
 	Epoch             uint64
 }
 
-// Positions keeps committed positions. Implementations are safe for
-// concurrent use; a method that returned nil has made its change durable.
+// Positions stores committed positions.
 type Positions interface {
 	// Position returns the committed position; ok is false if there is none.
 	Position(ctx context.Context, identity, address string) (position uint64, ok bool, err error)
-	// PositionsOf returns every position of an identity, by address.
+	// PositionsOf returns every position of an identity, ordered by address.
 	PositionsOf(ctx context.Context, identity string) ([]Position, error)
-	// PositionsUnder returns every position whose address begins with prefix,
-	// taken literally, ordered by address and identity.
+	// PositionsUnder returns every position whose address has the literal prefix, ordered by
+	// address and identity.
 	PositionsUnder(ctx context.Context, prefix string) ([]Position, error)
-	// Commit stores the positions, in one statement where the engine has one
-	// for it. One that would fall, or whose epoch is below the stored one,
-	// changes nothing and is no error (delivery rule C1); of one that would
-	// fall under a newer epoch the epoch is stored. The same key twice in one
-	// call: the higher wins; under several epochs each is judged, the oldest
-	// first. [ErrRange] and [ErrText] refuse the whole call; after another
-	// error it may be repeated, any part of it may have been done.
+	// Commit stores positions, in one statement if the engine can. A position never falls, and
+	// a commit with an older epoch is ignored without an error (delivery rule C1). A newer
+	// epoch is stored even if its position is lower. If a call has several commits for one key,
+	// the highest position of each epoch applies, oldest epoch first.
+	//
+	// [ErrRange] and [ErrText] reject the whole call. After another error any part may have
+	// been stored, and the call is safe to retry.
 	Commit(ctx context.Context, commits []Commit) error
-	// RewindPositions lowers positions: the log that they were reached in is gone,
-	// and another one, which ends below them, is in its place (delivery rule
-	// C2). One that is not above Position, or whose epoch is newer, or that does
-	// not exist, is left as it is and is no error. It is for the session that
-	// holds the address; it may be repeated.
+	// RewindPositions lowers positions after their log was replaced by a shorter one (delivery
+	// rule C2). It ignores a stored position that is missing, is not above Position, or has a
+	// newer epoch. Only the session that holds the address calls it. It is safe to retry.
 	RewindPositions(ctx context.Context, to []Commit) error
-	// ExpirePositions removes positions that nobody moved since before, and
-	// returns how many.
+	// ExpirePositions deletes the positions that were last written before a time, and returns
+	// their number.
 	ExpirePositions(ctx context.Context, before time.Time) (int64, error)
 }
 
-// Store is a whole engine.
+// Store is the complete interface of an engine.
 type Store interface {
 	Positions
 	Backlogs
@@ -85,7 +85,7 @@ type Store interface {
 	Usage
 	Tasks
 	KV
-	// Ping reports whether the engine answers.
+	// Ping checks that the engine responds.
 	Ping(ctx context.Context) error
 	// Close releases the engine's connections.
 	Close() error

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// TaskEventKind says who wrote a task event and what it means.
+// TaskEventKind is the type of a task event.
 type TaskEventKind string
 
 // The kinds. The store itself writes status and reset events, in the transaction
@@ -90,11 +90,10 @@ type TaskEventPage struct {
 	More bool
 }
 
-// TaskEvents keeps the histories of tasks, with the duties of [Tasks].
+// TaskEvents stores the histories of tasks. Its methods are safe to retry.
 //
-// A writer numbers its events from the last one that it has read. The store
-// rejects them if that event has a successor, so a writer that has missed a
-// transition stores nothing.
+// A writer numbers its events from the last one that it has read. The store rejects them if
+// that event has a successor, so a writer that has missed a transition stores nothing.
 type TaskEvents interface {
 	// AppendTaskEvents stores batches of consecutive events, each all or nothing.
 	// The batches are not empty and belong to different tasks. stored is false for
@@ -103,7 +102,8 @@ type TaskEvents interface {
 	// UpdateTaskWithEvents is [Tasks.UpdateTask], with events stored first in the
 	// same transaction. done is also false if their first seq is taken.
 	UpdateTaskWithEvents(ctx context.Context, t Task, events []TaskEvent) (stored Task, done bool, err error)
-	// RestartTask is UpdateTaskWithEvents for a new attempt that does not start from nothing.
+	// RestartTask is UpdateTaskWithEvents for a new attempt that keeps earlier output or a
+	// question.
 	RestartTask(ctx context.Context, r TaskRestart) (stored Task, done bool, err error)
 	// LastTaskEvent returns a task's last event of a kind, or of any kind if that is
 	// empty. ok is false if there is none.

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// TaskState is where a task stands.
+// TaskState is a state of the task state machine.
 type TaskState string
 
-// The states. What may follow what is package task's to say.
+// The states. Package task defines the transitions.
 const (
 	TaskQueued            TaskState = "queued"
 	TaskAssigned          TaskState = "assigned"
@@ -33,23 +33,23 @@ func (s TaskState) Over() bool {
 	return false
 }
 
-// TaskMode says how a worker of a task is found.
+// TaskMode is the way in which a task gets its worker.
 type TaskMode string
 
 // The modes.
 const (
-	// TaskSelf is work of its creator.
+	// TaskSelf is run by its creator.
 	TaskSelf TaskMode = "self"
-	// TaskTargeted is work of one identity.
+	// TaskTargeted is run by one named identity.
 	TaskTargeted TaskMode = "targeted"
-	// TaskPool is work of one worker of an implementation.
+	// TaskPool is run by any worker of an implementation.
 	TaskPool TaskMode = "pool"
-	// TaskStart is the start of an identity that was sent a message.
+	// TaskStart only launches an identity, and carries no work.
 	TaskStart TaskMode = "start"
 )
 
-// TaskGrant is on whose behalf a task was created; the zero value: nobody's but
-// the creator's.
+// TaskGrant is the authority under which a task was created. The zero value means that the
+// creator acts for itself.
 type TaskGrant struct {
 	Mode                                string
 	SubjectType, SubjectID              string
@@ -57,89 +57,87 @@ type TaskGrant struct {
 	GrantID, RootGrantID, ParentGrantID string
 }
 
-// Task is a task as it is stored. Times are kept to the millisecond; a zero time
-// is none.
+// Task is a stored task.
 type Task struct {
-	// What follows is set by CreateTask and never changes.
+	// CreateTask sets these fields, and they never change.
 
-	// ID is a UUIDv7. Creator is an identity string; Target, of a targeted task
-	// and of a start, the one that is to do it; Implementation is that of the
-	// workers.
+	// ID is a UUIDv7. Creator is an identity. Target is the identity of a targeted task or a
+	// launch. Implementation is that of the workers.
 	ID, Type, Workspace, Creator, Target, Implementation string
 	Mode                                                 TaskMode
-	// ParentID is the task in which this one was created, RootID the first of
-	// such a row: its own id if it has no parent.
+	// ParentID is the task within which this one was created. RootID is its topmost ancestor,
+	// or its own id if it has no parent.
 	ParentID, RootID, ContextID, CorrelationID string
-	// IdempotencyKey tells two tasks of one creator in one workspace apart;
-	// empty: there may be any number.
+	// IdempotencyKey is unique per creator and workspace, unless it is empty.
 	IdempotencyKey  string
 	Class, Priority int32
 	// Owner is set only for a call. It is the creator, without the window of a
 	// user, and it scopes the call's conversation and idempotency key.
 	Owner string
 	Grant TaskGrant
-	// Spec is what else was asked for, as a JSON object of package task.
+	// Spec holds the remaining fields of the request, as a JSON object of package task.
 	Spec      string
 	Payload   []byte
 	CreatedAt time.Time
 
-	// What follows changes with UpdateTask.
+	// UpdateTask changes these fields.
 
 	State TaskState
 	// Attempt counts from 1. MaxAttempts is at least 1.
 	Attempt, MaxAttempts int32
 	// Turn counts the assignments of the task.
 	Turn int64
-	// AssignedTo is the identity that works, or is to work, on it.
+	// AssignedTo is the identity of the worker.
 	AssignedTo string
-	// Holder is who was handed the task, HolderSession its session and
-	// HolderGateway the instance id of the gateway that has it: the worker
-	// itself, or, of a launch, the orchestrator.
+	// Holder is the identity that has the task: its worker, or the orchestrator while that
+	// launches the worker. HolderSession is the holder's session, and HolderGateway the
+	// instance id of that session's gateway.
 	Holder, HolderSession, HolderGateway string
 	// HolderInstance is the client instance that began the attempt. It is empty
 	// for a client that did not negotiate the tasks extension.
 	HolderInstance string
 	// Operations are digests of the latest operation ids, separated by spaces.
 	Operations string
-	// Launch is the identity that is to be started by this task. Of one
-	// identity there is at most one such task that has not ended.
+	// Launch is the identity that this task launches, or empty. An identity has at most one
+	// launch that has not ended.
 	Launch string
-	// TokenHash is the hash of the token of this attempt; empty: there is none.
+	// TokenHash is the hash of this attempt's task token, or empty.
 	TokenHash string
-	// Profile is what orchestrator a start needs.
+	// Profile is the orchestrator profile of a launch.
 	Profile string
-	// Reason is why it is in its state: the error of one that failed.
+	// Reason explains the state, for example with the error of a failed task.
 	Reason string
-	// Wait is what it waits for, as a JSON object of package task; ResumeTo the
-	// state to which it goes back.
+	// Wait is the condition of a suspended task, as a JSON object of package task. ResumeTo is
+	// the state in which it resumes.
 	Wait     string
 	ResumeTo TaskState
-	// Missed are the workers that were handed the task in vain, for the next one
-	// to be another; separated by spaces.
+	// Missed lists the workers or orchestrators that rejected or failed the task, separated by
+	// spaces. The next assignment avoids them.
 	Missed string
-	// ChangedAt is when the state changed last; DueAt when a sweep has to look
-	// at it.
+	// ChangedAt is the time of the last transition. DueAt is the deadline at which a sweep
+	// handles the task.
 	ChangedAt, StartedAt, EndedAt, DisconnectedAt, PausedAt, DueAt time.Time
-	// Rev is raised by each UpdateTask. Told is the one of which its creator
-	// was told.
+	// Rev rises with each update. NotifiedRev is the last revision for which the creator needs
+	// no further notice.
 	Rev, Told int64
 
-	// HeartbeatAt changes with BeatTasks.
+	// BeatTasks changes HeartbeatAt.
 	HeartbeatAt time.Time
 }
 
 // IsCall reports whether the task is a call.
 func (t *Task) IsCall() bool { return t.Owner != "" }
 
-// TaskFilter chooses tasks. Empty fields choose all.
+// TaskFilter selects tasks. An empty field matches all. Page tokens contain a hash of its JSON
+// encoding, so renaming a field invalidates them.
 type TaskFilter struct {
-	// SeenBy leaves only tasks that one of these identities has created or is
-	// assigned to; an identity that ends in "::" stands for all that begin so.
-	// Subjects, by type and id, see theirs too. Both empty: all are seen.
+	// SeenBy matches the tasks that one of these identities created or is assigned. An identity
+	// that ends in "::" is a prefix. Subjects adds the tasks whose grant has one of these
+	// subjects, each a type and an id.
 	SeenBy   []string
 	Subjects [][2]string
-	// Around leaves only tasks that an identity has created, is assigned to, or
-	// is to do. Like Creator, it may end in "::".
+	// Around matches the tasks whose creator, worker or target is this identity. Like Creator,
+	// it may end in "::".
 	Around string
 
 	IDs            []string
@@ -171,12 +169,11 @@ type TaskFilter struct {
 	GrantID        string
 	RootGrantID    string
 	Owner          string
-	// Calls leaves only calls, and NoCalls only other tasks.
+	// Calls matches only calls, and NoCalls only other tasks.
 	Calls, NoCalls bool
-	// Launches leaves those that are to start somebody.
+	// Launches matches the tasks that have Launch set.
 	Launches bool
-	// Active leaves out what has ended, CreatedBefore what is younger and
-	// CreatedAfter what is older.
+	// Active matches the tasks that have not ended.
 	Active                      bool
 	CreatedBefore, CreatedAfter time.Time
 	// ByID has [Tasks.Tasks] order by id, which begins with the time of creation. A list across
@@ -187,14 +184,14 @@ type TaskFilter struct {
 	ByChange bool
 }
 
-// TaskPage is where a page of a list begins: behind the task with that time and
-// id. The zero value is the beginning.
+// TaskPage is a position in a list of tasks: the time and id of the last task read. The zero
+// value is the beginning.
 type TaskPage struct {
 	CreatedAt time.Time
 	ID        string
 }
 
-// Pool is the workers of an implementation in a workspace.
+// Pool identifies the workers of an implementation in a workspace.
 type Pool struct{ Workspace, Implementation string }
 
 // TaskHold is the part of a task that names its holder's session.
@@ -205,62 +202,55 @@ type TaskHold struct {
 	RunningTurn int64
 }
 
-// TaskBeat is a sign of life of a task.
+// TaskBeat is a heartbeat of a task.
 type TaskBeat struct {
 	ID string
 	At time.Time
 }
 
-// Tasks keeps tasks. Implementations are safe for concurrent use, also by
-// several gateways; a method that returned nil has made its change durable, and
-// one that failed can be repeated. [ErrText] refuses a text.
+// Tasks stores tasks. Its methods are safe to retry.
 type Tasks interface {
 	TaskEvents
 
-	// CreateTask stores a new task with revision 1. If its creator or owner has one with
-	// the same idempotency key in the workspace, or, of a launch, there is one
-	// of the identity that has not ended, that one is returned, nothing is
-	// stored, and created is false.
+	// CreateTask stores a new task with revision 1. It stores nothing and returns the existing
+	// task, with created false, in two cases: the creator or owner has used the idempotency key
+	// in the workspace, or the task is a launch and its identity has an active one.
 	CreateTask(ctx context.Context, t Task) (stored Task, created bool, err error)
-	// Task returns a task; ok is false if there is none. It comes without its
-	// payload, as all do that are read: TaskPayload reads that one.
+	// Task returns a task; ok is false if there is none. Only TaskPayload reads the payload;
+	// all other reads omit it.
 	Task(ctx context.Context, id string) (t Task, ok bool, err error)
 	TaskPayload(ctx context.Context, id string) ([]byte, error)
-	// TaskByToken returns the task whose current attempt has a token of that
-	// hash.
+	// TaskByToken returns the task whose current attempt has a token with that hash.
 	TaskByToken(ctx context.Context, hash string) (t Task, ok bool, err error)
-	// UpdateTask stores what can change of a task if it still has the revision
-	// t.Rev, and returns it as it is then, with the next revision. Otherwise
-	// nothing changes, and done is false: another one was first, the caller
-	// reads the task and decides anew. Of several who update one revision at
-	// the same time one succeeds. That is the only guard that transitions need.
-	// [ErrActive] refuses a second launch of an identity.
+	// UpdateTask stores the mutable fields if the stored revision is still t.Rev, and returns
+	// the task with the next revision. Otherwise nothing changes and done is false; the caller
+	// reads the task and decides again. Of concurrent updates of one revision exactly one
+	// succeeds, which is the only guard that transitions need. A second active launch of an
+	// identity fails with [ErrActive].
 	UpdateTask(ctx context.Context, t Task) (stored Task, done bool, err error)
-	// SaveTasks creates and updates tasks in one transaction, and sets the results of
-	// the writes. The tasks differ, and none is a launch.
+	// SaveTasks creates and updates tasks in one transaction, and sets the results of the
+	// writes. The tasks must be distinct, and none may be a launch.
 	SaveTasks(ctx context.Context, writes []*TaskWrite) error
-	// Tasks returns up to limit tasks behind a page, the newest first.
+	// Tasks returns up to limit tasks after a position, newest first.
 	Tasks(ctx context.Context, f TaskFilter, after TaskPage, limit int) ([]Task, error)
-	// QueuedTasks returns up to limit tasks, those of the highest priority
-	// first, and of those the oldest.
+	// QueuedTasks returns up to limit queued tasks that are not in a backoff, highest priority
+	// first and then oldest first.
 	QueuedTasks(ctx context.Context, f TaskFilter, limit int) ([]Task, error)
 	// CountTasks counts tasks, up to most.
 	CountTasks(ctx context.Context, f TaskFilter, most int) (int, error)
-	// DueTasks returns up to limit tasks that are due, those that are longest
-	// overdue first. Who handles one moves or clears DueAt by UpdateTask.
+	// DueTasks returns up to limit tasks whose deadline has passed, earliest first. The caller
+	// moves or clears each DueAt with UpdateTask.
 	DueTasks(ctx context.Context, now time.Time, limit int) ([]Task, error)
-	// QueuedTargets returns up to limit identities behind one, in their order,
-	// for which targeted tasks are queued; QueuedPools up to limit workspaces
-	// and implementations behind a pair, likewise.
+	// QueuedTargets returns, in order, up to limit identities that follow after and have queued
+	// targeted tasks. QueuedPools does the same for pools.
 	QueuedTargets(ctx context.Context, after string, limit int) ([]string, error)
 	QueuedPools(ctx context.Context, after Pool, limit int) ([]Pool, error)
-	// TaskGateways returns the gateways that hold tasks that have not ended.
+	// TaskGateways returns the gateways that hold open tasks.
 	TaskGateways(ctx context.Context) ([]string, error)
-	// UntoldTasks returns up to limit tasks whose creator has not been told of
-	// their last change, made before the time.
+	// UnnotifiedTasks returns up to limit tasks that last changed before a time and whose
+	// NotifiedRev is below their Rev.
 	UntoldTasks(ctx context.Context, before time.Time, limit int) ([]Task, error)
-	// ToldTasks records that creators know of revisions, by task. It changes
-	// neither the revisions nor anything else.
+	// MarkNotified raises the NotifiedRev of tasks, by id. It does not change their Rev.
 	ToldTasks(ctx context.Context, revs map[string]int64) error
 	// AssignedTasks returns up to limit tasks that are assigned to one of the
 	// identities and are neither queued nor ended, in the order of QueuedTasks.
@@ -277,18 +267,16 @@ type Tasks interface {
 	// OpenTasks returns the number of a workspace's tasks that have not ended.
 	// Its cost does not depend on that number.
 	OpenTasks(ctx context.Context, workspace string) (int, error)
-	// WaitTask records for which tasks one waits, in the place of what was
-	// recorded before. TaskWaiters returns the tasks that wait for one, up to
-	// limit behind an id, by id.
+	// WaitTask replaces the dependencies of a task. TaskWaiters returns up to limit dependents
+	// of a task, ordered by id and following after.
 	WaitTask(ctx context.Context, id string, on []string) error
 	TaskWaiters(ctx context.Context, on, after string, limit int) ([]string, error)
-	// AwaitedTasks returns those of the tasks for which another one waits.
+	// AwaitedTasks returns those of the tasks that have a dependent.
 	AwaitedTasks(ctx context.Context, ids []string) ([]string, error)
-	// BeatTasks records signs of life. An earlier one than the recorded, and
-	// one of an unknown task, change nothing. Revisions stay.
+	// BeatTasks records heartbeats. It ignores unknown tasks and times before the recorded one,
+	// and does not change revisions.
 	BeatTasks(ctx context.Context, beats []TaskBeat) error
-	// ExpireTasks removes tasks that ended before the time, and returns how
-	// many.
+	// ExpireTasks deletes the tasks that ended before a time, and returns their number.
 	ExpireTasks(ctx context.Context, before time.Time) (int64, error)
 }
 
@@ -302,8 +290,8 @@ type TaskWrite struct {
 	// of a new task exists, also from an earlier try of the same call. It is also false
 	// for a new task that the storage quota leaves to CreateTask.
 	Done bool
-	// Events are all events of a new task. After an update they are the last event, if
-	// that is a status event and the store has it at hand.
+	// Events are all events of a new task. After an update they are the last event, if that is
+	// a status event and the store has read it.
 	Events []TaskEvent
 	// Err is [ErrText] or [ErrRange] for an invalid task, which affects no other write.
 	Err error

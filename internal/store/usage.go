@@ -31,9 +31,8 @@ func (u WorkspaceUsage) Total() (bytes int64) {
 	return bytes
 }
 
-// Usage reads the bytes that workspaces have in the store. The transaction of each write updates
-// the counts, so the cost of a read does not depend on the stored bytes. Implementations are safe
-// for concurrent use.
+// Usage reads the bytes that workspaces have in the store. The transaction of each write
+// updates the counts, so the cost of a read does not depend on the stored bytes.
 type Usage interface {
 	// UsageOf returns the usage of one workspace. It omits kinds without bytes.
 	UsageOf(ctx context.Context, workspace string) (WorkspaceUsage, error)

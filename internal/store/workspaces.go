@@ -6,14 +6,13 @@ import (
 	"time"
 )
 
-// Workspace is one that exists, or that has been deleted.
+// Workspace is an existing or deleted workspace.
 type Workspace struct {
 	Name string
-	// Era is how often the name was created anew. What was sent to a workspace
-	// of an earlier era is nothing for those who are in it now.
+	// Generation counts how often the name was recreated. Messages of an earlier generation are
+	// not delivered.
 	Era uint32
-	// CreatedAt is to the millisecond, of this era; CreatedBy whoever asked for
-	// it.
+	// CreatedAt and CreatedBy describe the current generation.
 	CreatedAt time.Time
 	CreatedBy string
 	// DeletedAt is zero for a workspace that exists.
@@ -23,15 +22,14 @@ type Workspace struct {
 // Exists reports whether the workspace has not been deleted.
 func (w Workspace) Exists() bool { return w.DeletedAt.IsZero() }
 
-// WorkspaceRest is how long the name of a deleted workspace rests before it can
-// be used again: by then every gateway that reaches the database has heard of
-// the deletion and has ended its sessions.
+// WorkspaceCooldown is how long the name of a deleted workspace cannot be reused. In that time
+// every gateway that reaches the database sees the deletion and ends the workspace's sessions.
 const WorkspaceRest = 10 * time.Second
 
-// RestError refuses to create a workspace that was deleted a moment ago.
+// CooldownError rejects the creation of a workspace during [WorkspaceCooldown].
 type RestError struct {
 	Name string
-	// After is when to try again.
+	// After is the remaining time.
 	After time.Duration
 }
 
@@ -39,34 +37,27 @@ func (e *RestError) Error() string {
 	return fmt.Sprintf("store: workspace %q was deleted a moment ago, its name can be used again in %v", e.Name, e.After)
 }
 
-// Workspaces keeps which workspaces there are. Implementations are safe for
-// concurrent use, also by several gateways; a method that returned nil has made
-// its change durable, and one that failed can be repeated. [ErrText] refuses a
-// text.
+// Workspaces stores workspaces. Its methods are safe to retry.
 type Workspaces interface {
-	// CreateWorkspace creates a workspace and returns it, or the one that
-	// exists, which is no error and changes nothing. [RestError] refuses a name
-	// that has to rest.
+	// CreateWorkspace creates a workspace, or returns the existing one with created false. It
+	// returns a [CooldownError] for a name that was just deleted.
 	CreateWorkspace(ctx context.Context, name, by string) (w Workspace, created bool, err error)
-	// DeleteWorkspace deletes a workspace, and with it who is a member, by
-	// whatever reason, the rules that name it in an address or a principal, and
-	// the grants that name it. deleted is false if there is none. What else is kept of
-	// it goes with [Workspaces.PurgeWorkspaces].
+	// DeleteWorkspace deletes a workspace with its memberships, rules, grants, implementations,
+	// cards and pools. deleted is false if it does not exist. [Workspaces.PurgeWorkspaces]
+	// removes the remaining data.
 	DeleteWorkspace(ctx context.Context, name string) (deleted bool, err error)
-	// Workspaces returns those that exist, by name.
+	// Workspaces returns the existing workspaces, ordered by name.
 	Workspaces(ctx context.Context) ([]Workspace, error)
-	// WorkspaceChanges returns up to limit workspaces that changed after the
-	// cursor, deleted ones too, as [Members.MembershipChanges] does.
+	// WorkspaceChanges is like [Members.MembershipChanges], and includes deleted workspaces.
 	WorkspaceChanges(ctx context.Context, after Cursor, limit int) ([]Workspace, Cursor, error)
-	// PurgeWorkspaces removes positions, backlogs and sessions of the addresses of
-	// deleted workspaces, and their keys, and returns how many rows. A workspace is looked at
-	// again until its name has rested: gateways that have not heard of the
-	// deletion may write some more.
+	// PurgeWorkspaces deletes the delivery state, tasks and keys of deleted workspaces, and
+	// returns the number of rows. It purges a workspace again until its cooldown has ended,
+	// because gateways that have not seen the deletion may still write.
 	PurgeWorkspaces(ctx context.Context) (int64, error)
-	// ExpireWorkspaces forgets workspaces that were deleted before the time,
-	// and returns how many. Nothing that was sent to them may be left.
+	// ExpireWorkspaces removes the records of workspaces that were deleted before a time, and
+	// returns their number. The log must hold no message of theirs.
 	ExpireWorkspaces(ctx context.Context, before time.Time) (int64, error)
-	// MembershipsIn returns up to limit memberships of a workspace behind a
-	// user, by user, as [Members.MembershipsOf] does of a user.
+	// MembershipsIn returns up to limit memberships of a workspace, ordered by user and
+	// following after. Like [Members.MembershipsOf], it includes expired and excluded ones.
 	MembershipsIn(ctx context.Context, workspace, after string, limit int) ([]Membership, error)
 }

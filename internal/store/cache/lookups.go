@@ -23,11 +23,11 @@ type Lookups struct {
 	wg      sync.WaitGroup
 
 	mu   sync.Mutex
-	next *look // has not begun; may be nil
+	next *lookup // the refresh that new callers join; nil if none is scheduled
 	last time.Time
 }
 
-type look struct {
+type lookup struct {
 	done chan struct{}
 	err  error
 }
@@ -48,7 +48,7 @@ func (l *Lookups) Lookup(ctx context.Context) error {
 	}
 	k := l.next
 	if k == nil {
-		k = &look{done: make(chan struct{})}
+		k = &lookup{done: make(chan struct{})}
 		l.next = k
 		pause := time.Until(l.last.Add(l.pause))
 		l.wg.Go(func() { l.run(k, pause) })
@@ -62,7 +62,7 @@ func (l *Lookups) Lookup(ctx context.Context) error {
 	}
 }
 
-func (l *Lookups) run(k *look, after time.Duration) {
+func (l *Lookups) run(k *lookup, after time.Duration) {
 	defer close(k.done)
 	pause := time.NewTimer(after)
 	defer pause.Stop()

@@ -1,5 +1,5 @@
-// Package feed is the part of [store.Feed] that the engines have in common: a
-// hub that tells the followers of one process.
+// Package feed implements the part of [store.Feed] that the engines share: a hub that signals
+// the followers in one process.
 package feed
 
 import (
@@ -9,8 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Hub tells followers of changes. The zero value is ready; it is safe for
-// concurrent use and never waits.
+// Hub signals changes to followers. The zero value is ready. It is safe for concurrent use and
+// never blocks on a follower.
 type Hub struct {
 	mu        sync.Mutex
 	followers map[*follower]struct{}
@@ -18,23 +18,23 @@ type Hub struct {
 
 var _ store.Feed = (*Hub)(nil)
 
-// follower is one reader. Its channel holds one value: more would say no more.
+// follower is one reader. Its channel has capacity 1, because signals have no content.
 type follower struct {
 	subjects []store.Subject // empty: all
 	changed  chan struct{}
 }
 
-func (f *follower) tell() {
+func (f *follower) signal() {
 	select {
 	case f.changed <- struct{}{}:
-	default: // it has not even looked at what came before
+	default: // a signal is already pending
 	}
 }
 
 // Follow implements [store.Feed].
 func (h *Hub) Follow(subjects ...store.Subject) (changed <-chan struct{}, stop func()) {
 	f := &follower{subjects: slices.Clone(subjects), changed: make(chan struct{}, 1)}
-	f.tell()
+	f.signal()
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.followers == nil {
@@ -48,8 +48,7 @@ func (h *Hub) Follow(subjects ...store.Subject) (changed <-chan struct{}, stop f
 	}
 }
 
-// Changed tells those who follow one of the subjects. The change is visible by
-// now.
+// Changed signals the followers of the subjects. The change must already be visible.
 func (h *Hub) Changed(subjects ...store.Subject) {
 	if len(subjects) == 0 {
 		return
@@ -58,16 +57,16 @@ func (h *Hub) Changed(subjects ...store.Subject) {
 	defer h.mu.Unlock()
 	for f := range h.followers {
 		if len(f.subjects) == 0 || slices.ContainsFunc(f.subjects, func(s store.Subject) bool { return slices.Contains(subjects, s) }) {
-			f.tell()
+			f.signal()
 		}
 	}
 }
 
-// Missed tells everybody: some changes may not have been told of.
+// Missed signals all followers, because changes may have gone unreported.
 func (h *Hub) Missed() {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for f := range h.followers {
-		f.tell()
+		f.signal()
 	}
 }

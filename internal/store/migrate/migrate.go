@@ -1,9 +1,7 @@
-// Package migrate brings a database's tables to the version that this program
-// works with, forth and back, and tells which one a database has.
+// Package migrate applies and reverts the schema migrations of package migrations, and reports
+// a database's schema version.
 //
-// It knows the files of package migrations and the table that records which of
-// them were applied; it decides nothing by itself: an engine that finds
-// another version refuses to open.
+// It migrates only when it is called. An engine does not open a database of another version.
 package migrate
 
 import (
@@ -36,14 +34,13 @@ const VersionTable = "gateway_schema_version"
 // Migration is one step of the schema.
 type Migration struct {
 	Version int64
-	// Name is the file's.
+	// Name is the name of the migration's file.
 	Name string
 	// AppliedAt is zero if it is not applied.
 	AppliedAt time.Time
 }
 
-// Up applies all migrations that the database does not have. On PostgreSQL two
-// that do so at once wait for each other.
+// Up applies all pending migrations. On PostgreSQL, concurrent calls run one after another.
 func Up(ctx context.Context, engine Engine, db *sql.DB) error {
 	p, err := provider(engine, db)
 	if err != nil {
@@ -59,8 +56,8 @@ func Up(ctx context.Context, engine Engine, db *sql.DB) error {
 	return nil
 }
 
-// Down takes the newest applied migration back, with the data that only it can
-// hold. Without one it does nothing.
+// Down reverts the newest applied migration, and drops the data that the older schema cannot
+// hold. It does nothing if none is applied.
 func Down(ctx context.Context, engine Engine, db *sql.DB) error {
 	p, err := provider(engine, db)
 	if err != nil {
@@ -96,9 +93,8 @@ func Status(ctx context.Context, engine Engine, db *sql.DB) ([]Migration, error)
 	return steps, nil
 }
 
-// Check returns a [store.SchemaError] unless the database has exactly the
-// version that this program works with. get runs a query that gives one row
-// with one number.
+// Check returns a [store.SchemaError] unless the database has exactly this program's schema
+// version. get runs a query whose result is one number.
 func Check(ctx context.Context, engine Engine, get func(ctx context.Context, query string, dest *int64) error) error {
 	want, err := latest(engine)
 	if err != nil {
@@ -140,7 +136,7 @@ func provider(engine Engine, db *sql.DB) (*goose.Provider, error) {
 	dialect := goose.DialectSQLite3
 	if engine == Postgres {
 		dialect = goose.DialectPostgres
-		// Once a second for five minutes: a migration may take its time.
+		// Try the lock once a second for five minutes, because a migration can be slow.
 		locker, err := lock.NewPostgresSessionLocker(lock.WithLockTimeout(1, 300))
 		if err != nil {
 			return nil, fmt.Errorf("migrate: %w", err)

@@ -163,18 +163,18 @@ func writable(ctx context.Context, conn *pgx.Conn) error {
 	return pgconn.ValidateConnectTargetSessionAttrsReadWrite(ctx, conn.PgConn())
 }
 
-// rower is a connection, a pool or a transaction.
-type rower interface {
+// rowQuerier is a connection, a pool or a transaction.
+type rowQuerier interface {
 	QueryRow(ctx context.Context, query string, args ...any) pgx.Row
 }
 
-// place identifies the tables of a deployment.
-type place struct {
-	server           int64 // when it started
+// location identifies the tables of a deployment.
+type location struct {
+	server           int64 // the server's start time
 	database, schema string
 }
 
-func locate(ctx context.Context, q rower) (p place, err error) {
+func locate(ctx context.Context, q rowQuerier) (p location, err error) {
 	const query = `select extract(epoch from pg_postmaster_start_time())::bigint, current_database()::text, coalesce(
 		(select nspname from pg_namespace n join pg_class c on c.relnamespace = n.oid where c.oid = to_regclass($1)),
 		current_schema(), '')::text`
@@ -183,7 +183,7 @@ func locate(ctx context.Context, q rower) (p place, err error) {
 }
 
 // checkSchema returns a [store.SchemaError] unless the tables have this program's version.
-func checkSchema(ctx context.Context, q rower) error {
+func checkSchema(ctx context.Context, q rowQuerier) error {
 	return migrate.Check(ctx, migrate.Postgres, func(ctx context.Context, query string, dest *int64) error {
 		return q.QueryRow(ctx, query).Scan(dest)
 	})

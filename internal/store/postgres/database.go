@@ -12,29 +12,28 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
-// database is the [tables.DB] of a store. Each call has the store's limit of
-// time and survives one lost connection.
+// database is the [tables.DB] of a store. Each call has the store's timeout and survives one
+// lost connection.
 type database struct{ s *Store }
 
 // Read implements [tables.DB].
 func (d database) Read(ctx context.Context, what string, fn func(tables.Reader) error) error {
-	return d.s.call(ctx, what, func(ctx context.Context) error { return judged(fn(conn{ctx, d.s.pool})) })
+	return d.s.call(ctx, what, func(ctx context.Context) error { return markCallbackErr(fn(conn{ctx, d.s.pool})) })
 }
 
 // Write implements [tables.DB].
 func (d database) Write(ctx context.Context, what string, fn func(tables.Writer) error) error {
-	return d.s.call(ctx, what, func(ctx context.Context) error { return judged(fn(conn{ctx, d.s.pool})) })
+	return d.s.call(ctx, what, func(ctx context.Context) error { return markCallbackErr(fn(conn{ctx, d.s.pool})) })
 }
 
 // Transact implements [tables.DB].
 func (d database) Transact(ctx context.Context, what string, fn func(tables.Writer) error) error {
 	return d.s.call(ctx, what, func(ctx context.Context) error {
-		return pgx.BeginTxFunc(ctx, d.s.pool, d.s.begin, func(tx pgx.Tx) error { return judged(fn(conn{ctx, tx})) })
+		return pgx.BeginTxFunc(ctx, d.s.pool, d.s.begin, func(tx pgx.Tx) error { return markCallbackErr(fn(conn{ctx, tx})) })
 	})
 }
 
-// querier is the pool, whose statements are transactions of their own, or a
-// transaction.
+// querier is a transaction, or the pool, where each statement is its own transaction.
 type querier interface {
 	Exec(ctx context.Context, query string, args ...any) (pgconn.CommandTag, error)
 	Query(ctx context.Context, query string, args ...any) (pgx.Rows, error)
@@ -51,7 +50,7 @@ type conn struct {
 func (c conn) Query(query string, args []any, row func(tables.Scan) error) error {
 	rows, err := c.q.Query(c.ctx, query, args...)
 	if err != nil {
-		return said(err)
+		return driverErr(err)
 	}
 	return each(rows, row)
 }
@@ -63,19 +62,19 @@ func each(rows pgx.Rows, row func(tables.Scan) error) error {
 			return err
 		}
 	}
-	return said(rows.Err())
+	return driverErr(rows.Err())
 }
 
 // Exec implements [tables.Writer].
 func (c conn) Exec(query string, args ...any) (int64, error) {
 	tag, err := c.q.Exec(c.ctx, query, args...)
-	return tag.RowsAffected(), said(err)
+	return tag.RowsAffected(), driverErr(err)
 }
 
 // Changed implements [tables.Writer].
 func (c conn) Changed(subject store.Subject) error {
 	_, err := c.q.Exec(c.ctx, "select pg_notify($1, $2)", channel, string(subject))
-	return said(err)
+	return driverErr(err)
 }
 
 // Bulk implements [tables.Writer]: always one statement.
@@ -106,7 +105,7 @@ func (c conn) Pipeline(steps ...tables.Step) error {
 	if pool, ok := c.q.(*pgxpool.Pool); ok && unknownType(err) {
 		pool.Reset()
 	}
-	return said(err)
+	return driverErr(err)
 }
 
 // unknownType reports whether the server may have rejected the id of a type.

@@ -11,14 +11,14 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 )
 
-// ErrURL is returned for a database URL that cannot be used. It does not say
-// more, because whatever is wrong in it might be the password.
+// ErrURL is returned for an invalid database URL. It gives no detail, because the invalid part
+// might be the password.
 var ErrURL = errors.New("postgres: the database URL cannot be parsed; expected postgres://user:password@host:port/database")
 
-// Error is a failed call. Its text does not contain the password; the error
-// that it wraps might.
+// Error is a failed call. Its text does not contain the password, but the wrapped error's text
+// might.
 type Error struct {
-	// What is what was tried.
+	// What names the operation.
 	What string
 	text string
 	err  error
@@ -26,10 +26,10 @@ type Error struct {
 
 func (e *Error) Error() string { return "postgres: " + e.What + ": " + e.text }
 
-// Unwrap returns what the driver said.
+// Unwrap returns the driver's error.
 func (e *Error) Unwrap() error { return e.err }
 
-// secret is a password that must not be seen.
+// secret holds the plain and escaped forms of the passwords, to redact them from errors.
 type secret struct{ forms []string }
 
 func newSecret(configs ...*pgx.ConnConfig) secret {
@@ -42,7 +42,7 @@ func newSecret(configs ...*pgx.ConnConfig) secret {
 	return s
 }
 
-// wrap makes an [Error] of err; nil stays nil.
+// wrap returns err as an [Error] without the password. It returns nil for nil.
 func (s secret) wrap(what string, err error) error {
 	if err == nil {
 		return nil
@@ -54,51 +54,51 @@ func (s secret) wrap(what string, err error) error {
 	return &Error{What: what, text: text, err: err}
 }
 
-// describe says in one line why a call failed. The driver tries a server by
-// several ways and lists every failure; if the database itself has said no, that
-// is what matters, and not that it also took no TLS.
+// describe explains a failure in one line. The driver makes several connection attempts and
+// lists every failure. If the server itself rejected one, only that rejection matters, and not,
+// for example, that it also declined TLS.
 func describe(err error) string {
 	var connect *pgconn.ConnectError
 	if !errors.As(err, &connect) {
 		return err.Error()
 	}
-	said := connect.Unwrap().Error()
-	var refusal *pgconn.PgError
-	if errors.As(err, &refusal) {
-		said = refusal.Error()
+	cause := connect.Unwrap().Error()
+	var rejection *pgconn.PgError
+	if errors.As(err, &rejection) {
+		cause = rejection.Error()
 	} else if errors.Is(err, pgconn.ErrReadOnlyConnection) {
-		said = "only a standby or a read-only server answers; name the primary, or list all hosts in the URL (" + said + ")"
+		cause = "only a standby or a read-only server answers; name the primary, or list all hosts in the URL (" + cause + ")"
 	}
 	return fmt.Sprintf("no connection as user %q to database %q: %s",
-		connect.Config.User, connect.Config.Database, strings.ReplaceAll(said, "\n", "; "))
+		connect.Config.User, connect.Config.Database, strings.ReplaceAll(cause, "\n", "; "))
 }
 
-// late says whose time was over, if it was that of the call and not of its
-// caller.
-func (s *Store) late(caller, call context.Context, err error) error {
-	// The driver's own timers for the same moment may be first.
+// explainTimeout adds the store's timeout to err, if that timeout ended the call and not the
+// caller's context.
+func (s *Store) explainTimeout(caller, call context.Context, err error) error {
+	// The driver's own timer for the same deadline may fire first.
 	if err != nil && (call.Err() != nil || errors.Is(err, context.DeadlineExceeded)) && caller.Err() == nil {
 		return fmt.Errorf("no response within %v: %w", s.o.Timeout, err)
 	}
 	return err
 }
 
-// Error codes with a meaning of their own here.
+// Error codes that this package handles specially.
 const (
 	readOnly    = "25006" // the server is not the primary any more
 	poolerError = "08P01" // PgBouncer's code for everything, including the loss of its server
 )
 
-// again reports whether a call that failed may work on another connection. All
-// calls of this package can be repeated without harm.
-func again(err error) bool {
-	var own ownError
+// retryable reports whether a failed call may succeed on another connection. All calls of this
+// package are safe to retry.
+func retryable(err error) bool {
+	var own callbackError
 	if errors.As(err, &own) || misconfigured(err) {
 		return false
 	}
 	var e *pgconn.PgError
 	if !errors.As(err, &e) {
-		return true // the connection, not the database, said so
+		return true // the connection failed; the server reported nothing
 	}
 	switch e.Code {
 	case "40001", "40P01", // serialization failure, deadlock
@@ -110,28 +110,28 @@ func again(err error) bool {
 	return false
 }
 
-// driverError is what the driver said while a call's statements ran.
+// driverError marks an error of the driver within a call's function.
 type driverError struct{ error }
 
 func (e driverError) Unwrap() error { return e.error }
 
-func said(err error) error {
+func driverErr(err error) error {
 	if err == nil {
 		return nil
 	}
 	return driverError{err}
 }
 
-// ownError is what the function of a call has decided by itself. No other
-// connection would change that.
-type ownError struct{ error }
+// callbackError marks an error that a call's function produced itself. It is not retried,
+// because another connection would not change it.
+type callbackError struct{ error }
 
-func (e ownError) Unwrap() error { return e.error }
+func (e callbackError) Unwrap() error { return e.error }
 
-func judged(err error) error {
+func markCallbackErr(err error) error {
 	var driver driverError
 	if err == nil || errors.As(err, &driver) {
 		return err
 	}
-	return ownError{err}
+	return callbackError{err}
 }

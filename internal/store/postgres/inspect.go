@@ -31,10 +31,10 @@ func (s *Store) Inspect(ctx context.Context) (Facts, error) {
 		current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int
 			- (select sum(numbackends)::int from pg_stat_database),
 		current_setting('fsync') = 'on' and current_setting('synchronous_commit') <> 'off'`
-	f := Facts{Schema: s.place.schema, Needed: int(s.o.MaxConns) + ownConnections}
+	f := Facts{Schema: s.location.schema, Needed: int(s.o.MaxConns) + ownConnections}
 	err := s.onConn(ctx, "inspect", func(ctx context.Context, conn *pgx.Conn) error {
 		var pid uint32
-		err := conn.QueryRow(ctx, query, int64(lockClass), int64(s.place.lockKey())).Scan(&f.Version, &pid, &f.Gateways, &f.Free, &f.Durable)
+		err := conn.QueryRow(ctx, query, int64(lockClass), int64(s.location.lockKey())).Scan(&f.Version, &pid, &f.Gateways, &f.Free, &f.Durable)
 		f.Pooled = pid != conn.PgConn().PID()
 		return err
 	})
@@ -60,7 +60,7 @@ func (s *Store) Deployment(ctx context.Context) (d Deployment, err error) {
 		where l.granted and l.locktype = 'advisory' and l.objsubid = 2 and l.classid::bigint = $1 and l.objid::bigint = $2
 			and l.database = (select oid from pg_database where datname = current_database())`
 	err = s.onConn(ctx, "inspect", func(ctx context.Context, conn *pgx.Conn) error {
-		return conn.QueryRow(ctx, query, int64(lockClass), int64(s.place.lockKey())).Scan(&d.Placement, &d.Alone, &d.Sharing)
+		return conn.QueryRow(ctx, query, int64(lockClass), int64(s.location.lockKey())).Scan(&d.Placement, &d.Alone, &d.Sharing)
 	})
 	for i, name := range d.Sharing {
 		d.Sharing[i] = strings.TrimPrefix(name, holderPrefix)

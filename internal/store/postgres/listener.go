@@ -13,26 +13,24 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/feed"
 )
 
-// channel is where the database tells of changes. The payload is a
-// [store.Subject].
+// channel is the notification channel for changes. The payload is a [store.Subject].
 const channel = "aether_changes"
 
 const (
-	// listenCheck is after which silence the listening connection is looked
-	// after, and listenTimeout how long it may take to answer that. Together
-	// they bound how late a change is told of that fell into a connection that
-	// had died without a word.
+	// listenCheck is the idle time after which the listening connection is probed, and
+	// listenTimeout bounds the probe. Their sum bounds the delay of a signal that a half-open
+	// connection lost.
 	listenCheck   = 500 * time.Millisecond
 	listenTimeout = time.Second
-	// reconcileLost is how often followers are told that they may have missed
-	// something while there is no connection, and reconcileKept while there is.
+	// reconcileLost is the time between two unconditional signals while there is no connection,
+	// and reconcileKept the time while there is one.
 	reconcileLost = time.Second
 	reconcileKept = 15 * time.Second
 )
 
-// listener tells the followers of this process what any gateway has changed: by
-// a connection of its own that listens, and by the clock while it has none. It
-// begins with the first follower.
+// listener signals the changes of all gateways to this process's followers. It listens on a
+// dedicated connection, and signals periodically while it has none. It starts with the first
+// follower.
 type listener struct {
 	s         *Store
 	hub       feed.Hub
@@ -41,16 +39,16 @@ type listener struct {
 
 	mu     sync.Mutex
 	closed bool
-	cancel context.CancelFunc // nil: not begun
+	cancel context.CancelFunc // nil until it has started
 }
 
 // Follow implements [store.Feed].
 func (s *Store) Follow(subjects ...store.Subject) (changed <-chan struct{}, stop func()) {
-	s.listener.begin()
+	s.listener.start()
 	return s.listener.hub.Follow(subjects...)
 }
 
-func (l *listener) begin() {
+func (l *listener) start() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.closed || l.cancel != nil {
@@ -72,8 +70,8 @@ func (l *listener) close() {
 	l.wg.Wait()
 }
 
-// reconcile tells followers that they may have missed something. While a
-// connection is tried for, which may take long, that is all they hear.
+// reconcile sends the periodic signals. They are the only ones during a reconnect, which may
+// take long.
 func (l *listener) reconcile(ctx context.Context) {
 	tick := time.NewTicker(reconcileLost)
 	defer tick.Stop()
@@ -91,8 +89,8 @@ func (l *listener) reconcile(ctx context.Context) {
 	}
 }
 
-// run listens until ctx ends. A failure needs no words here: whoever reads the
-// store meets it too, and says so.
+// run listens until ctx ends, and reconnects with exponential backoff. It logs nothing, because
+// the readers of the store report the same failure.
 func (l *listener) run(ctx context.Context) {
 	pause := time.NewTimer(0)
 	defer pause.Stop()
@@ -111,9 +109,9 @@ func (l *listener) run(ctx context.Context) {
 	}
 }
 
-// listen tells the hub what comes on one connection, until that is lost. It
-// reports whether it had one.
-func (l *listener) listen(ctx context.Context) (had bool) {
+// listen passes the notifications of one connection to the hub, until the connection is lost.
+// It reports whether it could connect.
+func (l *listener) listen(ctx context.Context) (connected bool) {
 	conn, err := l.connect(ctx)
 	if err != nil {
 		return false
@@ -126,7 +124,7 @@ func (l *listener) listen(ctx context.Context) (had bool) {
 	l.listening.Store(true)
 	defer l.hub.Missed()
 	defer l.listening.Store(false)
-	l.hub.Missed() // what was changed before it listened
+	l.hub.Missed() // covers the changes before LISTEN
 	for {
 		subject, err := next(ctx, conn)
 		if err != nil {
@@ -152,20 +150,20 @@ func (l *listener) connect(ctx context.Context) (*pgx.Conn, error) {
 	return conn, nil
 }
 
-// next waits for a change. If none comes for a while it looks whether the
-// connection is alive, and returns "".
+// next waits for a notification. After listenCheck without one, it probes the connection and
+// returns "".
 func next(ctx context.Context, conn *pgx.Conn) (store.Subject, error) {
 	waiting, cancel := context.WithTimeout(ctx, listenCheck)
 	n, err := conn.WaitForNotification(waiting)
-	late := waiting.Err() != nil || errors.Is(err, context.DeadlineExceeded)
+	timedOut := waiting.Err() != nil || errors.Is(err, context.DeadlineExceeded)
 	cancel()
 	switch {
 	case err == nil:
 		return store.Subject(n.Payload), nil
-	case !late || ctx.Err() != nil:
+	case !timedOut || ctx.Err() != nil:
 		return "", err
 	}
-	asking, cancel := context.WithTimeout(ctx, listenTimeout)
+	probe, cancel := context.WithTimeout(ctx, listenTimeout)
 	defer cancel()
-	return "", writable(asking, conn)
+	return "", writable(probe, conn)
 }

@@ -18,12 +18,12 @@ var ErrEarlierRelease = errors.New("a gateway of an earlier release is running o
 const (
 	// earlierKey is the advisory lock that earlier releases hold, in whichever schema they serve.
 	earlierKey = 0x61657468_65720001
-	// migrationKey is the advisory lock by which migrations of one database take turns.
+	// migrationKey is the advisory lock that serialises the migrations of a database.
 	migrationKey = 0x61657468_65720002
 )
 
-// WithDB calls fn with a database handle for package migrate, on a connection
-// without a limit of time, and closes it. Errors do not contain the password.
+// WithDB calls fn with a database handle for package migrate, without a statement timeout, and
+// then closes the handle. Errors do not contain the password.
 func WithDB(ctx context.Context, url string, fn func(context.Context, *sql.DB) error) error {
 	return withHandles(ctx, url, func(_ *pgx.Conn, db *sql.DB) error { return fn(ctx, db) })
 }
@@ -41,14 +41,14 @@ func withHandles(ctx context.Context, url string, fn func(*pgx.Conn, *sql.DB) er
 	if t.hosts == 1 {
 		config.ValidateConnect = nil // a standby can report the status
 	}
-	hide := newSecret(config)
+	passwords := newSecret(config)
 	conn, err := t.connect(ctx, name)
 	if err != nil {
-		return hide.wrap("migrate", err)
+		return passwords.wrap("migrate", err)
 	}
 	defer release(conn)
 	db := stdlib.OpenDB(*config, stdlib.OptionAfterConnect(t.configure))
-	return hide.wrap("migrate", errors.Join(fn(conn, db), db.Close()))
+	return passwords.wrap("migrate", errors.Join(fn(conn, db), db.Close()))
 }
 
 // Migrate applies the pending migrations. It returns [ErrEarlierRelease] and changes nothing while

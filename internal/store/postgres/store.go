@@ -15,18 +15,18 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
-// Options configure a [Store]. The zero value is fine.
+// Options configure a [Store]. The zero value is valid.
 type Options struct {
-	// Process names the holder of this store's one [Right] in [Deployment]. It must be unique; default: drawn.
+	// Process names the holder of this store's [GatewayLock] in [Deployment]. It must be
+	// unique; the default is random.
 	Process string
-	// MaxConns bounds the connections; a call past it waits for one, within
-	// its time. Default: the URL's pool_max_conns, or 8.
+	// MaxConns bounds the pool. A further call waits for a connection, within its timeout.
+	// Default: the URL's pool_max_conns, or 8.
 	MaxConns int32
-	// Timeout bounds each call, waiting for a connection included, besides
-	// the context of its caller. The server is told to stop by itself after
-	// this time, too. Default 5 s.
+	// Timeout bounds each call, including the wait for a connection. It is also the server's
+	// statement timeout. Default 5 s.
 	Timeout time.Duration
-	// Now is the clock that says when a row was written. Default [time.Now].
+	// Now is the clock for the times of rows. Default [time.Now].
 	Now func() time.Time
 	// DirectURL reaches the same database without a transaction pooler. If it is set, the store
 	// listens and locks there, and keeps no session state on its other connections.
@@ -45,7 +45,7 @@ type Store struct {
 	pool     *pgxpool.Pool
 	direct   *target // for connections that keep their session
 	begin    pgx.TxOptions
-	place    place
+	location location
 	secret   secret
 	o        Options
 	listener listener
@@ -53,8 +53,7 @@ type Store struct {
 
 var _ store.Store = (*Store)(nil)
 
-// CheckURL returns [ErrURL] for a URL that Open would refuse, without
-// connecting.
+// CheckURL returns [ErrURL] for a URL that Open would reject. It does not connect.
 func CheckURL(url string) error {
 	_, _, err := parseURL(url)
 	return err
@@ -95,7 +94,8 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 		return socket.Wrap(conn), err
 	}
 	if o.DirectURL != "" {
-		if s.direct, err = servingTarget(o.DirectURL, o.Timeout); err != nil {
+		s.direct, err = servingTarget(o.DirectURL, o.Timeout)
+		if err != nil {
 			return nil, err
 		}
 		// Prepared statements and settings would stay with a server connection that the next
@@ -113,7 +113,8 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 	s.secret = newSecret(config.ConnConfig, s.direct.pool.ConnConfig)
 	s.listener.s = s
 	s.Tables = tables.New(database{s}, tables.Options{Now: o.Now, ForUpdate: " for update", WritableWith: true})
-	if s.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
+	s.pool, err = pgxpool.NewWithConfig(ctx, config)
+	if err != nil {
 		return nil, s.secret.wrap("open", err)
 	}
 	if err = s.call(ctx, "open", s.check); err != nil {
@@ -123,7 +124,7 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 	return s, nil
 }
 
-// servingTarget reads a URL of a gateway that serves.
+// servingTarget parses a URL and adds the default settings of a serving gateway.
 func servingTarget(url string, timeout time.Duration) (*target, error) {
 	t, err := parseTarget(url, timeout)
 	if err != nil {
@@ -147,25 +148,26 @@ func (s *Store) check(ctx context.Context) error {
 	if err := checkSchema(ctx, conn); err != nil {
 		return err
 	}
-	if s.place, err = locate(ctx, conn); err != nil || s.o.DirectURL == "" {
+	s.location, err = locate(ctx, conn)
+	if err != nil || s.o.DirectURL == "" {
 		return err
 	}
 	pooled, err := locate(ctx, s.pool)
 	if err != nil {
 		return err
 	}
-	if pooled != s.place {
+	if pooled != s.location {
 		return ErrOtherDatabase
 	}
 	// A pooler in statement mode rejects this.
 	return pgx.BeginTxFunc(ctx, s.pool, s.begin, func(pgx.Tx) error { return nil })
 }
 
-// attempts is how often a call is tried before it fails.
+// attempts is the number of tries of one call.
 const attempts = 2
 
-// call runs fn within the time of a call, and again if the connection was
-// lost: after a restart or a failover, all that the pool holds are useless.
+// call runs fn within the store's timeout, and retries it after a lost connection. It resets
+// the pool first, because a restart or a failover breaks all pooled connections.
 func (s *Store) call(caller context.Context, what string, fn func(context.Context) error) error {
 	ctx, cancel := context.WithTimeout(caller, s.o.Timeout)
 	defer cancel()
@@ -175,12 +177,12 @@ func (s *Store) call(caller context.Context, what string, fn func(context.Contex
 			return nil
 		}
 		var schema *store.SchemaError
-		if ctx.Err() != nil || errors.As(err, &schema) || !again(err) {
+		if ctx.Err() != nil || errors.As(err, &schema) || !retryable(err) {
 			break
 		}
 		s.pool.Reset()
 	}
-	return s.secret.wrap(what, s.late(caller, ctx, err))
+	return s.secret.wrap(what, s.explainTimeout(caller, ctx, err))
 }
 
 // onConn is call for a function that needs one connection of the pool.
@@ -193,7 +195,7 @@ func (s *Store) onConn(ctx context.Context, what string, fn func(context.Context
 // Ping implements [store.Store]. A server that accepts no writes fails it.
 func (s *Store) Ping(ctx context.Context) error { return s.onConn(ctx, "ping", writable) }
 
-// Close implements [store.Store]. It waits for the calls that run.
+// Close implements [store.Store]. It waits for running calls.
 func (s *Store) Close() error {
 	s.listener.close()
 	s.pool.Close()

@@ -10,21 +10,21 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/tables"
 )
 
-// database is the [tables.DB] of a store. All that it writes at once is a job
-// of the file's one writer, and so a transaction.
+// database is the [tables.DB] of a store. Each write is one job of the file's writer, and
+// therefore atomic.
 type database struct {
 	file  *sqlitefile.File
 	hub   *feed.Hub
 	reads *statements
 }
 
-// batch rows take the writer some 5 ms, so that it does not keep the log
-// waiting.
+// batch bounds the rows of one job. They take the writer about 5 ms, so the log's appends are
+// not delayed for long.
 const batch = 500
 
 // Read implements [tables.DB].
 func (d database) Read(ctx context.Context, what string, fn func(tables.Reader) error) error {
-	return failed(what, fn(reader{ctx, d.reads}))
+	return wrap(what, fn(reader{ctx, d.reads}))
 }
 
 // Write implements [tables.DB].
@@ -37,7 +37,7 @@ func (d database) Write(ctx context.Context, what string, fn func(tables.Writer)
 	if err == nil {
 		d.hub.Changed(w.changed...)
 	}
-	return failed(what, err)
+	return wrap(what, err)
 }
 
 // Transact implements [tables.DB].
@@ -125,8 +125,8 @@ func (r reader) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args ..
 	return byRow(n, args, func(values []any) (int64, error) { return 0, r.Query(b.Row, values, row) })
 }
 
-// byRow runs a bulk statement a row at a time: arrays, which SQLite would have to
-// take as JSON, were not faster.
+// byRow runs a bulk statement one row at a time. SQLite would need arrays as JSON, which was
+// not faster.
 func byRow(n int, args []any, run func(values []any) (int64, error)) (int64, error) {
 	var total int64
 	values := make([]any, len(args))

@@ -1,9 +1,8 @@
-// Package sqlite is the store of an embedded gateway: a [store.Store] in the
-// SQLite file that also holds its log.
+// Package sqlite implements [store.Store] for an embedded gateway, in the SQLite file that also
+// holds its log.
 //
-// Its writes are jobs of the file's one writer and share the sync of the disk
-// with the log's appends. It refuses a file whose tables are of another
-// version, and never changes them unless [Migrate] is called.
+// Its writes are jobs of the file's writer, and share disk syncs with the log's appends. [Open]
+// rejects a file with another schema version; only [Migrate] changes the schema.
 package sqlite
 
 import (
@@ -20,9 +19,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/tables"
 )
 
-// Options configure a [Store]. The zero value is fine.
+// Options configure a [Store]. The zero value is valid.
 type Options struct {
-	// Now is the clock that says when a row was written. Default [time.Now].
+	// Now is the clock for the times of rows. Default [time.Now].
 	Now func() time.Time
 }
 
@@ -36,15 +35,13 @@ type Store struct {
 
 var _ store.Store = (*Store)(nil)
 
-// Migrate brings the file's tables to the version that this program works
-// with.
+// Migrate applies the pending migrations.
 func Migrate(ctx context.Context, file *sqlitefile.File) error {
 	return file.Exclusive(ctx, func(db *sql.DB) error { return migrate.Up(ctx, migrate.SQLite, db) })
 }
 
-// Open returns the store in file. It returns a [store.SchemaError] if its
-// tables are of another version. The file stays the caller's and is closed
-// after the store.
+// Open returns the store in file, or a [store.SchemaError] if the file has another schema
+// version. The caller owns the file and closes it after the store.
 func Open(ctx context.Context, file *sqlitefile.File, o Options) (*Store, error) {
 	if o.Now == nil {
 		o.Now = time.Now
@@ -53,16 +50,16 @@ func Open(ctx context.Context, file *sqlitefile.File, o Options) (*Store, error)
 		return file.Read().QueryRowContext(ctx, query).Scan(dest)
 	})
 	if err != nil {
-		return nil, failed("open", err)
+		return nil, wrap("open", err)
 	}
-	// All who have the file open share it, and so what they tell each other.
+	// All stores on one file share a hub, so that each sees the others' changes.
 	shared, err := file.Shared("store feed", func() (any, error) { return &feed.Hub{}, nil })
 	if err != nil {
-		return nil, failed("open", err)
+		return nil, wrap("open", err)
 	}
 	hub, ok := shared.(*feed.Hub)
 	if !ok {
-		return nil, failed("open", errors.New("the file's shared state has an unexpected type"))
+		return nil, wrap("open", errors.New("the file's shared state has an unexpected type"))
 	}
 	db := database{file, hub, newStatements(file.Read())}
 	return &Store{Tables: tables.New(db, tables.Options{Now: o.Now, Batch: batch}), db: db, hub: hub, file: file}, nil
@@ -72,8 +69,7 @@ func Open(ctx context.Context, file *sqlitefile.File, o Options) (*Store, error)
 // of it.
 func (s *Store) DB() tables.DB { return s.db }
 
-// Follow implements [store.Feed]. All that writes is in this process, so that
-// nothing can be missed.
+// Follow implements [store.Feed]. All writers are in this process, so no signal is lost.
 func (s *Store) Follow(subjects ...store.Subject) (changed <-chan struct{}, stop func()) {
 	return s.hub.Follow(subjects...)
 }
@@ -81,17 +77,16 @@ func (s *Store) Follow(subjects ...store.Subject) (changed <-chan struct{}, stop
 // Ping implements [store.Store].
 func (s *Store) Ping(ctx context.Context) error {
 	if err := s.file.Err(); err != nil {
-		return failed("ping", err)
+		return wrap("ping", err)
 	}
 	var one int
-	return failed("ping", s.file.Read().QueryRowContext(ctx, "select 1").Scan(&one))
+	return wrap("ping", s.file.Read().QueryRowContext(ctx, "select 1").Scan(&one))
 }
 
-// Close implements [store.Store]. There is nothing to release: the file is its
-// opener's.
+// Close implements [store.Store]. It does nothing, because the caller of Open owns the file.
 func (s *Store) Close() error { return nil }
 
-func failed(what string, err error) error {
+func wrap(what string, err error) error {
 	if err == nil {
 		return nil
 	}

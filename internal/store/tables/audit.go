@@ -13,7 +13,7 @@ var _ store.Audit = (*Tables)(nil)
 const (
 	auditColumns = `origin, seq, at, gateway, kind, actor, action, target, outcome, reason, detail, times`
 	insertAudit  = `insert into audit (` + auditColumns + `) `
-	// selectAudit goes down the index of times, or that of actors.
+	// selectAudit scans the index of times or that of actors.
 	selectAudit = `select ` + auditColumns + ` from audit
 		where at >= $1 and (at, origin, seq) < ($2, $3, $4)
 			and (cast($5 as text) = '' or kind = $5) and (cast($6 as text) = '' or actor = $6

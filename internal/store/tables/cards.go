@@ -45,7 +45,7 @@ func (t *Tables) PutCard(ctx context.Context, c store.Card) (store.Card, error) 
 	now := t.now()
 	c.UpdatedAt = time.UnixMilli(now)
 	err := t.db.Transact(ctx, "store a card", func(w Writer) error {
-		if _, err := take(w, cardsCounter, 1); err != nil {
+		if _, err := takeNumbers(w, cardsCounter, 1); err != nil {
 			return err
 		}
 		var others int64

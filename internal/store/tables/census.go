@@ -24,7 +24,7 @@ const (
 		where state = 'queued' and changed_at > 0 group by workspace, target, implementation, mode`
 )
 
-// readRows returns the rows of a query. columns returns where the columns of a row go.
+// readRows returns the rows of a query. columns returns the scan targets of a row.
 func readRows[T any](ctx context.Context, t *Tables, what, query string, args []any, columns func(*T) []any) (list []T, err error) {
 	err = t.db.Read(ctx, what, func(r Reader) error {
 		list = nil

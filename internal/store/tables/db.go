@@ -8,36 +8,35 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// DB runs statements on one engine. A function that it is given may be run
-// again from its beginning after a lost connection, so it keeps nothing from an
-// earlier run. The text what says what was tried, for the error; it wraps what
-// the driver said, and nil stays nil.
+// DB runs statements on one engine. It may run fn again from the start after a lost connection,
+// so fn must not keep state from an earlier run. what names the operation in the error, which
+// wraps the driver's.
 type DB interface {
-	// Read runs fn outside of a transaction.
+	// Read runs fn outside a transaction.
 	Read(ctx context.Context, what string, fn func(Reader) error) error
-	// Write runs fn, which runs one statement. It returns nil when that is
+	// Write runs fn, which must run one statement. It returns nil when the statement is
 	// durable.
 	Write(ctx context.Context, what string, fn func(Writer) error) error
-	// Transact runs fn in one transaction, and returns nil when that is
-	// durable. An error of fn undoes it.
+	// Transact runs fn in one transaction, and returns nil when that is durable. An error of fn
+	// rolls it back.
 	Transact(ctx context.Context, what string, fn func(Writer) error) error
 }
 
-// Scan reads the columns of the row at hand.
+// Scan reads the columns of the current row.
 type Scan func(dest ...any) error
 
-// Reader runs statements that change nothing.
+// Reader runs read-only statements.
 type Reader interface {
-	// Query calls row for each row of the answer.
+	// Query calls row for each result row.
 	Query(query string, args []any, row func(Scan) error) error
-	// Bulk runs a statement for n rows. Each argument is a column, a []string,
-	// []int64 or [][]byte of length n, or one value for all rows. If row is not nil, it
-	// is called for each row of the answer. Bulk returns how many rows were
-	// changed if row is nil, which only a [Writer] allows.
+	// Bulk runs a statement for n rows. Each argument is either a column (a []string, []int64
+	// or [][]byte of length n) or one value for all rows. If row is not nil, Bulk calls it for
+	// each result row. If row is nil, which only a [Writer] allows, Bulk returns the number of
+	// changed rows.
 	Bulk(b *Bulk, n int, row func(Scan) error, args ...any) (int64, error)
 }
 
-// Writer runs statements.
+// Writer runs statements that may change rows.
 type Writer interface {
 	Reader
 	// Exec returns how many rows the statement changed.
@@ -45,18 +44,18 @@ type Writer interface {
 	// Pipeline runs bulk statements in order, in one transaction and one round trip.
 	// It is the one statement of [DB.Write]. The statements find their rows by key.
 	Pipeline(steps ...Step) error
-	// Changed has those who follow the subject told, when the transaction is
-	// visible and only if it becomes so. It is for [DB.Transact].
+	// Changed signals the subject's followers if and when the transaction commits. It is valid
+	// only in [DB.Transact].
 	Changed(subject store.Subject) error
 }
 
-// Bulk is a statement for many rows, as two texts with the same parameters: an
-// engine takes the one that it can run.
+// Bulk is a statement for many rows, in two variants with the same parameters. SQLite runs Row
+// for each row, and PostgreSQL runs Rows once.
 type Bulk struct {
-	// Row has the values of one row.
+	// Row takes the values of one row.
 	Row string
-	// Rows has the columns of all rows, as arrays, so that a call of any size
-	// is one statement of one text.
+	// Rows takes each column as an array, so that its text does not depend on the number of
+	// rows.
 	Rows string
 }
 
@@ -77,14 +76,14 @@ type Step struct {
 
 // Options configure [Tables].
 type Options struct {
-	// Now is the clock that says when a row was written. Required.
+	// Now is the clock for the times of rows. Required.
 	Now func() time.Time
-	// Batch is how many rows a call stores at once; 0 is all.
+	// Batch is the maximum number of rows in one write; 0 means no limit.
 	Batch int
-	// ForUpdate ends a select that keeps others from changing the row until the
-	// transaction has ended; empty where transactions follow one another.
+	// ForUpdate is the suffix of a select that locks its rows until the transaction ends. It is
+	// empty for an engine that runs one transaction at a time.
 	ForUpdate string
-	// WritableWith says that the clauses of a "with" statement may change rows.
+	// WritableWith reports that the clauses of a "with" statement may change rows.
 	WritableWith bool
 }
 
@@ -100,7 +99,7 @@ func New(db DB, o Options) *Tables { return &Tables{db: db, o: o} }
 
 func (t *Tables) now() int64 { return t.o.Now().UnixMilli() }
 
-// batches cuts rows as the engine wants them. No rows are no batch.
+// batches splits rows into chunks of [Options.Batch]. It returns nil for no rows.
 func batches[T any](t *Tables, rows []T) [][]T {
 	if t.o.Batch <= 0 || len(rows) <= t.o.Batch {
 		if len(rows) == 0 {
@@ -111,14 +110,14 @@ func batches[T any](t *Tables, rows []T) [][]T {
 	return slices.Collect(slices.Chunk(rows, t.o.Batch))
 }
 
-// expireBatch is how many rows one statement expires, so that nobody waits long
-// for it.
+// expireBatch bounds the rows that one statement deletes, so that it holds its locks only
+// briefly.
 const expireBatch = 1000
 
-// expire removes rows until none is left. The query takes a time in Unix
-// milliseconds and how many rows to remove at most. It asks for the time twice:
-// PostgreSQL looks at a row that was written meanwhile once more, but only with
-// the outer condition.
+// expire runs a delete statement in batches until no row is left. The query takes a time in
+// Unix milliseconds and the batch size. It must test the time in both the subquery and the
+// outer condition, because PostgreSQL rechecks a concurrently updated row only against the
+// outer one.
 func (t *Tables) expire(ctx context.Context, what, query string, before time.Time) (int64, error) {
 	for total := int64(0); ; {
 		var removed int64
@@ -145,7 +144,7 @@ func one(r Reader, query string, args []any, dest ...any) (found bool, err error
 	return found, err
 }
 
-// bulk is a statement for n rows that answers nothing.
+// bulk runs a statement for n rows that has no result rows.
 func (t *Tables) bulk(ctx context.Context, what string, b *Bulk, n int, args ...any) (changed int64, err error) {
 	err = t.db.Write(ctx, what, func(w Writer) (err error) {
 		changed, err = w.Bulk(b, n, nil, args...)
@@ -157,7 +156,7 @@ func (t *Tables) bulk(ctx context.Context, what string, b *Bulk, n int, args ...
 	return changed, nil
 }
 
-// counts returns the numbers of a query, by the text before each.
+// counts reads rows of a name and a number into a map.
 func (t *Tables) counts(ctx context.Context, what, query string) (map[string]int64, error) {
 	var counts map[string]int64
 	err := t.db.Read(ctx, what, func(r Reader) error {
@@ -176,8 +175,9 @@ func (t *Tables) counts(ctx context.Context, what, query string) (map[string]int
 	return counts, nil
 }
 
-// tell has the followers of a subject told if a statement has changed rows.
-func tell(w Writer, changed int64, err error, subject store.Subject) error {
+// signalIfChanged signals a subject if a statement has changed rows. It passes on the
+// statement's error.
+func signalIfChanged(w Writer, changed int64, err error, subject store.Subject) error {
 	if err != nil || changed == 0 {
 		return err
 	}

@@ -1,8 +1,6 @@
-// Package tables is what the engines of the store have in common, which is
-// nearly all: the interfaces of package store written once, as statements whose
-// texts run on PostgreSQL and on SQLite, and what is refused before it reaches
-// a database.
+// Package tables implements the interfaces of package store once, in SQL that runs on both
+// PostgreSQL and SQLite. It also rejects invalid input before that reaches a database.
 //
-// An engine gives it a [DB] and embeds the [Tables] that [New] returns. The
-// package knows no driver and opens nothing.
+// An engine provides a [DB] and embeds the [Tables] that [New] returns. This package imports no
+// driver and opens no connection.
 package tables

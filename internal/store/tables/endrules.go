@@ -6,27 +6,25 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// inWorkspace are the prefixes behind which a workspace stands: in addresses and
-// identities, by which tasks and grants are named too, and in names of keys. In
-// uw it stands at the end.
-var inWorkspace = []string{
+// workspacePrefixes are the prefixes that a workspace name follows, in addresses, identities
+// and the names of keys. A uw address has the workspace at its end instead.
+var workspacePrefixes = []string{
 	"ag::", "tu::", "ta::", "tb::", "ga::", "gu::", "pg::", "event::", "metric::",
 	"workspace::", "user_workspace::", "workspace_exclusive::", "user_workspace_shared::", "workspace_shared::",
 }
 
-// ofIdentity are the prefixes behind which names of keys have the identity whose
-// they are.
-var ofIdentity = []string{"global_exclusive::", "checkpoint::"}
+// identityPrefixes are the prefixes of key names that continue with the owner's identity.
+var identityPrefixes = []string{"global_exclusive::", "checkpoint::"}
 
 // namesWorkspace reports whether a pattern names a workspace literally.
 func namesWorkspace(pattern, workspace string) bool {
-	for _, prefix := range ofIdentity {
+	for _, prefix := range identityPrefixes {
 		if rest, ok := strings.CutPrefix(pattern, prefix); ok {
 			pattern = rest
 			break
 		}
 	}
-	for _, prefix := range inWorkspace {
+	for _, prefix := range workspacePrefixes {
 		rest, ok := strings.CutPrefix(pattern, prefix)
 		if ok && (rest == workspace || strings.HasPrefix(rest, workspace+"::")) {
 			return true
@@ -35,13 +33,13 @@ func namesWorkspace(pattern, workspace string) bool {
 	return strings.HasPrefix(pattern, "uw::") && strings.HasSuffix(pattern, "::"+workspace)
 }
 
-// endRules removes the rules that name a workspace: what they opened must not be
-// open in another one of its name. Rules with wildcards in its place stay.
+// endRules deletes the rules that name a workspace, so that they do not apply to a new
+// workspace of the same name. Rules that match it through a wildcard stay.
 func endRules(w Writer, workspace string) error {
-	if _, err := take(w, rulesCounter, 1); err != nil {
+	if _, err := takeNumbers(w, rulesCounter, 1); err != nil {
 		return err
 	}
-	all, err := readRules(w, selectAll)
+	all, err := readRules(w, selectAllRules)
 	if err != nil {
 		return err
 	}
@@ -56,5 +54,5 @@ func endRules(w Writer, workspace string) error {
 		}
 		total += changed
 	}
-	return tell(w, total, nil, store.SubjectRules)
+	return signalIfChanged(w, total, nil, store.SubjectRules)
 }

@@ -30,7 +30,7 @@ func (t *Tables) Grants(ctx context.Context, f store.GrantFilter, offset, limit 
 	return list, int(n), nil
 }
 
-// grantsWhere is the condition of a filter, with its parameters.
+// grantsWhere returns the where clause of a filter, with its parameters.
 func grantsWhere(f store.GrantFilter, now int64) (where string, args []any) {
 	var all []string
 	add := func(condition string, values ...any) {

@@ -17,10 +17,10 @@ const (
 	selectGrant        = selectGrants + `where id = $1`
 	selectGrantChanges = selectGrants + `where change > $1 order by change limit $2`
 
-	countGrants     = `select count(*) from grants`
-	countGrantsOf   = `select count(*) from grants where subject_type = $1 and subject_id = $2`
-	forgetGrantsOf  = `delete from grants where subject_type = $1 and subject_id = $2 and (expires_at < $3 or revoked_at > 0 and revoked_at < $3)`
-	selectLiveGrant = `select 1 from grants where id = $1 and revoked_at = 0 and expires_at > $2`
+	countGrants         = `select count(*) from grants`
+	countGrantsOf       = `select count(*) from grants where subject_type = $1 and subject_id = $2`
+	deleteEndedGrantsOf = `delete from grants where subject_type = $1 and subject_id = $2 and (expires_at < $3 or revoked_at > 0 and revoked_at < $3)`
+	selectLiveGrant     = `select 1 from grants where id = $1 and revoked_at = 0 and expires_at > $2`
 
 	insertGrant = `insert into grants (` + grantColumns + `)
 		values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, 0, 0, '', '', $17) on conflict (id) do nothing`
@@ -28,8 +28,8 @@ const (
 		where id = $1 and revoked_at = 0 and expires_at > $3 and expires_at < $2 and renewable_until >= $2
 		and (parent_id = '' or exists (select 1 from grants p where p.id = grants.parent_id and p.revoked_at = 0 and p.expires_at >= $2))`
 
-	// The grants of a condition that are not revoked, and all that derive from
-	// any of the condition's.
+	// grantsBelow and grantsBelowEnd enclose a condition. The query returns the unrevoked
+	// grants that match it or derive from a grant that does.
 	grantsBelow = `with recursive down (id) as (
 			select id from grants where `
 	grantsBelowEnd = `
@@ -41,8 +41,8 @@ const (
 
 	liveGrantsOfAudience = `select id from grants where audience_type = $1 and audience_id = $2 and revoked_at = 0 and expires_at > $3 order by id`
 
-	goneGrants   = `(expires_at < $1 or revoked_at > 0 and revoked_at < $1)`
-	expireGrants = `delete from grants where ` + goneGrants + ` and id in (select id from grants where ` + goneGrants + ` limit $2)`
+	endedGrants  = `(expires_at < $1 or revoked_at > 0 and revoked_at < $1)`
+	expireGrants = `delete from grants where ` + endedGrants + ` and id in (select id from grants where ` + endedGrants + ` limit $2)`
 )
 
 var revokeGrants = &Bulk{
@@ -57,20 +57,19 @@ var delegateGrants = &Bulk{
 		from unnest($1::text[], $2::bigint[]) as c (i, n) where grants.id = c.i and grants.revoked_at = 0`,
 }
 
-// grantsCounter numbers the changes of grants. Taking a number is also what makes
-// those who change some wait for each other: who derives a grant sees whether
-// its parent was revoked, and who revokes one sees all that derive from it.
+// grantsCounter numbers the changes of grants. Its row lock also serialises the writers: a
+// derivation sees the revocation of its parent, and a revocation sees all derived grants.
 const grantsCounter = "grants"
 
-// names is how workspaces stand in a row. No name has a line feed.
-func names(workspaces []string) string {
+// joinNames returns the stored form of a list of workspaces. No name contains a line feed.
+func joinNames(workspaces []string) string {
 	if len(workspaces) == 0 {
 		return ""
 	}
 	return "\n" + strings.Join(workspaces, "\n") + "\n"
 }
 
-func namesOf(text string) []string {
+func splitNames(text string) []string {
 	if text == "" {
 		return nil
 	}
@@ -84,7 +83,7 @@ func checkGrant(g *store.Grant) error {
 		}
 	}
 	return checkTexts(g.ID, g.RootID, g.ParentID, g.SubjectType, g.SubjectID, g.DelegateType, g.DelegateID, g.IssuedBy,
-		g.AudienceType, g.AudienceID, names(g.Workspaces), g.Terms)
+		g.AudienceType, g.AudienceID, joinNames(g.Workspaces), g.Terms)
 }
 
 // AddGrants implements [store.Grants].
@@ -99,9 +98,8 @@ func (t *Tables) AddGrants(ctx context.Context, list []store.Grant, limit int) e
 	}
 	now := t.now()
 	return t.db.Transact(ctx, "add grants", func(w Writer) error {
-		// The numbers first: who has them is alone, so that counts and parents
-		// hold.
-		last, err := take(w, grantsCounter, len(list))
+		// The counter's lock comes first. It keeps the counts and the parents stable.
+		last, err := takeNumbers(w, grantsCounter, len(list))
 		if err != nil {
 			return err
 		}
@@ -116,27 +114,26 @@ func (t *Tables) AddGrants(ctx context.Context, list []store.Grant, limit int) e
 		if err := grantsFit(w, list, int64(limit), now); err != nil {
 			return err
 		}
-		return tell(w, total, nil, store.SubjectGrants)
+		return signalIfChanged(w, total, nil, store.SubjectGrants)
 	})
 }
 
 func addGrant(w Writer, g *store.Grant, now, number int64) (int64, error) {
 	if g.ParentID != "" {
 		var found int64
-		if there, err := one(w, selectLiveGrant, []any{g.ParentID, now}, &found); err != nil {
+		if exists, err := one(w, selectLiveGrant, []any{g.ParentID, now}, &found); err != nil {
 			return 0, err
-		} else if !there {
+		} else if !exists {
 			return 0, store.ErrNotFound
 		}
 	}
 	return w.Exec(insertGrant, g.ID, g.RootID, g.ParentID, int64(g.Depth), g.SubjectType, g.SubjectID, g.DelegateType, g.DelegateID, g.IssuedBy,
-		g.AudienceType, g.AudienceID, names(g.Workspaces), g.Terms, now, millis(g.ExpiresAt), millis(g.RenewableUntil), number)
+		g.AudienceType, g.AudienceID, joinNames(g.Workspaces), g.Terms, now, millis(g.ExpiresAt), millis(g.RenewableUntil), number)
 }
 
-// grantsFit returns [store.ErrFull] if there are too many grants with those that
-// were added.
+// grantsFit returns [store.ErrFull] if the added grants exceed a limit.
 func grantsFit(w Writer, list []store.Grant, limit, now int64) error {
-	if err := room(w, countGrants, store.MaxGrants+1); err != nil {
+	if err := checkCount(w, countGrants, store.MaxGrants+1); err != nil {
 		return err
 	}
 	seen := map[[2]string]bool{}
@@ -153,7 +150,7 @@ func grantsFit(w Writer, list []store.Grant, limit, now int64) error {
 		if n <= limit {
 			continue
 		}
-		gone, err := w.Exec(forgetGrantsOf, of[0], of[1], now-store.GrantRest.Milliseconds())
+		gone, err := w.Exec(deleteEndedGrantsOf, of[0], of[1], now-store.GrantRest.Milliseconds())
 		if err != nil {
 			return err
 		}
@@ -187,7 +184,7 @@ func readGrants(r Reader, query string, args ...any) (all []store.Grant, last in
 		var workspaces string
 		err := scan(&g.ID, &g.RootID, &g.ParentID, &depth, &g.SubjectType, &g.SubjectID, &g.DelegateType, &g.DelegateID, &g.IssuedBy,
 			&g.AudienceType, &g.AudienceID, &workspaces, &g.Terms, &created, &expires, &renewable, &renewed, &revoked, &g.RevokedBy, &g.RevokeReason, &last)
-		g.Depth, g.Workspaces = int32(depth), namesOf(workspaces)
+		g.Depth, g.Workspaces = int32(depth), splitNames(workspaces)
 		g.CreatedAt, g.ExpiresAt, g.RenewableUntil = timeOf(created), timeOf(expires), timeOf(renewable)
 		g.RenewedAt, g.RevokedAt = timeOf(renewed), timeOf(revoked)
 		all = append(all, g)
@@ -204,7 +201,7 @@ func (t *Tables) RenewGrant(ctx context.Context, id string, until time.Time) (g 
 	now := t.now()
 	err = t.db.Transact(ctx, "renew a grant", func(w Writer) error {
 		done = false
-		number, err := take(w, grantsCounter, 1)
+		number, err := takeNumbers(w, grantsCounter, 1)
 		if err != nil {
 			return err
 		}
@@ -249,12 +246,12 @@ func (t *Tables) RevokeGrantsOf(ctx context.Context, audienceType, audienceID, b
 	})
 }
 
-// revokeGrants revokes those that find names, under the counter's lock.
+// revokeGrants revokes the grants that find returns. It calls find under the counter's lock.
 func (t *Tables) revokeGrants(ctx context.Context, by, reason string, find func(Writer) ([]string, error)) (n int, err error) {
 	now := t.now()
 	err = t.db.Transact(ctx, "revoke grants", func(w Writer) (err error) {
 		n = 0
-		if _, err = take(w, grantsCounter, 1); err != nil {
+		if _, err = takeNumbers(w, grantsCounter, 1); err != nil {
 			return err
 		}
 		ids, err := find(w)
@@ -280,13 +277,12 @@ func grantIDs(r Reader, query string, args ...any) (all []string, err error) {
 	return all, err
 }
 
-// changeGrants runs a statement for grants, of which the same one twice changes
-// once, and gives each change a number.
+// changeGrants runs a statement once for each distinct grant, and numbers the changes.
 func changeGrants(w Writer, b *Bulk, ids []string, args ...any) (int, error) {
 	if len(ids) == 0 {
 		return 0, nil
 	}
-	last, err := take(w, grantsCounter, len(ids))
+	last, err := takeNumbers(w, grantsCounter, len(ids))
 	if err != nil {
 		return 0, err
 	}
@@ -298,7 +294,7 @@ func changeGrants(w Writer, b *Bulk, ids []string, args ...any) (int, error) {
 		}
 	}
 	changed, err := w.Bulk(b, len(unique), nil, append([]any{unique, numbers}, args...)...)
-	return int(changed), tell(w, changed, err, store.SubjectGrants)
+	return int(changed), signalIfChanged(w, changed, err, store.SubjectGrants)
 }
 
 // DelegateGrants implements [store.Grants].
@@ -309,7 +305,7 @@ func (t *Tables) DelegateGrants(ctx context.Context, audienceType, audienceID, d
 	now := t.now()
 	err = t.db.Transact(ctx, "give grants to another delegate", func(w Writer) (err error) {
 		n = 0
-		if _, err = take(w, grantsCounter, 1); err != nil {
+		if _, err = takeNumbers(w, grantsCounter, 1); err != nil {
 			return err
 		}
 		ids, err := grantIDs(w, liveGrantsOfAudience, audienceType, audienceID, now)
@@ -325,13 +321,13 @@ func (t *Tables) DelegateGrants(ctx context.Context, audienceType, audienceID, d
 	return n, nil
 }
 
-// endGrants ends all grants that name a workspace: what they allowed must not be
-// allowed in another one of its name.
+// endGrants revokes the grants that name a workspace, so that they do not apply to a new
+// workspace of the same name.
 func endGrants(w Writer, workspace string, now int64) error {
-	if _, err := take(w, grantsCounter, 1); err != nil {
+	if _, err := takeNumbers(w, grantsCounter, 1); err != nil {
 		return err
 	}
-	ids, err := grantIDs(w, grantsNaming, names([]string{workspace}))
+	ids, err := grantIDs(w, grantsNaming, joinNames([]string{workspace}))
 	if err != nil {
 		return err
 	}

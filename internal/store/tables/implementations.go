@@ -47,9 +47,8 @@ func (t *Tables) PutImplementation(ctx context.Context, i store.Implementation) 
 	now := t.now()
 	i.CreatedAt = time.UnixMilli(now)
 	err = t.db.Transact(ctx, "register an implementation", func(w Writer) error {
-		// The counter's lock makes those who change some wait for each other, so
-		// that none is counted too few.
-		if _, err := take(w, implementationsCounter, 1); err != nil {
+		// The counter's lock serialises the writers, so that the count is exact.
+		if _, err := takeNumbers(w, implementationsCounter, 1); err != nil {
 			return err
 		}
 		var others int64
@@ -60,7 +59,7 @@ func (t *Tables) PutImplementation(ctx context.Context, i store.Implementation) 
 			return store.ErrFull
 		}
 		changed, err := w.Exec(putImplementation, i.Name, i.Workspace, i.Profile, params, overridable, i.CreatedBy, now)
-		return tell(w, changed, err, store.SubjectImplementations)
+		return signalIfChanged(w, changed, err, store.SubjectImplementations)
 	})
 	if err != nil {
 		return store.Implementation{}, err
@@ -68,7 +67,7 @@ func (t *Tables) PutImplementation(ctx context.Context, i store.Implementation) 
 	return i, nil
 }
 
-// jsonText is v as JSON; an empty one as it is given.
+// jsonText returns v as JSON, or none if empty is set.
 func jsonText(v any, empty bool, none string) (string, error) {
 	if empty {
 		return none, nil
@@ -84,17 +83,17 @@ func (t *Tables) RemoveImplementation(ctx context.Context, name, workspace strin
 	}
 	var found []store.Implementation
 	err := t.db.Transact(ctx, "remove an implementation", func(w Writer) (err error) {
-		if _, err = take(w, implementationsCounter, 1); err != nil {
+		if _, err = takeNumbers(w, implementationsCounter, 1); err != nil {
 			return err
 		}
 		if found, err = readImplementations(w, selectImplementation, name, workspace); err != nil {
 			return err
 		}
 		if len(found) == 0 {
-			return store.ErrNotFound // and the version stays
+			return store.ErrNotFound // rolls the version back
 		}
 		changed, err := w.Exec(deleteImplementation, name, workspace)
-		return tell(w, changed, err, store.SubjectImplementations)
+		return signalIfChanged(w, changed, err, store.SubjectImplementations)
 	})
 	if err != nil {
 		return store.Implementation{}, err
@@ -102,14 +101,14 @@ func (t *Tables) RemoveImplementation(ctx context.Context, name, workspace strin
 	return found[0], nil
 }
 
-// endImplementations removes the entries of a workspace that is deleted: what
-// they start must not be started in another one of its name.
+// endImplementations deletes a workspace's entries, so that they do not apply to a new
+// workspace of the same name.
 func endImplementations(w Writer, workspace string) error {
-	if _, err := take(w, implementationsCounter, 1); err != nil {
+	if _, err := takeNumbers(w, implementationsCounter, 1); err != nil {
 		return err
 	}
 	changed, err := w.Exec(endImplementationsOfWS, workspace)
-	return tell(w, changed, err, store.SubjectImplementations)
+	return signalIfChanged(w, changed, err, store.SubjectImplementations)
 }
 
 // Implementations implements [store.Implementations].
@@ -117,7 +116,7 @@ func (t *Tables) Implementations(ctx context.Context) ([]store.Implementation, i
 	var version int64
 	var all []store.Implementation
 	err := t.db.Read(ctx, "read implementations", func(r Reader) (err error) {
-		// The counter first: what it has counted by now, the list shows.
+		// The counter is read first, so that the list is at least as new as the version.
 		version = 0
 		if _, err = one(r, selectCounter, []any{implementationsCounter}, &version); err != nil {
 			return err

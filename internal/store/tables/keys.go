@@ -21,12 +21,12 @@ const (
 		values ($1, $2, $3, $4, $5, $6, '', $7, $8, 0, 0, $9) on conflict (id) do nothing`
 	revokeKey = `update api_keys set revoked_at = $2, revoked_by = $3, change = $4 where id = $1 and revoked_at = 0`
 	selectKey = `select 1 from api_keys where id = $1`
-	// One of the same id is a repeat, and no other key.
+	// selectNamed finds another valid key with the name. A retry of a stored key finds none.
 	selectNamed = `select id from api_keys where name = $1 and revoked_at = 0 and (expires_at = 0 or expires_at > $2) and id <> $3
 		and not exists (select 1 from api_keys where id = $3) limit 1`
 
-	goneKeys   = `(expires_at > 0 and expires_at < $1 or revoked_at > 0 and revoked_at < $1)`
-	expireKeys = `delete from api_keys where ` + goneKeys + ` and id in (select id from api_keys where ` + goneKeys + ` limit $2)`
+	endedKeys  = `(expires_at > 0 and expires_at < $1 or revoked_at > 0 and revoked_at < $1)`
+	expireKeys = `delete from api_keys where ` + endedKeys + ` and id in (select id from api_keys where ` + endedKeys + ` limit $2)`
 )
 
 var useKeys = &Bulk{
@@ -46,12 +46,12 @@ func (t *Tables) CreateAPIKey(ctx context.Context, key store.APIKey) error {
 	salt, hash := hex.EncodeToString(key.Salt), hex.EncodeToString(key.Hash)
 	now := t.now()
 	return t.db.Transact(ctx, "create an API key", func(w Writer) error {
-		// The number first: who has it is alone, so that the count holds.
-		number, err := take(w, keysCounter, 1)
+		// The counter's lock comes first, so that the count is exact.
+		number, err := takeNumbers(w, keysCounter, 1)
 		if err != nil {
 			return err
 		}
-		if err := room(w, countKeys, store.MaxAPIKeys); err != nil {
+		if err := checkCount(w, countKeys, store.MaxAPIKeys); err != nil {
 			return err
 		}
 		var other string
@@ -63,12 +63,12 @@ func (t *Tables) CreateAPIKey(ctx context.Context, key store.APIKey) error {
 			return &store.NameError{Name: key.Name, ID: other}
 		}
 		changed, err := w.Exec(insertKey, key.ID, key.Name, salt, hash, key.Claims, key.CreatedBy, now, millis(key.ExpiresAt), number)
-		return tell(w, changed, err, store.SubjectKeys)
+		return signalIfChanged(w, changed, err, store.SubjectKeys)
 	})
 }
 
-// room returns [store.ErrFull] if there are as many rows as there may be.
-func room(r Reader, count string, most int64) error {
+// checkCount returns [store.ErrFull] if the result of a count query is at least most.
+func checkCount(r Reader, count string, most int64) error {
 	var n int64
 	if _, err := one(r, count, nil, &n); err != nil {
 		return err
@@ -79,7 +79,7 @@ func room(r Reader, count string, most int64) error {
 	return nil
 }
 
-// millis is a time as it is stored: 0 is none.
+// millis returns the stored form of a time, which is 0 for the zero time.
 func millis(at time.Time) int64 {
 	if at.IsZero() {
 		return 0
@@ -101,16 +101,16 @@ func (t *Tables) RevokeAPIKey(ctx context.Context, id, by string) error {
 	}
 	now := t.now()
 	return t.db.Transact(ctx, "revoke an API key", func(w Writer) error {
-		number, err := take(w, keysCounter, 1)
+		number, err := takeNumbers(w, keysCounter, 1)
 		if err != nil {
 			return err
 		}
 		changed, err := w.Exec(revokeKey, id, now, by, number)
 		if err != nil || changed > 0 {
-			return tell(w, changed, err, store.SubjectKeys)
+			return signalIfChanged(w, changed, err, store.SubjectKeys)
 		}
 		var found int64
-		if there, err := one(w, selectKey, []any{id}, &found); err != nil || there {
+		if exists, err := one(w, selectKey, []any{id}, &found); err != nil || exists {
 			return err
 		}
 		return store.ErrNotFound
@@ -156,10 +156,12 @@ func readKeys(r Reader, query string, args ...any) (all []store.APIKey, last int
 		if err != nil {
 			return err
 		}
-		if k.Salt, err = hex.DecodeString(salt); err != nil {
+		k.Salt, err = hex.DecodeString(salt)
+		if err != nil {
 			return err
 		}
-		if k.Hash, err = hex.DecodeString(hash); err != nil {
+		k.Hash, err = hex.DecodeString(hash)
+		if err != nil {
 			return err
 		}
 		k.CreatedAt, k.ExpiresAt, k.RevokedAt, k.UsedAt = timeOf(created), timeOf(expires), timeOf(revoked), timeOf(used)
@@ -171,7 +173,7 @@ func readKeys(r Reader, query string, args ...any) (all []store.APIKey, last int
 
 // UseAPIKeys implements [store.APIKeys].
 func (t *Tables) UseAPIKeys(ctx context.Context, uses []store.KeyUse) error {
-	latest := map[string]int64{} // of one key the last counts, in one statement
+	latest := map[string]int64{} // a statement can update each key only once
 	for _, u := range uses {
 		if err := checkTexts(u.ID); err != nil {
 			return err
@@ -206,13 +208,13 @@ func (t *Tables) APIKeyChanges(ctx context.Context, after store.Cursor, limit in
 	return all, next, nil
 }
 
-// changes reads what has changed after a cursor, by a function that says how
-// many rows it read and the number of the last.
+// changes reads the changes after a cursor, and returns the next cursor. read returns its
+// number of rows and the change number of the last one.
 func (t *Tables) changes(ctx context.Context, what, counter string, after store.Cursor, read func(Reader) (int, int64, error)) (store.Cursor, error) {
 	var counted, last int64
 	var rows int
 	err := t.db.Read(ctx, what, func(r Reader) (err error) {
-		// The counter first: what it has counted by now, the list shows.
+		// The counter is read first, so that the rows are at least as new as it.
 		counted = 0
 		if _, err = one(r, selectCounter, []any{counter}, &counted); err != nil {
 			return err

@@ -25,7 +25,7 @@ const (
 		on conflict (account) do update set keys = kv_accounts.keys + excluded.keys, bytes = kv_accounts.bytes + excluded.bytes
 		returning keys, bytes`
 
-	// Values are read for those keys only that are returned, and one more. With a join in place of the
+	// listKV reads only the values that are returned, and one more. With a join in place of the
 	// subquery, a planner without statistics would compute the sums again for each key.
 	listKV = `select s.key, s.form, s.changed_at, s.expires_at, (select k.value from kv k
 			where k.workspace = $1 and k.scope = $2 and k.implementation = $3 and k.owner = $4 and k.key = s.key)
@@ -42,8 +42,8 @@ const (
 	listKVEnd       = ` order by key limit $8) of_all
 		) s where s.upto - s.size <= $9 or s.nth = 2 order by s.key`
 
-	// Small values go along with the sums; of the others only those are read that
-	// are returned.
+	// The snapshot reads small values together with the sums, and large ones only if they are
+	// returned.
 	snapshotSpace = ` as part, ` + kvColumns + `, size, form, changed_at, expires_at, case when size <= 4096 then value end as small from kv where `
 	snapshotLive  = ` and form = $9 and (expires_at is null or expires_at > $10) order by key limit $11`
 	snapshotKV    = `with sums as (
@@ -58,10 +58,10 @@ const (
 		from sums s where s.upto - s.size <= $12 order by s.part, s.key`
 )
 
-// errPresent has a change begin anew: somebody has made the key meanwhile.
+// errPresent restarts a change, because another transaction has created the key.
 var errPresent = errors.New("the key was created concurrently")
 
-// kvAttempts bounds how often a change begins anew.
+// kvAttempts bounds the restarts of a change.
 const kvAttempts = 20
 
 func kvSize(key string, value []byte) int64 { return int64(len(key) + len(value)) }
@@ -78,7 +78,7 @@ func checkKV(space store.KVSpace, more ...string) error {
 	return checkTexts(append(more, space.Workspace, space.Implementation, space.Owner)...)
 }
 
-// kvStored is a row with what only the tables know.
+// kvStored is a row with its accounting columns.
 type kvStored struct {
 	store.KVRow
 	account string
@@ -146,15 +146,15 @@ func (t *Tables) ChangeKV(ctx context.Context, space store.KVSpace, key string, 
 		return err
 	}
 	for range kvAttempts {
-		var refused error // by change: it goes back as it is
+		var rejected error // the error of change, which is returned unwrapped
 		committing := false
 		err := t.db.Transact(ctx, "change a key", func(w Writer) error {
-			if committing { // an earlier run's commit had no answer
+			if committing { // the response to an earlier run's commit was lost
 				return store.ErrUncertain
 			}
 			err := t.changeKV(w, space, key, account, func(now time.Time, row *store.KVRow) (c store.KVChange, err error) {
 				c, err = change(now, row)
-				refused = err
+				rejected = err
 				return c, err
 			})
 			committing = err == nil
@@ -165,8 +165,8 @@ func (t *Tables) ChangeKV(ctx context.Context, space store.KVSpace, key string, 
 			return nil
 		case errors.Is(err, errPresent):
 			continue
-		case refused != nil && errors.Is(err, refused):
-			return refused
+		case rejected != nil && errors.Is(err, rejected):
+			return rejected
 		case errors.Is(err, store.ErrFull):
 			return store.ErrFull
 		case committing:
@@ -204,25 +204,25 @@ func (t *Tables) changeKV(w Writer, space store.KVSpace, key string, account sto
 		if changed == 0 {
 			return errPresent
 		}
-		return count(w, account.Name, account, 1, store.KVCharge(size))
+		return chargeAccount(w, account.Name, account, 1, store.KVCharge(size))
 	case c.Verb == store.KVPut:
 		size := kvSize(key, c.Value)
 		if _, err := w.Exec(updateKV, append(pk, size, int64(c.Form), now.UnixMilli(), millisOrNull(c.ExpiresAt), c.Value, chargedTo(row.account, account.Writer))...); err != nil {
 			return err
 		}
-		return count(w, row.account, account, 0, store.KVCharge(size)-store.KVCharge(row.size))
+		return chargeAccount(w, row.account, account, 0, store.KVCharge(size)-store.KVCharge(row.size))
 	case c.Verb == store.KVDelete && found:
 		if _, err := w.Exec(deleteKV, pk...); err != nil {
 			return err
 		}
-		return count(w, row.account, account, -1, -store.KVCharge(row.size))
+		return chargeAccount(w, row.account, account, -1, -store.KVCharge(row.size))
 	}
 	return errUnchanged
 }
 
-// count adds to what an account has, last of all, so that it is not held for
-// long. limits says how much that may be.
-func count(w Writer, account string, limits store.KVAccount, keys, bytes int64) error {
+// chargeAccount adds to an account's totals, and returns [store.ErrFull] beyond limits. It is a
+// transaction's last statement, so that the account's row is locked only briefly.
+func chargeAccount(w Writer, account string, limits store.KVAccount, keys, bytes int64) error {
 	if keys == 0 && bytes == 0 {
 		return nil
 	}
@@ -244,7 +244,7 @@ func (t *Tables) ListKV(ctx context.Context, space store.KVSpace, prefix, after 
 	limit = max(limit, 1)
 	query := listKV
 	args := []any{space.Workspace, int64(space.Scope), space.Implementation, space.Owner, t.now(), after, prefix, int64(limit) + 1, bytes}
-	if below, ok := behind(prefix); ok {
+	if below, ok := prefixEnd(prefix); ok {
 		query += listKVBelow
 		args = append(args, below)
 	}
@@ -279,7 +279,7 @@ func (t *Tables) ListKVKeys(ctx context.Context, space store.KVSpace, prefix, af
 	limit = max(limit, 1)
 	query := listKVKeys
 	args := []any{space.Workspace, int64(space.Scope), space.Implementation, space.Owner, t.now(), after, prefix, int64(limit) + 1}
-	if below, ok := behind(prefix); ok {
+	if below, ok := prefixEnd(prefix); ok {
 		query += listKVKeysBelow
 		args = append(args, below)
 	}

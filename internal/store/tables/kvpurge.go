@@ -17,13 +17,14 @@ const (
 		(select ` + kvColumns + ` from kv where expires_at <= $1 order by expires_at limit $2) returning account, size, expires_at`
 	dropKVAccounts = `delete from kv_accounts where keys = 0 and bytes = 0`
 
-	// kvBatch is how many keys one statement removes; expireRounds how many of
-	// these a call of ExpireKV makes.
+	// kvBatch is the number of keys that one statement deletes, and expireRounds the number of
+	// statements in one call of ExpireKV.
 	kvBatch      = 500
 	expireRounds = 20
 )
 
-// removeKV removes up to kvBatch keys and takes them off their accounts.
+// removeKV deletes up to kvBatch keys and subtracts them from their accounts. live counts those
+// that had not expired.
 func (t *Tables) removeKV(ctx context.Context, what, query string, arg any) (removed, live int64, err error) {
 	now := t.now()
 	err = t.db.Transact(ctx, what, func(w Writer) error {
@@ -46,7 +47,7 @@ func (t *Tables) removeKV(ctx context.Context, what, query string, arg any) (rem
 		if err != nil {
 			return err
 		}
-		// Rows before accounts, these in order, as all who change keys do.
+		// Every writer locks keys before accounts, and accounts in order, to avoid deadlocks.
 		names := make([]string, 0, len(accounts))
 		for name := range accounts {
 			names = append(names, name)

@@ -45,7 +45,7 @@ func (t *Tables) addresses(ctx context.Context, query, prefix, after string, lim
 	if err := checkTexts(prefix, after); err != nil {
 		return nil, err
 	}
-	end, _ := behind(prefix)
+	end, _ := prefixEnd(prefix)
 	end = cmp.Or(end, prefix+strings.Repeat(string(utf8.MaxRune), 2))
 	var all []string
 	err := t.db.Read(ctx, "list mailboxes", func(r Reader) error {

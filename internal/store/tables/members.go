@@ -12,17 +12,16 @@ import (
 var _ store.Members = (*Tables)(nil)
 
 const (
-	// nextNumbers takes numbers from a counter and returns the last. The row's
-	// lock makes all who take some wait until this transaction has become
-	// visible; without it a reader could see a number and miss a lower one
-	// that comes later.
+	// nextNumbers takes numbers from a counter and returns the last. The row lock blocks other
+	// writers until this transaction is visible. Without it a reader could see a number and
+	// miss a lower one that commits later.
 	nextNumbers = `insert into counters (name, value) values ($1, $2)
 		on conflict (name) do update set value = counters.value + excluded.value returning value`
 	selectCounter = `select value from counters where name = $1`
 
 	selectMembers   = `select user_id, workspace, until, ruling, change from members `
 	selectMembersOf = selectMembers + `where user_id = $1 order by workspace`
-	selectRuled     = selectMembers + `where ruling = $1 order by workspace, user_id`
+	selectOverrides = selectMembers + `where ruling = $1 order by workspace, user_id`
 	selectDeleted   = `select 1 from workspaces where name = $1 and deleted_at is not null`
 	selectChanges   = selectMembers + `where change > $1 order by change limit $2`
 
@@ -30,7 +29,7 @@ const (
 	laterMember  = ` on conflict (user_id, workspace) do update set
 			until = excluded.until, change = excluded.change, changed_at = excluded.changed_at
 		where excluded.until > members.until`
-	ruleMember = insertMember + `values ($1, $2, 0, $3, $4, $5)
+	overrideMember = insertMember + `values ($1, $2, 0, $3, $4, $5)
 		on conflict (user_id, workspace) do update set
 			ruling = excluded.ruling, change = excluded.change, changed_at = excluded.changed_at
 		where excluded.ruling <> members.ruling`
@@ -61,15 +60,15 @@ func (t *Tables) LearnMembership(ctx context.Context, user string, workspaces []
 	if err != nil {
 		return err
 	}
-	news := slices.Clone(workspaces)
-	slices.Sort(news)
-	news = slices.DeleteFunc(slices.Compact(news), func(ws string) bool {
+	added := slices.Clone(workspaces)
+	slices.Sort(added)
+	added = slices.DeleteFunc(slices.Compact(added), func(ws string) bool {
 		return slices.ContainsFunc(known, func(m member) bool { return m.Workspace == ws && m.until >= expires })
 	})
-	for _, batch := range batches(t, news) {
+	for _, batch := range batches(t, added) {
 		numbers, now := make([]int64, len(batch)), t.now()
 		err := t.db.Transact(ctx, "learn memberships", func(w Writer) error {
-			last, err := take(w, membersCounter, len(batch))
+			last, err := takeNumbers(w, membersCounter, len(batch))
 			if err != nil {
 				return err
 			}
@@ -77,7 +76,7 @@ func (t *Tables) LearnMembership(ctx context.Context, user string, workspaces []
 				numbers[i] = last - int64(len(batch)-1-i)
 			}
 			changed, err := w.Bulk(learnMembers, len(batch), nil, user, batch, expires, numbers, now)
-			return tell(w, changed, err, store.SubjectMembers)
+			return signalIfChanged(w, changed, err, store.SubjectMembers)
 		})
 		if err != nil {
 			return err
@@ -86,8 +85,9 @@ func (t *Tables) LearnMembership(ctx context.Context, user string, workspaces []
 	return nil
 }
 
-// take takes n numbers from a counter and returns the last.
-func take(w Writer, counter string, n int) (last int64, err error) {
+// takeNumbers takes n numbers from a counter and returns the last. It locks the counter until
+// the transaction ends.
+func takeNumbers(w Writer, counter string, n int) (last int64, err error) {
 	_, err = one(w, nextNumbers, []any{counter, int64(n)}, &last)
 	return last, err
 }
@@ -102,18 +102,19 @@ func (t *Tables) RuleMembership(ctx context.Context, user, workspace string, r s
 	}
 	now := t.now()
 	return t.db.Transact(ctx, "override a membership", func(w Writer) error {
-		number, err := take(w, membersCounter, 1)
+		number, err := takeNumbers(w, membersCounter, 1)
 		if err != nil {
 			return err
 		}
-		// Whoever deletes the workspace has taken a number before, or will find
-		// this ruling: it must not be there when the name is used again.
+		// A deletion of the workspace takes the same lock. It has therefore either committed,
+		// or will find and clear this override. The override must not survive into a new
+		// workspace of the same name.
 		var found int64
 		if gone, err := one(w, selectDeleted, []any{workspace}, &found); err != nil || gone {
 			return cmp.Or(err, store.ErrNotFound)
 		}
-		changed, err := w.Exec(ruleMember, user, workspace, int64(r), number, now)
-		return tell(w, changed, err, store.SubjectMembers)
+		changed, err := w.Exec(overrideMember, user, workspace, int64(r), number, now)
+		return signalIfChanged(w, changed, err, store.SubjectMembers)
 	})
 }
 
@@ -131,11 +132,11 @@ func (t *Tables) Ruled(ctx context.Context, r store.Ruling) ([]store.Membership,
 	if r < store.Unruled || r > store.RuledOut {
 		return nil, store.ErrRuling
 	}
-	all, err := t.members(ctx, "list membership overrides", selectRuled, int64(r))
+	all, err := t.members(ctx, "list membership overrides", selectOverrides, int64(r))
 	return memberships(all), err
 }
 
-// member is a row.
+// member is a row of members.
 type member struct {
 	store.Membership
 	until, change int64
@@ -164,9 +165,9 @@ func (t *Tables) members(ctx context.Context, what, query string, args ...any) (
 func readMembers(r Reader, query string, args ...any) (all []member, err error) {
 	err = r.Query(query, args, func(scan Scan) error {
 		var m member
-		var ruling int64
-		err := scan(&m.User, &m.Workspace, &m.until, &ruling, &m.change)
-		m.Ruling = store.Ruling(ruling)
+		var override int64
+		err := scan(&m.User, &m.Workspace, &m.until, &override, &m.change)
+		m.Ruling = store.Ruling(override)
 		if m.until > 0 {
 			m.Until = time.UnixMilli(m.until)
 		}

@@ -20,7 +20,7 @@ const (
 	trimIDs      = `delete from message_ids where part = $1 and last_position in
 		(select last_position from message_ids where part = $1 and last_position < $2 order by last_position limit $3)`
 
-	// The third column is -1 if the hashes are unknown, and 0 if they lack the one asked for.
+	// The third column is -1 if the hashes are unknown, and 0 if they lack the searched one.
 	fromIDPage = ` from message_ids where part = $1 and last_position < $2 and written_at >= $3 order by last_position desc limit $5`
 )
 

@@ -9,10 +9,10 @@ import (
 var _ store.Placement = (*Tables)(nil)
 
 const (
-	// settle writes what is there, so that it can return it.
+	// settle rewrites an existing value, so that "returning" has a row.
 	settle = `insert into settings (name, value, changed_at) values ($1, $2, $3)
 		on conflict (name) do update set value = settings.value returning value`
-	// replace also takes what is replaced already: a call may be repeated.
+	// replace also matches the new value, so that it is idempotent.
 	replace = `update settings set value = $3, changed_at = $4 where name = $1 and value in ($2, $3)`
 )
 

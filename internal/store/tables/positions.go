@@ -75,7 +75,7 @@ func (t *Tables) PositionsUnder(ctx context.Context, prefix string) ([]store.Pos
 	if err := checkTexts(prefix); err != nil {
 		return nil, err
 	}
-	if end, ok := behind(prefix); ok {
+	if end, ok := prefixEnd(prefix); ok {
 		return t.positions(ctx, selectPositionsBetween, prefix, end)
 	}
 	return t.positions(ctx, selectPositionsFrom, prefix)
@@ -100,8 +100,8 @@ func (t *Tables) positions(ctx context.Context, query string, args ...any) ([]st
 	return all, nil
 }
 
-// Commit implements [store.Positions]. A call is one statement, unless a key
-// comes under several epochs or the engine takes it in batches.
+// Commit implements [store.Positions]. A call is one statement, unless a key has several epochs
+// or the engine needs batches.
 func (t *Tables) Commit(ctx context.Context, commits []store.Commit) error {
 	rounds, err := roundsOf(commits)
 	if err != nil {
@@ -129,7 +129,7 @@ func (t *Tables) commit(batch []store.Commit) func(Writer) error {
 	return func(w Writer) error { return w.Pipeline(steps...) }
 }
 
-// columns are commits as [Bulk] takes them.
+// columns holds commits as the arguments of a [Bulk].
 type columns struct {
 	identities, addresses   []string
 	positions, epochs       []int64
@@ -147,8 +147,7 @@ func columnsOf(commits []store.Commit) columns {
 	return c
 }
 
-// RewindPositions implements [store.Positions]. It is rare, and a statement for
-// each row.
+// RewindPositions implements [store.Positions]. It is rare, so it runs one statement per row.
 func (t *Tables) RewindPositions(ctx context.Context, to []store.Commit) error {
 	rounds, err := roundsOf(to)
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 const (
 	selectUnpurged = `select name from workspaces where deleted_at is not null and purged = 0 order by name`
 
-	// What is removed belongs to a workspace that is still deleted.
+	// stillDeleted keeps a purge from deleting the rows of a recreated workspace.
 	stillDeleted    = ` and exists (select 1 from workspaces where name = $4 and deleted_at is not null)`
 	purgedPositions = `delete from positions where address >= $1 and address < $2 and (identity, address) in
 		(select identity, address from positions where address >= $1 and address < $2 limit $3)` + stillDeleted
@@ -27,16 +27,16 @@ const (
 	setPurged = `update workspaces set purged = 1 where name = $1 and deleted_at <= $2`
 )
 
-// rowRange is the texts from one on and below another.
+// rowRange is a range of strings that includes from and excludes below.
 type rowRange struct{ from, below string }
 
-// rangesOf returns the addresses of a workspace that keep messages. A name
-// cannot begin with a colon, so that those of "w" are not those of "w:x".
+// rangesOf returns the ranges of a workspace's durable addresses. No segment begins or ends with
+// a colon, so the ranges of two workspaces never overlap.
 func rangesOf(workspace string) []rowRange {
 	var all []rowRange
 	for _, prefix := range []string{"ag", "ta", "tb", "tu"} {
 		from := prefix + "::" + workspace + "::"
-		if below, ok := behind(from); ok {
+		if below, ok := prefixEnd(from); ok {
 			all = append(all, rowRange{from, below})
 		}
 	}
@@ -70,10 +70,10 @@ func (t *Tables) PurgeWorkspaces(ctx context.Context) (int64, error) {
 	return total, nil
 }
 
-// purge removes what is kept of a deleted workspace. It is done when its name
-// had rested before.
+// purge deletes the remaining rows of a deleted workspace. It marks the workspace as purged
+// only if the cooldown had ended before it began.
 func (t *Tables) purge(ctx context.Context, name string) (total int64, err error) {
-	rested := t.o.Now().Add(-store.WorkspaceRest).UnixMilli()
+	cooledDown := t.o.Now().Add(-store.WorkspaceRest).UnixMilli()
 	for _, r := range rangesOf(name) {
 		for _, query := range []string{purgedPositions, purgedNotes, purgedSegments, purgedMarks, purgedPools, purgedRetries} {
 			n, err := t.purgeRange(ctx, query, r, name)
@@ -93,7 +93,7 @@ func (t *Tables) purge(ctx context.Context, name string) (total int64, err error
 		return total, err
 	}
 	err = t.db.Write(ctx, "purge a workspace", func(w Writer) error {
-		_, err := w.Exec(setPurged, name, rested)
+		_, err := w.Exec(setPurged, name, cooledDown)
 		return err
 	})
 	return total, err

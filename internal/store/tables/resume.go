@@ -41,8 +41,10 @@ func (t *Tables) ResumeSession(ctx context.Context, s store.Session) (from store
 	if err != nil || !r.incomplete {
 		return store.Resumption{Position: uint64(max(r.position, 0)), Known: err == nil && r.position >= 0}, err
 	}
-	// Before the position: if the store loses commits in between, it returns an older position.
-	if from.Retries, err = t.Retries(ctx, s.Address); err == nil {
+	// The retries are read first. If the store loses commits in between, the position is the
+	// older of the two.
+	from.Retries, err = t.Retries(ctx, s.Address)
+	if err == nil {
 		from.Position, from.Known, err = t.Position(ctx, s.Identity, s.Address)
 	}
 	return from, err

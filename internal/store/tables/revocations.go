@@ -29,8 +29,8 @@ const (
 const (
 	// revocationsCounter numbers the changes of revocations.
 	revocationsCounter = "revocations"
-	// keptForEver is later than any time.
-	keptForEver = math.MaxInt64
+	// noExpiry is the stored Until of a permanent revocation.
+	noExpiry = math.MaxInt64
 )
 
 // Revoke implements [store.Revocations].
@@ -41,21 +41,21 @@ func (t *Tables) Revoke(ctx context.Context, r store.Revocation) error {
 	if err := checkTexts(r.ID, r.Reason, r.By); err != nil {
 		return err
 	}
-	until := int64(keptForEver)
+	until := int64(noExpiry)
 	if !r.Until.IsZero() {
 		until = r.Until.UnixMilli()
 	}
 	now := t.now()
 	return t.db.Transact(ctx, "revoke", func(w Writer) error {
-		number, err := take(w, revocationsCounter, 1)
+		number, err := takeNumbers(w, revocationsCounter, 1)
 		if err != nil {
 			return err
 		}
-		if err := room(w, countRevocations, store.MaxRevocations); err != nil {
+		if err := checkCount(w, countRevocations, store.MaxRevocations); err != nil {
 			return err
 		}
 		changed, err := w.Exec(revoke, string(r.What), r.ID, millis(r.Before), until, r.Reason, r.By, now, number)
-		return tell(w, changed, err, store.SubjectKeys)
+		return signalIfChanged(w, changed, err, store.SubjectKeys)
 	})
 }
 
@@ -78,7 +78,7 @@ func readRevocations(r Reader, args ...any) (all []store.Revocation, last int64,
 		var before, until, at int64
 		err := scan(&what, &rev.ID, &before, &until, &rev.Reason, &rev.By, &at, &last)
 		rev.What, rev.Before, rev.At = store.Revoked(what), timeOf(before), timeOf(at)
-		if until != keptForEver {
+		if until != noExpiry {
 			rev.Until = time.UnixMilli(until)
 		}
 		all = append(all, rev)

@@ -9,11 +9,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// roundsOf returns the commits of one call as they are to be stored: round after
-// round, a key at most once in each, sorted by key, so that two calls at the
-// same time cannot lock each other out. There is one round, unless a key comes
-// under several epochs; then they take their turns, the oldest first, and the
-// guard in the database judges each.
+// roundsOf splits the commits of one call into rounds, which are stored in order. A round has
+// each key at most once and is sorted by key, so that concurrent calls cannot deadlock. There
+// is one round unless a key has several epochs. Those go into successive rounds, oldest first,
+// and the database's guard checks each.
 //
 // It returns [store.ErrRange] or [store.ErrText] if a commit cannot be stored.
 func roundsOf(commits []store.Commit) ([][]store.Commit, error) {
@@ -31,22 +30,22 @@ func roundsOf(commits []store.Commit) ([][]store.Commit, error) {
 		return cmp.Or(compareKeys(a, b), cmp.Compare(a.Epoch, b.Epoch), cmp.Compare(a.Position, b.Position))
 	})
 	var rounds [][]store.Commit
-	turn := 0 // of the key at hand
+	round := 0 // the round of the current key
 	for i, c := range sorted {
 		switch {
 		case i == 0 || compareKeys(sorted[i-1], c) != 0:
-			turn = 0
+			round = 0
 		case sorted[i-1].Epoch != c.Epoch:
-			turn++
-		default: // higher than the one before
-			last := rounds[turn]
+			round++
+		default: // same key and epoch: the higher position replaces the lower
+			last := rounds[round]
 			last[len(last)-1] = c
 			continue
 		}
-		if turn == len(rounds) {
+		if round == len(rounds) {
 			rounds = append(rounds, nil)
 		}
-		rounds[turn] = append(rounds[turn], c)
+		rounds[round] = append(rounds[round], c)
 	}
 	return rounds, nil
 }

@@ -11,12 +11,12 @@ import (
 var _ store.Rules = (*Tables)(nil)
 
 const (
-	selectRules = `select id, effect, principal, action, address, grammar, created_by, note, created_at from rules `
-	selectAll   = selectRules + `order by id`
-	selectRule  = selectRules + `where id = $1`
-	selectSame  = selectRules + `where effect = $1 and principal = $2 and action = $3 and address = $4 and grammar = $5`
-	countRules  = `select count(*) from rules`
-	insertRule  = `insert into rules (id, effect, principal, action, address, grammar, created_by, note, created_at)
+	selectRules    = `select id, effect, principal, action, address, grammar, created_by, note, created_at from rules `
+	selectAllRules = selectRules + `order by id`
+	selectRule     = selectRules + `where id = $1`
+	selectSame     = selectRules + `where effect = $1 and principal = $2 and action = $3 and address = $4 and grammar = $5`
+	countRules     = `select count(*) from rules`
+	insertRule     = `insert into rules (id, effect, principal, action, address, grammar, created_by, note, created_at)
 		values ($1, $2, $3, $4, $5, $6, $7, $8, $9)`
 	deleteRule = `delete from rules where id = $1`
 )
@@ -24,7 +24,7 @@ const (
 // rulesCounter numbers the changes of rules.
 const rulesCounter = "rules"
 
-// errUnchanged undoes a transaction that found nothing to do.
+// errUnchanged rolls back a transaction that has nothing to do.
 var errUnchanged = errors.New("nothing to do")
 
 // AddRule implements [store.Rules].
@@ -39,9 +39,9 @@ func (t *Tables) AddRule(ctx context.Context, r store.Rule, limit int) (store.Ru
 	r.CreatedAt = time.UnixMilli(now)
 	var same []store.Rule
 	err := t.db.Transact(ctx, "add a rule", func(w Writer) (err error) {
-		// The counter's lock makes those who add wait for each other, so that
-		// none is counted too few.
-		if r.ID, err = take(w, rulesCounter, 1); err != nil {
+		// The counter's lock serialises the writers, so that the count is exact.
+		r.ID, err = takeNumbers(w, rulesCounter, 1)
+		if err != nil {
 			return err
 		}
 		if same, err = readRules(w, selectSame, r.Effect, r.Principal, r.Action, r.Address, r.Grammar); err != nil {
@@ -58,7 +58,7 @@ func (t *Tables) AddRule(ctx context.Context, r store.Rule, limit int) (store.Ru
 			return store.ErrFull
 		}
 		changed, err := w.Exec(insertRule, r.ID, r.Effect, r.Principal, r.Action, r.Address, r.Grammar, r.CreatedBy, r.Note, now)
-		return tell(w, changed, err, store.SubjectRules)
+		return signalIfChanged(w, changed, err, store.SubjectRules)
 	})
 	switch {
 	case errors.Is(err, errUnchanged):
@@ -75,7 +75,7 @@ func (t *Tables) AddRule(ctx context.Context, r store.Rule, limit int) (store.Ru
 func (t *Tables) RemoveRule(ctx context.Context, id int64) (store.Rule, bool, error) {
 	var found []store.Rule
 	err := t.db.Transact(ctx, "remove a rule", func(w Writer) (err error) {
-		if _, err = take(w, rulesCounter, 1); err != nil {
+		if _, err = takeNumbers(w, rulesCounter, 1); err != nil {
 			return err
 		}
 		if found, err = readRules(w, selectRule, id); err != nil {
@@ -85,7 +85,7 @@ func (t *Tables) RemoveRule(ctx context.Context, id int64) (store.Rule, bool, er
 			return errUnchanged
 		}
 		changed, err := w.Exec(deleteRule, id)
-		return tell(w, changed, err, store.SubjectRules)
+		return signalIfChanged(w, changed, err, store.SubjectRules)
 	})
 	switch {
 	case errors.Is(err, errUnchanged):
@@ -101,12 +101,12 @@ func (t *Tables) Rules(ctx context.Context) ([]store.Rule, int64, error) {
 	var version int64
 	var all []store.Rule
 	err := t.db.Read(ctx, "read rules", func(r Reader) (err error) {
-		// The counter first: what it has counted by now, the list shows.
+		// The counter is read first, so that the list is at least as new as the version.
 		version = 0
 		if _, err = one(r, selectCounter, []any{rulesCounter}, &version); err != nil {
 			return err
 		}
-		all, err = readRules(r, selectAll)
+		all, err = readRules(r, selectAllRules)
 		return err
 	})
 	if err != nil {

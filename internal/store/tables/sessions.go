@@ -22,7 +22,7 @@ const (
 		on conflict (identity, address) do update set
 			clean = null, workspace = excluded.workspace, epoch = excluded.epoch, seen_at = excluded.seen_at
 		where excluded.epoch >= marks.epoch`
-	// fencePosition lets no commit of an older epoch through.
+	// fencePosition raises the epoch, so that later commits of older epochs are ignored.
 	fencePosition = `update positions set epoch = $3, moved_at = $4 where identity = $1 and address = $2 and epoch <= $3`
 
 	countSessions  = `select workspace, count(*) from marks group by workspace`
@@ -35,8 +35,8 @@ var (
 	touchPositions = touch("positions", "moved_at")
 )
 
-// touch writes a time into the rows that have the epoch given; on PostgreSQL it
-// locks them in the order of their keys first.
+// touch returns a statement that sets a time in the rows that still have the given epoch. On
+// PostgreSQL it first locks them in key order.
 func touch(table, column string) *Bulk {
 	return &Bulk{
 		Row: `update ` + table + ` set ` + column + ` = $4 where identity = $1 and address = $2 and epoch = $3`,
@@ -50,8 +50,7 @@ func touch(table, column string) *Bulk {
 	}
 }
 
-// Transactions change marks before positions, so that two of them cannot lock
-// each other out.
+// Transactions lock marks before positions, to avoid deadlocks.
 
 // TouchSessions implements [store.Sessions].
 func (t *Tables) TouchSessions(ctx context.Context, sessions []store.Session) error {

@@ -15,10 +15,10 @@ var _ store.Stored = (*Tables)(nil)
 
 const (
 	selectStoredUpto = `select width, position from stored_upto where part = $1`
-	// selectStored is one statement, so that the rows are those of the position.
+	// selectStored is one statement, so that the rows match the position.
 	selectStored = `select u.width, u.position, s.slot, s.workspace, s.bytes, s.first_offset, s.last_offset
 		from stored_upto u left join stored s on s.part = u.part where u.part = $1`
-	// advanceStored takes the lock that orders the savers of a partition.
+	// advanceStored takes the lock that serialises the writers of a partition.
 	advanceStored = `insert into stored_upto (part, width, position, saved_at) values ($1, $2, $3, $4)
 		on conflict (part) do update set width = excluded.width, position = excluded.position, saved_at = excluded.saved_at
 		where stored_upto.position < excluded.position and stored_upto.saved_at <= $5`

@@ -97,7 +97,8 @@ func insert(w Writer, statement *Bulk, events []store.TaskEvent) (map[string]boo
 		for k, v := range [...]int64{e.Seq, int64(e.Attempt), millis(e.At), e.Turn, e.Written, e.Bytes, e.Counted} {
 			numbers[k] = append(slices.Grow(numbers[k], n-i), v)
 		}
-		if data[i] = e.Data; e.Data == nil {
+		data[i] = e.Data
+		if e.Data == nil {
 			data[i] = []byte{}
 		}
 	}
@@ -180,7 +181,8 @@ func (t *Tables) RestartTask(ctx context.Context, r store.TaskRestart) (store.Ta
 	if err != nil {
 		return store.Task{}, false, err
 	}
-	// The trigger adds the reset and the statuses. The step lets the second update find the row.
+	// The trigger adds the reset and the statuses. The step lets the second update find the
+	// row.
 	return t.updateAfter(ctx, r.Task, r.Events, func(w Writer, task store.Task, step string) error {
 		queued := task
 		queued.State, queued.Reason = store.TaskQueued, r.Reason
@@ -235,7 +237,8 @@ func (t *Tables) updateAfter(ctx context.Context, task store.Task, events []stor
 		var rev int64
 		var last, state string
 		found, err := one(w, lockTask+t.o.ForUpdate, []any{task.ID}, &rev, &last, &state)
-		if done = last == step; err != nil || !found || rev != task.Rev {
+		done = last == step // an earlier run of this transaction has committed
+		if err != nil || !found || rev != task.Rev {
 			return err
 		}
 		if len(events) > 0 {

@@ -17,7 +17,7 @@ type taskQuery struct {
 	texts []string
 }
 
-// arg adds an argument and returns its name in the text.
+// arg adds an argument and returns its placeholder.
 func (q *taskQuery) arg(v any) string {
 	if s, ok := v.(string); ok {
 		q.texts = append(q.texts, s)
@@ -26,7 +26,7 @@ func (q *taskQuery) arg(v any) string {
 	return fmt.Sprintf("$%d", len(q.args))
 }
 
-// is narrows to a column's value, if there is one asked for.
+// is adds an equality condition, unless value is empty.
 func (q *taskQuery) is(column, value string) {
 	if value != "" {
 		q.where = append(q.where, column+" = "+q.arg(value))
@@ -39,7 +39,7 @@ func (q *taskQuery) number(column, op string, value int64) {
 	}
 }
 
-// among narrows to some values of a column, if any are asked for.
+// among adds an "in" or "not in" condition, unless values is empty.
 func among[T ~string | ~int32](q *taskQuery, column, op string, values []T) {
 	if len(values) == 0 {
 		return
@@ -56,8 +56,8 @@ func among[T ~string | ~int32](q *taskQuery, column, op string, values []T) {
 	q.where = append(q.where, column+op+"("+strings.Join(names, ", ")+")")
 }
 
-// modes narrows to some modes. A single known mode is written as a literal,
-// because the engines do not match a parameter with a partial index.
+// modes adds a condition on the mode. A single known mode is written as a literal, because the
+// engines do not match a parameter with a partial index.
 func (q *taskQuery) modes(modes []store.TaskMode) {
 	if len(modes) == 1 {
 		switch mode := modes[0]; mode {
@@ -69,15 +69,16 @@ func (q *taskQuery) modes(modes []store.TaskMode) {
 	among(q, "mode", " in ", modes)
 }
 
-// identity is the condition that a column has an identity, or any that begins with one that ends in "::".
+// identity returns the condition that a column is an identity. An identity that ends in "::" is
+// a prefix.
 func (q *taskQuery) identity(column, who string) string {
-	if below, ok := behind(who); ok && strings.HasSuffix(who, "::") {
+	if below, ok := prefixEnd(who); ok && strings.HasSuffix(who, "::") {
 		return column + " >= " + q.arg(who) + " and " + column + " < " + q.arg(below)
 	}
 	return column + " = " + q.arg(who)
 }
 
-// seen narrows to what some principals have to do with.
+// seen adds the conditions of SeenBy and Subjects.
 func (q *taskQuery) seen(f *store.TaskFilter) {
 	var any []string
 	for _, who := range f.SeenBy {
@@ -93,8 +94,8 @@ func (q *taskQuery) seen(f *store.TaskFilter) {
 	}
 }
 
-// descendants are those of a task, at any depth: a task's parent is there before
-// it, so that there are no circles.
+// descendants selects a task's descendants at any depth. A parent is created before its
+// children, so there are no cycles.
 const descendants = `with recursive below (id) as (
 		select id from tasks where parent_id <> '' and parent_id = %[1]s
 		union select t.id from tasks t join below b on t.parent_id = b.id where t.parent_id <> '') `
@@ -120,7 +121,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	among(q, "state", " not in ", f.NotStates)
 	q.modes(f.Modes)
 	among(q, "class", " not in ", f.NotClasses)
-	for _, column := range [...][2]string{ // in one order, so that texts repeat
+	for _, column := range [...][2]string{ // a fixed order lets equal filters share a prepared statement
 		{"task_type", f.Type},
 		{"owner", f.Owner},
 		{"target", f.Target},
@@ -190,8 +191,7 @@ var inPhase = map[store.TaskPhase]string{
 	store.PhaseWorking:   "state <> 'waiting_authority' and not " + isSubmitted + " and not " + isAsking,
 }
 
-// text makes the query of what is selected and what stands behind the
-// conditions.
+// text builds the query from its select clause, the conditions, and the clauses after them.
 func (q *taskQuery) text(selected, rest string) string {
 	where := ""
 	if len(q.where) > 0 {
@@ -232,7 +232,7 @@ func (t *Tables) QueuedTasks(ctx context.Context, f store.TaskFilter, limit int)
 	if err != nil {
 		return nil, err
 	}
-	q.where = append(q.where, "state = 'queued'", "due_at = 0") // one that is due later is not yet to be handed out
+	q.where = append(q.where, "state = 'queued'", "due_at = 0") // excludes tasks in a backoff
 	return t.listTasks(ctx, q.text(selectTasks, " order by priority desc, created_at, id limit "+q.arg(max(limit, 1))), q.args)
 }
 
@@ -361,9 +361,9 @@ const (
 	taskHolds    = `select id, holder_session, rev,
 			case when state = 'running' and mode in ('pool', 'targeted') and launch = '' then turn else 0 end from tasks
 		where ended_at = 0 and holder_gateway <> '' and holder_gateway = $1 and holder = assigned_to`
-	openTasks    = `select cast(coalesce(sum(tasks), 0) as bigint) from task_counts where workspace = $1`
-	taskGateways = `select distinct holder_gateway from tasks where ended_at = 0 and holder_gateway <> ''`
-	untoldTasks  = selectTasks + `where told < rev and changed_at < $1 order by changed_at limit $2`
+	openTasks       = `select cast(coalesce(sum(tasks), 0) as bigint) from task_counts where workspace = $1`
+	taskGateways    = `select distinct holder_gateway from tasks where ended_at = 0 and holder_gateway <> ''`
+	unnotifiedTasks = selectTasks + `where told < rev and changed_at < $1 order by changed_at limit $2`
 )
 
 // DueTasks implements [store.Tasks].
@@ -373,7 +373,7 @@ func (t *Tables) DueTasks(ctx context.Context, now time.Time, limit int) ([]stor
 
 // UntoldTasks implements [store.Tasks].
 func (t *Tables) UntoldTasks(ctx context.Context, before time.Time, limit int) ([]store.Task, error) {
-	return t.listTasks(ctx, untoldTasks, []any{millis(before), max(limit, 1)})
+	return t.listTasks(ctx, unnotifiedTasks, []any{millis(before), max(limit, 1)})
 }
 
 // QueuedTargets implements [store.Tasks].
@@ -381,7 +381,7 @@ func (t *Tables) QueuedTargets(ctx context.Context, after string, limit int) ([]
 	if err := checkTexts(after); err != nil {
 		return nil, err
 	}
-	return t.texts(ctx, "list whose tasks are queued", queuedTargets, after, max(limit, 1))
+	return t.texts(ctx, "list targets with queued tasks", queuedTargets, after, max(limit, 1))
 }
 
 // QueuedPools implements [store.Tasks].
@@ -410,7 +410,7 @@ func (t *Tables) TaskGateways(ctx context.Context) ([]string, error) {
 	return t.texts(ctx, "list gateways that hold tasks", taskGateways)
 }
 
-// texts reads rows of one text.
+// texts reads the rows of a query with one text column.
 func (t *Tables) texts(ctx context.Context, what, query string, args ...any) ([]string, error) {
 	var all []string
 	err := t.db.Read(ctx, what, func(r Reader) error {

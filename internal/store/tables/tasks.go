@@ -15,17 +15,17 @@ import (
 var _ store.Tasks = (*Tables)(nil)
 
 const (
-	// fixedColumns never change, movingColumns do.
+	// fixedColumns are set at creation, and mutableColumns by every update.
 	fixedColumns = `id, task_type, workspace, creator, target, implementation, mode,
 		parent_id, root_id, context_id, correlation_id, idempotency_key, class, priority, max_attempts,
 		authority_mode, subject_type, subject_id, root_subject_type, root_subject_id, grant_id, root_grant_id, parent_grant_id,
 		spec, created_at, owner`
-	movingColumns = `state, attempt, assigned_to, holder, holder_session, holder_gateway, launch, token_hash, profile, reason,
+	mutableColumns = `state, attempt, assigned_to, holder, holder_session, holder_gateway, launch, token_hash, profile, reason,
 		wait, resume_to, missed,
 		changed_at, started_at, ended_at, disconnected_at, paused_at, due_at, holder_instance, operations, turn, rev, told, step`
 
 	// Lists are read without the payloads, which may be large.
-	selectTasks   = `select ` + fixedColumns + `, ` + movingColumns + `, heartbeat_at from tasks `
+	selectTasks   = `select ` + fixedColumns + `, ` + mutableColumns + `, heartbeat_at from tasks `
 	selectPayload = `select payload from tasks where id = $1`
 	selectTask    = selectTasks + `where id = $1`
 	selectByToken = selectTasks + `where token_hash = $1 and token_hash <> ''`
@@ -33,21 +33,20 @@ const (
 		and idempotency_key = $3 and idempotency_key <> ''`
 	selectLaunch = selectTasks + `where launch = $1 and launch <> '' and ended_at = 0`
 
-	insertTaskInto   = `insert into tasks (` + fixedColumns + `, ` + movingColumns + `, heartbeat_at, payload) `
+	insertTaskInto   = `insert into tasks (` + fixedColumns + `, ` + mutableColumns + `, heartbeat_at, payload) `
 	insertTaskValues = `$1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25,
 			$26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40, $41, $42, $43, $44, $45, $46, $47, $48, $49, $50, $51, 0, $52`
 	insertTask = insertTaskInto + `values (` + insertTaskValues + `) on conflict do nothing`
-	// updateTask is guarded by the revision; the same change, again after its
-	// answer was lost, finds itself.
+	// updateTask is guarded by the revision. step is a random id of the write, so that a retry
+	// after a lost response matches the row that it has already changed.
 	updateTask    = updateTaskSet + updateTaskWhere
 	updateTaskSet = `update tasks set state = $3, attempt = $4, assigned_to = $5, holder = $6, holder_session = $7, holder_gateway = $8,
 			launch = $9, token_hash = $10, profile = $11, reason = $12, wait = $13, resume_to = $14, missed = $15,
 			changed_at = $16, started_at = $17, ended_at = $18, disconnected_at = $19, paused_at = $20, due_at = $21,
 			holder_instance = $22, operations = $23, turn = $24, rev = $2 + 1, told = $25, step = $26, max_attempts = $27`
 	updateTaskWhere = ` where id = $1 and (rev = $2 or rev = $2 + 1 and step = $26)`
-	// onlyLaunch keeps a launch that comes back from being the second one.
+	// onlyLaunch keeps an update from creating a second active launch of an identity.
 	onlyLaunch = ` and not exists (select 1 from tasks o where o.launch = $9 and o.launch <> '' and o.ended_at = 0 and o.id <> $1)`
-	tellTask   = `update tasks set told = $2 where id = $1 and told < $2`
 
 	insertWait    = `insert into task_waits (task, awaited) values ($1, $2) on conflict do nothing`
 	deleteWaits   = `delete from task_waits where task = $1`
@@ -55,8 +54,7 @@ const (
 
 	expireTasks = `delete from tasks where ended_at > 0 and ended_at < $1 and id in
 		(select id from tasks where ended_at > 0 and ended_at < $1 limit $2)`
-	// Waits that nobody waits any more; a task that has ended is awaited as long
-	// as it is there.
+	// expireWaits deletes the dependencies of tasks that no longer exist.
 	expireWaits = `delete from task_waits where (task, awaited) in
 		(select w.task, w.awaited from task_waits w left join tasks t on t.id = w.task where t.id is null limit $1)`
 	purgedTasks = `delete from tasks where id in (select id from tasks where workspace = $1 limit $2)
@@ -64,7 +62,7 @@ const (
 	purgedTaskCounts = `delete from task_counts where workspace = $1 and not exists (select 1 from tasks where workspace = $1)`
 )
 
-var tellTasks = &Bulk{
+var markNotified = &Bulk{
 	Row: `update tasks set told = $2 where id = $1 and told < $2`,
 	Rows: `update tasks t set told = u.rev from unnest($1::text[], $2::bigint[]) as u (id, rev)
 		where t.id = u.id and t.told < u.rev`,
@@ -102,7 +100,7 @@ func readTasks(r Reader, query string, args ...any) (all []store.Task, err error
 	return all, err
 }
 
-// readTask reads one.
+// readTask returns the first row of a query of selectTasks.
 func readTask(r Reader, query string, args ...any) (t store.Task, ok bool, err error) {
 	all, err := readTasks(r, query, args...)
 	if err != nil || len(all) == 0 {
@@ -130,7 +128,7 @@ func checkTask(t *store.Task) error {
 		t.Launch, t.TokenHash, t.Profile, t.Reason, t.Wait, t.Missed, t.HolderInstance, t.Operations, t.Owner)
 }
 
-// rounded is a task with times as they are stored.
+// rounded returns a task with its times truncated to milliseconds, as they are stored.
 func rounded(t store.Task) store.Task {
 	for _, at := range []*time.Time{
 		&t.CreatedAt, &t.ChangedAt, &t.StartedAt, &t.EndedAt, &t.DisconnectedAt, &t.PausedAt, &t.DueAt, &t.HeartbeatAt,
@@ -140,8 +138,8 @@ func rounded(t store.Task) store.Task {
 	return t
 }
 
-// moving are the arguments of movingColumns but the revision.
-func moving(t *store.Task) []any {
+// mutableArgs returns the arguments of mutableColumns, without rev, told and step.
+func mutableArgs(t *store.Task) []any {
 	return []any{
 		string(t.State), t.Attempt, t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway, t.Launch, t.TokenHash, t.Profile,
 		t.Reason, t.Wait, string(t.ResumeTo), t.Missed,
@@ -152,7 +150,7 @@ func moving(t *store.Task) []any {
 
 // updateArgs are the arguments of updateTask.
 func updateArgs(t *store.Task, step string) []any {
-	return slices.Concat([]any{t.ID, t.Rev}, moving(t), []any{t.Told, step, t.MaxAttempts})
+	return slices.Concat([]any{t.ID, t.Rev}, mutableArgs(t), []any{t.Told, step, t.MaxAttempts})
 }
 
 // asCreated is a new task as it is stored.
@@ -173,7 +171,7 @@ func insertArgs(task *store.Task, step string) []any {
 		task.ParentID, task.RootID, task.ContextID, task.CorrelationID, task.IdempotencyKey, task.Class, task.Priority, task.MaxAttempts,
 		g.Mode, g.SubjectType, g.SubjectID, g.RootSubjectType, g.RootSubjectID, g.GrantID, g.RootGrantID, g.ParentGrantID,
 		task.Spec, millis(task.CreatedAt), task.Owner,
-	}, moving(task), []any{task.Rev, task.Told, step, task.Payload})
+	}, mutableArgs(task), []any{task.Rev, task.Told, step, task.Payload})
 }
 
 // CreateTask implements [store.Tasks].
@@ -183,7 +181,7 @@ func (t *Tables) CreateTask(ctx context.Context, task store.Task) (stored store.
 	}
 	task = asCreated(task)
 	args := insertArgs(&task, uuid.NewString())
-	// What was there before may end meanwhile; then there is room.
+	// The conflicting launch may end before it is read. The insert is then tried again.
 	for range 3 {
 		var changed int64
 		err = t.db.Write(ctx, "create a task", func(w Writer) (err error) {
@@ -198,7 +196,7 @@ func (t *Tables) CreateTask(ctx context.Context, task store.Task) (stored store.
 		}
 		var found bool
 		if stored, found, err = t.ExistingTask(ctx, &task); err != nil || found {
-			// An insertion whose answer was lost finds itself.
+			// After a lost response, the existing task is this one.
 			return stored, found && stored.ID == task.ID, err
 		}
 	}
@@ -288,12 +286,12 @@ func (t *Tables) UpdateTask(ctx context.Context, task store.Task) (store.Task, b
 
 // ToldTasks implements [store.Tasks].
 func (t *Tables) ToldTasks(ctx context.Context, revs map[string]int64) error {
-	return t.raiseTasks(ctx, "record creator notifications", tellTasks, revs)
+	return t.raiseTasks(ctx, "record creator notifications", markNotified, revs)
 }
 
-// raiseTasks raises a number of some tasks.
+// raiseTasks runs a statement that raises one column of each task to its number.
 func (t *Tables) raiseTasks(ctx context.Context, what string, b *Bulk, numbers map[string]int64) error {
-	ids := slices.Sorted(maps.Keys(numbers)) // two calls at the same time lock in one order
+	ids := slices.Sorted(maps.Keys(numbers)) // concurrent calls lock in the same order
 	if err := checkTexts(ids...); err != nil {
 		return err
 	}

@@ -68,7 +68,8 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 	var inserts, updates Records
 	var updated []string
 	for _, w := range writes {
-		if w.Err = checkTask(&w.Task); w.Err != nil {
+		w.Err = checkTask(&w.Task)
+		if w.Err != nil {
 			continue
 		}
 		if w.Create {
@@ -91,7 +92,8 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 	changed := func(scan Scan) error {
 		e, err := scanEvent(scan)
 		if err == nil {
-			if by[e.TaskID].Done = true; e.Seq > 0 {
+			by[e.TaskID].Done = true
+			if e.Seq > 0 {
 				by[e.TaskID].Events = []store.TaskEvent{e}
 			}
 		}
@@ -121,7 +123,8 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 		return err
 	})
 	for _, w := range by {
-		switch w.Done = w.Done && err == nil; {
+		w.Done = w.Done && err == nil
+		switch {
 		case w.Done && w.Create:
 			w.Events = firstEvents(&w.Task)
 		case w.Done:

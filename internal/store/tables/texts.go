@@ -17,18 +17,18 @@ func checkTexts(texts ...string) error {
 	return nil
 }
 
-// behind returns the lowest text that is above all that begin with prefix; ok
-// is false if there is none. Texts compare by their bytes, which for UTF-8 is
-// also the order of their characters.
-func behind(prefix string) (text string, ok bool) {
+// prefixEnd returns the lowest string above all strings with the prefix; ok is false if there
+// is none. Strings compare by their bytes, which for UTF-8 is also the order of their code
+// points.
+func prefixEnd(prefix string) (text string, ok bool) {
 	for prefix != "" {
 		r, size := utf8.DecodeLastRuneInString(prefix)
 		prefix = prefix[:len(prefix)-size]
 		switch {
 		case r == utf8.MaxRune:
-			continue // the one before it decides
+			continue // carry into the previous rune
 		case r+1 == 0xD800:
-			r = 0xE000 // what lies between is no character
+			r = 0xE000 // skip the surrogates
 		default:
 			r++
 		}

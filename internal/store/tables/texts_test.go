@@ -19,12 +19,12 @@ func TestBehind(t *testing.T) {
 		"%_":                "%`",
 		"q\U0010FFFF\u07ff": "q\U0010FFFF\u0800",
 	} {
-		if got, ok := behind(prefix); !ok || got != want {
+		if got, ok := prefixEnd(prefix); !ok || got != want {
 			t.Errorf("Behind(%q) = %q, %v, want %q", prefix, got, ok, want)
 		}
 	}
 	for _, prefix := range []string{"", "\U0010FFFF", "\U0010FFFF\U0010FFFF"} {
-		if got, ok := behind(prefix); ok {
+		if got, ok := prefixEnd(prefix); ok {
 			t.Errorf("Behind(%q) = %q", prefix, got)
 		}
 	}
@@ -38,7 +38,7 @@ func TestBehindIsABound(t *testing.T) {
 		runes := rapid.SampledFrom([]rune{'a', ':', '%', 0x7f, 0x80, 0x7ff, 0x800, 0xD7FF, 0xE000, 0xFFFF, 0x10000, utf8.MaxRune})
 		prefix := rapid.StringOfN(runes, 0, 3, -1).Draw(t, "prefix")
 		text := rapid.StringOfN(runes, 0, 5, -1).Draw(t, "text")
-		behind, ok := behind(prefix)
+		behind, ok := prefixEnd(prefix)
 		if ok && !utf8.ValidString(behind) {
 			t.Fatalf("%q is not valid", behind)
 		}

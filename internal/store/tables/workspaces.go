@@ -11,46 +11,46 @@ import (
 var _ store.Workspaces = (*Tables)(nil)
 
 const (
-	selectSpaces       = `select name, era, created_at, created_by, deleted_at, change from workspaces `
-	selectSpace        = selectSpaces + `where name = $1`
-	selectLiveSpaces   = selectSpaces + `where deleted_at is null order by name`
-	selectSpaceChanges = selectSpaces + `where change > $1 order by change limit $2`
+	selectWorkspaces       = `select name, era, created_at, created_by, deleted_at, change from workspaces `
+	selectWorkspace        = selectWorkspaces + `where name = $1`
+	selectLiveWorkspaces   = selectWorkspaces + `where deleted_at is null order by name`
+	selectWorkspaceChanges = selectWorkspaces + `where change > $1 order by change limit $2`
 
-	insertSpace = `insert into workspaces (name, era, created_at, created_by, purged, change) values ($1, 0, $2, $3, 0, $4)`
-	reuseSpace  = `update workspaces set era = era + 1, created_at = $2, created_by = $3, deleted_at = null, purged = 0, change = $4
+	insertWorkspace = `insert into workspaces (name, era, created_at, created_by, purged, change) values ($1, 0, $2, $3, 0, $4)`
+	reuseWorkspace  = `update workspaces set era = era + 1, created_at = $2, created_by = $3, deleted_at = null, purged = 0, change = $4
 		where name = $1 and deleted_at is not null`
-	deleteSpace = `update workspaces set deleted_at = $2, purged = 0, change = $3 where name = $1 and deleted_at is null`
+	deleteWorkspace = `update workspaces set deleted_at = $2, purged = 0, change = $3 where name = $1 and deleted_at is null`
 
 	selectMembersIn = selectMembers + `where workspace = $1 and user_id > $2 order by user_id limit $3`
 
-	expireSpaces = `delete from workspaces where deleted_at < $1 and purged = 1 and name in
+	expireWorkspaces = `delete from workspaces where deleted_at < $1 and purged = 1 and name in
 		(select name from workspaces where deleted_at < $1 and purged = 1 limit $2)`
 )
 
-// endMembers takes all that makes users members away. The rows stay for a
-// while, so that gateways see the change.
+// endMembers clears memberships and overrides. The rows stay until they expire, so that
+// gateways see the change.
 var endMembers = &Bulk{
 	Row: `update members set until = 0, ruling = 0, change = $3, changed_at = $4 where user_id = $1 and workspace = $2`,
 	Rows: `update members set until = 0, ruling = 0, change = c.n, changed_at = $4
 		from unnest($1::text[], $3::bigint[]) as c (u, n) where members.user_id = c.u and members.workspace = $2`,
 }
 
-// workspacesCounter numbers the changes of workspaces. Taking a number is also
-// what makes those who change some wait for each other.
+// workspacesCounter numbers the changes of workspaces. Its row lock also serialises the
+// writers.
 const workspacesCounter = "workspaces"
 
-type spaceRow struct {
+type workspaceRow struct {
 	store.Workspace
 	change int64
 }
 
-func readSpaces(r Reader, query string, args ...any) (all []spaceRow, err error) {
+func readWorkspaces(r Reader, query string, args ...any) (all []workspaceRow, err error) {
 	err = r.Query(query, args, func(scan Scan) error {
-		var w spaceRow
-		var era, created int64
+		var w workspaceRow
+		var generation, created int64
 		var deleted *int64
-		err := scan(&w.Name, &era, &created, &w.CreatedBy, &deleted, &w.change)
-		w.Era, w.CreatedAt = uint32(min(era, math.MaxUint32)), time.UnixMilli(created)
+		err := scan(&w.Name, &generation, &created, &w.CreatedBy, &deleted, &w.change)
+		w.Era, w.CreatedAt = uint32(min(generation, math.MaxUint32)), time.UnixMilli(created)
 		if deleted != nil {
 			w.DeletedAt = time.UnixMilli(*deleted)
 		}
@@ -60,10 +60,10 @@ func readSpaces(r Reader, query string, args ...any) (all []spaceRow, err error)
 	return all, err
 }
 
-func (t *Tables) spaces(ctx context.Context, what, query string, args ...any) ([]spaceRow, error) {
-	var all []spaceRow
+func (t *Tables) workspaceRows(ctx context.Context, what, query string, args ...any) ([]workspaceRow, error) {
+	var all []workspaceRow
 	err := t.db.Read(ctx, what, func(r Reader) (err error) {
-		all, err = readSpaces(r, query, args...)
+		all, err = readWorkspaces(r, query, args...)
 		return err
 	})
 	if err != nil {
@@ -72,7 +72,7 @@ func (t *Tables) spaces(ctx context.Context, what, query string, args ...any) ([
 	return all, nil
 }
 
-func workspaces(rows []spaceRow) []store.Workspace {
+func workspaces(rows []workspaceRow) []store.Workspace {
 	var all []store.Workspace
 	for _, w := range rows {
 		all = append(all, w.Workspace)
@@ -85,14 +85,14 @@ func (t *Tables) CreateWorkspace(ctx context.Context, name, by string) (w store.
 	if err := checkTexts(name, by); err != nil {
 		return store.Workspace{}, false, err
 	}
-	known, err := t.spaces(ctx, "read a workspace", selectSpace, name)
+	known, err := t.workspaceRows(ctx, "read a workspace", selectWorkspace, name)
 	switch {
 	case err != nil:
 		return store.Workspace{}, false, err
 	case len(known) > 0 && known[0].Exists():
 		return known[0].Workspace, false, nil
 	case len(known) > 0:
-		// Nobody else may have had the time.
+		// The background purge may not have run yet.
 		if _, err := t.purge(ctx, name); err != nil {
 			return store.Workspace{}, false, err
 		}
@@ -100,29 +100,29 @@ func (t *Tables) CreateWorkspace(ctx context.Context, name, by string) (w store.
 	now := t.now()
 	err = t.db.Transact(ctx, "create a workspace", func(wr Writer) error {
 		created = false
-		number, err := take(wr, workspacesCounter, 1)
+		number, err := takeNumbers(wr, workspacesCounter, 1)
 		if err != nil {
 			return err
 		}
-		rows, err := readSpaces(wr, selectSpace, name)
+		rows, err := readWorkspaces(wr, selectWorkspace, name)
 		if err != nil {
 			return err
 		}
 		w = store.Workspace{Name: name, CreatedAt: time.UnixMilli(now), CreatedBy: by}
-		query := insertSpace
+		query := insertWorkspace
 		if len(rows) > 0 {
 			if rows[0].Exists() {
 				w = rows[0].Workspace
 				return nil
 			}
-			if rest := rows[0].DeletedAt.Add(store.WorkspaceRest).Sub(time.UnixMilli(now)); rest > 0 {
-				return &store.RestError{Name: name, After: rest}
+			if remaining := rows[0].DeletedAt.Add(store.WorkspaceRest).Sub(time.UnixMilli(now)); remaining > 0 {
+				return &store.RestError{Name: name, After: remaining}
 			}
-			w.Era, query = rows[0].Era+1, reuseSpace
+			w.Era, query = rows[0].Era+1, reuseWorkspace
 		}
 		changed, err := wr.Exec(query, name, now, by, number)
 		created = changed > 0
-		return tell(wr, changed, err, store.SubjectWorkspaces)
+		return signalIfChanged(wr, changed, err, store.SubjectWorkspaces)
 	})
 	if err != nil {
 		return store.Workspace{}, false, err
@@ -138,11 +138,11 @@ func (t *Tables) DeleteWorkspace(ctx context.Context, name string) (deleted bool
 	now := t.now()
 	err = t.db.Transact(ctx, "delete a workspace", func(w Writer) error {
 		deleted = false
-		number, err := take(w, workspacesCounter, 1)
+		number, err := takeNumbers(w, workspacesCounter, 1)
 		if err != nil {
 			return err
 		}
-		changed, err := w.Exec(deleteSpace, name, now, number)
+		changed, err := w.Exec(deleteWorkspace, name, now, number)
 		if err != nil || changed == 0 {
 			return err
 		}
@@ -170,17 +170,17 @@ func (t *Tables) DeleteWorkspace(ctx context.Context, name string) (deleted bool
 	return deleted && err == nil, err
 }
 
-// endMemberships ends all memberships of a workspace. The counter of members is
-// taken first: who learns one meanwhile waits, or has been counted.
+// endMemberships ends all memberships of a workspace. It locks the counter before it reads
+// them, so a concurrent LearnMembership is either included or waits.
 func endMemberships(w Writer, name string, now int64) error {
-	if _, err := take(w, membersCounter, 1); err != nil {
+	if _, err := takeNumbers(w, membersCounter, 1); err != nil {
 		return err
 	}
 	in, err := readMembers(w, selectMembersIn, name, "", int64(math.MaxInt32))
 	if err != nil || len(in) == 0 {
 		return err
 	}
-	last, err := take(w, membersCounter, len(in))
+	last, err := takeNumbers(w, membersCounter, len(in))
 	if err != nil {
 		return err
 	}
@@ -189,20 +189,20 @@ func endMemberships(w Writer, name string, now int64) error {
 		users[i], numbers[i] = m.User, last-int64(len(in)-1-i)
 	}
 	changed, err := w.Bulk(endMembers, len(in), nil, users, name, numbers, now)
-	return tell(w, changed, err, store.SubjectMembers)
+	return signalIfChanged(w, changed, err, store.SubjectMembers)
 }
 
 // Workspaces implements [store.Workspaces].
 func (t *Tables) Workspaces(ctx context.Context) ([]store.Workspace, error) {
-	all, err := t.spaces(ctx, "list workspaces", selectLiveSpaces)
+	all, err := t.workspaceRows(ctx, "list workspaces", selectLiveWorkspaces)
 	return workspaces(all), err
 }
 
 // WorkspaceChanges implements [store.Workspaces].
 func (t *Tables) WorkspaceChanges(ctx context.Context, after store.Cursor, limit int) ([]store.Workspace, store.Cursor, error) {
-	var all []spaceRow
+	var all []workspaceRow
 	next, err := t.changes(ctx, "read changes of workspaces", workspacesCounter, after, func(r Reader) (n int, last int64, err error) {
-		all, err = readSpaces(r, selectSpaceChanges, int64(after), max(limit, 1))
+		all, err = readWorkspaces(r, selectWorkspaceChanges, int64(after), max(limit, 1))
 		if n = len(all); n > 0 {
 			last = all[n-1].change
 		}
@@ -216,7 +216,7 @@ func (t *Tables) WorkspaceChanges(ctx context.Context, after store.Cursor, limit
 
 // ExpireWorkspaces implements [store.Workspaces].
 func (t *Tables) ExpireWorkspaces(ctx context.Context, before time.Time) (int64, error) {
-	return t.expire(ctx, "expire workspaces", expireSpaces, before)
+	return t.expire(ctx, "expire workspaces", expireWorkspaces, before)
 }
 
 // MembershipsIn implements [store.Workspaces].

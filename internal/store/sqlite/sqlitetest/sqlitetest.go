@@ -1,4 +1,4 @@
-// Package sqlitetest gives tests files with the gateway's tables.
+// Package sqlitetest creates migrated SQLite files for tests.
 package sqlitetest
 
 import (
@@ -12,8 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 )
 
-// template returns what a new file holds after the migrations. They run once for
-// all tests of a binary: they take longer than most of the tests.
+// template returns the content of a freshly migrated file. The migrations run once per test
+// binary, because they take longer than most tests.
 var template = sync.OnceValues(func() ([]byte, error) {
 	dir, err := os.MkdirTemp("", "aether-sqlitetest-")
 	if err != nil {
@@ -29,14 +29,13 @@ var template = sync.OnceValues(func() ([]byte, error) {
 		_ = file.Close()
 		return nil, err
 	}
-	if err := file.Close(); err != nil { // all of it is in the one file then
+	if err := file.Close(); err != nil { // checkpoints the write-ahead log into the file
 		return nil, err
 	}
 	return os.ReadFile(path)
 })
 
-// Open opens the file at a path as [sqlitefile.Open] does. If there is none it
-// makes one with all tables in it. The caller closes it.
+// Open is [sqlitefile.Open], but creates a missing file with all tables. The caller closes it.
 func Open(tb testing.TB, path string) *sqlitefile.File {
 	tb.Helper()
 	if _, err := os.Stat(path); os.IsNotExist(err) {

@@ -14,8 +14,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// ErrNotAlone is returned by [Store.BeAlone] while another gateway serves on
-// the database, and by [Store.BeAmong] while one does that must be alone.
+// ErrDatabaseInUse is returned by [Store.LockSingleGateway] while any other gateway uses the
+// database, and by [Store.LockSharedGateway] while one holds it exclusively.
 var ErrNotAlone = errors.New("postgres: another gateway is using this database")
 
 // lockClass and [place.lockKey] name the advisory lock of a deployment. A gateway that serves alone
@@ -23,39 +23,39 @@ var ErrNotAlone = errors.New("postgres: another gateway is using this database")
 const lockClass = 0x61657468
 
 // lockKey depends on the schema, because advisory locks apply to a whole database.
-func (p place) lockKey() int32 { return int32(crc32.ChecksumIEEE([]byte(p.schema)) >> 1) }
+func (p location) lockKey() int32 { return int32(crc32.ChecksumIEEE([]byte(p.schema)) >> 1) }
 
 // holderPrefix begins the application name of the connection that holds the lock.
 const holderPrefix = "aether-gateway "
 
-// aloneCheck is how often the lock's connection is looked after.
-const aloneCheck = 2 * time.Second
+// lockCheck is the time between two health checks of the lock's connection.
+const lockCheck = 2 * time.Second
 
-// Right is the right to serve on a database: as the only gateway, or as one of
-// those that share their leases. It lasts as long as a connection of its own;
-// when that is lost, it is taken anew.
+// GatewayLock is the advisory lock that permits a gateway to serve on a database: exclusively,
+// or together with the gateways that share its leases. It lives on a dedicated connection, and
+// is taken again if that connection is lost.
 type Right struct {
 	s      *Store
-	name   string // by which the database knows the lock's connections
+	name   string // the application name of the lock's connections
 	try    string // the statement that takes the lock
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
-	lost   chan error // holds one
+	lost   chan error // capacity 1
 }
 
-// BeAlone takes the right to be the only gateway, or returns [ErrNotAlone]. The
-// database gives it back by itself when the process ends.
+// LockSingleGateway takes the lock exclusively, or returns [ErrDatabaseInUse]. The database
+// releases it when the process ends.
 func (s *Store) BeAlone(ctx context.Context) (*Right, error) {
-	return s.serve(ctx, "SELECT pg_try_advisory_lock($1, $2)")
+	return s.takeLock(ctx, "SELECT pg_try_advisory_lock($1, $2)")
 }
 
-// BeAmong takes the right to be one of several gateways, or returns
-// [ErrNotAlone]. The database gives it back by itself when the process ends.
+// LockSharedGateway takes the lock in shared mode, or returns [ErrDatabaseInUse]. The database
+// releases it when the process ends.
 func (s *Store) BeAmong(ctx context.Context) (*Right, error) {
-	return s.serve(ctx, "SELECT pg_try_advisory_lock_shared($1, $2)")
+	return s.takeLock(ctx, "SELECT pg_try_advisory_lock_shared($1, $2)")
 }
 
-func (s *Store) serve(ctx context.Context, try string) (*Right, error) {
+func (s *Store) takeLock(ctx context.Context, try string) (*Right, error) {
 	a := &Right{s: s, name: holderPrefix + cmp.Or(s.o.Process, rand.Text()), try: try, lost: make(chan error, 1)}
 	conn, err := a.take(ctx)
 	if err != nil {
@@ -67,12 +67,12 @@ func (s *Store) serve(ctx context.Context, try string) (*Right, error) {
 	return a, nil
 }
 
-// Lost receives the reason why this gateway must stop: [ErrNotAlone], or a [store.SchemaError] if a
-// newer gateway has migrated the tables. Either can happen only after the connection to the
-// database was lost.
+// Lost receives the reason why this gateway must stop: [ErrDatabaseInUse], or a
+// [store.SchemaError] if a newer gateway has migrated the tables. Either can happen only after
+// the connection to the database was lost.
 func (a *Right) Lost() <-chan error { return a.lost }
 
-// Close gives the right back.
+// Close releases the lock.
 func (a *Right) Close() error {
 	a.cancel()
 	a.wg.Wait()
@@ -95,15 +95,15 @@ func (a *Right) take(ctx context.Context) (*pgx.Conn, error) {
 }
 
 func (a *Right) lock(ctx context.Context, conn *pgx.Conn) error {
-	// A connection that was cut off without a word may hold the lock for this
-	// very gateway as long as the database does not notice.
+	// A half-open earlier connection of this gateway may still hold the lock, until the
+	// database notices that it is dead.
 	const endOwn = `SELECT pg_terminate_backend(pid, 1000) FROM pg_stat_activity
 		WHERE application_name = $1 AND pid <> pg_backend_pid()`
 	if _, err := conn.Exec(ctx, endOwn, a.name); err != nil {
 		return err
 	}
 	var taken bool
-	if err := conn.QueryRow(ctx, a.try, int32(lockClass), a.s.place.lockKey()).Scan(&taken); err != nil {
+	if err := conn.QueryRow(ctx, a.try, int32(lockClass), a.s.location.lockKey()).Scan(&taken); err != nil {
 		return err
 	}
 	if !taken {
@@ -112,8 +112,8 @@ func (a *Right) lock(ctx context.Context, conn *pgx.Conn) error {
 	return checkSchema(ctx, conn) // a migration may have held the lock
 }
 
-// release closes a connection. It first gives back the locks by a statement, so that they are free
-// even before the database notices the end of the connection.
+// release closes a connection. It first unlocks explicitly, so that the locks are free before
+// the database notices the end of the connection.
 func release(conn *pgx.Conn) {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
@@ -123,7 +123,7 @@ func release(conn *pgx.Conn) {
 
 // keep holds the lock until ctx ends.
 func (a *Right) keep(ctx context.Context, conn *pgx.Conn) {
-	tick := time.NewTicker(aloneCheck)
+	tick := time.NewTicker(lockCheck)
 	defer tick.Stop()
 	for {
 		select {

@@ -11,10 +11,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Passes reports whether an error of this package may pass by waiting: the
-// database does not answer, or says that it is not ready yet. A wrong password,
-// a database that does not exist, tables of another version or a certificate
-// that is not trusted do not.
+// IsTransient reports whether an error of this package may go away by itself: the database is
+// unreachable or not ready yet. A wrong password, a missing database, another schema version
+// and an untrusted certificate are permanent.
 func Passes(err error) bool {
 	var failed *Error
 	if !errors.As(err, &failed) {
@@ -24,9 +23,9 @@ func Passes(err error) bool {
 	if errors.As(err, &schema) || errors.Is(err, ErrURL) || errors.Is(err, ErrNotAlone) || errors.Is(err, ErrEarlierRelease) || misconfigured(err) {
 		return false
 	}
-	var said *pgconn.PgError
-	if errors.As(err, &said) {
-		return said.Code == readOnly || passes(said.Code)
+	var pgErr *pgconn.PgError
+	if errors.As(err, &pgErr) {
+		return pgErr.Code == readOnly || transientCode(pgErr.Code)
 	}
 	var certificate *tls.CertificateVerificationError
 	if errors.As(err, &certificate) {
@@ -36,23 +35,23 @@ func Passes(err error) bool {
 	return !errors.As(err, &connect) || !encrypted(connect.Config) || !strings.Contains(err.Error(), "refused TLS")
 }
 
-// poolerRefusals are parts of the messages with which PgBouncer rejects a client permanently.
-var poolerRefusals = []string{
+// poolerRejections are parts of the messages with which PgBouncer rejects a client permanently.
+var poolerRejections = []string{
 	"authentication failed", "no such user", "no such database", "login rejected", "SSL required",
 	"unsupported startup parameter", "transaction blocks not allowed",
 }
 
 // misconfigured reports whether the URLs do not suit the pooler that they name.
 func misconfigured(err error) bool {
-	if said, ok := errors.AsType[*pgconn.PgError](err); ok && said.Code == poolerError {
-		return slices.ContainsFunc(poolerRefusals, func(text string) bool { return strings.Contains(said.Message, text) })
+	if pgErr, ok := errors.AsType[*pgconn.PgError](err); ok && pgErr.Code == poolerError {
+		return slices.ContainsFunc(poolerRejections, func(text string) bool { return strings.Contains(pgErr.Message, text) })
 	}
 	return errors.Is(err, ErrTransactionPooler) || errors.Is(err, ErrOtherDatabase)
 }
 
-// passes judges by the class of an error code: connection, resources, operator
-// intervention (which is also starting up), and conflicts of transactions.
-func passes(code string) bool {
+// transientCode reports whether an error code's class is transient: connection, insufficient
+// resources, operator intervention (which includes starting up), or transaction rollback.
+func transientCode(code string) bool {
 	if len(code) < 2 {
 		return false
 	}
@@ -63,7 +62,7 @@ func passes(code string) bool {
 	return false
 }
 
-// encrypted reports whether every way to connect is with TLS.
+// encrypted reports whether every connection attempt uses TLS.
 func encrypted(c *pgconn.Config) bool {
 	for _, f := range c.Fallbacks {
 		if f.TLSConfig == nil {
