@@ -23,7 +23,7 @@ import (
 // Credentials manages API keys and revocations; see [trust.Credentials].
 type Credentials interface {
 	CreateKey(ctx context.Context, n trust.NewKey) (text string, made trust.Key, err error)
-	ListKeys(ctx context.Context, after store.KeyPlace, limit int) ([]trust.Key, error)
+	ListKeys(ctx context.Context, after store.KeyCursor, limit int) ([]trust.Key, error)
 	RevokeKey(ctx context.Context, idOrName, by string) (k trust.Key, was bool, err error)
 	Revoke(ctx context.Context, r store.Revocation) error
 }
@@ -147,13 +147,13 @@ func keyToken(k *trust.Key) string {
 }
 
 // parseKeyToken is the inverse of keyToken. An empty token sorts before all keys.
-func parseKeyToken(token string) (p store.KeyPlace, err error) {
+func parseKeyToken(token string) (p store.KeyCursor, err error) {
 	if token == "" {
 		return p, nil
 	}
 	at, id, _ := strings.Cut(token, ".")
 	ms, err := strconv.ParseInt(at, 10, 64)
-	return store.KeyPlace{CreatedAt: time.UnixMilli(ms), ID: id}, err
+	return store.KeyCursor{CreatedAt: time.UnixMilli(ms), ID: id}, err
 }
 
 // revokeKeysOf revokes the keys that are scoped only to a deleted workspace, because they would be
@@ -165,7 +165,7 @@ func (s *Service) revokeKeysOf(ctx context.Context, workspace string) (revoked, 
 		return nil, nil
 	}
 	const all = 100_000
-	list, err := c.ListKeys(ctx, store.KeyPlace{}, all)
+	list, err := c.ListKeys(ctx, store.KeyCursor{}, all)
 	if err != nil {
 		return nil, []string{"could not check for API keys of this workspace, because the store was unavailable: see `gateway key list`"}
 	}

@@ -20,7 +20,7 @@ type keyList struct {
 	keys []trust.Key
 }
 
-func (l *keyList) ListKeys(_ context.Context, after store.KeyPlace, limit int) (list []trust.Key, err error) {
+func (l *keyList) ListKeys(_ context.Context, after store.KeyCursor, limit int) (list []trust.Key, err error) {
 	for _, k := range l.keys {
 		if len(list) < limit && (k.CreatedAt.After(after.CreatedAt) || k.CreatedAt.Equal(after.CreatedAt) && k.ID > after.ID) {
 			list = append(list, k)

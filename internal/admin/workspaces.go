@@ -27,7 +27,7 @@ type Spaces interface {
 	List(ctx context.Context) ([]store.Workspace, error)
 	// Exists reports whether a workspace exists, or would be created on first use.
 	Exists(name string) bool
-	SetOverride(ctx context.Context, workspace, user string, override store.Ruling) error
+	SetOverride(ctx context.Context, workspace, user string, override store.Override) error
 	ListMembers(ctx context.Context, workspace, after string, limit int) ([]store.Membership, error)
 }
 
@@ -129,7 +129,7 @@ func (s *Service) ListMembers(ctx context.Context, r *adminv1.ListMembersRequest
 		page.NextPageToken = list[n-1].User
 	}
 	for _, m := range list {
-		x := &adminv1.Member{Workspace: m.Workspace, User: m.User, Member: m.Member(s.o.Now()), Ruling: m.Ruling.String()}
+		x := &adminv1.Member{Workspace: m.Workspace, User: m.User, Member: m.Member(s.o.Now()), Ruling: m.Override.String()}
 		if !m.Until.IsZero() {
 			x.Until = m.Until.Unix()
 		}
@@ -138,8 +138,8 @@ func (s *Service) ListMembers(ctx context.Context, r *adminv1.ListMembersRequest
 	return page, nil
 }
 
-var overrides = map[string]store.Ruling{
-	store.RuledIn.String(): store.RuledIn, store.RuledOut.String(): store.RuledOut, store.Unruled.String(): store.Unruled,
+var overrides = map[string]store.Override{
+	store.OverrideIn.String(): store.OverrideIn, store.OverrideOut.String(): store.OverrideOut, store.NoOverride.String(): store.NoOverride,
 }
 
 // RuleMember implements the service.
@@ -154,7 +154,7 @@ func (s *Service) RuleMember(ctx context.Context, r *adminv1.RuleMemberRequest) 
 	if !ok {
 		return nil, status.Errorf(codes.InvalidArgument, "unknown ruling %.32q; expected in, out or none", r.GetRuling())
 	}
-	if ruling == store.RuledIn {
+	if ruling == store.OverrideIn {
 		if err := checkVisible("the user", r.GetUser()); err != nil {
 			return nil, err
 		}
@@ -173,7 +173,7 @@ func (s *Service) RuleMember(ctx context.Context, r *adminv1.RuleMemberRequest) 
 
 // workspaceError is the status of a call about workspaces that failed.
 func (s *Service) workspaceError(what string, err error) error {
-	var rest *store.RestError
+	var rest *store.CooldownError
 	switch {
 	case errors.As(err, &rest):
 		st := status.Newf(codes.FailedPrecondition, "workspace %q was deleted a moment ago; its name can be used again in %s", rest.Name, rest.After.Round(time.Second))

@@ -121,7 +121,7 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 		b.lost = right.Lost()
 		b.closers = append(b.closers, right.Close)
 		return nil
-	}, postgres.Passes)
+	}, postgres.IsTransient)
 	if err != nil {
 		return nil, err
 	}

@@ -21,7 +21,7 @@ var errReplaced = errors.New("another gateway started on the same database while
 
 // explainLoss returns the error to report when a gateway has lost its lock on the database.
 func explainLoss(reason error) error {
-	if errors.Is(reason, postgres.ErrNotAlone) {
+	if errors.Is(reason, postgres.ErrDatabaseInUse) {
 		return errReplaced
 	}
 	return reason
@@ -30,17 +30,17 @@ func explainLoss(reason error) error {
 // lockDatabase takes the lock that lets a gateway serve on the database. Without Redis, leases live
 // in one process, so the lock is exclusive. lockDatabase then waits for a predecessor that is
 // stopping.
-func lockDatabase(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bool) (*postgres.Right, error) {
-	take, told := s.BeAlone, false
+func lockDatabase(ctx context.Context, log *slog.Logger, s *postgres.Store, shared bool) (*postgres.GatewayLock, error) {
+	take, told := s.LockSingleGateway, false
 	if shared {
-		take = s.BeAmong
+		take = s.LockSharedGateway
 	}
 	for {
 		right, err := take(ctx)
 		switch {
 		case told && err != nil && ctx.Err() != nil:
 			// The timeout interrupted an attempt. The previous error is more informative.
-		case !errors.Is(err, postgres.ErrNotAlone):
+		case !errors.Is(err, postgres.ErrDatabaseInUse):
 			return right, err
 		}
 		if !told {

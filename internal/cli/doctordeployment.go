@@ -48,7 +48,7 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 	default:
 		r.failed(errPlacement(d.Placement, own))
 	}
-	if x.noStreams && (d.Alone || len(d.Sharing) > 0) {
+	if x.noStreams && (d.Exclusive || len(d.Sharing) > 0) {
 		r.add(levelProblem, "gateways run on this database, but this broker and virtual host have none of their streams",
 			"use the rabbitmq.stream_url of the running gateways")
 	}
@@ -56,7 +56,7 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 	case !x.redis:
 	case cfg.Redis.URL == "" && len(d.Sharing) > 0:
 		r.add(levelProblem, "the running gateways use Redis, so a gateway without it cannot start", "set the redis.url of the running gateways")
-	case cfg.Redis.URL != "" && d.Alone:
+	case cfg.Redis.URL != "" && d.Exclusive:
 		r.add(levelProblem, "a gateway without Redis, or a migration, has exclusive use of the database, so a gateway with Redis cannot start",
 			"stop that gateway first, or wait for the migration")
 	case len(d.Sharing) > 0:

@@ -22,7 +22,7 @@ type login struct {
 }
 
 var postgresLogin = login{
-	to: onPostgres, transient: postgres.Passes,
+	to: onPostgres, transient: postgres.IsTransient,
 	try: func(ctx context.Context, cfg *config.Config) error {
 		return postgres.WithDB(ctx, sessionURL(cfg), func(context.Context, *sql.DB) error { return nil })
 	},

@@ -117,7 +117,7 @@ func TestDeadLettersOnTwoGateways(t *testing.T) {
 	if _, err := opA.RemoveRule(ctx, &adminv1.RemoveRuleRequest{Id: rule.GetRule().GetId()}); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := opA.RuleMember(ctx, &adminv1.RuleMemberRequest{Workspace: "w", User: "u", Ruling: store.RuledOut.String()}); err != nil {
+	if _, err := opA.RuleMember(ctx, &adminv1.RuleMemberRequest{Workspace: "w", User: "u", Ruling: store.OverrideOut.String()}); err != nil {
 		t.Fatal(err)
 	}
 	eventually(t, "the override is known", func() bool {

@@ -154,7 +154,7 @@ func TestActingOnBehalf(t *testing.T) {
 	}
 	// A grant depends on its subject's permissions, so removing the user from the workspace voids
 	// it.
-	check(t, g.Router.Workspaces().SetOverride(context.Background(), "w", "u", store.RuledOut))
+	check(t, g.Router.Workspaces().SetOverride(context.Background(), "w", "u", store.OverrideOut))
 	until(t, "the removal of the user", func() bool {
 		return sendCode(agent.Peer, under(grant.GetGrantId(), "ag::w::echo::2", "late")) == "ERR_GRANT_INVALID"
 	})

@@ -163,7 +163,7 @@ func TestPermissionMatrixOnTwoGateways(t *testing.T) {
 		Barred:  map[string][]string{"out": {"wa"}},
 	}
 	gatewaytest.MustDial(t, c.a.Addr, c.a.UserToken("out", "wa", "wb"), gatewaytest.UserInit("out", "1")).Cut()
-	if err := c.a.Members.RuleMembership(context.Background(), "out", "wa", store.RuledOut); err != nil {
+	if err := c.a.Members.OverrideMembership(context.Background(), "out", "wa", store.OverrideOut); err != nil {
 		t.Fatal(err)
 	}
 	var all []matrixSender

@@ -290,23 +290,23 @@ func (r *deployment) canaries(t *testing.T) {
 }
 
 func (r *deployment) overrides(t *testing.T) {
-	rule := func(workspace string, ruling store.Ruling) {
+	rule := func(workspace string, ruling store.Override) {
 		t.Helper()
-		if err := r.a.Members.RuleMembership(context.Background(), "u", workspace, ruling); err != nil {
+		if err := r.a.Members.OverrideMembership(context.Background(), "u", workspace, ruling); err != nil {
 			t.Fatal(err)
 		}
 		eventually(t, "the override is known", func() bool {
-			return r.a.Router.Members().Barred("u", workspace) == (ruling == store.RuledOut) &&
-				r.a.Router.Members().InWorkspace("u", workspace) == (ruling == store.RuledIn)
+			return r.a.Router.Members().Barred("u", workspace) == (ruling == store.OverrideOut) &&
+				r.a.Router.Members().InWorkspace("u", workspace) == (ruling == store.OverrideIn)
 		})
 	}
 	user := window(t, r.a, "3", "w", "w", "v")
-	rule("x", store.RuledIn)
+	rule("x", store.OverrideIn)
 	if code := switched(t, user, "x", nil); code != "" {
 		t.Fatalf("a workspace that an operator added the user to: %s", code)
 	}
 	// Remove the user from the workspace that they have left.
-	rule("w", store.RuledOut)
+	rule("w", store.OverrideOut)
 	if code := switched(t, user, "w", nil); code != "ERR_PERMISSION_DENIED" {
 		t.Errorf("a workspace that excludes the user: %s", code)
 	}
@@ -318,7 +318,7 @@ func (r *deployment) overrides(t *testing.T) {
 	broadcastIn(t, bridgeCalled(t, r.b, "2"), "x", "still")
 	expectBroadcasts(t, user, "x", "still")
 	expectBroadcasts(t, back, "x", "still")
-	rule("x", store.RuledOut)
+	rule("x", store.OverrideOut)
 	ended(t, user, "MEMBERSHIP_REVOKED")
 	ended(t, back, "MEMBERSHIP_REVOKED")
 	again := gatewaytest.UserInit("u", "5")

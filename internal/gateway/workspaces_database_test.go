@@ -81,7 +81,7 @@ func TestSessionsSurviveADatabaseOutage(t *testing.T) {
 	for what, call := range map[string]func() error{
 		"create": func() error { _, _, err := g.Router.Workspaces().Create(ctx, "x", "test"); return err },
 		"delete": func() error { return g.Router.Workspaces().Delete(ctx, "v") },
-		"rule":   func() error { return g.Router.Workspaces().SetOverride(ctx, "v", "u", store.RuledIn) },
+		"rule":   func() error { return g.Router.Workspaces().SetOverride(ctx, "v", "u", store.OverrideIn) },
 	} {
 		calls.Go(func() {
 			if err := call(); !errors.Is(err, context.DeadlineExceeded) {

@@ -186,7 +186,7 @@ func removeMember(t *testing.T, r *deployment) {
 		return sendCode(agent, send("us::u::4", "canary", fmt.Sprint("w", time.Now().UnixNano()))) == ""
 	})
 
-	check(t, r.a.Router.Workspaces().SetOverride(ctx, "w", "u", store.RuledOut))
+	check(t, r.a.Router.Workspaces().SetOverride(ctx, "w", "u", store.OverrideOut))
 	ended(t, here, "MEMBERSHIP_REVOKED")
 	ended(t, there, "MEMBERSHIP_REVOKED")
 	eventually(t, "the agent may not write to the user", func() bool {
@@ -221,7 +221,7 @@ func removeMember(t *testing.T, r *deployment) {
 		}
 	}
 	// Clearing the override restores the membership.
-	check(t, r.b.Router.Workspaces().SetOverride(ctx, "w", "u", store.Unruled))
+	check(t, r.b.Router.Workspaces().SetOverride(ctx, "w", "u", store.NoOverride))
 	eventually(t, "the user is a member again", func() bool {
 		_, err := r.user(t, r.a, "1", "w", "v")
 		return err == nil
@@ -275,7 +275,7 @@ func deleteWorkspace(t *testing.T, r *deployment) {
 		t.Error("the name was reusable at once")
 	}
 
-	r.later.Add(int64(store.WorkspaceRest))
+	r.later.Add(int64(store.WorkspaceCooldown))
 	r.create(t, "w")
 	eventually(t, "the first gateway knows of the new generation", func() bool {
 		era, exists := r.a.Router.Workspaces().Check("w")
@@ -326,7 +326,7 @@ func TestRecreatedWorkspaceForgetsMessageIDs(t *testing.T) {
 	stores("reused")
 	stores("old")
 	check(t, r.a.Router.Workspaces().Delete(t.Context(), "w"))
-	r.later.Add(int64(store.WorkspaceRest))
+	r.later.Add(int64(store.WorkspaceCooldown))
 	r.create(t, "w")
 	eventually(t, "the other gateway knows the new workspace", func() bool { era, _ := r.b.Router.Workspaces().Check("w"); return era == 1 })
 

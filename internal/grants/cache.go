@@ -15,7 +15,7 @@ const (
 	// reloadAfter is shorter than the time for which the store keeps ended grants. A gateway
 	// that has not refreshed for this long may have missed a revocation, so it reloads the
 	// whole cache.
-	reloadAfter = store.GrantRest / 2
+	reloadAfter = store.GrantRetention / 2
 )
 
 // grantCache holds the valid and the recently ended grants. The store's limits bound its size.
@@ -59,13 +59,13 @@ func (c *grantCache) unbind(e *entry) {
 // pruneInterval is the minimum time between two prunes.
 const pruneInterval = time.Minute
 
-// prune removes the grants that ended more than [store.GrantRest] ago. The caller holds mu.
+// prune removes the grants that ended more than [store.GrantRetention] ago. The caller holds mu.
 func (c *grantCache) prune(now time.Time) {
 	if now.Sub(c.pruned) < pruneInterval {
 		return
 	}
 	c.pruned = now
-	cutoff := now.Add(-store.GrantRest)
+	cutoff := now.Add(-store.GrantRetention)
 	for id, e := range c.grants {
 		if e.ExpiresAt.Before(cutoff) || !e.RevokedAt.IsZero() && e.RevokedAt.Before(cutoff) {
 			delete(c.grants, id)

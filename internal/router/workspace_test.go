@@ -38,7 +38,7 @@ func TestOldGenerationIsNotDelivered(t *testing.T) {
 	if string(first.GetPayload()) != "old 0" {
 		t.Fatalf("got %q", first.GetPayload())
 	}
-	w.r.workspaces.Apply(store.Workspace{Name: "w", Era: 1, CreatedAt: time.UnixMilli(1)})
+	w.r.workspaces.Apply(store.Workspace{Name: "w", Generation: 1, CreatedAt: time.UnixMilli(1)})
 	listener := w.agent("listener", client(0))
 	sender.send("ga::w", "new broadcast", "")
 	sender.send("tb::w::i", "new work", "")
@@ -66,7 +66,7 @@ func TestEventsOfAnOldGenerationAreNotDelivered(t *testing.T) {
 		}
 	}
 	event("old")
-	w.r.workspaces.Apply(store.Workspace{Name: "w", Era: 1, CreatedAt: time.UnixMilli(1)})
+	w.r.workspaces.Apply(store.Workspace{Name: "w", Generation: 1, CreatedAt: time.UnixMilli(1)})
 	event("new")
 	if m := w.engine(acl.All()).message(); string(m.GetPayload()) != "new" {
 		t.Errorf("the engine got %q", m.GetPayload())

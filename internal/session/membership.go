@@ -21,7 +21,7 @@ func (m *Manager) enter(ctx context.Context, p *acl.Principal, c *auth.Credentia
 		return nil
 	}
 	err := m.o.Router.Workspaces().Ensure(ctx, p.Workspace, c.Subject)
-	rest, resting := errors.AsType[*store.RestError](err)
+	rest, resting := errors.AsType[*store.CooldownError](err)
 	switch {
 	case err == nil:
 		return nil

@@ -107,7 +107,7 @@ func (s *Session) prepareSwitch(to string) (*limits.Moving, *wireerr.Error) {
 		}
 	})
 	err := s.m.o.Router.Workspaces().Ensure(ctx, to, s.life.held.Load().credential.Subject)
-	rest, resting := errors.AsType[*store.RestError](err)
+	rest, resting := errors.AsType[*store.CooldownError](err)
 	switch {
 	case err == nil:
 	case errors.Is(err, workspace.ErrNotFound):

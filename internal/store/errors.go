@@ -16,7 +16,7 @@ var (
 	// changed nothing.
 	ErrFenced = errors.New("store: a session with a newer epoch has begun")
 	// ErrOverride rejects an unknown [Override].
-	ErrRuling = errors.New("store: invalid membership override")
+	ErrOverride = errors.New("store: invalid membership override")
 	// ErrRevoked rejects a revocation with an unknown kind or without an id.
 	ErrRevoked = errors.New("store: invalid revocation kind")
 	// ErrNotFound reports that the row to change does not exist.

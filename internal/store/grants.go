@@ -51,7 +51,7 @@ const MaxGrants = 50_000
 
 // GrantRetention is how long a revoked or expired grant is kept, so that every gateway that
 // reaches the database sees its end.
-const GrantRest = time.Hour
+const GrantRetention = time.Hour
 
 // Grants stores grants. Its methods are safe to retry. Changes are numbered as in [Members].
 type Grants interface {

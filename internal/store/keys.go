@@ -28,7 +28,7 @@ type KeyUse struct {
 
 // KeyCursor is a position in the list of keys: the creation time and id of the last key read.
 // The zero value is the beginning.
-type KeyPlace struct {
+type KeyCursor struct {
 	CreatedAt time.Time
 	ID        string
 }
@@ -49,7 +49,7 @@ type APIKeys interface {
 	// creation.
 	APIKeys(ctx context.Context) ([]APIKey, error)
 	// APIKeysAfter returns up to limit of those keys after a cursor.
-	APIKeysAfter(ctx context.Context, after KeyPlace, limit int) ([]APIKey, error)
+	APIKeysAfter(ctx context.Context, after KeyCursor, limit int) ([]APIKey, error)
 	// UseAPIKeys records when keys were used. It ignores unknown keys and times before the
 	// recorded one. A use is not a numbered change.
 	UseAPIKeys(ctx context.Context, uses []KeyUse) error

@@ -6,24 +6,24 @@ import (
 )
 
 // Override is an operator's decision on a membership. It takes precedence over tokens.
-type Ruling int
+type Override int
 
 const (
 	// NoOverride leaves the membership to the user's tokens.
-	Unruled Ruling = iota
+	NoOverride Override = iota
 	// OverrideIn makes the user a member, with or without a token.
-	RuledIn
+	OverrideIn
 	// OverrideOut excludes the user, even with a valid token.
-	RuledOut
+	OverrideOut
 )
 
-func (r Ruling) String() string {
+func (r Override) String() string {
 	switch r {
-	case Unruled:
+	case NoOverride:
 		return "none"
-	case RuledIn:
+	case OverrideIn:
 		return "in"
-	case RuledOut:
+	case OverrideOut:
 		return "out"
 	}
 	return "unknown"
@@ -34,17 +34,17 @@ type Membership struct {
 	User, Workspace string
 	// Until is the latest expiry of the user's verified tokens for the workspace, or zero if
 	// there was none.
-	Until  time.Time
-	Ruling Ruling
+	Until    time.Time
+	Override Override
 }
 
 // Member reports whether the user is a member at a time. An override takes precedence. A token
 // is invalid from the instant of its expiry.
 func (m Membership) Member(now time.Time) bool {
-	switch m.Ruling {
-	case Unruled:
+	switch m.Override {
+	case NoOverride:
 		return now.Before(m.Until)
-	case RuledIn:
+	case OverrideIn:
 		return true
 	}
 	return false
@@ -66,12 +66,12 @@ type Members interface {
 	LearnMembership(ctx context.Context, user string, workspaces []string, until time.Time) error
 	// OverrideMembership sets or, with [NoOverride], clears an override. It returns
 	// [ErrNotFound] for a deleted workspace and [ErrOverride] for an unknown value.
-	RuleMembership(ctx context.Context, user, workspace string, r Ruling) error
+	OverrideMembership(ctx context.Context, user, workspace string, r Override) error
 	// MembershipsOf returns all of a user's memberships, ordered by workspace. It includes
 	// expired and excluded ones.
 	MembershipsOf(ctx context.Context, user string) ([]Membership, error)
 	// Overrides returns the memberships with the given override, ordered by workspace and user.
-	Ruled(ctx context.Context, r Ruling) ([]Membership, error)
+	Overrides(ctx context.Context, r Override) ([]Membership, error)
 	// MembershipChanges returns the current state of up to limit memberships that changed after
 	// the cursor, in the order of their last change, and the next cursor. limit is at least 1.
 	// Fewer results than limit mean that the reader has caught up.

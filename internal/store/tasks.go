@@ -119,7 +119,7 @@ type Task struct {
 	ChangedAt, StartedAt, EndedAt, DisconnectedAt, PausedAt, DueAt time.Time
 	// Rev rises with each update. NotifiedRev is the last revision for which the creator needs
 	// no further notice.
-	Rev, Told int64
+	Rev, NotifiedRev int64
 
 	// BeatTasks changes HeartbeatAt.
 	HeartbeatAt time.Time
@@ -249,9 +249,9 @@ type Tasks interface {
 	TaskGateways(ctx context.Context) ([]string, error)
 	// UnnotifiedTasks returns up to limit tasks that last changed before a time and whose
 	// NotifiedRev is below their Rev.
-	UntoldTasks(ctx context.Context, before time.Time, limit int) ([]Task, error)
+	UnnotifiedTasks(ctx context.Context, before time.Time, limit int) ([]Task, error)
 	// MarkNotified raises the NotifiedRev of tasks, by id. It does not change their Rev.
-	ToldTasks(ctx context.Context, revs map[string]int64) error
+	MarkNotified(ctx context.Context, revs map[string]int64) error
 	// AssignedTasks returns up to limit tasks that are assigned to one of the
 	// identities and are neither queued nor ended, in the order of QueuedTasks.
 	AssignedTasks(ctx context.Context, identities []string, limit int) ([]Task, error)

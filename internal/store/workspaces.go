@@ -11,7 +11,7 @@ type Workspace struct {
 	Name string
 	// Generation counts how often the name was recreated. Messages of an earlier generation are
 	// not delivered.
-	Era uint32
+	Generation uint32
 	// CreatedAt and CreatedBy describe the current generation.
 	CreatedAt time.Time
 	CreatedBy string
@@ -24,16 +24,16 @@ func (w Workspace) Exists() bool { return w.DeletedAt.IsZero() }
 
 // WorkspaceCooldown is how long the name of a deleted workspace cannot be reused. In that time
 // every gateway that reaches the database sees the deletion and ends the workspace's sessions.
-const WorkspaceRest = 10 * time.Second
+const WorkspaceCooldown = 10 * time.Second
 
 // CooldownError rejects the creation of a workspace during [WorkspaceCooldown].
-type RestError struct {
+type CooldownError struct {
 	Name string
 	// After is the remaining time.
 	After time.Duration
 }
 
-func (e *RestError) Error() string {
+func (e *CooldownError) Error() string {
 	return fmt.Sprintf("store: workspace %q was deleted a moment ago, its name can be used again in %v", e.Name, e.After)
 }
 

@@ -69,7 +69,7 @@ func (s *Service) renotify(t *store.Task) {
 
 // isNotified reports whether no notice is pending for a task's current revision.
 func (s *Service) isNotified(t *store.Task) bool {
-	return t.Told >= t.Rev || s.notified.rev(t.ID) >= t.Rev
+	return t.NotifiedRev >= t.Rev || s.notified.rev(t.ID) >= t.Rev
 }
 
 const maxMessageID = 64
@@ -152,7 +152,7 @@ func (s *Service) writeNotified(ctx context.Context) {
 		return
 	}
 	defer s.notified.written()
-	if err := s.o.Store.ToldTasks(ctx, revs); err != nil {
+	if err := s.o.Store.MarkNotified(ctx, revs); err != nil {
 		s.logFailure("recording creator notifications failed", err)
 		for id, rev := range revs {
 			s.notified.add(id, rev)

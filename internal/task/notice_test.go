@@ -103,7 +103,7 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 	untold := func() int {
 		t.Helper()
 		s.writeNotified(ctx)
-		list, err := s.o.Store.UntoldTasks(ctx, time.Now().Add(time.Hour), 10)
+		list, err := s.o.Store.UnnotifiedTasks(ctx, time.Now().Add(time.Hour), 10)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -63,7 +63,7 @@ func (s *Service) restart(ctx context.Context, before *store.Task, after store.T
 	if turns.Question != nil {
 		askAgain(&r.Task, turns.Question, decodeWait(before.Wait))
 	}
-	r.Task.Told = s.notifiedRev(before, &r.Task)
+	r.Task.NotifiedRev = s.notifiedRev(before, &r.Task)
 	stored, done, err := s.o.Store.RestartTask(ctx, r)
 	return &store.TaskWrite{Task: stored, Done: done}, err
 }

@@ -305,7 +305,7 @@ func (s *Service) update(ctx context.Context, before *store.Task, after store.Ta
 	if relaunch {
 		after.Launch = after.Target
 	}
-	after.Told = s.notifiedRev(before, &after)
+	after.NotifiedRev = s.notifiedRev(before, &after)
 	if len(events) > 0 {
 		stored, done, err := s.o.Store.UpdateTaskWithEvents(ctx, after, events)
 		return &store.TaskWrite{Task: stored, Done: done}, err
@@ -326,7 +326,7 @@ func (s *Service) notifiedRev(before, after *store.Task) int64 {
 	if !needsNotice(before, after) && s.isNotified(before) {
 		return before.Rev + 1
 	}
-	return before.Told
+	return before.NotifiedRev
 }
 
 var errBusy = errors.New("task: too many concurrent updates")
@@ -352,7 +352,7 @@ func (s *Service) initialise(t *store.Task) error {
 		t.RootID = t.ID
 	}
 	t.MaxAttempts, t.Attempt = max(t.MaxAttempts, 1), max(t.Attempt, 1)
-	t.Told = 1 // the response notifies the creator of the first revision
+	t.NotifiedRev = 1 // the response notifies the creator of the first revision
 	return nil
 }
 

@@ -278,7 +278,7 @@ func (s *Service) sweepQueues(ctx context.Context) {
 	for i := range own {
 		s.dispatch(&own[i])
 	}
-	unnotified, err := s.o.Store.UntoldTasks(ctx, s.o.Now().Add(-renotifyAfter), maxDue)
+	unnotified, err := s.o.Store.UnnotifiedTasks(ctx, s.o.Now().Add(-renotifyAfter), maxDue)
 	s.logFailure("reading pending creator notifications failed", err)
 	for i := range unnotified {
 		s.renotify(&unnotified[i])

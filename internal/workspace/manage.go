@@ -64,10 +64,10 @@ func (r *Registry) List(ctx context.Context) ([]store.Workspace, error) {
 }
 
 // SetOverride records an operator's decision about a membership, which takes precedence over the
-// user's tokens. [store.RuledIn] adds the user. [store.RuledOut] removes the user, and every
-// gateway ends the user's sessions in the workspace within 2 s. [store.Unruled] clears the
+// user's tokens. [store.OverrideIn] adds the user. [store.OverrideOut] removes the user, and every
+// gateway ends the user's sessions in the workspace within 2 s. [store.NoOverride] clears the
 // override, or returns [ErrNoMember].
-func (r *Registry) SetOverride(ctx context.Context, workspace, user string, override store.Ruling) error {
+func (r *Registry) SetOverride(ctx context.Context, workspace, user string, override store.Override) error {
 	members := r.members.store
 	if members == nil {
 		return ErrNoStore
@@ -81,7 +81,7 @@ func (r *Registry) SetOverride(ctx context.Context, workspace, user string, over
 	if !r.Exists(workspace) {
 		return fmt.Errorf("%w: %q", ErrNotFound, workspace)
 	}
-	if override == store.Unruled { // for an unknown user, the store would create an empty row
+	if override == store.NoOverride { // for an unknown user, the store would create an empty row
 		known, err := members.MembershipsOf(ctx, user)
 		if err != nil {
 			return err
@@ -90,7 +90,7 @@ func (r *Registry) SetOverride(ctx context.Context, workspace, user string, over
 			return ErrNoMember
 		}
 	}
-	err := members.RuleMembership(ctx, user, workspace, override)
+	err := members.OverrideMembership(ctx, user, workspace, override)
 	if errors.Is(err, store.ErrNotFound) { // deleted since the check
 		return fmt.Errorf("%w: %q", ErrNotFound, workspace)
 	}

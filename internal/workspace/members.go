@@ -142,7 +142,7 @@ func (m *Members) apply(base memberships, changes []store.Membership, next store
 	var lost []Loss
 	m.mu.Lock()
 	for _, c := range changes {
-		if c.Ruling == store.RuledOut && m.users[c.User][c.Workspace].Ruling != store.RuledOut {
+		if c.Override == store.OverrideOut && m.users[c.User][c.Workspace].Override != store.OverrideOut {
 			lost = append(lost, Loss{User: c.User, Workspace: c.Workspace})
 		}
 		base.set(c)
@@ -179,21 +179,21 @@ func (m *Members) InAny(user string, set acl.WorkspaceSet) bool {
 func (m *Members) Added(user, workspace string) bool {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	return m.users[user][workspace].Ruling == store.RuledIn
+	return m.users[user][workspace].Override == store.OverrideIn
 }
 
 // Barred implements [acl.Members]. It reports whether an operator has removed a user.
 func (m *Members) Barred(user, workspace string) bool {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	return m.users[user][workspace].Ruling == store.RuledOut
+	return m.users[user][workspace].Override == store.OverrideOut
 }
 
 // removed is Barred for a name in an envelope. It does not allocate.
 func (m *Members) removed(user string, workspace []byte) bool {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
-	return m.users[user][string(workspace)].Ruling == store.RuledOut
+	return m.users[user][string(workspace)].Override == store.OverrideOut
 }
 
 // MayEnter reports whether a user may enter a workspace with a credential that covers a set of
@@ -209,7 +209,7 @@ func (m *Members) DropExpired() {
 	now := m.now()
 	for user, in := range m.users {
 		for ws, known := range in {
-			if known.Ruling == store.Unruled && !known.Member(now) {
+			if known.Override == store.NoOverride && !known.Member(now) {
 				delete(in, ws)
 			}
 		}

@@ -51,7 +51,7 @@ func TestMembers(t *testing.T) {
 	if err := there.Refresh(ctx); err != nil || !there.InWorkspace("u", "w") {
 		t.Fatalf("not known to another gateway: %v", err)
 	}
-	if err := s.RuleMembership(ctx, "u", "w", store.RuledOut); err != nil {
+	if err := s.OverrideMembership(ctx, "u", "w", store.OverrideOut); err != nil {
 		t.Fatal(err)
 	}
 	if err := there.Refresh(ctx); err != nil || there.InWorkspace("u", "w") {

@@ -129,7 +129,7 @@ func (r *Registry) Stamp(to address.Address, sender string) (generation uint32, 
 }
 
 // Ensure returns nil if a workspace exists or was created on first use. Otherwise it returns
-// [ErrNotFound], a [store.RestError] or an error of the store.
+// [ErrNotFound], a [store.CooldownError] or an error of the store.
 func (r *Registry) Ensure(ctx context.Context, name, by string) error {
 	if r.store == nil {
 		return nil
@@ -188,7 +188,7 @@ func (r *Registry) reload(ctx context.Context) error {
 	}
 	fresh := make(map[string]state, len(all))
 	for _, w := range all {
-		fresh[w.Name] = state{generation: w.Era, exists: w.Exists()}
+		fresh[w.Name] = state{generation: w.Generation, exists: w.Exists()}
 	}
 	r.applying.Lock()
 	defer r.applying.Unlock()
@@ -218,11 +218,11 @@ func (r *Registry) Apply(w store.Workspace) {
 	defer r.applying.Unlock()
 	r.mu.Lock()
 	old, known := r.known[w.Name]
-	if known && (w.Era < old.generation || w.Era == old.generation && (old.exists == w.Exists() || !old.exists)) {
+	if known && (w.Generation < old.generation || w.Generation == old.generation && (old.exists == w.Exists() || !old.exists)) {
 		r.mu.Unlock()
 		return
 	}
-	lost := old.exists && (!w.Exists() || w.Era != old.generation)
+	lost := old.exists && (!w.Exists() || w.Generation != old.generation)
 	if lost || !known && !w.Exists() {
 		r.known[w.Name] = state{generation: old.generation, exists: false}
 	}
@@ -231,6 +231,6 @@ func (r *Registry) Apply(w store.Workspace) {
 		r.reportLoss(Loss{Workspace: w.Name})
 	}
 	r.mu.Lock()
-	r.known[w.Name] = state{generation: w.Era, exists: w.Exists()}
+	r.known[w.Name] = state{generation: w.Generation, exists: w.Exists()}
 	r.mu.Unlock()
 }

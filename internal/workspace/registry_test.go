@@ -70,7 +70,7 @@ func TestRegistryFollowsTheStore(t *testing.T) {
 	if want := []string{"lost w false"}; !slices.Equal(*events, want) {
 		t.Errorf("%q, want %q", *events, want)
 	}
-	var rest *store.RestError
+	var rest *store.CooldownError
 	if err := auto.Ensure(ctx, "w", "o"); !errors.As(err, &rest) {
 		t.Errorf("a recently deleted name: %v", err)
 	}
@@ -83,19 +83,19 @@ func TestLossIsReportedBeforeTheNextGeneration(t *testing.T) {
 	events := losses(s)
 	at := time.UnixMilli(1)
 	s.Apply(store.Workspace{Name: "w", CreatedAt: at})
-	s.Apply(store.Workspace{Name: "w", Era: 1, CreatedAt: at})
+	s.Apply(store.Workspace{Name: "w", Generation: 1, CreatedAt: at})
 	s.Apply(store.Workspace{Name: "w", CreatedAt: at, DeletedAt: at})
-	s.Apply(store.Workspace{Name: "w", Era: 1, CreatedAt: at})
+	s.Apply(store.Workspace{Name: "w", Generation: 1, CreatedAt: at})
 	if generation, exists := s.Check("w"); generation != 1 || !exists {
 		t.Errorf("generation %d, exists %v", generation, exists)
 	}
-	s.Apply(store.Workspace{Name: "w", Era: 1, CreatedAt: at, DeletedAt: at})
-	s.Apply(store.Workspace{Name: "w", Era: 1, CreatedAt: at})
+	s.Apply(store.Workspace{Name: "w", Generation: 1, CreatedAt: at, DeletedAt: at})
+	s.Apply(store.Workspace{Name: "w", Generation: 1, CreatedAt: at})
 	if generation, exists := s.Check("w"); generation != 1 || exists {
 		t.Errorf("a deleted workspace: generation %d, exists %v", generation, exists)
 	}
 	// The first row of a later generation is no loss.
-	s.Apply(store.Workspace{Name: "v", Era: 2, CreatedAt: at})
+	s.Apply(store.Workspace{Name: "v", Generation: 2, CreatedAt: at})
 	if want := []string{"lost w false", "lost w false"}; !slices.Equal(*events, want) {
 		t.Errorf("%q, want %q", *events, want)
 	}
@@ -143,15 +143,15 @@ func TestReplacedDatabaseIsReloaded(t *testing.T) {
 	for _, auto := range []bool{false, true} {
 		none := func() {}
 		spaces := &listedSpaces{onQuery: none, list: []store.Workspace{
-			{Name: "kept", Era: 1, CreatedAt: at},
+			{Name: "kept", Generation: 1, CreatedAt: at},
 			{Name: "gone", CreatedAt: at},
-			{Name: "older", Era: 2, CreatedAt: at},
+			{Name: "older", Generation: 2, CreatedAt: at},
 			{Name: "deleted", CreatedAt: at, DeletedAt: at},
 		}}
 		members := &listedMembers{onQuery: none, list: []store.Membership{
-			{User: "out", Workspace: "kept", Ruling: store.RuledOut},
-			{User: "in", Workspace: "kept", Ruling: store.RuledIn},
-			{User: "later", Workspace: "kept", Ruling: store.RuledIn},
+			{User: "out", Workspace: "kept", Override: store.OverrideOut},
+			{User: "in", Workspace: "kept", Override: store.OverrideIn},
+			{User: "later", Workspace: "kept", Override: store.OverrideIn},
 		}}
 		s := New(Options{Workspaces: spaces, AutoCreate: auto, Members: members})
 		m := s.Members()
@@ -163,8 +163,8 @@ func TestReplacedDatabaseIsReloaded(t *testing.T) {
 		}
 		refresh()
 		events := losses(s)
-		spaces.list = []store.Workspace{{Name: "kept", Era: 1, CreatedAt: at}, {Name: "older", Era: 1, CreatedAt: at}}
-		members.list = []store.Membership{{User: "out", Workspace: "kept", Ruling: store.RuledOut}, {User: "later", Workspace: "kept", Ruling: store.RuledOut}}
+		spaces.list = []store.Workspace{{Name: "kept", Generation: 1, CreatedAt: at}, {Name: "older", Generation: 1, CreatedAt: at}}
+		members.list = []store.Membership{{User: "out", Workspace: "kept", Override: store.OverrideOut}, {User: "later", Workspace: "kept", Override: store.OverrideOut}}
 		spaces.onQuery = func() {
 			if generation, exists := s.Check("kept"); generation != 1 || !exists {
 				t.Errorf("meanwhile: generation %d, exists %v", generation, exists)
@@ -199,7 +199,7 @@ func TestChecksAllocateNothing(t *testing.T) {
 	s := New(Options{Workspaces: kept, AutoCreate: false})
 	s.Apply(store.Workspace{Name: "workspace", CreatedAt: time.UnixMilli(1)})
 	m := s.Members()
-	m.users.set(store.Membership{User: "u", Workspace: "workspace", Ruling: store.RuledIn})
+	m.users.set(store.Membership{User: "u", Workspace: "workspace", Override: store.OverrideIn})
 	name, set := []byte("workspace"), acl.Workspaces("workspace")
 	allocs := testing.AllocsPerRun(100, func() {
 		if _, exists := s.Check("workspace"); !exists || s.Deleted(name, 0) || m.removed("u", name) || !m.InWorkspace("u", "workspace") || !m.InAny("u", set) {
@@ -223,15 +223,15 @@ func TestInvalidChangesAreRejected(t *testing.T) {
 		if _, _, err := r.Create(ctx, name, "test"); err == nil {
 			t.Errorf("%q was created", name)
 		}
-		if err := r.SetOverride(ctx, name, "u", store.RuledIn); err == nil {
+		if err := r.SetOverride(ctx, name, "u", store.OverrideIn); err == nil {
 			t.Errorf("%q has a member", name)
 		}
-		if err := r.SetOverride(ctx, "w", name, store.RuledIn); err == nil && name != "receiver0" {
+		if err := r.SetOverride(ctx, "w", name, store.OverrideIn); err == nil && name != "receiver0" {
 			t.Errorf("%q is a member", name)
 		}
 	}
 	for what, err := range map[string]error{
-		"delete": r.Delete(ctx, "nowhere"), "rule": r.SetOverride(ctx, "nowhere", "u", store.RuledIn),
+		"delete": r.Delete(ctx, "nowhere"), "rule": r.SetOverride(ctx, "nowhere", "u", store.OverrideIn),
 	} {
 		if !errors.Is(err, ErrNotFound) {
 			t.Errorf("%s: %v", what, err)

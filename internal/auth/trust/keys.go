@@ -227,7 +227,7 @@ func (c *Credentials) refreshAfterWrite(ctx context.Context) { _ = c.refresh(ctx
 
 // ListKeys returns up to limit keys after a cursor, in order of creation. It includes recently
 // expired and revoked keys.
-func (c *Credentials) ListKeys(ctx context.Context, after store.KeyPlace, limit int) ([]Key, error) {
+func (c *Credentials) ListKeys(ctx context.Context, after store.KeyCursor, limit int) ([]Key, error) {
 	all, err := c.o.Store.APIKeysAfter(ctx, after, limit)
 	return describeAll(all), err
 }

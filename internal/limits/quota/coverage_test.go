@@ -49,7 +49,7 @@ var unguardedWrites = map[string]string{
 	"AppendTaskEvents": "package taskevent calls Meter.ReserveEvents for each batch",
 
 	"AddRule": byOperator, "CreateAPIKey": byOperator, "PutImplementation": byOperator, "Revoke": byOperator,
-	"RevokeAPIKey": byOperator, "RuleMembership": byOperator, "ReplayPosition": byOperator,
+	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator,
 	"ReplacePlacement": byDeployment, "SettlePlacement": byDeployment,
 	"BeginSession": byAddresses, "ResumeSession": byAddresses, "TouchSessions": byAddresses, "Commit": byAddresses,
 	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses,
@@ -58,7 +58,7 @@ var unguardedWrites = map[string]string{
 	"RecordAudit": byAudit,
 	"WaitTask":    byWaits,
 	"SaveStored":  byCounts, "ResetStored": byCounts,
-	"BeatTasks": noGrowth, "ToldTasks": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
+	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
 	"DelegateGrants": noGrowth,
 	"RevokeGrants":   byGrants, "RevokeGrantsOf": byGrants,
 }

@@ -20,7 +20,7 @@ func TestStoreUsesOnlyThePrimary(t *testing.T) {
 
 	name.Redirect(standby)
 	name.Cut()
-	if err := named.Ping(t.Context()); err == nil || !postgres.Passes(err) || !strings.Contains(err.Error(), "standby") {
+	if err := named.Ping(t.Context()); err == nil || !postgres.IsTransient(err) || !strings.Contains(err.Error(), "standby") {
 		t.Errorf("at the standby: %v", err)
 	}
 	name.Redirect(primary)

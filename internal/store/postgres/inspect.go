@@ -45,8 +45,8 @@ func (s *Store) Inspect(ctx context.Context) (Facts, error) {
 type Deployment struct {
 	// Placement is the stored fingerprint, or "" before the first start.
 	Placement string
-	// Alone is set while a gateway without Redis, or a migration, has exclusive use.
-	Alone bool
+	// Exclusive is set while a gateway without Redis, or a migration, has exclusive use.
+	Exclusive bool
 	// Sharing lists the [Options.Process] of the running gateways that share leases.
 	Sharing []string
 }
@@ -60,7 +60,7 @@ func (s *Store) Deployment(ctx context.Context) (d Deployment, err error) {
 		where l.granted and l.locktype = 'advisory' and l.objsubid = 2 and l.classid::bigint = $1 and l.objid::bigint = $2
 			and l.database = (select oid from pg_database where datname = current_database())`
 	err = s.onConn(ctx, "inspect", func(ctx context.Context, conn *pgx.Conn) error {
-		return conn.QueryRow(ctx, query, int64(lockClass), int64(s.location.lockKey())).Scan(&d.Placement, &d.Alone, &d.Sharing)
+		return conn.QueryRow(ctx, query, int64(lockClass), int64(s.location.lockKey())).Scan(&d.Placement, &d.Exclusive, &d.Sharing)
 	})
 	for i, name := range d.Sharing {
 		d.Sharing[i] = strings.TrimPrefix(name, holderPrefix)

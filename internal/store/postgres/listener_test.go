@@ -22,7 +22,7 @@ const patience = testtier.HangGuard
 func sees(t *testing.T, here, there *postgres.Store, changed <-chan struct{}, user string) (after time.Duration) {
 	t.Helper()
 	ctx := context.Background()
-	if err := there.RuleMembership(ctx, user, "w", store.RuledOut); err != nil {
+	if err := there.OverrideMembership(ctx, user, "w", store.OverrideOut); err != nil {
 		t.Fatal(err)
 	}
 	return reads(t, here, changed, user)
@@ -104,7 +104,7 @@ func TestFeedBehindABlackHole(t *testing.T) {
 	defer stop()
 	t.Log(sees(t, here, there, changed, "before"))
 	proxy.Blackhole(true)
-	if err := there.RuleMembership(context.Background(), "within", "w", store.RuledOut); err != nil {
+	if err := there.OverrideMembership(context.Background(), "within", "w", store.OverrideOut); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := here.MembershipsOf(context.Background(), "within"); err == nil {

@@ -16,7 +16,7 @@ import (
 
 // ErrDatabaseInUse is returned by [Store.LockSingleGateway] while any other gateway uses the
 // database, and by [Store.LockSharedGateway] while one holds it exclusively.
-var ErrNotAlone = errors.New("postgres: another gateway is using this database")
+var ErrDatabaseInUse = errors.New("postgres: another gateway is using this database")
 
 // lockClass and [place.lockKey] name the advisory lock of a deployment. A gateway that serves alone
 // holds it exclusively, as does a migration. Gateways that share leases hold it together.
@@ -34,7 +34,7 @@ const lockCheck = 2 * time.Second
 // GatewayLock is the advisory lock that permits a gateway to serve on a database: exclusively,
 // or together with the gateways that share its leases. It lives on a dedicated connection, and
 // is taken again if that connection is lost.
-type Right struct {
+type GatewayLock struct {
 	s      *Store
 	name   string // the application name of the lock's connections
 	try    string // the statement that takes the lock
@@ -45,69 +45,69 @@ type Right struct {
 
 // LockSingleGateway takes the lock exclusively, or returns [ErrDatabaseInUse]. The database
 // releases it when the process ends.
-func (s *Store) BeAlone(ctx context.Context) (*Right, error) {
+func (s *Store) LockSingleGateway(ctx context.Context) (*GatewayLock, error) {
 	return s.takeLock(ctx, "SELECT pg_try_advisory_lock($1, $2)")
 }
 
 // LockSharedGateway takes the lock in shared mode, or returns [ErrDatabaseInUse]. The database
 // releases it when the process ends.
-func (s *Store) BeAmong(ctx context.Context) (*Right, error) {
+func (s *Store) LockSharedGateway(ctx context.Context) (*GatewayLock, error) {
 	return s.takeLock(ctx, "SELECT pg_try_advisory_lock_shared($1, $2)")
 }
 
-func (s *Store) takeLock(ctx context.Context, try string) (*Right, error) {
-	a := &Right{s: s, name: holderPrefix + cmp.Or(s.o.Process, rand.Text()), try: try, lost: make(chan error, 1)}
-	conn, err := a.take(ctx)
+func (s *Store) takeLock(ctx context.Context, try string) (*GatewayLock, error) {
+	l := &GatewayLock{s: s, name: holderPrefix + cmp.Or(s.o.Process, rand.Text()), try: try, lost: make(chan error, 1)}
+	conn, err := l.take(ctx)
 	if err != nil {
 		return nil, err
 	}
 	own, cancel := context.WithCancel(context.Background())
-	a.cancel = cancel
-	a.wg.Go(func() { a.keep(own, conn) })
-	return a, nil
+	l.cancel = cancel
+	l.wg.Go(func() { l.keep(own, conn) })
+	return l, nil
 }
 
 // Lost receives the reason why this gateway must stop: [ErrDatabaseInUse], or a
 // [store.SchemaError] if a newer gateway has migrated the tables. Either can happen only after
 // the connection to the database was lost.
-func (a *Right) Lost() <-chan error { return a.lost }
+func (l *GatewayLock) Lost() <-chan error { return l.lost }
 
 // Close releases the lock.
-func (a *Right) Close() error {
-	a.cancel()
-	a.wg.Wait()
+func (l *GatewayLock) Close() error {
+	l.cancel()
+	l.wg.Wait()
 	return nil
 }
 
 // take opens a connection and takes the lock on it.
-func (a *Right) take(ctx context.Context) (*pgx.Conn, error) {
-	ctx, cancel := context.WithTimeout(ctx, a.s.o.Timeout)
+func (l *GatewayLock) take(ctx context.Context) (*pgx.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, l.s.o.Timeout)
 	defer cancel()
-	conn, err := a.s.direct.connect(ctx, a.name)
+	conn, err := l.s.direct.connect(ctx, l.name)
 	if err != nil {
-		return nil, a.s.secret.wrap("lock", err)
+		return nil, l.s.secret.wrap("lock", err)
 	}
-	if err = a.lock(ctx, conn); err != nil {
+	if err = l.lock(ctx, conn); err != nil {
 		release(conn)
-		return nil, a.s.secret.wrap("lock", err)
+		return nil, l.s.secret.wrap("lock", err)
 	}
 	return conn, nil
 }
 
-func (a *Right) lock(ctx context.Context, conn *pgx.Conn) error {
+func (l *GatewayLock) lock(ctx context.Context, conn *pgx.Conn) error {
 	// A half-open earlier connection of this gateway may still hold the lock, until the
 	// database notices that it is dead.
 	const endOwn = `SELECT pg_terminate_backend(pid, 1000) FROM pg_stat_activity
 		WHERE application_name = $1 AND pid <> pg_backend_pid()`
-	if _, err := conn.Exec(ctx, endOwn, a.name); err != nil {
+	if _, err := conn.Exec(ctx, endOwn, l.name); err != nil {
 		return err
 	}
 	var taken bool
-	if err := conn.QueryRow(ctx, a.try, int32(lockClass), a.s.location.lockKey()).Scan(&taken); err != nil {
+	if err := conn.QueryRow(ctx, l.try, int32(lockClass), l.s.location.lockKey()).Scan(&taken); err != nil {
 		return err
 	}
 	if !taken {
-		return ErrNotAlone
+		return ErrDatabaseInUse
 	}
 	return checkSchema(ctx, conn) // a migration may have held the lock
 }
@@ -122,7 +122,7 @@ func release(conn *pgx.Conn) {
 }
 
 // keep holds the lock until ctx ends.
-func (a *Right) keep(ctx context.Context, conn *pgx.Conn) {
+func (l *GatewayLock) keep(ctx context.Context, conn *pgx.Conn) {
 	tick := time.NewTicker(lockCheck)
 	defer tick.Stop()
 	for {
@@ -134,22 +134,22 @@ func (a *Right) keep(ctx context.Context, conn *pgx.Conn) {
 			return
 		case <-tick.C:
 		}
-		if conn != nil && a.alive(ctx, conn) {
+		if conn != nil && l.alive(ctx, conn) {
 			continue
 		}
 		var err error
-		conn, err = a.take(ctx)
+		conn, err = l.take(ctx)
 		schema, migrated := errors.AsType[*store.SchemaError](err)
-		if errors.Is(err, ErrNotAlone) || migrated && schema.Have > schema.Want {
-			a.lost <- err
+		if errors.Is(err, ErrDatabaseInUse) || migrated && schema.Have > schema.Want {
+			l.lost <- err
 			<-ctx.Done()
 			return
 		}
 	}
 }
 
-func (a *Right) alive(ctx context.Context, conn *pgx.Conn) bool {
-	ctx, cancel := context.WithTimeout(ctx, a.s.o.Timeout)
+func (l *GatewayLock) alive(ctx context.Context, conn *pgx.Conn) bool {
+	ctx, cancel := context.WithTimeout(ctx, l.s.o.Timeout)
 	defer cancel()
 	if writable(ctx, conn) == nil {
 		return true

@@ -18,21 +18,21 @@ func TestAlone(t *testing.T) {
 	db := testservices.NewPostgres(t)
 	up(t, db.URL())
 	one, two := open(t, db.URL(), postgres.Options{}), open(t, db.URL(), postgres.Options{})
-	first, err := one.BeAlone(ctx)
+	first, err := one.LockSingleGateway(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := two.BeAlone(ctx); !errors.Is(err, postgres.ErrNotAlone) {
+	if _, err := two.LockSingleGateway(ctx); !errors.Is(err, postgres.ErrDatabaseInUse) {
 		t.Fatalf("a second one got %v", err)
 	}
 	db.Kill()
 	db.Start()
-	taken := func(s *postgres.Store) (*postgres.Right, error) {
+	taken := func(s *postgres.Store) (*postgres.GatewayLock, error) {
 		t.Helper()
 		deadline := time.Now().Add(30 * time.Second)
 		for {
-			a, err := s.BeAlone(ctx)
-			if err == nil || errors.Is(err, postgres.ErrNotAlone) {
+			a, err := s.LockSingleGateway(ctx)
+			if err == nil || errors.Is(err, postgres.ErrDatabaseInUse) {
 				return a, err
 			}
 			if time.Now().After(deadline) {
@@ -65,24 +65,24 @@ func TestAmong(t *testing.T) {
 	ctx := context.Background()
 	db := withTables(t)
 	one, two := open(t, db.URL(), postgres.Options{}), open(t, db.URL(), postgres.Options{})
-	first, err := one.BeAmong(ctx)
+	first, err := one.LockSharedGateway(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
-	second, err := two.BeAmong(ctx)
+	second, err := two.LockSharedGateway(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
 	_ = first.Close()
-	if _, err := one.BeAlone(ctx); !errors.Is(err, postgres.ErrNotAlone) {
+	if _, err := one.LockSingleGateway(ctx); !errors.Is(err, postgres.ErrDatabaseInUse) {
 		t.Fatalf("one that is alone beside another: %v", err)
 	}
 	_ = second.Close()
-	alone, err := one.BeAlone(ctx)
+	alone, err := one.LockSingleGateway(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := two.BeAmong(ctx); !errors.Is(err, postgres.ErrNotAlone) {
+	if _, err := two.LockSharedGateway(ctx); !errors.Is(err, postgres.ErrDatabaseInUse) {
 		t.Fatalf("another beside one that is alone: %v", err)
 	}
 	_ = alone.Close()

@@ -179,7 +179,7 @@ func TestChangesBecomeVisibleInOrder(t *testing.T) {
 	ctx := context.Background()
 	url := withTables(t).URL()
 	s := open(t, url, postgres.Options{})
-	if err := s.RuleMembership(ctx, "first", "w", store.RuledIn); err != nil {
+	if err := s.OverrideMembership(ctx, "first", "w", store.OverrideIn); err != nil {
 		t.Fatal(err)
 	}
 	_, cursor, err := s.MembershipChanges(ctx, 0, 10)

@@ -26,9 +26,9 @@ func execute(t *testing.T, url, statement string) {
 	}
 }
 
-func beAmong(t *testing.T, url string) *postgres.Right {
+func beAmong(t *testing.T, url string) *postgres.GatewayLock {
 	t.Helper()
-	right, err := open(t, url, postgres.Options{}).BeAmong(t.Context())
+	right, err := open(t, url, postgres.Options{}).LockSharedGateway(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +46,7 @@ func TestMigrationRefusesWhileAGatewayServes(t *testing.T) {
 	if err := postgres.WithDB(t.Context(), url, func(ctx context.Context, db *sql.DB) error { return migrate.Down(ctx, migrate.Postgres, db) }); err != nil {
 		t.Fatal(err)
 	}
-	if err := postgres.Migrate(t.Context(), url); !errors.Is(err, postgres.ErrEarlierRelease) || postgres.Passes(err) {
+	if err := postgres.Migrate(t.Context(), url); !errors.Is(err, postgres.ErrEarlierRelease) || postgres.IsTransient(err) {
 		t.Fatalf("beside a gateway: %v", err)
 	}
 	_ = right.Close()
@@ -87,7 +87,7 @@ func TestSchemasAreSeparateDeployments(t *testing.T) {
 		if err := postgres.Migrate(t.Context(), url); err != nil {
 			t.Fatal(err)
 		}
-		right, err := open(t, url, postgres.Options{}).BeAlone(t.Context())
+		right, err := open(t, url, postgres.Options{}).LockSingleGateway(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -214,7 +214,7 @@ func TestRefusalsKeepConnections(t *testing.T) {
 		return pids
 	}
 	before := connections()
-	rest := new(store.RestError)
+	rest := new(store.CooldownError)
 	for what, call := range map[string]func() error{
 		"the same rule": func() error {
 			_, added, err := s.AddRule(ctx, rule, 1)
@@ -281,9 +281,9 @@ func everyCall(s store.Store) map[string]error {
 	_, errs["ExpireSessions"] = s.ExpireSessions(ctx, time.UnixMilli(0))
 	_, errs["CountSessions"] = s.CountSessions(ctx)
 	errs["LearnMembership"] = s.LearnMembership(ctx, "u", []string{"w"}, time.UnixMilli(1))
-	errs["RuleMembership"] = s.RuleMembership(ctx, "u", "w", store.RuledOut)
+	errs["OverrideMembership"] = s.OverrideMembership(ctx, "u", "w", store.OverrideOut)
 	_, errs["MembershipsOf"] = s.MembershipsOf(ctx, "u")
-	_, errs["Ruled"] = s.Ruled(ctx, store.RuledOut)
+	_, errs["Overrides"] = s.Overrides(ctx, store.OverrideOut)
 	_, _, errs["MembershipChanges"] = s.MembershipChanges(ctx, 0, 1)
 	_, errs["ExpireMemberships"] = s.ExpireMemberships(ctx, time.UnixMilli(0))
 	_, _, errs["CreateWorkspace"] = s.CreateWorkspace(ctx, fmt.Sprint("w", time.Now().UnixNano()), "o")

@@ -14,13 +14,13 @@ import (
 // IsTransient reports whether an error of this package may go away by itself: the database is
 // unreachable or not ready yet. A wrong password, a missing database, another schema version
 // and an untrusted certificate are permanent.
-func Passes(err error) bool {
+func IsTransient(err error) bool {
 	var failed *Error
 	if !errors.As(err, &failed) {
 		return false
 	}
 	var schema *store.SchemaError
-	if errors.As(err, &schema) || errors.Is(err, ErrURL) || errors.Is(err, ErrNotAlone) || errors.Is(err, ErrEarlierRelease) || misconfigured(err) {
+	if errors.As(err, &schema) || errors.Is(err, ErrURL) || errors.Is(err, ErrDatabaseInUse) || errors.Is(err, ErrEarlierRelease) || misconfigured(err) {
 		return false
 	}
 	var pgErr *pgconn.PgError

@@ -36,7 +36,7 @@ func TestPasses(t *testing.T) {
 		if err == nil {
 			s.Close()
 			t.Errorf("%s: it opens", name)
-		} else if got := postgres.Passes(err); got != tt.passes {
+		} else if got := postgres.IsTransient(err); got != tt.passes {
 			t.Errorf("%s: passes %v: %v", name, got, err)
 		}
 	}

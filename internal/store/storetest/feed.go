@@ -65,12 +65,12 @@ func followTells(t *testing.T, b *bench) {
 			list, err := b.s.MembershipsOf(ctx, user)
 			return err == nil && len(list) == 1
 		})
-		b.rule(user, "w", store.RuledOut)
+		b.rule(user, "w", store.OverrideOut)
 		seen(t, changed, func() bool {
-			list, err := b.s.Ruled(ctx, store.RuledOut)
+			list, err := b.s.Overrides(ctx, store.OverrideOut)
 			return err == nil && len(list) > 0 && list[len(list)-1].User == user
 		})
-		b.rule(user, "w", store.Unruled)
+		b.rule(user, "w", store.NoOverride)
 		stop()
 	}
 }
@@ -80,7 +80,7 @@ func followUnread(t *testing.T, b *bench) {
 	changed, stop := b.s.Follow(store.SubjectMembers)
 	defer stop()
 	for i := range 50 {
-		b.rule("u", "w", store.Ruling(i%3))
+		b.rule("u", "w", store.Override(i%3))
 	}
 	await(t, changed)
 }

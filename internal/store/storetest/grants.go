@@ -228,7 +228,7 @@ func grantLimit(t *testing.T, b *bench) {
 	if err := add("4", "u"); !errors.Is(err, store.ErrFull) {
 		t.Errorf("at once after one was revoked: %v", err)
 	}
-	b.later.Add(int64(store.GrantRest + time.Second))
+	b.later.Add(int64(store.GrantRetention + time.Second))
 	if err := add("4", "u"); err != nil {
 		t.Errorf("when that is long ago: %v", err)
 	}

@@ -51,7 +51,7 @@ func (b *bench) keys() []store.APIKey {
 	}
 	// In pages they are the same ones.
 	var paged []store.APIKey
-	for place := (store.KeyPlace{}); ; {
+	for place := (store.KeyCursor{}); ; {
 		page, err := b.s.APIKeysAfter(context.Background(), place, 2)
 		if err != nil || len(page) > 2 {
 			b.t.Fatalf("a page of 2 has %d keys: %v", len(page), err)
@@ -61,7 +61,7 @@ func (b *bench) keys() []store.APIKey {
 		}
 		paged = append(paged, page...)
 		last := page[len(page)-1]
-		place = store.KeyPlace{CreatedAt: last.CreatedAt, ID: last.ID}
+		place = store.KeyCursor{CreatedAt: last.CreatedAt, ID: last.ID}
 	}
 	if diff := cmp.Diff(all, paged, cmpopts.EquateEmpty()); diff != "" {
 		b.t.Errorf("in pages the keys are others:\n%s", diff)

@@ -30,15 +30,15 @@ func raceOfTokens(t *testing.T, b *bench) {
 		})
 	}
 	fns = append(fns, func() {
-		for _, r := range []store.Ruling{store.RuledIn, store.Unruled, store.RuledOut} {
-			if err := b.s.RuleMembership(ctx, "u", "c", r); err != nil {
+		for _, r := range []store.Override{store.OverrideIn, store.NoOverride, store.OverrideOut} {
+			if err := b.s.OverrideMembership(ctx, "u", "c", r); err != nil {
 				t.Error(err)
 			}
 		}
 	})
 	together(fns...)
 	b.wantMemberships("u", in("u", "a", sec(49)), in("u", "b", sec(49)),
-		ruled(in("u", "c", sec(49)), store.RuledOut), in("u", "d", sec(49)))
+		ruled(in("u", "c", sec(49)), store.OverrideOut), in("u", "d", sec(49)))
 }
 
 // A reader that follows the changes while many are made misses none: numbers
@@ -57,7 +57,7 @@ func raceOfChanges(t *testing.T, b *bench) {
 				if err := b.s.LearnMembership(ctx, user, []string{fmt.Sprint("w", w), "all"}, sec(int64(w*100+r))); err != nil {
 					t.Error(err)
 				}
-				if err := b.s.RuleMembership(ctx, user, "ruled", store.Ruling((r+w)%3)); err != nil {
+				if err := b.s.OverrideMembership(ctx, user, "ruled", store.Override((r+w)%3)); err != nil {
 					t.Error(err)
 				}
 			}

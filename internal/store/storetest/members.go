@@ -40,8 +40,8 @@ func in(user, workspace string, until time.Time) store.Membership {
 	return store.Membership{User: user, Workspace: workspace, Until: until}
 }
 
-func ruled(m store.Membership, r store.Ruling) store.Membership {
-	m.Ruling = r
+func ruled(m store.Membership, r store.Override) store.Membership {
+	m.Override = r
 	return m
 }
 
@@ -52,9 +52,9 @@ func (b *bench) learn(user string, until time.Time, workspaces ...string) {
 	}
 }
 
-func (b *bench) rule(user, workspace string, r store.Ruling) {
+func (b *bench) rule(user, workspace string, r store.Override) {
 	b.t.Helper()
-	if err := b.s.RuleMembership(context.Background(), user, workspace, r); err != nil {
+	if err := b.s.OverrideMembership(context.Background(), user, workspace, r); err != nil {
 		b.t.Fatal(err)
 	}
 }
@@ -82,8 +82,8 @@ func noMembership(t *testing.T, b *bench) {
 	b.learn("u", time.Time{}, "w")
 	b.learn("u", time.UnixMilli(0), "w")
 	b.wantMemberships("u")
-	for _, r := range []store.Ruling{store.RuledIn, store.RuledOut, store.Unruled} {
-		if list, err := b.s.Ruled(context.Background(), r); err != nil || len(list) != 0 {
+	for _, r := range []store.Override{store.OverrideIn, store.OverrideOut, store.NoOverride} {
+		if list, err := b.s.Overrides(context.Background(), r); err != nil || len(list) != 0 {
 			t.Errorf("Ruled(%v): %v, %v", r, list, err)
 		}
 	}
@@ -108,30 +108,30 @@ func laterTokenWins(_ *testing.T, b *bench) {
 // ruled otherwise.
 func rulingsBeatTokens(t *testing.T, b *bench) {
 	b.learn("u", sec(50), "w")
-	b.rule("u", "w", store.RuledOut)
+	b.rule("u", "w", store.OverrideOut)
 	b.learn("u", sec(90), "w")
-	b.wantMemberships("u", ruled(in("u", "w", sec(90)), store.RuledOut))
-	b.rule("u", "w", store.RuledIn)
-	b.wantMemberships("u", ruled(in("u", "w", sec(90)), store.RuledIn))
-	b.rule("u", "w", store.Unruled)
+	b.wantMemberships("u", ruled(in("u", "w", sec(90)), store.OverrideOut))
+	b.rule("u", "w", store.OverrideIn)
+	b.wantMemberships("u", ruled(in("u", "w", sec(90)), store.OverrideIn))
+	b.rule("u", "w", store.NoOverride)
 	b.wantMemberships("u", in("u", "w", sec(90)))
 	// Out before the first token, and in without any.
-	b.rule("v", "w", store.RuledOut)
-	b.rule("v", "x", store.RuledIn)
+	b.rule("v", "w", store.OverrideOut)
+	b.rule("v", "x", store.OverrideIn)
 	b.learn("v", sec(1), "w")
-	b.wantMemberships("v", ruled(in("v", "w", sec(1)), store.RuledOut), ruled(in("v", "x", time.Time{}), store.RuledIn))
+	b.wantMemberships("v", ruled(in("v", "w", sec(1)), store.OverrideOut), ruled(in("v", "x", time.Time{}), store.OverrideIn))
 
 	for _, test := range []struct {
-		ruling store.Ruling
+		ruling store.Override
 		at     time.Time
 		want   bool
 	}{
-		{store.Unruled, sec(49), true},
-		{store.Unruled, sec(50), false},
-		{store.Unruled, sec(51), false},
-		{store.RuledIn, sec(51), true},
-		{store.RuledOut, sec(49), false},
-		{store.Ruling(9), sec(49), false},
+		{store.NoOverride, sec(49), true},
+		{store.NoOverride, sec(50), false},
+		{store.NoOverride, sec(51), false},
+		{store.OverrideIn, sec(51), true},
+		{store.OverrideOut, sec(49), false},
+		{store.Override(9), sec(49), false},
 	} {
 		if got := ruled(in("u", "w", sec(50)), test.ruling).Member(test.at); got != test.want {
 			t.Errorf("ruling %v at %v: %v", test.ruling, test.at, got)
@@ -140,21 +140,21 @@ func rulingsBeatTokens(t *testing.T, b *bench) {
 }
 
 func ruledLists(t *testing.T, b *bench) {
-	b.rule("u", "w", store.RuledOut)
-	b.rule("a", "w", store.RuledOut)
-	b.rule("z", "v", store.RuledOut)
-	b.rule("z", "w", store.RuledIn)
-	b.rule("gone", "w", store.RuledOut)
-	b.rule("gone", "w", store.Unruled)
+	b.rule("u", "w", store.OverrideOut)
+	b.rule("a", "w", store.OverrideOut)
+	b.rule("z", "v", store.OverrideOut)
+	b.rule("z", "w", store.OverrideIn)
+	b.rule("gone", "w", store.OverrideOut)
+	b.rule("gone", "w", store.NoOverride)
 	b.learn("u", sec(5), "w")
-	for r, want := range map[store.Ruling][]store.Membership{
-		store.RuledOut: {
-			ruled(in("z", "v", time.Time{}), store.RuledOut), ruled(in("a", "w", time.Time{}), store.RuledOut),
-			ruled(in("u", "w", sec(5)), store.RuledOut),
+	for r, want := range map[store.Override][]store.Membership{
+		store.OverrideOut: {
+			ruled(in("z", "v", time.Time{}), store.OverrideOut), ruled(in("a", "w", time.Time{}), store.OverrideOut),
+			ruled(in("u", "w", sec(5)), store.OverrideOut),
 		},
-		store.RuledIn: {ruled(in("z", "w", time.Time{}), store.RuledIn)},
+		store.OverrideIn: {ruled(in("z", "w", time.Time{}), store.OverrideIn)},
 	} {
-		got, err := b.s.Ruled(context.Background(), r)
+		got, err := b.s.Overrides(context.Background(), r)
 		if diff := cmp.Diff(want, got); err != nil || diff != "" {
 			t.Errorf("Ruled(%v): %v %s", r, err, diff)
 		}
@@ -186,19 +186,19 @@ func memberRefusals(t *testing.T, b *bench) {
 			"user":          b.s.LearnMembership(ctx, bad, []string{"w"}, sec(1)),
 			"workspace":     b.s.LearnMembership(ctx, "u", []string{"w", bad}, sec(1)),
 			"MembershipsOf": err,
-			"ruled user":    b.s.RuleMembership(ctx, bad, "w", store.RuledIn),
-			"ruled in":      b.s.RuleMembership(ctx, "u", bad, store.RuledIn),
+			"ruled user":    b.s.OverrideMembership(ctx, bad, "w", store.OverrideIn),
+			"ruled in":      b.s.OverrideMembership(ctx, "u", bad, store.OverrideIn),
 		} {
 			if !errors.Is(err, store.ErrText) {
 				t.Errorf("%s %q: %v, want ErrText", what, bad, err)
 			}
 		}
 	}
-	for _, r := range []store.Ruling{-1, store.RuledOut + 1} {
-		if err := b.s.RuleMembership(ctx, "u", "w", r); !errors.Is(err, store.ErrRuling) {
+	for _, r := range []store.Override{-1, store.OverrideOut + 1} {
+		if err := b.s.OverrideMembership(ctx, "u", "w", r); !errors.Is(err, store.ErrOverride) {
 			t.Errorf("RuleMembership %d: %v", r, err)
 		}
-		if _, err := b.s.Ruled(ctx, r); !errors.Is(err, store.ErrRuling) {
+		if _, err := b.s.Overrides(ctx, r); !errors.Is(err, store.ErrOverride) {
 			t.Errorf("Ruled %d: %v", r, err)
 		}
 	}
@@ -241,16 +241,16 @@ func changes(t *testing.T, b *bench) {
 	// What says nothing new is no change.
 	b.learn("u", sec(5), "w")
 	b.learn("u", sec(4), "w")
-	b.rule("u", "w", store.Unruled)
+	b.rule("u", "w", store.NoOverride)
 	if list, next := b.changed(first, 10); len(list) != 0 || next != first {
 		t.Errorf("changes %v, next %v", list, next)
 	}
 	// Of several changes of one the last is seen, in its place.
-	b.rule("u", "w", store.RuledOut)
+	b.rule("u", "w", store.OverrideOut)
 	b.learn("v", sec(9), "w")
-	b.rule("u", "w", store.RuledIn)
+	b.rule("u", "w", store.OverrideIn)
 	list, second := b.changed(first, 10)
-	want := []store.Membership{in("v", "w", sec(9)), ruled(in("u", "w", sec(5)), store.RuledIn)}
+	want := []store.Membership{in("v", "w", sec(9)), ruled(in("u", "w", sec(5)), store.OverrideIn)}
 	if diff := cmp.Diff(want, list); diff != "" {
 		t.Error(diff)
 	}
@@ -258,7 +258,7 @@ func changes(t *testing.T, b *bench) {
 		t.Errorf("changes %v", list)
 	}
 	// A ruling that is taken back is told as such.
-	b.rule("u", "w", store.Unruled)
+	b.rule("u", "w", store.NoOverride)
 	if list, _ := b.changed(second, 10); !cmp.Equal(list, []store.Membership{in("u", "w", sec(5))}) {
 		t.Errorf("changes %v", list)
 	}
@@ -322,10 +322,10 @@ func expireMemberships(t *testing.T, b *bench) {
 	b.learn("valid", sec(1), "w")
 	b.learn("over", past, "w")
 	b.learn("out", past, "w")
-	b.rule("out", "w", store.RuledOut)
-	b.rule("in", "w", store.RuledIn)
-	b.rule("unruled", "w", store.RuledIn)
-	b.rule("unruled", "w", store.Unruled)
+	b.rule("out", "w", store.OverrideOut)
+	b.rule("in", "w", store.OverrideIn)
+	b.rule("unruled", "w", store.OverrideIn)
+	b.rule("unruled", "w", store.NoOverride)
 	// A change is kept for those who have not seen it yet.
 	if n, err := b.s.ExpireMemberships(ctx, time.Now().Add(-time.Hour)); n != 0 || err != nil {
 		t.Errorf("%d, %v", n, err)
@@ -336,19 +336,19 @@ func expireMemberships(t *testing.T, b *bench) {
 	b.wantMemberships("over")
 	b.wantMemberships("unruled")
 	b.wantMemberships("valid", in("valid", "w", sec(1)))
-	b.wantMemberships("out", ruled(in("out", "w", past), store.RuledOut))
-	b.wantMemberships("in", ruled(in("in", "w", time.Time{}), store.RuledIn))
+	b.wantMemberships("out", ruled(in("out", "w", past), store.OverrideOut))
+	b.wantMemberships("in", ruled(in("in", "w", time.Time{}), store.OverrideIn))
 }
 
 func membersLast(t *testing.T, b *bench) {
 	b.learn("u", sec(1), "w")
-	b.rule("u", "v", store.RuledOut)
+	b.rule("u", "v", store.OverrideOut)
 	_, next := b.changed(0, 10)
 	if err := b.s.Close(); err != nil {
 		t.Fatal(err)
 	}
 	b.s = b.open()
-	b.wantMemberships("u", ruled(in("u", "v", time.Time{}), store.RuledOut), in("u", "w", sec(1)))
+	b.wantMemberships("u", ruled(in("u", "v", time.Time{}), store.OverrideOut), in("u", "w", sec(1)))
 	b.learn("x", sec(1), "w")
 	if list, _ := b.changed(next, 10); !cmp.Equal(list, []store.Membership{in("x", "w", sec(1))}) {
 		t.Errorf("changes %v", list)
@@ -359,13 +359,13 @@ func membersCancelled(t *testing.T, b *bench) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	_, ofErr := b.s.MembershipsOf(ctx, "u")
-	_, ruledErr := b.s.Ruled(ctx, store.RuledOut)
+	_, ruledErr := b.s.Overrides(ctx, store.OverrideOut)
 	_, _, changesErr := b.s.MembershipChanges(ctx, 0, 1)
 	_, expireErr := b.s.ExpireMemberships(ctx, time.Now())
 	for what, err := range map[string]error{
-		"LearnMembership": b.s.LearnMembership(ctx, "u", []string{"w"}, sec(1)),
-		"RuleMembership":  b.s.RuleMembership(ctx, "u", "w", store.RuledIn),
-		"MembershipsOf":   ofErr, "Ruled": ruledErr, "MembershipChanges": changesErr, "ExpireMemberships": expireErr,
+		"LearnMembership":    b.s.LearnMembership(ctx, "u", []string{"w"}, sec(1)),
+		"OverrideMembership": b.s.OverrideMembership(ctx, "u", "w", store.OverrideIn),
+		"MembershipsOf":      ofErr, "Overrides": ruledErr, "MembershipChanges": changesErr, "ExpireMemberships": expireErr,
 	} {
 		if !errors.Is(err, context.Canceled) {
 			t.Errorf("%s: %v, want context.Canceled", what, err)

@@ -117,12 +117,12 @@ func dueTasks(t *testing.T, b *bench) {
 func toldTasks(t *testing.T, b *bench) {
 	ctx := context.Background()
 	told := task(0, "told")
-	told.Told = 1
+	told.NotifiedRev = 1
 	b.createTask(told, task(1, "untold"))
 	before := task(100, "").CreatedAt
 	want := func(want ...string) {
 		t.Helper()
-		all, err := b.s.UntoldTasks(ctx, before, 10)
+		all, err := b.s.UnnotifiedTasks(ctx, before, 10)
 		if diff := cmp.Diff(want, ids(all), emptyTasks); diff != "" || err != nil {
 			t.Error(diff, err)
 		}
@@ -131,12 +131,12 @@ func toldTasks(t *testing.T, b *bench) {
 	b.change("told", func(x *store.Task) { x.State = store.TaskRunning })
 	want("told", "untold")
 	for _, rev := range []int64{2, 1} { // an older one changes nothing
-		if err := b.s.ToldTasks(ctx, map[string]int64{"told": rev}); err != nil {
+		if err := b.s.MarkNotified(ctx, map[string]int64{"told": rev}); err != nil {
 			t.Error(err)
 		}
 	}
 	want("untold")
-	if x := b.task("told"); x.Told != 2 || x.Rev != 2 {
+	if x := b.task("told"); x.NotifiedRev != 2 || x.Rev != 2 {
 		t.Errorf("%+v", x)
 	}
 }
@@ -260,7 +260,7 @@ func taskTexts(t *testing.T, b *bench) {
 		_, waitErr := b.s.TaskWaiters(ctx, bad, "", 1)
 		for what, err := range map[string]error{
 			"task": taskErr, "list": listErr, "page": pageErr, "waiters": waitErr, "wait": b.s.WaitTask(ctx, "a", []string{bad}),
-			"beat": b.s.BeatTasks(ctx, []store.TaskBeat{{ID: bad}}), "told": b.s.ToldTasks(ctx, map[string]int64{bad: 1}),
+			"beat": b.s.BeatTasks(ctx, []store.TaskBeat{{ID: bad}}), "told": b.s.MarkNotified(ctx, map[string]int64{bad: 1}),
 		} {
 			if !errors.Is(err, store.ErrText) {
 				t.Errorf("%s %q: %v", what, bad, err)

@@ -30,7 +30,7 @@ var taskTests = []test{
 	{"QueuedTasks", queuedTasks},
 	{"OpenTasks", openTasks},
 	{"DueTasks", dueTasks},
-	{"ToldTasks", toldTasks},
+	{"MarkNotified", toldTasks},
 	{"TaskWaiters", taskWaiters},
 	{"BeatTasks", beatTasks},
 	{"ExpireTasks", expireTasks},
@@ -120,7 +120,7 @@ func noTasks(t *testing.T, b *bench) {
 	if got := b.listed(store.TaskFilter{}); len(got) != 0 {
 		t.Error(got)
 	}
-	if err := errors.Join(b.s.ToldTasks(ctx, map[string]int64{"none": 1}), b.s.ToldTasks(ctx, nil), b.s.WaitTask(ctx, "none", nil),
+	if err := errors.Join(b.s.MarkNotified(ctx, map[string]int64{"none": 1}), b.s.MarkNotified(ctx, nil), b.s.WaitTask(ctx, "none", nil),
 		b.s.BeatTasks(ctx, nil), b.s.BeatTasks(ctx, []store.TaskBeat{{ID: "none", At: sec(1)}})); err != nil {
 		t.Error(err)
 	}
@@ -136,7 +136,7 @@ func createTask(t *testing.T, b *bench) {
 	want.HolderGateway, want.Launch = "hg", "la"
 	want.Reason, want.Wait, want.ResumeTo, want.Missed = "re", "wa", store.TaskRunning, "mi"
 	want.StartedAt, want.EndedAt, want.DisconnectedAt, want.PausedAt, want.DueAt = sec(1), sec(2), sec(3), sec(4), sec(5)
-	want.Attempt, want.Told = 2, 1
+	want.Attempt, want.NotifiedRev = 2, 1
 	got, created, err := b.s.CreateTask(context.Background(), want)
 	if err != nil || !created {
 		t.Fatal(created, err)

@@ -37,7 +37,7 @@ func (b *bench) create(name string, era uint32) store.Workspace {
 	if err != nil || !created {
 		b.t.Fatalf("%q was not created: %v", name, err)
 	}
-	if w.Name != name || w.Era != era || w.CreatedBy != "operator" || w.CreatedAt.Before(before) || !w.Exists() {
+	if w.Name != name || w.Generation != era || w.CreatedBy != "operator" || w.CreatedAt.Before(before) || !w.Exists() {
 		b.t.Errorf("created %+v", w)
 	}
 	return w
@@ -66,7 +66,7 @@ func (b *bench) wantWorkspaces(names ...string) {
 }
 
 // rest lets the name of a deleted workspace rest.
-func (b *bench) rest() { b.later.Add(int64(store.WorkspaceRest)) }
+func (b *bench) rest() { b.later.Add(int64(store.WorkspaceCooldown)) }
 
 func noWorkspace(t *testing.T, b *bench) {
 	b.wantWorkspaces()
@@ -104,10 +104,10 @@ func workspaceRests(t *testing.T, b *bench) {
 	for era := range uint32(3) {
 		b.create("w", era)
 		b.delete("w", true)
-		var rest *store.RestError
+		var rest *store.CooldownError
 		if _, _, err := b.s.CreateWorkspace(ctx, "w", "o"); !errors.As(err, &rest) {
 			t.Fatalf("%v, want RestError", err)
-		} else if rest.Name != "w" || rest.After <= 0 || rest.After > store.WorkspaceRest {
+		} else if rest.Name != "w" || rest.After <= 0 || rest.After > store.WorkspaceCooldown {
 			t.Errorf("%+v", rest)
 		}
 		b.wantWorkspaces()
@@ -138,14 +138,14 @@ func workspaceChanges(t *testing.T, b *bench) {
 	}
 	b.delete("v", true)
 	list, second := changes(first, 10)
-	if len(list) != 1 || list[0].Name != "v" || list[0].Exists() || list[0].Era != 0 {
+	if len(list) != 1 || list[0].Name != "v" || list[0].Exists() || list[0].Generation != 0 {
 		t.Errorf("the deletion is told as %v", list)
 	}
 	b.rest()
 	b.create("v", 1)
 	b.create("x", 0)
 	page, third := changes(second, 1)
-	if len(page) != 1 || page[0].Name != "v" || page[0].Era != 1 || !page[0].Exists() {
+	if len(page) != 1 || page[0].Name != "v" || page[0].Generation != 1 || !page[0].Exists() {
 		t.Errorf("the new era is told as %v", page)
 	}
 	if page, _ = changes(third, 1); len(page) != 1 || page[0].Name != "x" {
@@ -206,19 +206,19 @@ func workspaceRefusals(t *testing.T, b *bench) {
 func workspaceTakesItsMembers(t *testing.T, b *bench) {
 	b.create("w", 0)
 	b.learn("token", sec(5), "w", "other")
-	b.rule("in", "w", store.RuledIn)
-	b.rule("out", "w", store.RuledOut)
-	b.rule("out", "other", store.RuledOut)
+	b.rule("in", "w", store.OverrideIn)
+	b.rule("out", "w", store.OverrideOut)
+	b.rule("out", "other", store.OverrideOut)
 	_, next := b.changed(0, 10)
 	b.delete("w", true)
 	b.wantMemberships("token", in("token", "other", sec(5)), in("token", "w", time.Time{}))
-	b.wantMemberships("out", ruled(in("out", "other", time.Time{}), store.RuledOut), in("out", "w", time.Time{}))
+	b.wantMemberships("out", ruled(in("out", "other", time.Time{}), store.OverrideOut), in("out", "w", time.Time{}))
 	list, _ := b.changed(next, 10)
 	if len(list) != 3 {
 		t.Errorf("told of %v", list)
 	}
 	for _, m := range list {
-		if m.Workspace != "w" || m.Member(sec(0)) || m.Ruling != store.Unruled {
+		if m.Workspace != "w" || m.Member(sec(0)) || m.Override != store.NoOverride {
 			t.Errorf("%+v is left", m)
 		}
 	}
@@ -229,15 +229,15 @@ func workspaceTakesItsMembers(t *testing.T, b *bench) {
 func workspaceTakesNoRulings(t *testing.T, b *bench) {
 	b.create("w", 0)
 	b.delete("w", true)
-	for _, r := range []store.Ruling{store.RuledIn, store.RuledOut, store.Unruled} {
-		if err := b.s.RuleMembership(context.Background(), "u", "w", r); !errors.Is(err, store.ErrNotFound) {
+	for _, r := range []store.Override{store.OverrideIn, store.OverrideOut, store.NoOverride} {
+		if err := b.s.OverrideMembership(context.Background(), "u", "w", r); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("ruled %v: %v", r, err)
 		}
 	}
 	b.wantMemberships("u")
 	b.rest()
 	b.create("w", 1)
-	b.rule("u", "w", store.RuledIn)
+	b.rule("u", "w", store.OverrideIn)
 }
 
 // The rules that name a deleted workspace go with it, and no others.
@@ -363,7 +363,7 @@ func membershipsInPages(t *testing.T, b *bench) {
 	for i := range 5 {
 		b.learn(fmt.Sprint("u", i), sec(1), "w", "v")
 	}
-	b.rule("u2", "w", store.RuledOut)
+	b.rule("u2", "w", store.OverrideOut)
 	var got []string
 	for after := ""; ; {
 		page, err := b.s.MembershipsIn(context.Background(), "w", after, 2)
@@ -371,7 +371,7 @@ func membershipsInPages(t *testing.T, b *bench) {
 			t.Fatal(page, err)
 		}
 		for _, m := range page {
-			if m.Workspace != "w" || (m.Ruling == store.RuledOut) != (m.User == "u2") {
+			if m.Workspace != "w" || (m.Override == store.OverrideOut) != (m.User == "u2") {
 				t.Errorf("%+v", m)
 			}
 			got = append(got, m.User)
@@ -398,7 +398,7 @@ func raceOfWorkspaces(t *testing.T, b *bench) {
 		for g := range fns {
 			fns[g] = func() {
 				w, created, err := b.s.CreateWorkspace(ctx, "w", fmt.Sprint("g", g))
-				if err != nil || w.Era != era {
+				if err != nil || w.Generation != era {
 					t.Errorf("%+v, %v", w, err)
 				}
 				made[g] = created

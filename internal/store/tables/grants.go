@@ -150,7 +150,7 @@ func grantsFit(w Writer, list []store.Grant, limit, now int64) error {
 		if n <= limit {
 			continue
 		}
-		gone, err := w.Exec(deleteEndedGrantsOf, of[0], of[1], now-store.GrantRest.Milliseconds())
+		gone, err := w.Exec(deleteEndedGrantsOf, of[0], of[1], now-store.GrantRetention.Milliseconds())
 		if err != nil {
 			return err
 		}

@@ -131,7 +131,7 @@ func (t *Tables) APIKeys(ctx context.Context) ([]store.APIKey, error) {
 }
 
 // APIKeysAfter implements [store.APIKeys].
-func (t *Tables) APIKeysAfter(ctx context.Context, after store.KeyPlace, limit int) ([]store.APIKey, error) {
+func (t *Tables) APIKeysAfter(ctx context.Context, after store.KeyCursor, limit int) ([]store.APIKey, error) {
 	if err := checkTexts(after.ID); err != nil {
 		return nil, err
 	}

@@ -92,10 +92,10 @@ func takeNumbers(w Writer, counter string, n int) (last int64, err error) {
 	return last, err
 }
 
-// RuleMembership implements [store.Members].
-func (t *Tables) RuleMembership(ctx context.Context, user, workspace string, r store.Ruling) error {
-	if r < store.Unruled || r > store.RuledOut {
-		return store.ErrRuling
+// OverrideMembership implements [store.Members].
+func (t *Tables) OverrideMembership(ctx context.Context, user, workspace string, r store.Override) error {
+	if r < store.NoOverride || r > store.OverrideOut {
+		return store.ErrOverride
 	}
 	if err := checkTexts(user, workspace); err != nil {
 		return err
@@ -127,10 +127,10 @@ func (t *Tables) MembershipsOf(ctx context.Context, user string) ([]store.Member
 	return memberships(all), err
 }
 
-// Ruled implements [store.Members].
-func (t *Tables) Ruled(ctx context.Context, r store.Ruling) ([]store.Membership, error) {
-	if r < store.Unruled || r > store.RuledOut {
-		return nil, store.ErrRuling
+// Overrides implements [store.Members].
+func (t *Tables) Overrides(ctx context.Context, r store.Override) ([]store.Membership, error) {
+	if r < store.NoOverride || r > store.OverrideOut {
+		return nil, store.ErrOverride
 	}
 	all, err := t.members(ctx, "list membership overrides", selectOverrides, int64(r))
 	return memberships(all), err
@@ -167,7 +167,7 @@ func readMembers(r Reader, query string, args ...any) (all []member, err error) 
 		var m member
 		var override int64
 		err := scan(&m.User, &m.Workspace, &m.until, &override, &m.change)
-		m.Ruling = store.Ruling(override)
+		m.Override = store.Override(override)
 		if m.until > 0 {
 			m.Until = time.UnixMilli(m.until)
 		}

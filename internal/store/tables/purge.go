@@ -73,7 +73,7 @@ func (t *Tables) PurgeWorkspaces(ctx context.Context) (int64, error) {
 // purge deletes the remaining rows of a deleted workspace. It marks the workspace as purged
 // only if the cooldown had ended before it began.
 func (t *Tables) purge(ctx context.Context, name string) (total int64, err error) {
-	cooledDown := t.o.Now().Add(-store.WorkspaceRest).UnixMilli()
+	cooledDown := t.o.Now().Add(-store.WorkspaceCooldown).UnixMilli()
 	for _, r := range rangesOf(name) {
 		for _, query := range []string{purgedPositions, purgedNotes, purgedSegments, purgedMarks, purgedPools, purgedRetries} {
 			n, err := t.purgeRange(ctx, query, r, name)

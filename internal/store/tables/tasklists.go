@@ -371,8 +371,8 @@ func (t *Tables) DueTasks(ctx context.Context, now time.Time, limit int) ([]stor
 	return t.listTasks(ctx, dueTasks, []any{millis(now), max(limit, 1)})
 }
 
-// UntoldTasks implements [store.Tasks].
-func (t *Tables) UntoldTasks(ctx context.Context, before time.Time, limit int) ([]store.Task, error) {
+// UnnotifiedTasks implements [store.Tasks].
+func (t *Tables) UnnotifiedTasks(ctx context.Context, before time.Time, limit int) ([]store.Task, error) {
 	return t.listTasks(ctx, unnotifiedTasks, []any{millis(before), max(limit, 1)})
 }
 

@@ -90,7 +90,7 @@ func readTasks(r Reader, query string, args ...any) (all []store.Task, err error
 			&t.Grant.Mode, &t.Grant.SubjectType, &t.Grant.SubjectID, &t.Grant.RootSubjectType, &t.Grant.RootSubjectID,
 			&t.Grant.GrantID, &t.Grant.RootGrantID, &t.Grant.ParentGrantID, &t.Spec, &created, &t.Owner,
 			&state, &t.Attempt, &t.AssignedTo, &t.Holder, &t.HolderSession, &t.HolderGateway, &t.Launch, &t.TokenHash, &t.Profile, &t.Reason, &t.Wait, &resume, &t.Missed,
-			&changed, &started, &ended, &lost, &paused, &due, &t.HolderInstance, &t.Operations, &t.Turn, &t.Rev, &t.Told, &step, &beat)
+			&changed, &started, &ended, &lost, &paused, &due, &t.HolderInstance, &t.Operations, &t.Turn, &t.Rev, &t.NotifiedRev, &step, &beat)
 		t.Mode, t.State, t.ResumeTo = store.TaskMode(mode), store.TaskState(state), store.TaskState(resume)
 		t.CreatedAt, t.ChangedAt, t.StartedAt, t.EndedAt = timeOf(created), timeOf(changed), timeOf(started), timeOf(ended)
 		t.DisconnectedAt, t.PausedAt, t.DueAt, t.HeartbeatAt = timeOf(lost), timeOf(paused), timeOf(due), timeOf(beat)
@@ -150,13 +150,13 @@ func mutableArgs(t *store.Task) []any {
 
 // updateArgs are the arguments of updateTask.
 func updateArgs(t *store.Task, step string) []any {
-	return slices.Concat([]any{t.ID, t.Rev}, mutableArgs(t), []any{t.Told, step, t.MaxAttempts})
+	return slices.Concat([]any{t.ID, t.Rev}, mutableArgs(t), []any{t.NotifiedRev, step, t.MaxAttempts})
 }
 
 // asCreated is a new task as it is stored.
 func asCreated(task store.Task) store.Task {
 	task = rounded(task)
-	task.Attempt, task.Rev, task.Told, task.HeartbeatAt = max(task.Attempt, 1), 1, max(min(task.Told, 1), 0), time.Time{}
+	task.Attempt, task.Rev, task.NotifiedRev, task.HeartbeatAt = max(task.Attempt, 1), 1, max(min(task.NotifiedRev, 1), 0), time.Time{}
 	if task.Payload == nil {
 		task.Payload = []byte{}
 	}
@@ -171,7 +171,7 @@ func insertArgs(task *store.Task, step string) []any {
 		task.ParentID, task.RootID, task.ContextID, task.CorrelationID, task.IdempotencyKey, task.Class, task.Priority, task.MaxAttempts,
 		g.Mode, g.SubjectType, g.SubjectID, g.RootSubjectType, g.RootSubjectID, g.GrantID, g.RootGrantID, g.ParentGrantID,
 		task.Spec, millis(task.CreatedAt), task.Owner,
-	}, mutableArgs(task), []any{task.Rev, task.Told, step, task.Payload})
+	}, mutableArgs(task), []any{task.Rev, task.NotifiedRev, step, task.Payload})
 }
 
 // CreateTask implements [store.Tasks].
@@ -284,8 +284,8 @@ func (t *Tables) UpdateTask(ctx context.Context, task store.Task) (store.Task, b
 	return task, true, nil
 }
 
-// ToldTasks implements [store.Tasks].
-func (t *Tables) ToldTasks(ctx context.Context, revs map[string]int64) error {
+// MarkNotified implements [store.Tasks].
+func (t *Tables) MarkNotified(ctx context.Context, revs map[string]int64) error {
 	return t.raiseTasks(ctx, "record creator notifications", markNotified, revs)
 }
 

@@ -50,7 +50,7 @@ func readWorkspaces(r Reader, query string, args ...any) (all []workspaceRow, er
 		var generation, created int64
 		var deleted *int64
 		err := scan(&w.Name, &generation, &created, &w.CreatedBy, &deleted, &w.change)
-		w.Era, w.CreatedAt = uint32(min(generation, math.MaxUint32)), time.UnixMilli(created)
+		w.Generation, w.CreatedAt = uint32(min(generation, math.MaxUint32)), time.UnixMilli(created)
 		if deleted != nil {
 			w.DeletedAt = time.UnixMilli(*deleted)
 		}
@@ -115,10 +115,10 @@ func (t *Tables) CreateWorkspace(ctx context.Context, name, by string) (w store.
 				w = rows[0].Workspace
 				return nil
 			}
-			if remaining := rows[0].DeletedAt.Add(store.WorkspaceRest).Sub(time.UnixMilli(now)); remaining > 0 {
-				return &store.RestError{Name: name, After: remaining}
+			if remaining := rows[0].DeletedAt.Add(store.WorkspaceCooldown).Sub(time.UnixMilli(now)); remaining > 0 {
+				return &store.CooldownError{Name: name, After: remaining}
 			}
-			w.Era, query = rows[0].Era+1, reuseWorkspace
+			w.Generation, query = rows[0].Generation+1, reuseWorkspace
 		}
 		changed, err := wr.Exec(query, name, now, by, number)
 		created = changed > 0
