@@ -8,7 +8,7 @@ const (
 	batchBytes  = 32 << 10
 )
 
-// put adds a frame to the batch that is put together.
+// put adds a frame to the current batch.
 func (p *peer) put(b []byte) {
 	p.pack = protowire.AppendTag(p.pack, fieldBatch, protowire.BytesType)
 	p.pack = protowire.AppendBytes(p.pack, b)
@@ -24,7 +24,7 @@ func (p *peer) ship() error {
 	return p.st.SendMsg(&f)
 }
 
-// batching is the system of a server whose clients ask for batches.
+// batching returns a server's system with clients that negotiate batches.
 func batching(name string, s *server) *server {
 	with := *s
 	with.title, with.batch = name, true

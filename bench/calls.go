@@ -51,7 +51,7 @@ type calling struct {
 var callers atomic.Int64
 
 func (k *calling) run(ctx context.Context, system string, _ int) (outcome, error) {
-	ctx, cancel := context.WithTimeout(ctx, answersFor+4*patience)
+	ctx, cancel := context.WithTimeout(ctx, answersFor+4*drainTimeout)
 	defer cancel()
 	if system == nameRiver {
 		return riverJobs(ctx, k.site.services.database.URL())

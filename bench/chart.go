@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// chart is one picture of curves: figures over sizes, which grow by factors.
+// chart is a picture of curves: figures over sizes on a logarithmic axis.
 type chart struct {
 	Title, X, Unit string
 	Lines          []line
@@ -21,14 +21,14 @@ type line struct {
 
 type dot struct{ X, Y float64 }
 
-// The picture, in its own units.
+// The picture's dimensions, in SVG units.
 const (
 	chartWidth, chartHeight         = 640, 320
 	chartLeft, chartRight           = 70, 150
 	chartTop, chartBottom           = 40, 50
 	plotWidth                       = chartWidth - chartLeft - chartRight
 	plotHeight                      = chartHeight - chartTop - chartBottom
-	chartSteps                      = 4 // of the scale
+	chartSteps                      = 4 // ticks of the vertical axis
 	chartDot                float64 = 3
 )
 
@@ -87,7 +87,7 @@ func (c *chart) svg() string {
 	return b.String()
 }
 
-// lines draws the curves, with their names at their ends, which keep apart.
+// lines draws the curves, with labels at their ends that do not overlap.
 func (c *chart) lines(b *strings.Builder, at func(dot) (x, y float64)) {
 	const apart = 16
 	var taken []float64
@@ -126,7 +126,7 @@ func ceiling(v float64) float64 {
 	return 10 * power
 }
 
-// short writes a number of a scale.
+// short formats a number on an axis.
 func short(v float64) string {
 	switch {
 	case v >= 1e6:

@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// child is a server in a process of its own. It ends at SIGTERM. The gateway and
-// the relay say "ready grpc=ADDR" when they serve.
+// child is a server in its own process, which exits on SIGTERM. The gateway and the relay print
+// "ready grpc=ADDR" when they serve.
 type child struct {
 	addr  string
 	pid   int
@@ -82,7 +82,7 @@ func (c *child) run(cmd *exec.Cmd, stdout io.Reader, begun chan<- error) {
 }
 
 func awaitReady(ctx context.Context, c *child) error {
-	line, err := c.say(ctx, childStart)
+	line, err := c.nextLine(ctx, childStart)
 	if err != nil {
 		return err
 	}
@@ -95,8 +95,8 @@ func awaitReady(ctx context.Context, c *child) error {
 	return fmt.Errorf("it printed %q instead of its ready line", line)
 }
 
-// say returns the child's next line.
-func (c *child) say(ctx context.Context, limit time.Duration) (string, error) {
+// nextLine returns the child's next line of output.
+func (c *child) nextLine(ctx context.Context, limit time.Duration) (string, error) {
 	timeout := time.NewTimer(limit)
 	defer timeout.Stop()
 	select {
@@ -142,7 +142,7 @@ func (c *child) exited() bool {
 	}
 }
 
-// tail is the end of a log, for errors.
+// tail returns the end of a log, for errors.
 func tail(path string) string {
 	const most = 4 << 10
 	b, err := os.ReadFile(path)

@@ -32,10 +32,10 @@ const (
 	// warmVisitors connect before the measurement, to fill the gateway's bounded caches. A smaller
 	// run uses as many as it measures.
 	warmVisitors = 5000
-	// crowd is how many visitors there are at a time.
+	// crowd is the number of concurrent visitors.
 	crowd = 16
-	// pauseOfVisitor is before it tries again to connect.
-	pauseOfVisitor = 500 * time.Millisecond
+	// visitorBackoff is the delay before a visitor retries its connect.
+	visitorBackoff = 500 * time.Millisecond
 )
 
 type churn struct {
@@ -44,7 +44,7 @@ type churn struct {
 	visitors int // in a round
 	run1     uint64
 	came     atomic.Int64 // in all rounds
-	repeated atomic.Int64 // connects that a busy gateway did not take at once
+	repeated atomic.Int64 // connects that a busy gateway throttled
 	opened   bool
 }
 
@@ -85,7 +85,7 @@ func (ch *churn) run(ctx context.Context, system string, round int) (o outcome, 
 	return o, err
 }
 
-// footprint measures when the process has come to rest.
+// footprint measures a process once its memory is stable.
 func (ch *churn) footprint(ctx context.Context, system string) (f footprint, err error) {
 	f.Memory, err = settledMemory(ctx, ch.site.gateways[system].pid)
 	if err != nil {
@@ -93,14 +93,14 @@ func (ch *churn) footprint(ctx context.Context, system string) (f footprint, err
 	}
 	text, ok := ch.site.scrape(ctx, system)
 	if !ok {
-		return f, nil // one in a child of this program has no operators' port
+		return f, nil // a child of this program has no ops port
 	}
 	f.Series = float64(series(text))
 	f.Goroutines, err = metric(text, "go_goroutines")
 	return f, err
 }
 
-// series counts the samples in the text that Prometheus reads.
+// series counts the samples in Prometheus' text format.
 func series(text []byte) (n int) {
 	for line := range bytes.Lines(text) {
 		if line = bytes.TrimSpace(line); len(line) > 0 && line[0] != '#' {
@@ -143,9 +143,9 @@ func (ch *churn) visit(ctx context.Context, system string, n int, o *outcome) er
 func (ch *churn) visitor(ctx context.Context, t target, message *template) (faults, error) {
 	name := fmt.Sprintf("visitor-%d-%d", ch.run1, ch.came.Add(1))
 	f, err := t.feeder(ctx, name, 1)
-	for begin := time.Now(); grpcstatus.Code(err) == codes.Unavailable && time.Since(begin) < patience; {
+	for begin := time.Now(); grpcstatus.Code(err) == codes.Unavailable && time.Since(begin) < drainTimeout; {
 		ch.repeated.Add(1)
-		pause := time.NewTimer(pauseOfVisitor)
+		pause := time.NewTimer(visitorBackoff)
 		select {
 		case <-pause.C:
 			f, err = t.feeder(ctx, name, 1)
@@ -166,8 +166,8 @@ func (ch *churn) visitor(ctx context.Context, t target, message *template) (faul
 // may equal the live heap.
 const ceilingChurn = 1.25
 
-// remains are the figures of the churn cell.
-func (r *report) remains() []row {
+// churnRows returns the figures of the churn cell.
+func (r *report) churnRows() []row {
 	var rows []row
 	for _, x := range []struct {
 		measure, unit string

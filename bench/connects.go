@@ -9,9 +9,8 @@ import (
 	"time"
 )
 
-// connectsCell measures how many sessions a second are begun and ended, each by
-// an agent that was there before and with a connection of its own, against the
-// relay's streams.
+// connectsCell measures the sessions opened and closed per second, against the relay's streams.
+// Each session has its own connection, and belongs to an agent that has connected before.
 func connectsCell(l load) cell {
 	return cell{
 		Name: cellConnects, Title: "agents connect and disconnect", Load: l, rounds: 2,
@@ -23,7 +22,7 @@ func connectsCell(l load) cell {
 const (
 	// connectLines is the number of concurrent sequences of connects.
 	connectLines = 16
-	// connectAgents take turns in a line.
+	// connectAgents is the number of agents that each sequence cycles through.
 	connectAgents = 16
 )
 
@@ -79,13 +78,13 @@ func (c *connects) run(ctx context.Context, system string, _ int) (o outcome, er
 	return o, err
 }
 
-// visitOnce is a session from its connect to the server's end of it.
+// visitOnce opens a session, closes it, and waits for the server's end of the stream.
 func visitOnce(ctx context.Context, t target, name string) error {
 	p, err := t.dial(ctx, name, 1)
 	if err != nil {
 		return err
 	}
-	cut := time.AfterFunc(patience, p.cut)
+	cut := time.AfterFunc(drainTimeout, p.cut)
 	defer cut.Stop()
 	p.leave()
 	err = p.read(func(*notice) error { return nil })
@@ -93,7 +92,7 @@ func visitOnce(ctx context.Context, t target, name string) error {
 	return err
 }
 
-// floorConnects is times the relay's.
+// floorConnects is the target, as a multiple of the relay's rate.
 const floorConnects = 0.3
 
 // connected are the figures of the cell.

@@ -17,7 +17,7 @@ func TestConnects(t *testing.T) {
 	expectRows(t, &r, []wantedRow{{"gateway, sessions opened and closed", 290, 1000, 0.29, missed}})
 }
 
-// Clients without batches and with them are held to the same.
+// Clients with and without batches have the same targets.
 func TestRowsOfStopped(t *testing.T) {
 	t.Parallel()
 	ms := func(n int) []time.Duration { return []time.Duration{time.Duration(n) * time.Millisecond} }

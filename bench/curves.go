@@ -12,9 +12,8 @@ import (
 // point is a system's result at one size.
 type point struct {
 	Size int
-	// PerSecond is the throughput, Delay the median one way in µs, CPU that of
-	// the gateways for a message in µs, Memory that of a session in bytes; 0 is
-	// not measured.
+	// PerSecond is the throughput, Delay the median one-way latency in µs, CPU the gateways' time
+	// per message in µs, and Memory the bytes per session. 0 means not measured.
 	PerSecond, Delay, CPU, Memory float64
 }
 
@@ -31,8 +30,8 @@ func (g growth) close() error { return nil }
 // curveFor is how long a point is measured.
 func curveFor(l load) time.Duration { return min(l.Duration, 2*time.Second) }
 
-// delayRate is in messages per second, where the delay is measured: enough for
-// a median in a short time.
+// delayRate is the rate for measuring latency, in messages per second: enough for a median in a
+// short time.
 const delayRate = 1000
 
 // at measures throughput, CPU time and delay of a pair, or of several.
@@ -54,7 +53,7 @@ func at(ctx context.Context, system *server, l load, size int) (p point, err err
 	return p, nil
 }
 
-// sessionsCell measures a pair beside more and more sessions that do nothing.
+// sessionsCell measures a pair beside a growing number of idle sessions.
 func sessionsCell(o options, l load) cell {
 	sizes := []int{100, 1000, 5000}
 	if o.quick {
@@ -105,7 +104,7 @@ func (s *site) besideSessions(ctx context.Context, name string, l load, sizes []
 	return points, nil
 }
 
-// fresh returns a system in a process of its own, which holds nothing yet.
+// fresh returns a system in a new, empty process.
 func (s *site) fresh(ctx context.Context, name string) (system *server, end func(), err error) {
 	if name != nameRelay {
 		err := s.restart(ctx, name)
@@ -179,8 +178,7 @@ func (s *site) toAddresses(ctx context.Context, name string, l load, sizes []int
 	return points, errors.Join(err, leaveErr)
 }
 
-// gatewaysCell measures pairs on more and more gateways, of which each reads all
-// that the others store.
+// gatewaysCell measures pairs on a growing number of gateways, each of which reads the whole log.
 func gatewaysCell(l load) cell {
 	sizes := []int{1, 2, 4}
 	return cell{
@@ -219,7 +217,7 @@ func (s *site) onGateways(ctx context.Context, name string, l load, sizes []int)
 	return points, nil
 }
 
-// together runs four pairs on some gateways at once, as many on each.
+// together runs four pairs at once, spread evenly over some gateways.
 func together(ctx context.Context, nodes []*server, l load, size int) (p point, err error) {
 	l.Pairs, l.Duration = 4/size, curveFor(l)
 	outcomes, errs := make([]outcome, size), make([]error, size)

@@ -83,5 +83,5 @@ func firstWord(path string) string {
 	return word
 }
 
-// loadAverage is how many threads wanted to run in the last minute.
+// loadAverage returns the machine's load average of the last minute.
 func loadAverage() string { return firstWord("/proc/loadavg") }

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// fanoutCell measures how many copies of broadcasts come to a thousand
-// listeners, against a relay that encodes each once and sends it in a loop.
+// fanoutCell measures the rate of deliveries of broadcasts to a thousand listeners, against a relay
+// that encodes each message once and sends it in a loop.
 func fanoutCell(l load) cell {
 	return cell{
 		Name: cellFanout, Title: fmt.Sprintf("1 → %d", crowdSize), Load: l, rounds: 2,
@@ -30,8 +30,8 @@ type fanout struct {
 
 func (f *fanout) close() error { return nil }
 
-// run broadcasts as fast as all the listeners but one take it: that one is read,
-// and not waited for. Messages are the copies that came to the others.
+// run broadcasts at the pace of all listeners but one, which reads but is not waited for. Messages
+// counts the deliveries to the others.
 func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err error) {
 	server := f.site.systems[system].(*server)
 	c, err := assemble(ctx, server.target)
@@ -56,7 +56,7 @@ func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err 
 				}
 				sent++
 			}
-			return c.await(ctx, sent, 0) // so that nothing is on its way when copies are counted
+			return c.await(ctx, sent, 0) // nothing must be in flight when the deliveries are counted
 		}
 		if err := send(f.load.Warmup); err != nil {
 			return o, err

@@ -18,12 +18,12 @@ type feeder struct {
 	changed  chan struct{} // buffered
 	ended    chan struct{}
 	err      error    // valid after ended
-	answers  sequence // of the goroutine that reads, as are the next two
+	answers  sequence // owned by the reading goroutine, like the next two
 	refused  uint64
 	refusal  string
 }
 
-// feeder connects one with the agent's name.
+// feeder connects a feeder as the named agent.
 func (t target) feeder(ctx context.Context, name string, window int) (*feeder, error) {
 	p, err := t.dial(ctx, name, 1)
 	if err != nil {
@@ -78,7 +78,7 @@ func (f *feeder) await(ctx context.Context, open uint64) error {
 	}
 	f.waiting.Store(true)
 	defer f.waiting.Store(false)
-	timeout := time.NewTimer(patience)
+	timeout := time.NewTimer(drainTimeout)
 	defer timeout.Stop()
 	for f.sent.Load()-f.answered.Load() > open {
 		select {
@@ -86,7 +86,7 @@ func (f *feeder) await(ctx context.Context, open uint64) error {
 		case <-f.ended:
 			return f.err
 		case <-timeout.C:
-			return fmt.Errorf("%d sends got no response within %s", f.sent.Load()-f.answered.Load(), patience)
+			return fmt.Errorf("%d sends got no response within %s", f.sent.Load()-f.answered.Load(), drainTimeout)
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}
@@ -99,7 +99,7 @@ func (f *feeder) leave(ctx context.Context) (faults, error) {
 	err := f.await(ctx, 0)
 	if err == nil {
 		f.peer.leave()
-		cut := time.AfterFunc(patience, f.peer.cut)
+		cut := time.AfterFunc(drainTimeout, f.peer.cut)
 		defer cut.Stop()
 	} else {
 		f.peer.cut()

@@ -90,11 +90,10 @@ const (
 	noticeError
 )
 
-// notices are what a client reads of a message from the server: one frame, or a
-// batch of them.
+// notices holds the decoded frames of one message from the server: a single frame, or a batch.
 type notices struct{ list []notice }
 
-// parse forgets what was before.
+// parse replaces the list with the frames in b.
 func (n *notices) parse(b []byte) error {
 	n.list = n.list[:0]
 	if num, _, _ := protowire.ConsumeTag(b); num != fieldBatch {
@@ -110,7 +109,7 @@ func (n *notices) parse(b []byte) error {
 	})
 }
 
-// notice is what a client reads of a frame from the server.
+// notice holds the fields of a downstream frame that the clients use.
 type notice struct {
 	kind noticeKind
 	// Of a message.
@@ -125,7 +124,7 @@ type notice struct {
 	text string
 }
 
-// Field numbers of aether.v1.DownstreamMessage and of what is in it.
+// Field numbers of aether.v1.DownstreamMessage and its nested messages.
 const (
 	downMessage = 1
 	downError   = 4
@@ -226,7 +225,7 @@ func fields(b []byte, f func(num protowire.Number, val []byte, v uint64) error) 
 
 // stamp is the head of every payload.
 type stamp struct {
-	run    uint64 // tells the runs of one program apart
+	run    uint64 // distinguishes the runs of one program
 	number uint64 // counts the messages of a pair in a run, from 1
 	sentAt int64  // monotonic, see now
 }
@@ -276,11 +275,10 @@ func readID(b []byte) (n uint64, err error) {
 	return n, nil
 }
 
-// template is an encoded send in which the parts that change are written in
-// place.
+// template is an encoded send whose variable parts are overwritten in place.
 type template struct {
 	frame
-	payload, request, message int // where they are; message is 0 without ids
+	payload, request, message int // their offsets; message is 0 without ids
 	run                       uint64
 }
 
@@ -291,7 +289,7 @@ func newTemplate(to string, size int, run uint64, ids bool) (*template, error) {
 	for i := range payload {
 		payload[i] = byte('a' + i%26)
 	}
-	// Marks that occur once in the encoded form.
+	// Placeholders that occur once in the encoded form.
 	const request, message = "RRRRRRRRRRRRRRRR", "MMMMMMMMMMMMMMMM"
 	send := &aetherv1.SendMessage{
 		TargetTopic: to, Payload: payload, MessageType: aetherv1.MessageType_MESSAGE_TYPE_CHAT, RequestId: request,
@@ -310,10 +308,10 @@ func newTemplate(to string, size int, run uint64, ids bool) (*template, error) {
 	return t, nil
 }
 
-// fill makes the frame that of message number.
+// fill writes a message's number and send time into the frame.
 func (t *template) fill(number uint64, at int64) { t.fillAs(number, number, at) }
 
-// fillAs is fill for a sender with several receivers, who count on their own.
+// fillAs is fill for a sender with several receivers, each of which has its own numbering.
 func (t *template) fillAs(request, number uint64, at int64) {
 	stamp{t.run, number, at}.write(t.b[t.payload:])
 	writeID(t.b[t.request:], request)

@@ -20,8 +20,8 @@ func grantsCell() cell {
 
 const (
 	grantedFor    = 2 * time.Second
-	grantedWindow = 512 // without a receipt
-	grantedChain  = 3   // grants, each of the one before
+	grantedWindow = 512 // sends in flight
+	grantedChain  = 3   // grants, each derived from the previous one
 )
 
 type granted struct {
@@ -29,9 +29,9 @@ type granted struct {
 	n    int
 }
 
-// run measures one and then the other, with clients of their own.
+// run measures without and with the grant, each time with new clients.
 func (g *granted) run(ctx context.Context, system string, _ int) (outcome, error) {
-	ctx, cancel := context.WithTimeout(ctx, 2*grantedFor+2*patience)
+	ctx, cancel := context.WithTimeout(ctx, 2*grantedFor+2*drainTimeout)
 	defer cancel()
 	var all []*client.Client
 	defer func() {
@@ -71,8 +71,7 @@ func (g *granted) run(ctx context.Context, system string, _ int) (outcome, error
 	return o, err
 }
 
-// chain makes grants, each of the one before, and returns the last one, which is
-// the delegate's.
+// chain creates a chain of derived grants and returns the last one, which is the delegate's.
 func chain(ctx context.Context, delegate string, connect func() (*client.Client, error)) (id string, err error) {
 	holder, err := connect()
 	for hops := grantedChain - 1; hops >= 0 && err == nil; hops-- {
@@ -95,7 +94,7 @@ func chain(ctx context.Context, delegate string, connect func() (*client.Client,
 	return id, err
 }
 
-// receipted returns how many messages a second have a receipt.
+// receipted returns the rate of receipts per second.
 func receipted(ctx context.Context, from *client.Client, to string, opts ...client.SendOption) (float64, error) {
 	var open []*client.Pending
 	begun, counted := time.Now(), 0

@@ -100,7 +100,7 @@ func (h *httpStage) open(ctx context.Context) error {
 }
 
 func awaitJoined(ctx context.Context, c *child) error {
-	line, err := c.say(ctx, childStart)
+	line, err := c.nextLine(ctx, childStart)
 	if err == nil && !strings.HasPrefix(line, "joined as ") {
 		err = fmt.Errorf("it printed %q instead of its ready line", line)
 	}
@@ -109,7 +109,7 @@ func awaitJoined(ctx context.Context, c *child) error {
 
 func (h *httpStage) close() (err error) {
 	if h.caller != nil {
-		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		ctx, cancel := context.WithTimeout(context.Background(), drainTimeout)
 		defer cancel()
 		err = h.caller.Close(ctx)
 	}
@@ -136,7 +136,7 @@ func (h *httpStage) run(ctx context.Context, system string, _ int) (o outcome, e
 // repeat gets responses of a size, one after the other, and returns their times after the warm-up.
 // It compares the checksum of each body.
 func (h *httpStage) repeat(ctx context.Context, system string, size int) (times []time.Duration, err error) {
-	ctx, cancel := context.WithTimeout(ctx, httpFor+patience)
+	ctx, cancel := context.WithTimeout(ctx, httpFor+drainTimeout)
 	defer cancel()
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, h.proxy+"/"+strconv.Itoa(size), nil)
 	if err != nil {

@@ -102,7 +102,7 @@ func (j *jetStream) audit(ctx context.Context, names []string) error {
 				return err
 			}
 			info := consumer.CachedInfo()
-			if info.NumPending > 0 || info.NumAckPending > 0 && time.Since(began) > patience {
+			if info.NumPending > 0 || info.NumAckPending > 0 && time.Since(began) > drainTimeout {
 				return fmt.Errorf("%s: %w", name, errUnacknowledged)
 			}
 			if info.NumAckPending == 0 {

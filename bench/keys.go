@@ -11,9 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// keysCell measures how long an agent waits, from the start of its connect, for
-// the snapshot of its keys when there are many, against the same when there are
-// none.
+// keysCell measures the time from the start of an agent's connect to its snapshot of many keys,
+// against the time without keys.
 func keysCell() cell {
 	return cell{
 		Name: cellKeys, Title: fmt.Sprintf("a ConfigSnapshot with %d keys", manyKeys),
@@ -26,7 +25,8 @@ const (
 	manyKeys = 10_000
 	// newcomers connect one after the other in each round.
 	newcomers = 50
-	// keepers are the sessions that put the keys, hands the requests in flight per session.
+	// keepers is the number of sessions that put the keys, and hands that of requests in flight per
+	// session.
 	keepers = 4
 	hands   = 8
 )
@@ -41,7 +41,7 @@ func openKeys(ctx context.Context, s *site, systems []string) (*keys, error) {
 	k := &keys{site: s, none: map[string][]time.Duration{}}
 	for _, system := range systems {
 		var err error
-		k.none[system], err = k.come(ctx, system, 0)
+		k.none[system], err = k.timeSnapshots(ctx, system, 0)
 		if err != nil {
 			return nil, err
 		}
@@ -60,7 +60,7 @@ func (k *keys) connect(ctx context.Context, system string) (*client.Client, erro
 	})
 }
 
-// fill puts the keys, of some forty bytes with their values.
+// fill puts the keys, each about forty bytes with its value.
 func (k *keys) fill(ctx context.Context, system string) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
@@ -89,8 +89,9 @@ func (k *keys) fill(ctx context.Context, system string) error {
 	return context.Cause(ctx)
 }
 
-// come connects agents and waits for their snapshots, which must have the given number of keys.
-func (k *keys) come(ctx context.Context, system string, want int) ([]time.Duration, error) {
+// timeSnapshots connects agents and waits for their snapshots, which must have the given number of
+// keys.
+func (k *keys) timeSnapshots(ctx context.Context, system string, want int) ([]time.Duration, error) {
 	var took []time.Duration
 	for range newcomers {
 		begin := time.Now()
@@ -111,7 +112,7 @@ func (k *keys) come(ctx context.Context, system string, want int) ([]time.Durati
 }
 
 func (k *keys) run(ctx context.Context, system string, _ int) (outcome, error) {
-	took, err := k.come(ctx, system, manyKeys)
+	took, err := k.timeSnapshots(ctx, system, manyKeys)
 	return outcome{Keyed: took, Keyless: k.none[system]}, err
 }
 

@@ -32,7 +32,7 @@ type options struct {
 	role                        string
 }
 
-// wants reports whether a name was chosen; no choice is all.
+// wants reports whether a name was selected. An empty selection means all.
 func (o *options) wants(chosen []string, name string) bool {
 	return len(chosen) == 0 || slices.Contains(chosen, name)
 }
@@ -96,7 +96,7 @@ func parseFlags(args []string) (options, error) {
 	return o, err
 }
 
-// Sizes of the ways of measuring, where flags do not say them.
+// The default sizes of each kind of run.
 var (
 	usualSizes = options{rounds: 2, throughput: 2 * time.Second, latency: 4 * time.Second, waiting: 100_000, foreign: 200_000, mute: 100, churn: 5000, shrink: 1}
 	// A round of fullSizes at 200 messages per second is 1,700 samples: three
@@ -128,7 +128,7 @@ func benchFor(o options) string {
 // everything reports whether all cells are measured if none is named.
 func (o *options) everything() bool { return o.full || o.quick }
 
-// list reads a list of names with commas between them.
+// list parses a comma-separated list of names.
 func list(text string, known ...string) ([]string, error) {
 	if text == "" {
 		return nil, nil

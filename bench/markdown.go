@@ -20,7 +20,7 @@ func (r *report) write(path string) error {
 	return os.WriteFile(path, []byte(r.markdown()), 0o644)
 }
 
-// markdown is the report as it is kept.
+// markdown returns the text of the report's file.
 func (r *report) markdown() string {
 	var b strings.Builder
 	b.WriteString("# Benchmark report\n\n`make bench` generated this report from one run. [docs/reference/performance.md](../docs/reference/performance.md) describes the method and how to read the results.\n")
@@ -54,7 +54,7 @@ func (r *report) markdown() string {
 	return b.String()
 }
 
-// verdicts counts.
+// verdicts counts the met and missed targets.
 func (r *report) verdicts() string {
 	count := map[string]int{}
 	var list []string
@@ -72,7 +72,7 @@ func (r *report) verdicts() string {
 	return text
 }
 
-// name is a row's name where it stands alone.
+// name returns a row's name for use outside its table.
 func (r *row) name() string {
 	name := strings.TrimSpace(r.Measure)
 	if r.Batches {
@@ -81,8 +81,8 @@ func (r *row) name() string {
 	return name
 }
 
-// table writes a section's rows: those of clients with batches beside those of
-// the others. It reports whether a p99 is of too few samples.
+// table writes a section's rows, with the figures of batching clients beside the others. It reports
+// whether a p99 has too few samples.
 func (s *section) table(b *strings.Builder) (few bool) {
 	wide := slices.ContainsFunc(s.Rows, func(w row) bool { return w.Batches })
 	b.WriteString("| measure | baseline | value | ratio | target | |")

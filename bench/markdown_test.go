@@ -26,7 +26,7 @@ func curved() report {
 	return r
 }
 
-// What stands in the files, and that a picture is one.
+// The written files have the figures, and each picture is valid.
 func TestWrite(t *testing.T) {
 	t.Parallel()
 	r := curved()

@@ -39,8 +39,8 @@ func parseStatus(b []byte) (uint64, error) {
 
 const (
 	settleEvery = 200 * time.Millisecond
-	settleSame  = 5  // looks
-	settleMost  = 75 // looks
+	settleSame  = 5  // samples
+	settleMost  = 75 // samples
 )
 
 // settledMemory waits until a process's memory is stable, and returns it. After a timeout it
@@ -62,7 +62,7 @@ func settledMemory(ctx context.Context, pid int) (uint64, error) {
 	}
 }
 
-// settling decides when a value has come to rest.
+// settling detects when a series of values has become stable.
 type settling struct {
 	from       uint64
 	same, seen int

@@ -35,13 +35,13 @@ func TestSettling(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		name   string
-		values []uint64 // the last goes on
+		values []uint64 // the last one repeats
 		looks  int
 	}{
 		{"at rest", []uint64{1000}, settleSame},
 		{"grows, then rests", []uint64{1000, 1500, 2000}, 2 + settleSame},
 		{"a little to and fro", []uint64{1000, 1004, 999, 1003, 1000}, settleSame},
-		{"creeps", []uint64{1000, 1004, 1006, 1006}, 2 + settleSame}, // 6 away from where it began
+		{"creeps", []uint64{1000, 1004, 1006, 1006}, 2 + settleSame}, // 6 above its first value
 	} {
 		var s settling
 		looks := 1

@@ -28,7 +28,7 @@ const (
 	mutePayload  = 4096
 	// muteBytes is the backlog of each session.
 	muteBytes = 2_000_000
-	// muteQueue is what the gateway may keep of it in memory.
+	// muteQueue is how much of that backlog the gateway may keep in memory.
 	muteQueue = 1 << 20
 )
 
@@ -86,7 +86,7 @@ func (m *mute) run(ctx context.Context, system string, round int) (outcome, erro
 	return o, err
 }
 
-// connect opens sessions, each for so many messages, a few at a time.
+// connect opens sessions, a few at a time, that each expect a number of messages.
 func (m *mute) connect(ctx context.Context, t target, run uint64, sessions int, each uint64) ([]*taker, error) {
 	const atOnce = 8
 	takers, errs := make([]*taker, sessions), make([]error, atOnce)
@@ -108,7 +108,7 @@ func (m *mute) connect(ctx context.Context, t target, run uint64, sessions int, 
 
 func muteName(run uint64, i int) string { return fmt.Sprintf("mute-%d-%d", run, i) }
 
-// cutAll ends what is left of the sessions.
+// cutAll closes the remaining sessions.
 func cutAll(takers []*taker) {
 	for _, k := range takers {
 		if k != nil {
@@ -184,7 +184,7 @@ func (m *mute) send(ctx context.Context, f *feeder, run, each uint64) error {
 	return f.await(ctx, 0)
 }
 
-// listen lets the sessions read at last: all must be there.
+// listen lets the sessions read, and checks that no message is missing.
 func (m *mute) listen(o *outcome, takers []*taker, each uint64) error {
 	errs, wrong := make([]error, len(takers)), make([]faults, len(takers))
 	limit := readLimit(each * uint64(len(takers)*max(m.load.Payload/mutePayload, 1)))
@@ -208,7 +208,7 @@ const (
 	ceilingIdle = 1.5
 )
 
-// memories are the figures of sessions that do nothing.
+// memories returns the figures of idle and stalled sessions.
 func (r *report) memories() []row {
 	idle := func(o *outcome) float64 { return o.Idle / 1024 }
 	relay := r.rounds(cellMute, nameRelay, idle)

@@ -14,13 +14,11 @@ type load struct {
 	Pairs   int // each a sender and a receiver
 	First   int // the number of the first pair
 	Payload int // bytes
-	// Window is how many sends of a pair may be without a receipt; Unacked
-	// how many deliveries without an acknowledgement.
+	// Window bounds a pair's sends without a receipt, and Unacked its unacknowledged deliveries.
 	Window, Unacked int
 	// IDs gives each message an idempotency key of its own.
 	IDs bool
-	// Rate is in messages per second and pair; 0 is as many as the window
-	// lets out.
+	// Rate is in messages per second and pair; 0 sends as fast as the window allows.
 	Rate int
 	// Warmup comes before Duration and is not counted.
 	Warmup, Duration time.Duration
@@ -28,8 +26,8 @@ type load struct {
 
 var runs atomic.Uint64
 
-// patience is how long a run waits for messages in flight.
-const patience = 15 * time.Second
+// drainTimeout is how long a run waits for messages in flight.
+const drainTimeout = 15 * time.Second
 
 // pair is a sender and a receiver.
 type pair struct {
@@ -49,15 +47,15 @@ type pair struct {
 	waiting atomic.Bool   // the sender sleeps until the window opens
 	opened  chan struct{} // buffered
 	stop    chan struct{} // no more sends
-	settled chan struct{} // a signal: look whether all is done; buffered
+	settled chan struct{} // buffered; signals that the run may be complete
 
-	sequence sequence // of the receiver's goroutine
-	answers  sequence // of the goroutine that reads receipts
+	sequence sequence // owned by the receiver's goroutine
+	answers  sequence // owned by the goroutine that reads receipts
 	stale    uint64
 	refused  uint64
 	refusal  string
 
-	// Of runs at a rate. sentAt is written before the send.
+	// For fixed-rate runs. sentAt is written before the send.
 	sentAt    []int64
 	measure   atomic.Bool
 	oneWay    []time.Duration
@@ -74,7 +72,7 @@ func newPair(ctx context.Context, from, to target, i int, l load, run uint64, fa
 		opened: make(chan struct{}, 1), stop: make(chan struct{}), settled: make(chan struct{}, 1), failed: failed,
 	}
 	if l.Rate > 0 {
-		n := int(int64(l.Rate) * int64(l.Warmup+l.Duration+2*patience) / int64(time.Second))
+		n := int(int64(l.Rate) * int64(l.Warmup+l.Duration+2*drainTimeout) / int64(time.Second))
 		p.sentAt = make([]int64, n)
 		p.oneWay = make([]time.Duration, 0, n)
 		p.receipt = make([]time.Duration, 0, n)
@@ -124,7 +122,7 @@ func (p *pair) deliver(n *notice) error {
 	case p.load.Rate > 0 && p.measure.Load():
 		p.oneWay = append(p.oneWay, time.Duration(at-n.load.sentAt))
 	}
-	// Often enough that the window never closes, seldom enough to cost little.
+	// Ack often enough that the window never closes, and rarely enough to cost little.
 	if err := p.acknowledge(n.deliveryID, uint64(max(p.load.Unacked/8, 1))); err != nil {
 		return err
 	}
@@ -261,9 +259,8 @@ func (p *pair) sendPaced() error {
 	})
 }
 
-// paced calls send for the numbers from 1, at the times of a schedule and
-// whatever comes back: a server that is slow for a moment does not get fewer
-// messages for it. It returns when stop is closed.
+// paced calls send for the numbers from 1 on a fixed schedule, regardless of responses, so that a
+// server that stalls briefly gets no fewer messages. It returns when stop is closed.
 func paced(rate int, stop <-chan struct{}, late *uint64, send func(number uint64) error) error {
 	interval := time.Second / time.Duration(rate)
 	begin := time.Now()
@@ -294,7 +291,7 @@ func signal(c chan struct{}) {
 	}
 }
 
-// done reports whether everything that was sent has come and is receipted.
+// done reports whether every sent message has arrived and has its receipt.
 func (p *pair) done() bool {
 	sent := p.sent.Load()
 	return p.delivered.Load() >= sent && p.receipts.Load() >= sent
@@ -302,7 +299,7 @@ func (p *pair) done() bool {
 
 // drain waits, after stop, for the messages in flight.
 func (p *pair) drain(failed <-chan error) error {
-	timeout := time.NewTimer(patience)
+	timeout := time.NewTimer(drainTimeout)
 	defer timeout.Stop()
 	for !p.done() {
 		select {
@@ -310,7 +307,7 @@ func (p *pair) drain(failed <-chan error) error {
 		case err := <-failed:
 			return err
 		case <-timeout.C:
-			return nil // what is missing shows in the faults
+			return nil // missing messages count as faults
 		}
 	}
 	return nil
@@ -329,7 +326,7 @@ func (p *pair) leave() {
 		p.readers.Wait()
 		close(ended)
 	}()
-	timeout := time.NewTimer(patience)
+	timeout := time.NewTimer(drainTimeout)
 	defer timeout.Stop()
 	select {
 	case <-ended:

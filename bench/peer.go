@@ -22,7 +22,7 @@ const (
 	implementation = "load"
 )
 
-// address is where the agent of a name is reached.
+// address returns the address of the named agent.
 func address(name string) string { return "ag::" + workspace + "::" + implementation + "::" + name }
 
 var started = time.Now()
@@ -35,9 +35,9 @@ func index(b, part []byte) int { return bytes.Index(b, part) }
 // target is a server that clients connect to.
 type target struct {
 	addr  string
-	token string // "" if it asks for none
+	token string // "" if the server needs none
 	codec codec
-	batch bool // clients ask for batches, and send them
+	batch bool // clients negotiate batches, and send them
 }
 
 // peer is one client on a connection of its own.
@@ -45,14 +45,13 @@ type peer struct {
 	conn *grpc.ClientConn
 	st   grpc.ClientStream
 	stop context.CancelFunc
-	left atomic.Bool // its end is wanted
-	// batch says that the server takes batches; pack is what is put together.
+	left atomic.Bool // the end of the stream is expected
+	// batch reports that the server accepts batches. pack is the batch being built.
 	batch bool
 	pack  []byte
 }
 
-// dial connects as the agent of a name, which takes up to unacked messages
-// before it acknowledges.
+// dial connects as the named agent, with a window of unacked messages.
 func (t target) dial(ctx context.Context, name string, unacked int) (*peer, error) {
 	conn, err := grpc.NewClient(t.addr,
 		grpc.WithTransportCredentials(insecure.NewCredentials()),
@@ -86,7 +85,7 @@ func (p *peer) open(ctx context.Context, t target, name string, unacked int) (er
 		return err
 	}
 	if err := p.st.SendMsg(&frame{b}); err != nil && !errors.Is(err, io.EOF) {
-		return err // io.EOF: the status tells more
+		return err // after io.EOF, the stream's status has the cause
 	}
 	var n notices
 	if err := p.st.RecvMsg(&n); err != nil {
@@ -102,8 +101,7 @@ func (p *peer) open(ctx context.Context, t target, name string, unacked int) (er
 	return nil
 }
 
-// read calls f for each frame until the stream ends. It returns nil if the end
-// was asked for.
+// read calls f for each frame until the stream ends. It returns nil if the end was expected.
 func (p *peer) read(f func(*notice) error) error {
 	var n notices
 	for {

@@ -8,28 +8,26 @@ import (
 	"time"
 )
 
-// cell is one measurement: a load that is put on some systems in turn, several
-// times over.
+// cell is one measurement: a load that is applied to some systems in turn, for several rounds.
 type cell struct {
 	Name    string
 	Title   string
 	Load    load
 	Systems []string
-	// Aside are those of them that a run of everything leaves out, for time.
+	// Aside lists the systems that a run of all cells omits, to save time.
 	Aside   []string
-	Foreign int // messages of others, where they matter
+	Foreign int // messages to other addresses, where they matter
 	// Isolated cells start their own servers and take their own profiles.
 	Isolated bool
-	// Shrunk says that the cell runs below the size that its targets apply to.
+	// Shrunk reports that the cell runs below the size that its targets apply to.
 	Shrunk bool
 	// open prepares the cell's resources and its measurement; nil runs the load on each system. Setup
 	// and takes estimate the duration of that preparation and of one round of one system.
 	open         func(ctx context.Context, s *site, c cell, rounds int) (stage, error)
 	setup, takes time.Duration
-	// rounds is how often each system takes its turn at most; 0: as often as in
-	// the other cells.
+	// rounds caps the cell's number of rounds; 0 means the run's default.
 	rounds int
-	// leastRounds is how often each system takes its turn at least.
+	// leastRounds is the cell's minimum number of rounds.
 	leastRounds int
 }
 
@@ -116,7 +114,7 @@ var usual = []string{cellOne, cellDefault, cellIDs, cellMany, cellPaced, cellRul
 // versusNames are the cells that compare the gateway with JetStream.
 var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellFleet, cellReturn, cellReturn10x}
 
-// every is all of them.
+// every lists all cells.
 var every = slices.Concat(versusNames, []string{cellOffline, cellOffline10x}, usual, []string{
 	cellSDK, cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellProgress, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys, cellAddresses,
 }, memoryNames)
@@ -155,7 +153,7 @@ func plan(o options) []cell {
 		fanoutCell(saturated), httpCell(), twoCell(o, saturated), foreignCell(saturated),
 		reconnectCell(o, saturated), connectsCell(saturated), stoppedCell(paced), gatewaysCell(saturated), sessionsCell(o, saturated),
 		strangersCell(o, saturated), progressCell(), grantsCell(),
-		// They leave many rows in the database, which others would meet.
+		// These leave many rows in the database, which would affect later cells.
 		tasksCell(), callsCell(), answersCell(), startsCell(), keysCell(), addressesCell(o, saturated),
 	}
 	// The timed isolated cells run first, while no shared server competes with them.
@@ -184,10 +182,10 @@ func plan(o options) []cell {
 	return chosen
 }
 
-// betweenRuns is for connecting and leaving.
+// betweenRuns is the estimated time for connecting and disconnecting.
 const betweenRuns = 200 * time.Millisecond
 
-// duration is how long the plan takes, about.
+// duration estimates how long the plan takes.
 func duration(cells []cell, rounds int) time.Duration {
 	var d time.Duration
 	for _, c := range cells {
@@ -201,7 +199,7 @@ func duration(cells []cell, rounds int) time.Duration {
 	return d
 }
 
-// brief is an outcome in a line.
+// brief formats an outcome as one line.
 func (o *outcome) brief() string {
 	text := fmt.Sprintf("%8.0f msg/s", o.perSecond())
 	switch {

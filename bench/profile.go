@@ -19,12 +19,12 @@ import (
 // profile is a gateway's CPU profile from one more run of a cell.
 type profile struct {
 	Cell, System string
-	Rows         []string // figures that it is to explain
+	Rows         []string // the figures that it explains
 	Total        time.Duration
 	Messages     uint64
 	Groups       []share
 	Top          []share
-	// Clients is the same of the benchmark's own process.
+	// Clients is the profile of the benchmark's own process.
 	Clients *profile
 	// Heap is pprof's list of the gateway's live memory, if a missed figure is one of memory.
 	Heap   []byte
@@ -87,7 +87,7 @@ func (s *site) profiled(ctx context.Context, r *report, p *profile) error {
 		return errors.New("it was not measured")
 	}
 	c := r.Results[i].Cell
-	if c.Name == cellStrangers { // what they pass over need not be so much
+	if c.Name == cellStrangers { // fewer foreign messages suffice for a profile
 		o := s.options
 		o.foreign = min(o.foreign, usualSizes.foreign)
 		c = strangersCell(o, c.Load)
@@ -128,7 +128,7 @@ func pprofTop(ctx context.Context, file string, flags ...string) ([]byte, error)
 	return exec.CommandContext(ctx, "go", args...).Output()
 }
 
-// read takes what `go tool pprof -top` prints: the time in each function itself.
+// read parses the output of `go tool pprof -top`: the flat time of each function.
 func (p *profile) read(out []byte) {
 	groups := map[string]time.Duration{}
 	scanner := bufio.NewScanner(bytes.NewReader(out))
@@ -253,7 +253,7 @@ func (p *profile) write(b *strings.Builder, process string) {
 	fmt.Fprintf(b, "\n%s.\n", strings.Join(top, ", "))
 }
 
-// shortFunction leaves out where a package comes from.
+// shortFunction removes the import path from a function's name.
 func shortFunction(name string) string {
 	if i := strings.LastIndexByte(name, '/'); i >= 0 && !strings.Contains(name[i:], "[") {
 		return name[i+1:]

@@ -45,7 +45,7 @@ func (p *reporting) run(ctx context.Context, system string, _ int) (outcome, err
 
 // flow returns how many of emit's messages arrived per second.
 func (p *reporting) flow(ctx context.Context, system string, emit func(context.Context, *client.Client) error) (float64, error) {
-	ctx, cancel := context.WithTimeout(ctx, progressFor+patience)
+	ctx, cancel := context.WithTimeout(ctx, progressFor+drainTimeout)
 	defer cancel()
 	came := make(chan struct{}, 2*progressWindow)
 	watcher, err := p.connect(ctx, system, func(n client.Notice) {

@@ -54,7 +54,7 @@ type flow struct {
 	load      load
 	run       uint64
 	producer  *stream.Producer
-	messages  []*amqp.AMQP10 // used again when they are confirmed
+	messages  []*amqp.AMQP10 // reused once they are confirmed
 	payloads  [][]byte
 	delivered atomic.Uint64
 	confirmed atomic.Uint64
@@ -266,7 +266,7 @@ func (f *flow) take(_ stream.ConsumerContext, m *amqp.Message) {
 
 // drain waits for the messages in flight. Missing ones then count as faults.
 func (f *flow) drain() {
-	timeout := time.NewTimer(patience)
+	timeout := time.NewTimer(drainTimeout)
 	defer timeout.Stop()
 	for f.delivered.Load() < f.sent.Load() || f.confirmed.Load() < f.sent.Load() {
 		select {

@@ -45,7 +45,7 @@ func (r *reconnect) run(ctx context.Context, system string, _ int) (outcome, err
 
 // readLimit is the timeout for reading, at a tenth of a slow rate.
 func readLimit(messages uint64) time.Duration {
-	return patience + time.Duration(messages/2000)*time.Second
+	return drainTimeout + time.Duration(messages/2000)*time.Second
 }
 
 // comeBack lets an agent connect, disconnect and return to n messages. It then sends one more,
@@ -111,8 +111,8 @@ func (r *reconnect) store(ctx context.Context, after, last uint64, f *feeder, tm
 	return f.await(ctx, 0)
 }
 
-// receive connects and takes messages after one number and up to another.
-// Without any it connects and leaves.
+// receive connects and reads the messages numbered from after+1 to last. If there are none, it only
+// connects and disconnects.
 func (r *reconnect) receive(ctx context.Context, t target, name string, run, after, last uint64, total *faults) (*taker, error) {
 	k, err := t.taker(ctx, name, run, after, last, r.load.Unacked)
 	if err != nil {
@@ -129,8 +129,8 @@ func (r *reconnect) receive(ctx context.Context, t target, name string, run, aft
 
 const rawWaiting = "bench-raw-waiting"
 
-// readWaiting stores n messages, one in each entry, and measures how a consumer
-// reads them that comes then.
+// readWaiting stores n messages, one in each entry, and then measures a new consumer that reads
+// them.
 func (r *raw) readWaiting(ctx context.Context, l load, n uint64) (o outcome, err error) {
 	env, err := r.environment()
 	if err != nil {
@@ -148,7 +148,7 @@ func (r *raw) readWaiting(ctx context.Context, l load, n uint64) (o outcome, err
 	list := []process{clients}
 	before := usageOf(list)
 	begin := now()
-	own, err := r.environment() // as a client that comes back: with a connection of its own
+	own, err := r.environment() // a new connection, like that of a returning client
 	if err != nil {
 		return o, err
 	}
@@ -200,7 +200,7 @@ func (f *flow) store(ctx context.Context, env *stream.Environment, n uint64) err
 	for number := uint64(1); number <= n && err == nil && f.room(); number++ {
 		err = f.emit(number)
 	}
-	timeout := time.NewTimer(patience)
+	timeout := time.NewTimer(drainTimeout)
 	defer timeout.Stop()
 	for err == nil && f.confirmed.Load() < n {
 		select {
@@ -225,7 +225,7 @@ func lastAfter(p float64) func(*outcome) float64 {
 	return func(o *outcome) float64 { return float64(percentile(o.Last, p)) / 1e6 }
 }
 
-// returns are the figures of an agent that comes back.
+// returns lists the figures of a returning agent.
 func (r *report) returns() []row {
 	raw := r.rounds(cellReconnect, nameRaw, throughput)
 	reader := r.rounds(cellReconnect, nameRaw, perMessage("clients"))

@@ -12,15 +12,14 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// relay is the first baseline: a server that hands each message to the stream
-// of its receiver and a receipt to its sender, with the protobuf that gRPC
-// comes with. It checks, stores and remembers nothing, and has no goroutine
-// beside gRPC's own.
+// relay is the first baseline: a server that passes each message to its receiver's stream and a
+// receipt to its sender, with gRPC's default codec. It checks, stores and remembers nothing, and
+// starts no goroutines of its own.
 type relay struct {
 	aetherv1.UnimplementedAetherGatewayServer
 	mu    sync.RWMutex
 	peers map[string]*relayed
-	all   []*relayed // the same; never changed, but replaced
+	all   []*relayed // the same streams; copy-on-write
 }
 
 type relayed struct {

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// The relay's broadcasts come to all but the sender.
+// The relay delivers a broadcast to all clients but the sender.
 func TestRelayBroadcast(t *testing.T) {
 	t.Parallel()
 	l, err := net.Listen("tcp", "127.0.0.1:0")

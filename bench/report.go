@@ -12,10 +12,10 @@ import (
 type report struct {
 	Facts facts
 	Quick bool
-	// Unfinished says that the run has not reached its end.
+	// Unfinished reports that the run was interrupted.
 	Unfinished bool
 	Results    []result
-	// Failed are cells that could not be measured to their end, and why.
+	// Failed lists the cells that could not be measured, with the reasons.
 	Failed []string
 	// Structures are the figures of Go benchmarks.
 	Structures []row
@@ -54,7 +54,7 @@ func (r *report) sections() []section {
 		{"Fan-out", "One agent sends to all agents of its workspace. `prepared` is a relay that encodes each message once, as a gRPC PreparedMsg, and sends it to every receiver in a loop.", r.fanouts()},
 		{"Cost per message", "CPU time and allocations for each message of the saturated pair.", r.costs()},
 		{"Reconnecting", "An offline agent reconnects and receives its backlog. First-time clients connect to a log full of unrelated messages.", append(r.returns(), r.arrivals()...)},
-		{"Sessions", "", slices.Concat(r.memories(), r.stalledMemory(), r.connected(), r.remains())},
+		{"Sessions", "", slices.Concat(r.memories(), r.stalledMemory(), r.connected(), r.churnRows())},
 		{"HTTP proxy", "", r.proxied()},
 		{"Rules, keys, progress, grants, tasks, launches", "", slices.Concat(r.decisions(), r.snapshots(), r.reported(), r.onBehalf(), r.tasked(), r.called(), r.begun())},
 		{"Microbenchmarks", "Go benchmarks of single packages. Each ratio compares two benchmarks of the same run. `make model` checks the correctness of the rings, fair queues and trackers.", r.Structures},
@@ -185,7 +185,7 @@ func (r *report) costs() []row {
 	)
 }
 
-// faulty reports whether a system other than by being slow has failed.
+// faulty reports whether a system has failed other than by being slow.
 func (r *report) faulty() bool {
 	for _, result := range r.Results {
 		for _, rounds := range result.Rounds {
@@ -285,5 +285,5 @@ func quotient(v float64) string {
 	return fmt.Sprintf("%.2f", v)
 }
 
-// micros rounds to microseconds, for people.
+// micros rounds to microseconds, for display.
 func micros(d time.Duration) time.Duration { return d.Round(time.Microsecond) }

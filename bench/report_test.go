@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// rated returns an outcome of so many messages per second.
+// rated returns an outcome with a throughput.
 func rated(perSecond uint64, cpu time.Duration) outcome {
 	return outcome{Messages: 2 * perSecond, Elapsed: 2 * time.Second, CPU: map[string]time.Duration{"server": cpu}}
 }
@@ -37,7 +37,7 @@ func sample() report {
 	}}
 }
 
-// waited is an outcome of clients that waited for what was there.
+// waited returns the outcome of clients that read a backlog.
 func waited(perSecond uint64, first ...time.Duration) outcome {
 	return outcome{Messages: perSecond, Elapsed: time.Second, First: first, Last: []time.Duration{2 * first[len(first)-1]}}
 }
@@ -119,8 +119,8 @@ func TestRows(t *testing.T) {
 	expectRows(t, &r, []wantedRow{
 		{"relay, 1 → 1", 100_000, 0, 0, ""},
 		{"bound, 1 → 1", 50_000, 0, 0, ""},
-		// The rounds' own ratios are 0.8, 0.8 and 0.2: a slow round of all is
-		// no slow gateway.
+		// The rounds' own ratios are 0.8, 0.8 and 0.2. A round that is slow for all systems does
+		// not count against the gateway.
 		{"gateway, 1 → 1", 20_000, 50_000, 0.8, missed},
 		{"gateway, one way at 200/s, p50", 160, 100, 1.6, missed},
 		{"gateway, one way at 200/s, p99", 1600, 1000, 1.6, missed},

@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-// roleRelay is what this program is in its children.
+// roleRelay is the role of a child process that runs the relay.
 const roleRelay = "relay"
 
 // takeRole is a child's main: it serves until SIGTERM.

@@ -12,13 +12,12 @@ type section struct {
 	Rows         []row
 }
 
-// row is one judged figure. Value and Base are medians of the rounds; Ratio is
-// the median of the rounds' own ratios, so that a machine that gets slower for
-// a while counts for both.
+// row is one judged figure. Value and Base are medians of the rounds. Ratio is the median of each
+// round's own ratio, so that a temporary slowdown of the machine affects both sides.
 type row struct {
 	Measure string
-	// Batches says that the clients of this figure ask for batches; the same
-	// measure may have another row, of those that do not.
+	// Batches reports that the clients negotiate batches. The same measure may have another row
+	// without them.
 	Batches bool
 	Value   float64
 	Unit    string
@@ -30,12 +29,12 @@ type row struct {
 	Spread  float64
 	Samples int // of a percentile
 
-	Cell, System string // what showed it; "": nothing that can be profiled
+	Cell, System string // where it was measured; "" if it cannot be profiled
 	known        bool   // although it may be 0
 }
 
-// goal bounds a ratio; or, without a baseline, the value itself, which has one
-// bound only. The zero value bounds nothing.
+// goal bounds a ratio or, without a baseline, the value itself, which then has only one bound. The
+// zero value bounds nothing.
 type goal struct {
 	AtLeast, AtMost float64
 	Own             bool // bounds the value
@@ -85,7 +84,7 @@ func (r *row) verdict() string {
 	return missed
 }
 
-// few reports whether a row is a p99 of too few samples.
+// few reports whether a row is a p99 with too few samples.
 func (r *row) few() bool { return r.Samples > 0 && r.Samples < enough }
 
 // compare makes a row of a series and its baseline, one value of each for each
@@ -141,10 +140,10 @@ func (r *report) pooled(cell, system string, of func(*outcome) []time.Duration, 
 	return []float64{float64(percentile(samples, p)) / 1e3}, len(samples)
 }
 
-// gateways are the two that are measured: without and with batches.
+// gateways names the two measured systems: without and with batches.
 var gateways = [2]string{nameRabbitMQ, nameBatches}
 
-// embeddeds are the same of the embedded mode.
+// embeddeds names the same two for the embedded mode.
 var embeddeds = [2]string{nameEmbedded, nameEmbeddedBatches}
 
 // both makes the rows of a measure, of clients without and with batches.
@@ -158,7 +157,7 @@ func (r *report) both(systems [2]string, cell, measure, unit string, of func(*ou
 	return rows
 }
 
-// same are two equal targets.
+// same returns a target twice.
 func same(t goal) [2]goal { return [2]goal{t, t} }
 
 // shown removes the rows that were not measured.

@@ -54,7 +54,7 @@ func openRules() (*rules, error) {
 	if err != nil {
 		return nil, err
 	}
-	// What rules of both sets allow, what they deny, and what none is about.
+	// Addresses that both rule sets allow, that they deny, and that no rule matches.
 	for _, s := range []string{
 		"br::slack::0", "ag::own::secret::0", "ag::own::impl::0", "ga::own", "sv::billing::0", "ag::other0::i::s", "br::none::x", "tb::own::impl",
 	} {

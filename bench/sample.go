@@ -20,7 +20,7 @@ func (s *site) profiling(ctx context.Context, system string, c cell, turn func()
 		return turn()
 	}
 	switch c.Name {
-	case cellReconnect, cellFanout: // take their own, without what prepares them
+	case cellReconnect, cellFanout: // these measure their own, without the setup
 		return turn()
 	case cellMute, cellChurn, cellSessions: // restart the gateway
 		return turn()

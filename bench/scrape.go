@@ -41,7 +41,7 @@ func (s *site) scrape(ctx context.Context, system string) ([]byte, bool) {
 	return s.get(ctx, system, "/metrics")
 }
 
-// opsOf is the operators' port of a system's gateway; "" if there is none.
+// opsOf returns the ops port of a system's gateway, or "".
 func (s *site) opsOf(system string) string {
 	c := s.gateways[gatewayOf(system)]
 	if c == nil {
@@ -60,7 +60,7 @@ func (s *site) get(ctx context.Context, system, path string) ([]byte, bool) {
 	if addr == "" {
 		return nil, false
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, drainTimeout)
 	defer cancel()
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+addr+path, http.NoBody)
 	if err != nil {

@@ -2,14 +2,14 @@ package main
 
 import "fmt"
 
-// sequence checks that numbers come from 1 upwards, each once and in order. It
-// is used by one goroutine.
+// sequence checks that numbers arrive from 1 upwards, each once and in order. One goroutine uses
+// it.
 type sequence struct {
 	last       uint64 // the highest number seen
 	missing    map[uint64]struct{}
 	overlooked uint64 // missing numbers that are not in the map, which is bounded
 	duplicates uint64
-	late       uint64 // came after a higher one
+	late       uint64 // arrived after a higher number
 }
 
 // maxMissing bounds the remembered holes of one stream.
@@ -52,7 +52,7 @@ type faults struct {
 	Refusal string
 }
 
-// until returns what is wrong with the numbers 1 to n.
+// until returns the faults among the numbers 1 to n.
 func (s *sequence) until(n uint64) faults {
 	f := faults{Lost: uint64(len(s.missing)) + s.overlooked, Duplicates: s.duplicates, Late: s.late}
 	if n > s.last {

@@ -66,7 +66,7 @@ func caught(f func()) (err error) {
 // host stands in for the test that the services of tests belong to: it ends
 // them, and takes their failures.
 type host struct {
-	testing.TB // nil: what the services do not use is not there
+	testing.TB // nil, because the services use only the methods below
 	cleanups   []func()
 }
 
@@ -86,7 +86,7 @@ func (h *host) Fatal(args ...any) { panic(startFailure(fmt.Sprint(args...))) }
 // Fatalf ends the start.
 func (h *host) Fatalf(format string, args ...any) { panic(startFailure(fmt.Sprintf(format, args...))) }
 
-// Errorf tells of what went wrong.
+// Errorf reports a failure.
 func (h *host) Errorf(format string, args ...any) {
 	fmt.Fprintf(os.Stderr, "bench: "+format+"\n", args...)
 }
@@ -94,10 +94,10 @@ func (h *host) Errorf(format string, args ...any) {
 // Failed is false: a start that fails ends.
 func (h *host) Failed() bool { return false }
 
-// Log says nothing.
+// Log discards its output.
 func (h *host) Log(...any) {}
 
-// Logf says nothing.
+// Logf discards its output.
 func (h *host) Logf(string, ...any) {}
 
 func (h *host) close() {

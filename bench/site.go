@@ -60,7 +60,7 @@ type site struct {
 type launch struct {
 	command []string
 	environ []string
-	cpu     []process // who works for it
+	cpu     []process // the processes whose CPU time counts
 }
 
 func newSite(dir string, o options) *site {
@@ -276,7 +276,7 @@ func (s *site) stopServers() error {
 	return os.RemoveAll(filepath.Join(s.dir, "dev"))
 }
 
-// close ends everything, and removes what it left.
+// close stops all servers and removes their files.
 func (s *site) close() error {
 	err := s.stopServers()
 	s.broker.close()

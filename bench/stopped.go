@@ -44,7 +44,7 @@ type audience struct {
 	run       uint64
 	listeners []*listener
 	measure   atomic.Bool
-	arrived   [4 * fanoutWindow]atomic.Int32 // by number of a message: who has it
+	arrived   [4 * fanoutWindow]atomic.Int32 // by message number: how many listeners have it
 	done      atomic.Uint64                  // messages that all have
 	changed   chan struct{}                  // buffered
 	all       sync.WaitGroup
@@ -93,7 +93,7 @@ func assemble(ctx context.Context, targets ...target) (*audience, error) {
 	return c, nil
 }
 
-// take is what a listener does with a frame.
+// take handles a listener's frame.
 func (c *audience) take(l *listener, n *notice, counts bool) error {
 	if n.kind != noticeMessage || n.load.run != c.run {
 		return nil
@@ -114,7 +114,7 @@ func (c *audience) take(l *listener, n *notice, counts bool) error {
 	l.sequence.see(n.load.number)
 	if slot := &c.arrived[n.load.number%uint64(len(c.arrived))]; slot.Add(1) == crowdSize-1 {
 		slot.Store(0)
-		c.done.Store(n.load.number) // who has this one has those before it
+		c.done.Store(n.load.number) // a listener with this message has all earlier ones
 		signal(c.changed)
 	}
 	return nil
@@ -122,7 +122,7 @@ func (c *audience) take(l *listener, n *notice, counts bool) error {
 
 // await waits until at most the given number of messages are in flight.
 func (c *audience) await(ctx context.Context, sent, open uint64) error {
-	timeout := time.NewTimer(patience)
+	timeout := time.NewTimer(drainTimeout)
 	defer timeout.Stop()
 	for sent-c.done.Load() > open {
 		select {
@@ -138,7 +138,7 @@ func (c *audience) await(ctx context.Context, sent, open uint64) error {
 				}
 				errs = append(errs, l.err)
 			}
-			return fmt.Errorf("%d broadcasts did not reach all listeners within %s; %d listeners are short: %s; %w", sent-c.done.Load(), patience, short, wrong, errors.Join(errs...))
+			return fmt.Errorf("%d broadcasts did not reach all listeners within %s; %d listeners are short: %s; %w", sent-c.done.Load(), drainTimeout, short, wrong, errors.Join(errs...))
 		case <-ctx.Done():
 			return context.Cause(ctx)
 		}

@@ -8,9 +8,9 @@ import (
 	"time"
 )
 
-// strangersCell measures identities that come for the first time, all at once,
-// to a log full of messages for others, between which lie a few of their own.
-// The baseline is as many streams that the relay opens at once.
+// strangersCell measures first-time clients that connect all at once. The log is full of messages
+// for others, with a few of their own in between. The baseline is the relay opening as many streams
+// at once.
 func strangersCell(o options, l load) cell {
 	const storing = 40_000 // messages per second, at least
 	return cell{
@@ -27,7 +27,7 @@ func strangersCell(o options, l load) cell {
 const (
 	// ownMessages is the backlog of a first-time client.
 	ownMessages = 10
-	// returners have been there before in each round; they come one by one.
+	// returners is the number of known clients in each round. They connect one by one.
 	returners = 5
 	// others are the addresses that the rest goes to: enough that the
 	// partitions get about the same.
@@ -38,20 +38,20 @@ type strangers struct {
 	site *site
 	load load
 	run1 uint64
-	each int // how many come in a round
+	each int // first-time clients per round
 	// faults of the sends, reported by the first round.
 	sends faults
 }
 
 func (st *strangers) close() error { return nil }
 
-// name is that of a first-time client, which connects in one round only.
+// name returns the name of a first-time client, which connects in one round only.
 func (st *strangers) name(i int) string { return fmt.Sprintf("stranger-%d-%d", st.run1, i) }
 
 // returner is the name of an agent that connected before the unrelated messages.
 func (st *strangers) returner(i int) string { return fmt.Sprintf("returner-%d-%d", st.run1, i) }
 
-// known lets the returners of all rounds come and go.
+// known connects and disconnects the returners of all rounds.
 func (st *strangers) known(ctx context.Context, t target, n int) error {
 	for i := range n {
 		k, err := t.taker(ctx, st.returner(i), st.run1, 0, 0, st.load.Unacked)
@@ -60,14 +60,14 @@ func (st *strangers) known(ctx context.Context, t target, n int) error {
 		}
 		k.end = k.open
 		k.leave()
-		if _, err := k.take(patience); err != nil {
+		if _, err := k.take(drainTimeout); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// comeBack lets the returners of a round come, one after the other.
+// comeBack connects the returners of a round, one after the other.
 func (st *strangers) comeBack(ctx context.Context, t target, round int, o *outcome) error {
 	for i := range returners {
 		k, err := t.taker(ctx, st.returner(round*returners+i), st.run1, 0, ownMessages, st.load.Unacked)
@@ -150,7 +150,7 @@ func (st *strangers) run(ctx context.Context, system string, round int) (outcome
 		}
 	}
 	err := st.site.counting(ctx, system, &o, func() (err error) {
-		o, err = st.come(ctx, s.target, round, system != nameRelay)
+		o, err = st.arrive(ctx, s.target, round, system != nameRelay)
 		return err
 	})
 	if err != nil {
@@ -165,14 +165,14 @@ func (st *strangers) run(ctx context.Context, system string, round int) (outcome
 	return o, nil
 }
 
-// come lets the strangers of a round connect. With mail they take theirs;
-// without, the server's answer is all that they wait for.
-func (st *strangers) come(ctx context.Context, t target, round int, mail bool) (outcome, error) {
+// arrive connects the first-time clients of a round. With backlog they read their messages;
+// otherwise they only wait for the server's response.
+func (st *strangers) arrive(ctx context.Context, t target, round int, backlog bool) (outcome, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	takers, errs, wrong := make([]*taker, st.each), make([]error, st.each), make([]faults, st.each)
 	last := uint64(0)
-	if mail {
+	if backlog {
 		last = ownMessages
 	}
 	limit := time.Minute + readLimit(uint64(st.site.options.foreign)/10)
@@ -185,7 +185,7 @@ func (st *strangers) come(ctx context.Context, t target, round int, mail bool) (
 				cancel()
 				return
 			}
-			if !mail {
+			if !backlog {
 				k.first, k.end = k.open, k.open
 				k.leave()
 			}
@@ -204,7 +204,7 @@ func (st *strangers) come(ctx context.Context, t target, round int, mail bool) (
 		if k.first != 0 {
 			o.First = append(o.First, time.Duration(k.first-k.began))
 		}
-		if mail && k.end != 0 {
+		if backlog && k.end != 0 {
 			o.Last = append(o.Last, time.Duration(k.end-k.began))
 		}
 	}
@@ -214,7 +214,7 @@ func (st *strangers) come(ctx context.Context, t target, round int, mail bool) (
 // aimStranger is the target for the slowest first-time client's first message.
 const aimStranger = time.Second
 
-// arrivals are the figures of identities that come for the first time.
+// arrivals returns the figures of first-time clients.
 func (r *report) arrivals() []row {
 	var rows []row
 	for _, p := range []struct {
@@ -236,7 +236,7 @@ func (r *report) arrivals() []row {
 		r.passes(cellStrangers, "  log scans for these agents"))
 }
 
-// foreign is how many messages of others the strangers came to.
+// foreign returns how many messages for others the log held.
 func (r *report) foreign() int {
 	for _, result := range r.Results {
 		if result.Cell.Name == cellStrangers {

@@ -13,17 +13,15 @@ import (
 	"strings"
 )
 
-// benchmark is what a Go benchmark printed: by unit ("ns/op", "allocs/op", or its
-// own).
+// benchmark holds the results of a Go benchmark by unit: "ns/op", "allocs/op", or a custom one.
 type benchmark map[string]float64
 
-// suite is some benchmarks of a package. What they need is in the packages
-// themselves.
+// suite selects benchmarks of a package. Their setup is in that package.
 type suite struct {
 	pkg, pattern, time string
 }
 
-// suites are those whose figures the report has.
+// suites lists the benchmarks in the report.
 var suites = []suite{
 	{"subject", "^BenchmarkMatch$", ""},
 	{"policy", "^BenchmarkParseDecideMatch$", ""},
@@ -101,8 +99,8 @@ func medians(rounds []benchmark) benchmark {
 	return b
 }
 
-// parseBenchmarks reads what `go test -bench` prints. The number of processors at
-// the end of a name is left out.
+// parseBenchmarks parses the output of `go test -bench`. It removes the processor count from each
+// name.
 func parseBenchmarks(out []byte) map[string]benchmark {
 	found := map[string]benchmark{}
 	scanner := bufio.NewScanner(bytes.NewReader(out))

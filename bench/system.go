@@ -12,7 +12,7 @@ import (
 // system is something that messages are sent through: the gateway on one of
 // its logs, or a baseline.
 type system interface {
-	// name is what reports call it.
+	// name returns the system's name in reports.
 	name() string
 	// run puts a load on it. One run at a time.
 	run(ctx context.Context, l load) (outcome, error)
@@ -40,7 +40,7 @@ type outcome struct {
 	// Overslept counts sends of a run at a rate that went more than 5 ms too
 	// late, because the machine was busy.
 	Overslept uint64
-	// CPU is what each process used in Elapsed.
+	// CPU is each process's CPU time during Elapsed.
 	CPU map[string]time.Duration
 	// Allocs is how many allocations the gateway made per message.
 	Allocs float64
@@ -64,7 +64,7 @@ type outcome struct {
 	// RoundTrips are the times of small HTTP calls, and Streamed is the bytes per second of downloads.
 	RoundTrips []time.Duration
 	Streamed   float64
-	// Reports and Broadcasts came in a second.
+	// Reports and Broadcasts are rates per second.
 	Reports, Broadcasts float64
 	// Granted and Ungranted messages were stored in a second, under a grant and not.
 	Granted, Ungranted float64
@@ -91,7 +91,7 @@ type server struct {
 	title string
 	target
 	senders  *target   // where senders connect, if that is another server
-	cpu      []process // who works when it does
+	cpu      []process // the processes whose CPU time counts
 	measured func(begin bool) error
 }
 
@@ -195,7 +195,7 @@ func (s *server) count(l load, pairs []*pair, wait func(time.Duration) error) (o
 		return outcome{}, err
 	}
 	for begin := time.Now(); idle(pairs); {
-		if time.Since(begin) > patience {
+		if time.Since(begin) > drainTimeout {
 			return outcome{}, errors.New("a pair delivered no message")
 		}
 		if err := wait(10 * time.Millisecond); err != nil {

@@ -72,8 +72,7 @@ func TestLatency(t *testing.T) {
 	}
 }
 
-// TestServerGone sees that a run ends with an error, not with figures, when
-// the server goes away in it.
+// A run whose server dies ends with an error, not with figures.
 func TestServerGone(t *testing.T) {
 	t.Parallel()
 	s := newRelay()

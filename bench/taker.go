@@ -36,7 +36,7 @@ const pauseOfTaker = 100 * time.Millisecond
 func (t target) taker(ctx context.Context, name string, run, after, last uint64, unacked int) (*taker, error) {
 	k := &taker{run: run, sequence: sequence{last: after}, last: last, every: uint64(max(unacked/8, 1)), began: now()}
 	p, err := t.dial(ctx, name, unacked)
-	for begin := time.Now(); grpcstatus.Code(err) == codes.Unavailable && time.Since(begin) < patience; {
+	for begin := time.Now(); grpcstatus.Code(err) == codes.Unavailable && time.Since(begin) < drainTimeout; {
 		pause := time.NewTimer(pauseOfTaker)
 		select {
 		case <-pause.C:

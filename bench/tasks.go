@@ -32,7 +32,7 @@ type tasking struct {
 }
 
 func (k *tasking) run(ctx context.Context, system string, _ int) (o outcome, err error) {
-	ctx, cancel := context.WithTimeout(ctx, 2*tasksFor+2*patience)
+	ctx, cancel := context.WithTimeout(ctx, 2*tasksFor+2*drainTimeout)
 	defer cancel()
 	handed := make(chan string, 2*tasksWindow)
 	worker, err := k.connect(ctx, system, func(n client.Notice) {
@@ -87,7 +87,7 @@ func (k *tasking) run(ctx context.Context, system string, _ int) (o outcome, err
 	return o, err
 }
 
-// work is what a worker does with a task that it was handed.
+// work is a worker's handling of an assigned task.
 func work(ctx context.Context, c *client.Client, id string) error {
 	if _, err := c.ClaimTask(ctx, id); err != nil {
 		return err

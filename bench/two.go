@@ -51,7 +51,7 @@ func openTwo(ctx context.Context, s *site, l load, across bool) (*two, error) {
 	return &two{s, l, c, across}, nil
 }
 
-// instance is the setting that tells the gateways of a site apart.
+// instance returns the setting that gives a site's gateway its instance id.
 func instance(name string) string { return "AETHER_INSTANCE_ID=bench-" + name }
 
 func (t *two) close() error {

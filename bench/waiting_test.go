@@ -118,7 +118,7 @@ func TestStrangersWithoutMail(t *testing.T) {
 	t.Parallel()
 	s := startRelay(t)
 	st := &strangers{site: &site{}, load: load{Unacked: 8}, each: 5}
-	o, err := st.come(t.Context(), s.target, 1, false)
+	o, err := st.arrive(t.Context(), s.target, 1, false)
 	if err != nil || len(o.First) != 5 || len(o.Last) != 0 || o.Messages != 0 || o.Faults.any() {
 		t.Errorf("%+v, %v", o, err)
 	}

@@ -95,7 +95,7 @@ func (a *ackLog) settle(id uint64, s settlement, batch int, now time.Time) bool 
 	return true
 }
 
-// due says whether to flush now, and if not, after how long; 0 is never.
+// due reports whether to flush now, and otherwise after how long; 0 means never.
 func (a *ackLog) due(batch int, now time.Time) (bool, time.Duration) {
 	switch {
 	case a.closing:

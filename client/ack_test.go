@@ -10,23 +10,23 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Whatever is settled in whatever order: the gateway learns of each delivery
-// exactly what became of it, and never of an open one that it is done.
+// For any order of acks and nacks, the gateway learns the exact verdict of each delivery, and never
+// takes an open one for done.
 func TestAckLogAgainstAModel(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		var a ackLog
 		var id uint64
-		truth := make(map[uint64]verdict) // what was settled
-		told := make(map[uint64]verdict)  // what the gateway was told
+		truth := make(map[uint64]verdict)    // the handlers' verdicts
+		reported := make(map[uint64]verdict) // the verdicts that the gateway received
 		var pending []uint64
 		now := time.Now()
 		learn := func(id uint64, v verdict) {
 			if truth[id] == open {
 				t.Fatalf("the gateway was told that the open delivery %d is done", id)
 			}
-			if told[id] == open {
-				told[id] = v
+			if reported[id] == open {
+				reported[id] = v
 			}
 		}
 		flush := func() {
@@ -57,8 +57,8 @@ func TestAckLogAgainstAModel(t *testing.T) {
 				}
 			}
 			for id, v := range truth {
-				if told[id] != v {
-					t.Fatalf("delivery %d is %d, the gateway thinks %d", id, v, told[id])
+				if reported[id] != v {
+					t.Fatalf("delivery %d is %d, the gateway thinks %d", id, v, reported[id])
 				}
 			}
 			if due, wait := a.due(64, now); due || wait != 0 {
@@ -67,7 +67,7 @@ func TestAckLogAgainstAModel(t *testing.T) {
 		}
 		t.Repeat(map[string]func(*rapid.T){
 			"receive": func(t *rapid.T) {
-				id += rapid.Uint64Range(1, 3).Draw(t, "step") // ids may be left out
+				id += rapid.Uint64Range(1, 3).Draw(t, "step") // ids may have gaps
 				if !a.received(id, false) {
 					t.Fatalf("%d refused", id)
 				}
@@ -102,8 +102,8 @@ func TestAckLogAgainstAModel(t *testing.T) {
 	})
 }
 
-// A window's worth of open deliveries at a time: the log does not grow with what
-// has passed through it.
+// With one window of open deliveries at a time, the log does not grow with the number of
+// deliveries.
 func TestAckLogIsBounded(t *testing.T) {
 	t.Parallel()
 	var a ackLog
@@ -156,7 +156,7 @@ func TestWindow(t *testing.T) {
 	}
 }
 
-// Where one part ends and the next begins counts, too.
+// The boundaries between the parts of a key matter too.
 func TestKeys(t *testing.T) {
 	t.Parallel()
 	seen := make(map[messageKey]string)
@@ -175,8 +175,8 @@ func TestKeys(t *testing.T) {
 	}
 }
 
-// Repeats are recognised across a second's traffic, not only across the last few.
-func TestManyRepeats(t *testing.T) {
+// Duplicates are recognised across a second of traffic, not only among the last few messages.
+func TestManyDuplicates(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o := g.options()
 		o.MaxUnacked = 1 << 20

@@ -13,7 +13,7 @@ import (
 	"google.golang.org/grpc/status"
 )
 
-// dialed are the addresses that a client has dialled.
+// dialed records the addresses that a client has dialled.
 type dialed struct {
 	mu   sync.Mutex
 	list []string
@@ -38,8 +38,7 @@ func (d *dialed) hosts() string {
 	return strings.Join(list, " ")
 }
 
-// A client of several gateways goes on at the next one with the session that it
-// had.
+// A client with several gateways resumes its session at the next one.
 func TestNextGateway(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		var d dialed
@@ -69,8 +68,8 @@ func TestNextGateway(t *testing.T) {
 	})
 }
 
-// One that was superseded does not fight for its identity, at whatever gateway.
-func TestSupersededDoesNotComeBack(t *testing.T) {
+// A superseded client does not reconnect, at any gateway.
+func TestSupersededClientDoesNotReconnect(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o := g.options()
 		o.Others = []string{o.Addr}

@@ -9,7 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// welcomeBatches accepts the next stream as a gateway that takes batches does.
+// welcomeBatches accepts the next stream as a gateway that supports batches.
 func (g *gateway) welcomeBatches() *peer {
 	g.t.Helper()
 	p := g.accept()
@@ -22,9 +22,8 @@ func (g *gateway) welcomeBatches() *peer {
 	return p
 }
 
-// What waits goes out together, in order and within the bounds; a large one goes
-// alone.
-func TestBatchesGoOut(t *testing.T) {
+// Queued sends are batched, in order and within the bounds. A large one is sent alone.
+func TestOutgoingBatches(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		const sends = 300
 		o := g.options()
@@ -84,8 +83,8 @@ func TestBatchesGoOut(t *testing.T) {
 	})
 }
 
-// A batch that comes is taken apart, in order.
-func TestBatchesCome(t *testing.T) {
+// An incoming batch is unpacked in order.
+func TestIncomingBatches(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcomeBatches)
 		pending, err := c.SendAsync(t.Context(), "ag::demo::x::1", nil)
@@ -119,7 +118,7 @@ func TestBatchesCome(t *testing.T) {
 	})
 }
 
-// A gateway that takes no batches gets none.
+// A gateway without batch support gets no batch.
 func TestNoBatches(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcome)

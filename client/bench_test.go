@@ -99,8 +99,7 @@ func BenchmarkSend(b *testing.B) {
 	<-done
 }
 
-// BenchmarkReceive is the cost of a message that comes, is handled and is
-// acknowledged, with a Post for each.
+// BenchmarkReceive measures receiving, handling and acknowledging a message, with a Post for each.
 func BenchmarkReceive(b *testing.B) {
 	c := mirrored(b, &mirror{deliver: true}, Options{MaxUnacked: 1 << 16})
 	payload := make([]byte, 256)

@@ -9,10 +9,9 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// calls are requests other than sends that wait for their typed answer, found by
-// its request id. One whose session ends before its answer fails with an unknown
-// outcome; [Client.persist] decides whether to retry it. Safe for concurrent use.
-// Bounded by those who wait, one for each caller.
+// calls tracks the requests other than sends that wait for a typed response, by request id. If the
+// session ends first, a request fails with an unknown outcome, and [Client.persist] decides whether
+// to retry it. It is safe for concurrent use, and holds one entry for each waiting caller.
 type calls struct {
 	mu      sync.Mutex
 	waiting map[string]*waitingCall
@@ -89,7 +88,7 @@ func (cs *calls) refused(id string, e *Error) bool {
 	return true
 }
 
-// detach fails what a session has not answered.
+// detach fails the open requests of a session.
 func (cs *calls) detach(l *link) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
@@ -120,9 +119,8 @@ func (c *Client) call(ctx context.Context, make func(id string) *aetherv1.Upstre
 	return answer, nil
 }
 
-// call makes a request, whose frame make fills with the id, and waits for its
-// answer. An answer for which failed is true is followed by the error that says
-// why.
+// call sends the request that make builds for an id, and waits for its response. A response for
+// which failed is true is followed by an error frame with the reason.
 func (l *link) call(ctx context.Context, send func(context.Context, *aetherv1.UpstreamMessage) error, make func(id string) *aetherv1.UpstreamMessage, failed func(*aetherv1.DownstreamMessage) bool) (*aetherv1.DownstreamMessage, *Error) {
 	c := l.c
 	id := "c" + strconv.FormatUint(c.requestSeq.Add(1), 36)
@@ -150,7 +148,7 @@ func (l *link) call(ctx context.Context, send func(context.Context, *aetherv1.Up
 		case <-explained:
 			return nil, &Error{Code: CodeInternal, Message: "the gateway reported a failure without a reason"}
 		case <-l.ctx.Done():
-			// The answer may be among what was read last.
+			// The response may have been among the session's last frames.
 			select {
 			case frame := <-w.answer:
 				if failed == nil || !failed(frame) {

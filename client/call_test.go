@@ -14,9 +14,8 @@ func kvAnswer(r *aetherv1.KVResponse) *aetherv1.DownstreamMessage {
 	return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: r}}
 }
 
-// Answers find their callers by the request id; a failure has the code of the
-// error behind it; a session that ends leaves the outcome of a write open, and
-// the next session retries a read.
+// Responses reach their callers by request id, and a failure has the code of the error frame after
+// it. When a session ends, the outcome of a write is unknown, and the next session retries a read.
 func TestCallsFindTheirAnswers(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcome)
@@ -51,7 +50,7 @@ func TestCallsFindTheirAnswers(t *testing.T) {
 		p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Error{Error: &aetherv1.ErrorResponse{
 			Code: "KV_ERROR", Message: "full", RequestId: op3.GetRequestId(), Details: map[string]string{"code": "ERR_QUOTA_EXCEEDED"},
 		}}})
-		p.send(kvAnswer(&aetherv1.KVResponse{RequestId: op4.GetRequestId()})) // and nobody says why
+		p.send(kvAnswer(&aetherv1.KVResponse{RequestId: op4.GetRequestId()})) // no error frame follows
 		p.send(kvAnswer(&aetherv1.KVResponse{Success: true, RequestId: "of nobody"}))
 		if r := expect(t, first); string(r.value) != "one" || r.err != nil {
 			t.Errorf("the first: %q, %v", r.value, r.err)

@@ -49,7 +49,7 @@ func TestCloseWaitsForWork(t *testing.T) {
 			t.Errorf("%+v", got)
 		}
 		expect(t, p.eof)
-		noneOf(t, closed) // until the gateway has said its last
+		noneOf(t, closed) // until the gateway ends the stream
 		p.finish(nil)
 		for range 2 {
 			if err := expect(t, closed); err != nil {
@@ -63,7 +63,7 @@ func TestCloseWaitsForWork(t *testing.T) {
 	})
 }
 
-// The acknowledgement of the last message must not be left behind by its delay.
+// Close sends the ack of the last message, although acks are delayed.
 func TestCloseWritesTheLastAcks(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcome)

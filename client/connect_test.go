@@ -157,7 +157,7 @@ func TestFirstConnectRetriesWhatMayPass(t *testing.T) {
 	})
 }
 
-// Nothing that listens is not a gateway that says no.
+// A closed port is reported differently from a gateway that rejects the client.
 func TestNothingListens(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		g.refuse(true)
@@ -221,7 +221,7 @@ func TestFirstConnectTimesOut(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 		defer cancel()
 		began := time.Now()
-		_, err := Connect(ctx, g.options()) // nobody answers
+		_, err := Connect(ctx, g.options()) // the gateway never responds
 		if CodeOf(err) != CodeConnection || !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("error: %v", err)
 		}
@@ -306,7 +306,7 @@ func TestTokenSource(t *testing.T) {
 	})
 	t.Run("goes on until the gateway takes one", func(t *testing.T) {
 		bubble(t, func(t *testing.T, g *gateway) {
-			// The same one again, one that is refused, none, and a good one.
+			// The source returns the same token, a rejected one, none, and a valid one.
 			o, tokens, asked := g.options(), []string{"first", "first", "second", "", "third", "third"}, 0
 			o.Token = ""
 			o.TokenSource = func(context.Context) (string, error) {
@@ -322,7 +322,7 @@ func TestTokenSource(t *testing.T) {
 				CredentialExpiring: &aetherv1.CredentialExpiring{ExpiresAtMs: soon.UnixMilli()},
 			}}
 			p.send(expiring)
-			p.send(expiring) // while one is under way
+			p.send(expiring) // while a renewal is in flight
 			shown := func() string { return p.next().GetReauthenticate().GetCredentials()["authorization"] }
 			if got := shown(); got != "Bearer second" {
 				t.Fatalf("renewed with %q", got)

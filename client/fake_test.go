@@ -19,9 +19,8 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// patience is how long a test waits for what must come. Tests run in a bubble
-// with a clock of its own, so it costs nothing.
-const patience = 10 * time.Second
+// waitLimit bounds the wait for an expected event. Tests run in virtual time, so it costs nothing.
+const waitLimit = 10 * time.Second
 
 // bubble runs a test with a fake gateway under a fake clock; every goroutine
 // must have ended at its end.
@@ -35,7 +34,7 @@ func bubble(t *testing.T, test func(t *testing.T, g *gateway)) {
 	})
 }
 
-// gateway is a scripted peer: the test plays its part, frame by frame.
+// gateway is a scripted peer, which the test drives frame by frame.
 type gateway struct {
 	aetherv1.UnimplementedAetherGatewayServer
 	t       *testing.T
@@ -82,7 +81,7 @@ func (g *gateway) dial(ctx context.Context, _ string) (net.Conn, error) {
 	return conn, err
 }
 
-// cut breaks all connections, as a pulled cable that is noticed would.
+// cut closes all connections.
 func (g *gateway) cut() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -138,7 +137,7 @@ func (g *gateway) accept() *peer {
 	}
 }
 
-// welcome accepts the next stream as a gateway with the extension does.
+// welcome accepts the next stream as a gateway with the extension.
 func (g *gateway) welcome() *peer {
 	g.t.Helper()
 	p := g.accept()
@@ -149,7 +148,7 @@ func (g *gateway) welcome() *peer {
 	return p
 }
 
-// greet accepts it as one without does.
+// greet accepts the next stream as a gateway without the extension.
 func (g *gateway) greet() *peer {
 	g.t.Helper()
 	p := g.accept()
@@ -157,7 +156,7 @@ func (g *gateway) greet() *peer {
 	return p
 }
 
-// options are those of an agent that talks to g.
+// options returns the options of an agent that connects to g.
 func (g *gateway) options() Options {
 	return Options{
 		Addr: "passthrough:///localhost:1", Token: "secret-token", Identity: Agent("demo", "echo", "1"),
@@ -185,7 +184,7 @@ func (g *gateway) connect(o Options, script func() *peer) (*Client, *peer) {
 	return r.c, p
 }
 
-// close ends a client in order, the gateway playing along.
+// close closes a client cleanly, and plays the gateway's part.
 func (g *gateway) close(c *Client, p *peer) {
 	g.t.Helper()
 	go func() {
@@ -224,19 +223,19 @@ func (p *peer) send(f *aetherv1.DownstreamMessage) {
 	}
 }
 
-// next is the client's next frame.
+// next returns the client's next frame.
 func (p *peer) next() *aetherv1.UpstreamMessage {
 	p.t.Helper()
 	select {
 	case f := <-p.in:
 		return f
-	case <-time.After(patience):
+	case <-time.After(waitLimit):
 		p.t.Fatal("the client sent no frame")
 		return nil
 	}
 }
 
-// quiet checks that the client has nothing to say now.
+// quiet checks that the client has sent no further frame.
 func (p *peer) quiet() {
 	p.t.Helper()
 	pass(time.Second)
@@ -286,7 +285,7 @@ func (p *peer) signal(s *aetherv1.Signal) {
 	p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Signal{Signal: s}})
 }
 
-// deliver sends a message that is to be acknowledged; id 0 makes it a shared one.
+// deliver sends a message that needs an ack. With id 0 it is a broadcast.
 func (p *peer) deliver(id uint64, messageID, payload string) {
 	p.t.Helper()
 	p.deliverFrom("ag::demo::other::1", id, messageID, payload)
@@ -304,7 +303,7 @@ func (p *peer) deliverFrom(source string, id uint64, messageID, payload string) 
 	}}})
 }
 
-// pass lets time pass on the bubble's clock, which goes on when all is idle.
+// pass advances the virtual clock.
 func pass(d time.Duration) { <-time.After(d) }
 
 // expect waits for a value from a channel of the test.
@@ -313,13 +312,13 @@ func expect[T any](t *testing.T, ch <-chan T) T {
 	select {
 	case v := <-ch:
 		return v
-	case <-time.After(patience):
+	case <-time.After(waitLimit):
 		t.Fatal("nothing came")
 		panic("unreachable")
 	}
 }
 
-// noneOf checks that nothing comes.
+// noneOf checks that a channel has no value.
 func noneOf[T any](t *testing.T, ch <-chan T) {
 	t.Helper()
 	synctest.Wait()

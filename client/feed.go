@@ -12,7 +12,7 @@ import (
 const (
 	// feedBytes is how much a subscription may send before the program has read it.
 	feedBytes = 1 << 20
-	// feedPrefix tells the SDK's subscriptions from those made with [Client.SendFrame].
+	// feedPrefix distinguishes the SDK's subscriptions from those made with [Client.SendFrame].
 	feedPrefix = "sdk-"
 )
 

@@ -7,8 +7,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// A gateway without the extension would deliver what is not wanted: with filters
-// nobody connects to it. A break while filters are changed leaves the old ones.
+// A client with filters rejects a gateway without the extension, which would ignore them. If the
+// connection breaks during a change of filters, the old ones stay.
 func TestFiltersAndGateways(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o := g.options()

@@ -9,8 +9,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// FuzzDispatch: whatever frames a gateway sends, the client neither panics nor
-// keeps more than its bounds. The input is a frame of frames.
+// FuzzDispatch checks that no frames from a gateway make the client panic or exceed its bounds. The
+// input is a frame of frames.
 func FuzzDispatch(f *testing.F) {
 	seed := func(frames ...*aetherv1.DownstreamMessage) {
 		b, err := proto.Marshal(&aetherv1.DownstreamMessage{Batch: frames})

@@ -203,8 +203,8 @@ func (s *callServer) outcomeOf(err error) *aetherv1.TaskOperation {
 	return op
 }
 
-// insteadOf fails the attempt with an error of the SDK. What the handler chose for the next
-// attempt still holds.
+// insteadOf fails the attempt with an error of the SDK. It keeps the handler's options for the next
+// attempt.
 func insteadOf(op *aetherv1.TaskOperation, err error) *aetherv1.TaskOperation {
 	return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: err.Error(), Final: op.GetFinal(), RetryAfterMs: op.GetRetryAfterMs()}
 }

@@ -7,9 +7,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// A send that was refused by rate may be sent again after the time that the
-// gateway has told; one that found no room may not.
-func TestLimitsAreToldApart(t *testing.T) {
+// A throttled send is retryable after the gateway's delay. A send over the quota is not.
+func TestRateAndQuotaErrorsDiffer(t *testing.T) {
 	t.Parallel()
 	for code, again := range map[Code]bool{CodeRateLimited: true, CodeWorkspaceLimited: true, CodeQuotaExceeded: false} {
 		r := &aetherv1.ErrorResponse{Code: string(code), Retryable: again, Details: map[string]string{"scope": "identity"}}

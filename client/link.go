@@ -41,7 +41,7 @@ type link struct {
 	raw        chan *rawFrame
 	posted     chan []byte   // encoded requests about calls; a full channel blocks their senders
 	heartbeats chan struct{} // capacity 1: the gateway has sent a heartbeat
-	heard      atomic.Int64  // when the last frame came, as a duration since began
+	heard      atomic.Int64  // when the last frame arrived, as a duration since began
 	tasks      sync.WaitGroup
 
 	http    *httpcall.Endpoint
@@ -91,7 +91,7 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 	l.stream, err = aetherv1.NewAetherGatewayClient(l.conn).Connect(l.ctx)
 	if err != nil {
 		e := l.failure(err)
-		if e.Code == CodeUnavailable { // no gateway can have said so yet
+		if e.Code == CodeUnavailable { // not from a gateway, because none was reached yet
 			e.Code = CodeConnection
 		}
 		return l.unlessForeign(e)
@@ -149,7 +149,7 @@ func (l *link) failure(err error) *Error {
 	return fromStatus(err)
 }
 
-// run serves the session to its end and says why it ended; nil after leave.
+// run serves the session and returns why it ended, or nil after leave.
 func (l *link) run(leave <-chan struct{}) error {
 	l.c.sends.attach(l)
 	l.c.recv.attach(l)

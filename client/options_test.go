@@ -67,7 +67,7 @@ func TestAddr(t *testing.T) {
 	}
 }
 
-// Every failure is an *Error, and the context's end is in its chain.
+// Every failure is an *Error that wraps the context's error.
 func TestContextEnds(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcome)

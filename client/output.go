@@ -17,11 +17,11 @@ const (
 	maxBuffered = 1 << 20
 	// maxAppended is the gateway's limit of events in one request.
 	maxAppended = 256
-	// eventCost is what an event counts against maxBuffered beside its data.
+	// eventCost is the overhead that each event counts against maxBuffered.
 	eventCost = 64
 )
 
-// output buffers what a handler writes, and appends it with one request in flight.
+// output buffers a handler's writes, and appends them with one request in flight.
 type output struct {
 	c    *Client
 	task string
@@ -35,7 +35,7 @@ type output struct {
 	room     sync.Cond
 	events   []*aetherv1.StoredEvent
 	buffered int
-	partial  map[string][]byte // by output: the start of a character whose rest is to come
+	partial  map[string][]byte // by output: the first bytes of an incomplete character
 	check    bool              // the next request is sent even if it is empty
 	err      error             // of every further write
 	dropped  bool              // a write has returned err

@@ -71,9 +71,9 @@ type outgoing struct {
 	watch      *contextWatch // nil if no context can end it
 }
 
-// sendQueue holds the sends without an outcome, in the order of the calls. The
-// writer takes them one by one; what is written stays until it is answered, and
-// a new session begins again at the oldest. Safe for concurrent use.
+// sendQueue holds the sends without an outcome, in the order of the calls. The writer takes them
+// one by one. A written send stays until it is answered, and a new session starts again at the
+// oldest. Safe for concurrent use.
 //
 // It is bounded by messages and bytes: callers wait for room, in arrival order.
 type sendQueue struct {

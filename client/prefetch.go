@@ -35,7 +35,7 @@ type prefetcher struct {
 	shrunkAt time.Time   // when an unstarted job reset depth; zero if none is overdue
 	polledAt time.Time   // when Receive last timed out; zero once it has returned a job
 	timed    bool        // the writer will wake up to check the unstarted jobs
-	sent     prefetch    // what the gateway was last sent
+	sent     prefetch    // the last value sent to the gateway
 }
 
 // prefetch is a comparable aetherv1.Prefetch.

@@ -14,7 +14,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// welcomeJobs accepts the next stream as a gateway with extensionJobs does.
+// welcomeJobs accepts the next stream as a gateway with extensionJobs.
 func (g *gateway) welcomeJobs() *peer {
 	g.t.Helper()
 	p := g.accept()
@@ -25,7 +25,7 @@ func (g *gateway) welcomeJobs() *peer {
 	return p
 }
 
-// assign delivers a pool job that has failed so often.
+// assign delivers a pool job with a number of failed attempts.
 func (p *peer) assign(id uint64, messageID string, failed uint32) {
 	p.t.Helper()
 	p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Msg{Msg: &aetherv1.IncomingMessage{

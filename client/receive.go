@@ -31,7 +31,7 @@ type receiver struct {
 	shared  int    // shared messages in queue and turns
 	lost    uint64 // of those, dropped since one was taken
 	busy    map[string]struct{}
-	own     window // messages that come again
+	own     window // detects redeliveries
 	others  window
 	link    *link // nil between sessions
 	acks    ackLog

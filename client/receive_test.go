@@ -112,7 +112,7 @@ func TestFailedHandlers(t *testing.T) {
 				}
 			}
 		}
-		p.deliver(5, "m", "fine") // the client lives on
+		p.deliver(5, "m", "fine") // the client has survived
 		if a := p.nextAck(); a.GetUpTo() != 5 {
 			t.Errorf("ack: %v", a)
 		}
@@ -164,7 +164,7 @@ func TestRepeatsAreAcknowledgedUnhandled(t *testing.T) {
 
 		p.deliver(1, "a", "")
 		expect(t, got)
-		p.deliver(2, "a", "") // while the first is in the handler's hands
+		p.deliver(2, "a", "") // while the handler has the first
 		noneOf(t, got)
 		fail <- nil
 		if a := p.nextAck(); a.GetUpTo() != 2 {
@@ -176,7 +176,7 @@ func TestRepeatsAreAcknowledgedUnhandled(t *testing.T) {
 		}
 		noneOf(t, got)
 
-		p.deliver(4, "b", "") // what failed is not seen
+		p.deliver(4, "b", "") // a failed message is not a duplicate
 		expect(t, got)
 		fail <- errors.New("no")
 		p.nextAck()
@@ -184,7 +184,7 @@ func TestRepeatsAreAcknowledgedUnhandled(t *testing.T) {
 		expect(t, got)
 		fail <- Drop(errors.New("no"))
 		p.nextAck()
-		p.deliver(6, "b", "") // what was dropped is
+		p.deliver(6, "b", "") // a dropped one is
 		if n := p.nextAck().GetNack(); len(n) != 1 || n[0].GetDeliveryId() != 6 || n[0].GetRequeue() {
 			t.Errorf("nack: %v", n)
 		}
@@ -200,7 +200,7 @@ func TestRepeatsAreAcknowledgedUnhandled(t *testing.T) {
 		p.deliverFrom("ag::demo::other::1", 0, "a", "")
 		noneOf(t, got)
 		p.nextAck()
-		p.deliver(8, "", "") // without an id nothing is a repeat
+		p.deliver(8, "", "") // a message without an id is never a duplicate
 		p.deliver(9, "", "")
 		for range 2 {
 			expect(t, got)
@@ -213,7 +213,7 @@ func TestRepeatsAreAcknowledgedUnhandled(t *testing.T) {
 	})
 }
 
-// A handler that is busy stops no receipts, and a stuck one no other senders'.
+// A busy handler delays no receipts, and a stuck one does not block other senders' messages.
 func TestReceiveLoopNeverWaitsForHandlers(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o := g.options()
@@ -396,7 +396,7 @@ func TestNoticesOfTheGateway(t *testing.T) {
 			t.Errorf("notice: %v", n)
 		}
 		p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Heartbeat{Heartbeat: &aetherv1.Heartbeat{}}})
-		p.quiet() // an answer would be answered
+		p.quiet() // a response would cause an endless exchange
 		noneOf(t, notices)
 		g.close(c, p)
 	})
@@ -409,7 +409,7 @@ func TestSlowOnNoticeDropsTheOldest(t *testing.T) {
 		got := make(chan Notice, 2*maxNotices)
 		o.OnNotice = func(n Notice) { <-release; got <- n }
 		c, p := g.connect(o, g.welcome)
-		synctest.Wait() // Connected is in its hands
+		synctest.Wait() // the handler is blocked in Connected
 		for range maxNotices + 5 {
 			p.refusal("", "ERR_INVALID_ARGUMENT", false)
 		}

@@ -58,7 +58,7 @@ func TestUnansweredSendsAreRepeatedInOrder(t *testing.T) {
 	})
 }
 
-// What is received over a break: nothing is handled twice, nothing is left out.
+// Across a reconnect, no message is handled twice or lost.
 func TestDeliveriesOverABreak(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o := g.options()
@@ -66,7 +66,7 @@ func TestDeliveriesOverABreak(t *testing.T) {
 		release := make(chan error)
 		o.Handler = func(_ context.Context, m *Message) error { got <- m; return <-release }
 		c, p := g.connect(o, g.welcome)
-		for i := range 4 { // 0 will be done, 1 in the handler's hands, 2 and 3 waiting
+		for i := range 4 { // 0 will be done, 1 in the handler, 2 and 3 queued
 			p.deliver(uint64(i+1), fmt.Sprint("m", i), fmt.Sprint(i))
 		}
 		expect(t, got)
@@ -101,7 +101,7 @@ func TestDeliveriesOverABreak(t *testing.T) {
 	})
 }
 
-// Delivery ids belong to a session: what an old one was may be another message now.
+// Delivery ids belong to a session, so an old id may now mean another message.
 func TestDeliveryIDsRestartWithEachSession(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcome)
@@ -132,8 +132,8 @@ func TestDeliveryIDsRestartWithEachSession(t *testing.T) {
 	})
 }
 
-// A gateway that accepts and drops is not hammered.
-func TestShortSessionsDoNotResetThePauses(t *testing.T) {
+// The backoff keeps growing if a gateway accepts sessions and drops them at once.
+func TestShortSessionsDoNotResetTheBackoff(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		c, p := g.connect(g.options(), g.welcome)
 		sessions := 0
@@ -141,7 +141,7 @@ func TestShortSessionsDoNotResetThePauses(t *testing.T) {
 			p.finish(status.Error(codes.Unavailable, "no"))
 			p = g.welcome()
 		}
-		if sessions > 250 { // 120 on average; some 6000 if each began anew
+		if sessions > 250 { // 120 on average; about 6000 if each session reset the backoff
 			t.Errorf("%d sessions in ten minutes", sessions)
 		}
 		g.close(c, p)
@@ -246,9 +246,9 @@ func TestKeepsTryingWhileTheGatewayIsAway(t *testing.T) {
 	})
 }
 
-// A repeat is only safe while the gateway remembers the id, and only with a
-// gateway that knows ids; a send that breaks every session must not do so for ever.
-func TestRepeatsThatAreNotSafe(t *testing.T) {
+// A retry is safe only while the gateway remembers the id, and only if it deduplicates. A send that
+// breaks every session must not be retried forever.
+func TestUnsafeRetries(t *testing.T) {
 	unknown := func(t *testing.T, s *Pending, safe bool) {
 		t.Helper()
 		if got := outcomeOf(t, s); CodeOf(got.err) != CodeUnknownOutcome || NotStored(got.err) || SafeToRetry(got.err) != safe {

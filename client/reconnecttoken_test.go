@@ -84,7 +84,7 @@ func TestOwnIdentityIsHeldForAWhile(t *testing.T) {
 	})
 }
 
-// Whether a gateway said so, or the connection broke.
+// The code shows whether a gateway ended the session or the connection broke.
 func TestCodesOfABreak(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o := g.options()
@@ -106,7 +106,7 @@ func TestCodesOfABreak(t *testing.T) {
 	})
 }
 
-// The end of a token is no trouble for a client that has a source of them.
+// A client with a token source replaces an expired token at once.
 func TestExpiredTokenIsReplacedAtOnce(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o, n := g.options(), 0
@@ -132,7 +132,7 @@ func TestExpiredTokenIsReplacedAtOnce(t *testing.T) {
 				t.Errorf("notice: %v", n)
 			}
 		}
-		// A gateway that ends each session so is not hammered.
+		// The client backs off if a gateway ends every session that way.
 		p.finish(status.Error(codes.Unauthenticated, "expired"))
 		if n, ok := expect(t, notices).(Disconnected); !ok || n.Final || !IsUnauthenticated(n.Err) {
 			t.Errorf("notice: %v", n)

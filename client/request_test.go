@@ -85,7 +85,7 @@ func TestRequestEnds(t *testing.T) {
 		if err := expect(t, errs); CodeOf(err) != CodeNoReply || !errors.Is(err, context.DeadlineExceeded) {
 			t.Errorf("unanswered: %v", err)
 		}
-		p.reply(s, 1, "late", "") // is not taken for a message of its own
+		p.reply(s, 1, "late", "") // a late reply does not reach the handler
 		if n, ok := expect(t, notices).(LateReply); !ok || n.Message.ID != "late" {
 			t.Errorf("notice: %v", n)
 		}
@@ -117,7 +117,7 @@ func TestRequestToOneself(t *testing.T) {
 			}
 			done <- string(m.Payload)
 		}()
-		for i := range 2 { // the gateway hands each send back
+		for i := range 2 { // the gateway delivers each send back
 			s := p.nextSend()
 			p.receipt(s)
 			p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Msg{Msg: &aetherv1.IncomingMessage{

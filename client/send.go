@@ -17,7 +17,7 @@ const (
 	// maxFrame is the largest frame that a gateway takes; a larger one would end
 	// the stream, again after each reconnect.
 	maxFrame = 4 << 20
-	// frameRoom is kept for what stands beside the payload.
+	// frameRoom is the space in a frame that is reserved for fields other than the payload.
 	frameRoom = 64 << 10
 
 	maxMessageID       = 64

@@ -11,7 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// outcome is what a Send in the background returned.
+// outcome is the result of a Send in the background.
 type outcome struct {
 	receipt Receipt
 	err     error
@@ -28,7 +28,7 @@ func sendAsync(t *testing.T, c *Client, to, payload string, opts ...SendOption) 
 
 func outcomeOf(t *testing.T, p *Pending) outcome {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitLimit)
 	defer cancel()
 	r, err := p.Wait(ctx)
 	return outcome{r, err}
@@ -45,7 +45,7 @@ func TestSendWaitsForTheReceipt(t *testing.T) {
 			done <- outcome{r, err}
 		}()
 		s := p.nextSend()
-		payload[0] = 'X' // the caller's again
+		payload[0] = 'X' // the caller owns the buffer again
 		if s.GetTargetTopic() != "ag::demo::x::1" || string(s.GetPayload()) != "hi" || s.GetSubject() != "a.b" ||
 			s.GetMessageType() != aetherv1.MessageType_MESSAGE_TYPE_CHAT || s.GetMetadata()["k"] != "v" ||
 			s.GetTtlMs() != 2 || s.GetAppWorkspace() != "demo" || s.GetRequestId() == "" || len(s.GetMessageId()) != 36 {
@@ -137,7 +137,7 @@ func TestRefusalsAreMatched(t *testing.T) {
 				}
 			}
 		}
-		// One that nobody waits for is told.
+		// The error of a Post is reported as a notice.
 		id, err := c.Post(t.Context(), "sv::x::1", []byte("x"))
 		if err != nil {
 			t.Fatal(err)
@@ -157,7 +157,7 @@ func TestRefusalsAreMatched(t *testing.T) {
 				t.Errorf("the notice does not name %q: %v", want, n)
 			}
 		}
-		p.refusal("", "ERR_INTERNAL", false) // of something that nothing names
+		p.refusal("", "ERR_INTERNAL", false) // an error without a request id
 		if n, ok := expect(t, notices).(Refused); !ok || n.Err.MessageID != "" || strings.Contains(fmt.Sprint(n), "message id") {
 			t.Errorf("notice: %v", n)
 		}
@@ -306,8 +306,7 @@ func TestPendingIsBounded(t *testing.T) {
 	}
 }
 
-// Whoever waits for more room than there is must not hold up others when it
-// gives up.
+// A cancelled send that waited for room must not block the sends behind it.
 func TestLeavingTheQueueForRoom(t *testing.T) {
 	bubble(t, func(t *testing.T, g *gateway) {
 		o := g.options()

@@ -41,7 +41,7 @@ type Session struct {
 func newSession(id Identity, ack *aetherv1.ConnectionAck) Session {
 	s := Session{
 		ID: ack.GetSessionId(), Address: id.address(ack.GetAssignedId()), Resumed: ack.GetResumed(), PublicURL: ack.GetPublicUrl(),
-		// Field 100 is what tells a gateway with the extension from one without.
+		// Only a gateway with the extension sets field 100.
 		Extended:      ack.GetMaxPayloadBytes() > 0,
 		Batches:       ack.GetBatch() && ack.GetMaxPayloadBytes() > 0,
 		MaxPayload:    int(min(ack.GetMaxPayloadBytes(), maxFrame-frameRoom)),

@@ -50,7 +50,7 @@ type switches struct {
 	turn chan struct{} // capacity 1
 
 	mu     sync.Mutex
-	to     string // what is asked for; "": nothing is
+	to     string // the requested workspace; "" if no switch is pending
 	answer chan error
 }
 

@@ -16,8 +16,8 @@ const (
 	maxEnded = 1024
 )
 
-// taskTracker is what a client remembers of tasks across its sessions. It is
-// safe for concurrent use. Its lock is a leaf.
+// taskTracker holds the task state that a client keeps across its sessions. It is safe for
+// concurrent use. Its lock is a leaf.
 type taskTracker struct {
 	stale chan struct{} // capacity 1: a task was added after the session began
 

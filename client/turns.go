@@ -1,11 +1,12 @@
 package client
 
-// turns is fair queuing of senders in front of the handler. The gateway's fair queuing alone is not
-// enough: the receive loop keeps reading while the handler is busy, so a flood accumulates here.
+// turns implements fair queuing of senders in front of the handler. The gateway's fair queuing
+// alone is not enough: the receive loop keeps reading while the handler is busy, so a flood
+// accumulates here.
 //
-// Each flow has one message in the receiver's queue; its others are held back, and
-// the next joins the end of the queue when that one leaves it. What is held counts
-// towards SharedBuffer. The zero value is ready; receiver.mu guards it.
+// Each flow has one message in the receiver's queue, and its others are held back. The next one
+// joins the end of the queue when that one leaves it. Held messages count towards SharedBuffer. The
+// zero value is ready; receiver.mu guards it.
 type turns struct {
 	lines map[flow]*line
 	held  int
@@ -14,7 +15,7 @@ type turns struct {
 // flow is a sender at an address: turns at one must not reorder another.
 type flow struct{ source, topic string }
 
-// line is what a sender has behind first, which is in the queue.
+// line holds a sender's messages behind first, which is in the receiver's queue.
 type line struct {
 	first *Message
 	rest  messageList

@@ -1,4 +1,4 @@
-// Command echo is the shortest agent: it answers with what it gets.
+// Command echo is the shortest agent: it replies with the payload that it receives.
 //
 //	AETHER_TOKEN=$(bin/gateway token create --kind agent --workspace demo --impl echo --spec 1) go run ./examples/echo
 //	bin/gateway send --as us::alice::cli --to ag::demo::echo::1 --text 'Are you there?' --wait

@@ -34,7 +34,7 @@ func main() {
 	log.Printf("connected as %s", c.Address())
 	select {
 	case <-ctx.Done():
-	case <-c.Done(): // for good: the token has expired, say
+	case <-c.Done(): // permanently, for example because the token has expired
 		log.Fatal(c.Err())
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)

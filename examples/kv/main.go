@@ -36,7 +36,7 @@ func run() error {
 	}
 	defer c.Close(ctx) //nolint:errcheck // the program ends
 
-	// What the implementation has in this workspace came with the connection.
+	// The implementation's keys in this workspace arrive with the connection.
 	config, err := c.Config(ctx)
 	if err != nil {
 		return err
@@ -50,7 +50,7 @@ func run() error {
 	}
 	fmt.Printf("counted: %d visits\n", visits)
 
-	// What only this agent needs to know next time.
+	// A checkpoint is private to this agent, and survives a restart.
 	last, err := c.LoadCheckpoint(ctx, "last")
 	if err != nil {
 		return err

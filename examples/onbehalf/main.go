@@ -1,5 +1,5 @@
 // Command onbehalf shows an agent that acts for a user: alice lets the agent
-// helper write to the agent hello in her name, and takes that back again.
+// helper write to the agent hello in her name, and then revokes the grant.
 //
 //	bin/gateway dev
 //	AETHER_TOKEN=$(bin/gateway token create --kind agent --workspace demo --impl hello --spec 1) go run ./examples/hello

@@ -39,20 +39,20 @@ func (w workers) Set(text string) error {
 	return errors.New("write NAME=COMMAND")
 }
 
-// stopping is how long a process may take to end when it is asked to.
+// stopping is how long a process may take to exit after it is asked to.
 const stopping = 5 * time.Second
 
 type orchestrator struct {
 	addr    string
 	workers workers
-	places  chan struct{} // one for each process that may run
+	places  chan struct{} // a semaphore for the running processes
 	running sync.WaitGroup
 	ctx     context.Context
 	client  *client.Client
 	known   chan struct{} // closed when client is set
 
 	mu     sync.Mutex
-	latest map[string]*client.Assignment // by task: what runs, the last attempt
+	latest map[string]*client.Assignment // by task: the latest attempt that is running
 }
 
 func main() {
@@ -97,7 +97,7 @@ func main() {
 	}
 }
 
-// start runs the command of an implementation, or says that it does not.
+// start runs the command of an implementation, or rejects the launch.
 func (o *orchestrator) start(a *client.Assignment) {
 	command := o.workers[a.Implementation]
 	reason := ""
@@ -140,7 +140,7 @@ func workerEnv() []string {
 // user can read.
 func (o *orchestrator) run(a *client.Assignment, command []string) {
 	cmd := exec.CommandContext(o.ctx, command[0], command[1:]...)
-	// What a command starts in its turn ends with it: go run does not pass signals on.
+	// Signal the whole process group, because go run does not forward signals.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) }
 	cmd.WaitDelay = stopping
@@ -170,7 +170,7 @@ func (o *orchestrator) run(a *client.Assignment, command []string) {
 	switch {
 	case o.ctx.Err() != nil:
 		if cmd.Process != nil {
-			_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // what has not ended when it was asked to
+			_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // kill the processes that have not exited
 		}
 	case last && o.unclaimed(a):
 		o.reject(a, "its command ended before it connected: "+how)
@@ -189,11 +189,11 @@ func (o *orchestrator) claim(a *client.Assignment) bool {
 	return code != client.CodeNotFound && code != client.CodeInvalidArgument
 }
 
-// unclaimed reports whether a start is still this orchestrator's: no worker has
-// connected for it, and its deadline has not passed.
+// unclaimed reports whether a launch still belongs to this orchestrator: no worker has connected
+// for it, and its deadline has not passed.
 func (o *orchestrator) unclaimed(a *client.Assignment) bool {
 	ctx, cancel := context.WithTimeout(o.ctx, stopping)
 	defer cancel()
 	_, err := o.client.Task(ctx, a.TaskID)
-	return err == nil // once it has a worker, it is not for others to see
+	return err == nil // once it has a worker, the orchestrator cannot see it
 }

@@ -1,5 +1,5 @@
-// Command worker is one of a pool of workers that count words, and tells how far
-// it is. With -ask it is the agent that has words counted, and follows the work.
+// Command worker is one of a pool of workers that count words and report their progress. With
+// -ask it is the agent that creates such a task and follows it.
 //
 // In one terminal, or in several:
 //
@@ -43,7 +43,7 @@ func main() {
 	}
 }
 
-// work does the tasks that come, one after the other, until it is interrupted.
+// work runs the assigned tasks one after the other, until it is interrupted.
 func work(ctx context.Context, o client.Options) error {
 	tasks := make(chan client.TaskAssigned, 1)
 	o.MaxTasks = 1 // further tasks stay queued for the first worker that is free
@@ -76,9 +76,8 @@ func work(ctx context.Context, o client.Options) error {
 // pace is how long a word takes.
 const pace = 300 * time.Millisecond
 
-// count does one task. If this program ends before that, the gateway waits a
-// while for it to come back, and then the task has failed or another worker gets
-// it, as its attempts say.
+// count runs one task. If this program exits first, the gateway waits for it to reconnect. After
+// the grace window the task goes to another worker, or fails if it has no attempts left.
 func count(ctx context.Context, c *client.Client, t client.TaskAssigned) error {
 	if _, err := c.ClaimTask(ctx, t.ID); err != nil {
 		return err // it was reassigned
@@ -98,15 +97,14 @@ func count(ctx context.Context, c *client.Client, t client.TaskAssigned) error {
 			TaskID: t.ID, State: "counting", Completion: float64(i+1) / float64(len(words)), Summary: fmt.Sprintf("%d: %s", i+1, word),
 			Metadata: map[string]string{"words": strconv.Itoa(i + 1)},
 		}); err != nil {
-			log.Printf("task %s: progress not reported: %v", t.ID, err) // the work goes on during a reconnect
+			log.Printf("task %s: progress not reported: %v", t.ID, err) // the work continues during a reconnect
 		}
 	}
 	_, err := c.CompleteTask(ctx, t.ID)
 	return err
 }
 
-// ask has the words of a text counted by whichever worker is free, now or when
-// one comes.
+// ask creates a task that counts the words of a text. The task stays queued until a worker is free.
 func ask(ctx context.Context, o client.Options, text string) error {
 	progress := make(chan client.Progress, 64)
 	o.Identity = client.Agent("demo", "boss", "1")
@@ -137,7 +135,7 @@ func ask(ctx context.Context, o client.Options, text string) error {
 				fmt.Printf("%3.0f %%  %s\n", 100*p.Completion, p.Summary)
 				continue
 			}
-			fmt.Println(p.State, p.Summary) // what the gateway says of the task
+			fmt.Println(p.State, p.Summary) // the gateway's notice about the task
 			if client.TaskStatus(p.State).Over() {
 				fmt.Printf("%s words\n", words)
 				return nil

@@ -40,7 +40,10 @@ func (q *Queue) Add(after time.Duration, do func() time.Duration) {
 	heap.Push(&q.tasks, task{time.Now().Add(after), do})
 	if q.running {
 		q.notify()
-	} else if q.running = q.spawn(q.run); !q.running {
+		return
+	}
+	q.running = q.spawn(q.run)
+	if !q.running {
 		q.tasks = nil
 	}
 }

@@ -18,9 +18,8 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// autoReader is an agent in AUTO mode, which the SDK has not: it reads all that
-// comes, comes back when the connection breaks, and leaves only by half-closing
-// and reading to the end.
+// autoReader is an agent in AUTO mode, which the SDK does not offer. It reads every frame,
+// reconnects when the connection breaks, and leaves only by half-closing and reading to the end.
 type autoReader struct {
 	check.Receiver
 	wire     *wire
@@ -28,13 +27,12 @@ type autoReader struct {
 	identity *aetherv1.AgentIdentity
 	rng      *rand.Rand
 	restless bool
-	// doubting readers take up a new session when nothing has come for a while,
-	// and go on reading the old stream: what a gateway that was cut off, or
-	// stopped, still sends to it is seen.
+	// A doubting reader opens a new session after a silence, and keeps reading the old stream. It
+	// thus sees any frames that a cut-off or stopped gateway still sends.
 	doubting bool
 }
 
-// silence makes a doubting reader doubt; heartbeats come every second.
+// silence is how long a doubting reader waits for a frame. Heartbeats arrive every second.
 const silence = 3 * time.Second
 
 // visit is one stream of an autoReader.
@@ -46,7 +44,7 @@ type visit struct {
 	suspicious chan struct{} // closed after a silence
 
 	id   string // set before suspicious or the end
-	left bool   // the gateway has ended it in order after the half-close
+	left bool   // the gateway ended the stream cleanly after the half-close
 	err  error
 }
 

@@ -11,9 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// A gateway that spoils one message in so many is found out, each defect by its
-// own rule; the same build without a defect is not reported. AETHER_TEST_LONG=1
-// makes it one in 10,000.
+// A gateway that corrupts one message in N is detected, each defect by its own rule. The same build
+// without a defect passes. With AETHER_TEST_LONG=1, N is 10,000.
 func TestDefects(t *testing.T) {
 	every, pace := 150, 10*time.Millisecond
 	if os.Getenv("AETHER_TEST_LONG") != "" {
@@ -52,15 +51,14 @@ func TestDefects(t *testing.T) {
 	}
 }
 
-// spoiling is what a gateway does to one message in so many.
+// spoiling is a defect that affects one message in N.
 type spoiling struct {
 	kind  string
 	every int
 }
 
-// spoiled runs the workload, without faults, on one gateway with a defect, until
-// enough was delivered, or until that is reported which should be. What is lost
-// is known only in the end.
+// spoiled runs the workload without faults on one gateway with a defect. It stops when enough
+// messages were delivered or the expected rule is violated. A loss shows only at the end.
 func spoiled(t *testing.T, defect spoiling, pace time.Duration, rule check.Rule) *check.Result {
 	t.Helper()
 	rec := newRecorder()
@@ -68,22 +66,22 @@ func spoiled(t *testing.T, defect spoiling, pace time.Duration, rule check.Rule)
 	n.env = append(n.env, fmt.Sprintf("AETHER_CHAOS_DEFECT=%s:%d", defect.kind, defect.every))
 	t.Cleanup(n.finish)
 	n.start()
-	n.awaitReady(patience)
+	n.awaitReady(waitLimit)
 	w := newWorkload(t, rec, []*node{n}, 1, pace)
 	t.Cleanup(w.cancel)
 	w.start()
 	tick := time.NewTicker(time.Duration(defect.every) * time.Millisecond)
 	defer tick.Stop()
-	limit := patience + time.Duration(defect.every)*30*time.Millisecond
+	limit := waitLimit + time.Duration(defect.every)*30*time.Millisecond
 	for deadline := time.Now().Add(limit); time.Now().Before(deadline); <-tick.C {
 		h := rec.history()
 		if delivered(h) > 14*defect.every || rule != check.Lost && reported(h, rule) {
 			break
 		}
 	}
-	settle := 3 * time.Second // what a defect has kept back never comes
+	settle := 3 * time.Second // a message that the defect withheld never arrives
 	if rule == "" {
-		settle = patience
+		settle = waitLimit
 	}
 	w.finish(settle)
 	return check.Judge(rec.history())

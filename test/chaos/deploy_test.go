@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// deployment is gateways and what they stand on, with a proxy on every way.
+// deployment is the gateways and their servers, with a proxy on every link.
 type deployment struct {
 	tb    testing.TB
 	rec   *recorder
@@ -25,18 +25,18 @@ type deployment struct {
 	brokers  []*testservices.Broker
 	database *testservices.Database
 	redis    *testservices.RedisServer
-	// shared are the proxies before the nodes of a RabbitMQ cluster: clients dial
-	// what the nodes advertise, so that the gateways have them in common.
+	// shared are the proxies in front of a RabbitMQ cluster's nodes. Clients dial the addresses
+	// that the nodes advertise, so all gateways share these proxies.
 	shared []*faultproxy.Proxy
 }
 
-// settings of every gateway here: no limits, since a round is about order and
-// loss, and times that a round can wait for.
+// settings apply to every gateway. They disable the limits, because a run checks order and loss,
+// and shorten the timeouts.
 var settings = []string{
 	"AETHER_RATE_MESSAGES=0", "AETHER_RATE_BYTES=0", "AETHER_ADMISSION_RATE=0",
 	"AETHER_SESSION_HEARTBEAT_INTERVAL=1s", "AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_OPS_ADDR=off",
 	"AETHER_STREAMS_PARTITIONS=3", "AETHER_TASKS_START_DEADLINE=6s", "AETHER_TASKS_GRACE_WINDOW=2s",
-	"AETHER_LOG_LEVEL=debug", // says from where sessions read and where they stopped
+	"AETHER_LOG_LEVEL=debug", // logs the positions at which sessions start and stop
 }
 
 // deploy starts services and gateways; without brokers, one gateway in the
@@ -49,7 +49,7 @@ func deploy(tb testing.TB, rec *recorder, dir string, gateways, brokers int) *de
 		n := embeddedNode(tb, rec, program, dir)
 		d.nodes = []*node{n}
 		n.start()
-		n.awaitReady(patience)
+		n.awaitReady(waitLimit)
 		return d
 	}
 	urls := d.startBrokers(brokers)
@@ -70,13 +70,13 @@ func deploy(tb testing.TB, rec *recorder, dir string, gateways, brokers int) *de
 		n.start()
 	}
 	for _, n := range d.nodes {
-		n.awaitReady(patience)
+		n.awaitReady(waitLimit)
 	}
 	return d
 }
 
-// startBrokers starts RabbitMQ and returns its address for gateways, which for
-// a single node is the node's own: each gateway has its own proxy before it.
+// startBrokers starts RabbitMQ and returns its address for gateways. For a single node that is the
+// node's own, because each gateway has its own proxy in front of it.
 func (d *deployment) startBrokers(count int) (urls string) {
 	if count == 1 {
 		d.brokers = []*testservices.Broker{testservices.NewBroker(d.tb)}
@@ -129,7 +129,7 @@ func embeddedNode(tb testing.TB, rec *recorder, program, dir string) *node {
 
 func local(port int) string { return fmt.Sprintf("127.0.0.1:%d", port) }
 
-// end ends the gateways in order, with clients gone and all parts whole.
+// end stops the gateways cleanly, after the clients have left and all faults have ended.
 func (d *deployment) end() {
 	for _, n := range d.nodes {
 		n.end(syscall.SIGTERM, 30*time.Second)

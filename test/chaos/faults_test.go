@@ -11,8 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// play makes the faults of a schedule, one step after the other. A step that
-// takes its time, such as the start of a broker, delays all later ones by that.
+// play applies the steps of a schedule in order. A slow step, such as the start of a broker, delays
+// all later ones.
 func (d *deployment) play(steps []step) {
 	d.tb.Helper()
 	late := time.Duration(0)
@@ -21,14 +21,14 @@ func (d *deployment) play(steps []step) {
 		if left := due - time.Since(d.rec.start); left > 0 {
 			t := time.NewTimer(left)
 			for waiting := true; waiting; {
-				look := time.NewTimer(100 * time.Millisecond)
+				recordTasks := time.NewTimer(100 * time.Millisecond)
 				select {
 				case <-t.C:
 					waiting = false
-				case <-look.C:
+				case <-recordTasks.C:
 					d.revive()
 				}
-				look.Stop()
+				recordTasks.Stop()
 			}
 		}
 		note := check.Event{
@@ -51,8 +51,7 @@ func (d *deployment) play(steps []step) {
 	}
 }
 
-// holdsUp names the process whose frames do not reach clients meanwhile, but may
-// afterwards; "" if none.
+// holdsUp returns the process whose frames a fault delays, or "".
 func (d *deployment) holdsUp(f fault) string {
 	var index int
 	gateway, link, _ := strings.Cut(f.target, "-")
@@ -62,8 +61,7 @@ func (d *deployment) holdsUp(f fault) string {
 	return ""
 }
 
-// revive starts gateways again that have ended by themselves, unless they were
-// killed on purpose.
+// revive restarts the gateways that have exited by themselves.
 func (d *deployment) revive() {
 	for _, n := range d.nodes {
 		if n.revive() {
@@ -110,7 +108,7 @@ func scan(target, format string, index *int) bool {
 	return n == 1 && err == nil && fmt.Sprintf(format, *index) == target
 }
 
-// service is what package testservices starts.
+// service is a server that package testservices starts.
 type service interface {
 	Kill()
 	Start()

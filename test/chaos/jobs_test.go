@@ -20,7 +20,7 @@ const (
 	modelOutage = 10 * time.Second
 )
 
-// nature is what a job does to its handler.
+// nature is the effect of a job on its handler.
 type nature int
 
 const (
@@ -110,7 +110,7 @@ func (r renderer) run(ctx context.Context, settle, stop <-chan struct{}, connect
 func (r renderer) render(ctx context.Context, m *client.Message, settle <-chan struct{}, poisoned chan<- check.Message) error {
 	job, err := parse(m.Source, m.Topic, m.ID, m.Payload)
 	if err != nil {
-		return client.Drop(err) // the wire has noted it
+		return client.Drop(err) // the wire has recorded it
 	}
 	modelDown := !closed(settle) && time.Since(r.wire.rec.start)%modelPeriod >= modelPeriod-modelOutage
 	switch n := natureOf(job); {

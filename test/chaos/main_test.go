@@ -20,9 +20,9 @@ var (
 	keepFlag     = flag.Bool("chaos.keep", false, "keep the directory of a round that went well, too")
 )
 
-// patience ends a wait for what must come. The race detector and other tests
-// share the machine.
-const patience = 60 * time.Second
+// waitLimit bounds the wait for an expected event. The race detector and other tests share the
+// machine.
+const waitLimit = 60 * time.Second
 
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
 

@@ -17,28 +17,28 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// office is the part of a workload that creates tasks, does them, and starts who
-// is not there, with an operator who looks on.
+// office is the part of a workload that creates and runs tasks and launches offline agents, with an
+// operator who records their statuses.
 type office struct {
-	w        *workload
-	creators []*creator
-	caller   *sender // writes to who is not there
-	workers  sync.WaitGroup
-	token    string
-	seen     map[string]string // status and attempt that were noted, by task
-	dead     string            // the page of dead letters that is not full yet
-	buried   map[uint64]bool   // dead letters that were noted, by their position
+	w           *workload
+	creators    []*creator
+	caller      *sender // sends to offline agents
+	workers     sync.WaitGroup
+	token       string
+	seen        map[string]string // the recorded status and attempt, by task
+	dead        string            // the page of dead letters that is not full yet
+	deadLetters map[uint64]bool   // the recorded dead letters, by position
 }
 
 // supervise adds an office that has only the operator, who records the dead letters.
 func (w *workload) supervise() *office {
 	w.tb.Helper()
-	w.office = &office{w: w, seen: map[string]string{}, buried: map[uint64]bool{}, token: w.token(auth.Claims{Kind: auth.KindOperator, Subject: "looker"})}
+	w.office = &office{w: w, seen: map[string]string{}, deadLetters: map[uint64]bool{}, token: w.token(auth.Claims{Kind: auth.KindOperator, Subject: "looker"})}
 	return w.office
 }
 
-// employ adds an office to a workload that has not started.
-func (w *workload) employ() {
+// addOffice adds an office to a workload that has not started.
+func (w *workload) addOffice() {
 	w.tb.Helper()
 	o := w.supervise()
 	must(w.tb, o.ask(func(ctx context.Context, a adminv1.AdminClient) error {
@@ -69,12 +69,12 @@ func (w *workload) employ() {
 	o.caller = w.senders[len(w.senders)-1]
 	o.caller.pace = 1200 * time.Millisecond
 	for i := range 2 {
-		o.hire(i)
+		o.addCreator(i)
 	}
 }
 
-// hire adds a creator of tasks.
-func (o *office) hire(index int) {
+// addCreator adds a creator of tasks.
+func (o *office) addCreator(index int) {
 	w := o.w
 	w.tb.Helper()
 	name := fmt.Sprintf("boss%d", index)
@@ -82,7 +82,7 @@ func (o *office) hire(index int) {
 	r.wire.flighty = index == 1
 	r.Shared = append(r.Shared, "pg::"+ws)
 	w.rec.receivers = append(w.rec.receivers, r.Receiver)
-	limited, cancel := context.WithTimeout(w.ctx, patience)
+	limited, cancel := context.WithTimeout(w.ctx, waitLimit)
 	defer cancel()
 	c, err := r.connect(limited)
 	if err != nil {
@@ -91,7 +91,7 @@ func (o *office) hire(index int) {
 	o.creators = append(o.creators, &creator{tb: w.tb, rec: w.rec, name: name, client: c, pace: 300 * time.Millisecond, rng: w.rng(name + " creates")})
 }
 
-// ask asks a gateway for something, another one after each failure.
+// ask makes an admin call, and tries the next gateway after each failure.
 func (o *office) ask(f func(ctx context.Context, a adminv1.AdminClient) error) (err error) {
 	for try := range 3 * len(o.w.nodes) {
 		n := o.w.nodes[try%len(o.w.nodes)]
@@ -113,8 +113,8 @@ func (o *office) askAt(addr string, f func(ctx context.Context, a adminv1.AdminC
 	return errors.Join(err, conn.Close())
 }
 
-// look notes how tasks stand; it reports whether all have ended.
-func (o *office) look() (ended bool, err error) {
+// recordTasks records the tasks' statuses, and reports whether all have ended.
+func (o *office) recordTasks() (ended bool, err error) {
 	ended = true
 	err = o.ask(func(ctx context.Context, a adminv1.AdminClient) error {
 		for page := ""; ; {
@@ -133,8 +133,8 @@ func (o *office) look() (ended bool, err error) {
 	return ended, err
 }
 
-// bury notes what is among the dead letters.
-func (o *office) bury() error {
+// recordDeadLetters records the new dead letters.
+func (o *office) recordDeadLetters() error {
 	return o.ask(func(ctx context.Context, a adminv1.AdminClient) error {
 		for {
 			list, err := a.ListDeadLetters(ctx, &adminv1.ListDeadLettersRequest{PageToken: o.dead})
@@ -142,10 +142,10 @@ func (o *office) bury() error {
 				return err
 			}
 			for _, d := range list.GetDeadLetters() {
-				if o.buried[d.GetPosition()] {
+				if o.deadLetters[d.GetPosition()] {
 					continue
 				}
-				o.buried[d.GetPosition()] = true
+				o.deadLetters[d.GetPosition()] = true
 				m := d.GetMessage()
 				message, err := parse(m.GetSource(), m.GetTopic(), m.GetMessageId(), m.GetPayload())
 				if err != nil {
@@ -201,14 +201,14 @@ func (o *office) settled(round int) bool {
 			o.caller.insist(o.w.ctx, check.Message{Sender: o.caller.source, To: to, Seq: o.caller.seq[to]})
 		}
 	}
-	ended, err := o.look()
-	if err = errors.Join(err, o.bury()); err != nil {
+	ended, err := o.recordTasks()
+	if err = errors.Join(err, o.recordDeadLetters()); err != nil {
 		o.w.tb.Logf("an operator cannot see the tasks and the dead letters: %v", err)
 	}
 	return ended && err == nil
 }
 
-// end ends the creators when all has been judged.
+// end disconnects the creators after the history has been judged.
 func (o *office) end() {
 	if o == nil {
 		return

@@ -18,8 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// node is one gateway of a deployment: processes, one after the other, on the
-// same ports.
+// node is one gateway of a deployment: a succession of processes on the same ports.
 type node struct {
 	tb      testing.TB
 	rec     *recorder
@@ -48,7 +47,7 @@ type child struct {
 	state *os.ProcessState
 }
 
-// name is that of the present process: another one after each start.
+// name returns the name of the current process, which changes with each start.
 func (n *node) name() string { return fmt.Sprintf("g%d/%d", n.index, n.starts.Load()) }
 
 // start starts a process and does not wait for it to be ready.
@@ -61,7 +60,7 @@ func (n *node) start() {
 	}
 	cmd := exec.Command(n.program, n.args...)
 	cmd.Dir = n.dir
-	// Races are looked for in the log: a killed process has no exit code.
+	// Races are detected from the log, because a killed process has no exit code.
 	cmd.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + n.dir, "GORACE=atexit_sleep_ms=10 exitcode=0"}, n.env...)
 	log, err := os.Create(c.log)
 	must(n.tb, err)
@@ -138,8 +137,8 @@ func (n *node) ready() bool {
 	return r.StatusCode == http.StatusOK
 }
 
-// awaitReady waits until the gateway is ready, and starts it again if it ended
-// by itself meanwhile, as a service manager does: its parts may have been away.
+// awaitReady waits until the gateway is ready. Like a service manager, it restarts a gateway that
+// exits meanwhile, for example because its servers were down.
 func (n *node) awaitReady(limit time.Duration) {
 	n.tb.Helper()
 	tick := time.NewTicker(50 * time.Millisecond)
@@ -177,8 +176,7 @@ func (c *child) tail() string {
 	return string(log[max(0, len(log)-most):])
 }
 
-// finish ends the gateway and reports what its processes say of themselves:
-// data races and panics.
+// finish stops the gateway and reports the data races and panics in its processes' logs.
 func (n *node) finish() {
 	n.kill()
 	for _, c := range n.ended {
@@ -198,9 +196,8 @@ func (n *node) finish() {
 	}
 }
 
-// races returns the race detector's reports, but those within the broker's
-// client library, whose breaking connections close queues that are in use; it
-// recovers from that.
+// races returns the race detector's reports, except those within the broker's client library. That
+// library closes queues that are in use when a connection breaks, and recovers from it.
 func races(log []byte) []string {
 	const library = "github.com/rabbitmq/rabbitmq-stream-go-client/"
 	var list []string

@@ -17,14 +17,13 @@ type receiver struct {
 	wire    *wire
 	options client.Options
 	rng     *rand.Rand // of run
-	// trusting leaves it to the SDK to recognise repeats; otherwise the SDK
-	// hands on all, and the receiver remembers what it has done, as a program
-	// with a database does.
+	// trusting leaves deduplication to the SDK. Otherwise the SDK passes on every delivery, and the
+	// receiver deduplicates as a program with a database does.
 	trusting bool
-	restless bool          // it leaves now and then, politely or not
-	away     time.Duration // how long at most, if it does
+	restless bool          // it disconnects now and then, cleanly or not
+	away     time.Duration // its longest time offline
 
-	slow time.Duration // how long it works now and then, at most
+	slow time.Duration // its longest occasional handling time
 
 	mu    sync.Mutex
 	done  map[check.Message]bool
@@ -43,29 +42,28 @@ func (r *receiver) connectWith(ctx context.Context, o client.Options) (*client.C
 	o.DialOptions = r.wire.options()
 	o.MinBackoff, o.MaxBackoff = 50*time.Millisecond, time.Second
 	o.ConnectTimeout = 5 * time.Second
-	o.WaitForIdentity = cmp.Or(o.WaitForIdentity, patience)
+	o.WaitForIdentity = cmp.Or(o.WaitForIdentity, waitLimit)
 	if o.Handler == nil {
 		o.Handler = r.handle
 	}
 	if !r.trusting {
 		o.DedupeWindow = -1
 	}
-	ctx, cancel := context.WithTimeout(ctx, 2*patience)
+	ctx, cancel := context.WithTimeout(ctx, 2*waitLimit)
 	defer cancel()
 	return client.Connect(ctx, o)
 }
 
-// handle is the receiver's program: it works, notes that it has, and
-// acknowledges by returning nil.
+// handle is the receiver's handler: it works, records that, and acknowledges by returning nil.
 func (r *receiver) handle(ctx context.Context, m *client.Message) error {
 	msg, err := parse(m.Source, m.Topic, m.ID, m.Payload)
 	if err != nil {
-		return nil // the wire has noted it
+		return nil // the wire has recorded it
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.slow > 0 && r.whims.IntN(20) == 0 && !wait(ctx, time.Duration(r.whims.Int64N(int64(r.slow)))) {
-		return ctx.Err() // it was interrupted: the message must come again
+		return ctx.Err() // interrupted, so the message must be redelivered
 	}
 	if !r.trusting {
 		if r.done[msg] {
@@ -77,8 +75,8 @@ func (r *receiver) handle(ctx context.Context, m *client.Message) error {
 	return nil
 }
 
-// run keeps the receiver connected until stop is closed, with absences if it is
-// restless until settle is closed. It returns when the client has ended.
+// run keeps the receiver connected until stop is closed. A restless receiver goes offline now and
+// then until settle is closed. It returns when the client has ended.
 func (r *receiver) run(ctx context.Context, settle, stop <-chan struct{}, connected func()) error {
 	for {
 		c, err := r.connect(ctx)
@@ -100,7 +98,7 @@ func (r *receiver) run(ctx context.Context, settle, stop <-chan struct{}, connec
 				again = false
 			default:
 			}
-			if !again { // it is time to stay
+			if !again { // the settle phase has begun
 				select {
 				case <-stop:
 				case <-c.Done():
@@ -109,7 +107,7 @@ func (r *receiver) run(ctx context.Context, settle, stop <-chan struct{}, connec
 			}
 		case <-stop:
 		case <-c.Done():
-			again = true // for good, says the client: its program is started again
+			again = true // the client has ended permanently, so restart its program
 		}
 		stay.Stop()
 		r.close(c)
@@ -119,17 +117,17 @@ func (r *receiver) run(ctx context.Context, settle, stop <-chan struct{}, connec
 		back := time.NewTimer(time.Duration(r.rng.Int64N(int64(max(r.away, 3*time.Second)))))
 		select {
 		case <-back.C:
-		case <-settle: // what has come for it is waited for
+		case <-settle: // the test now waits for its backlog
 		case <-ctx.Done():
 		}
 		back.Stop()
-		if !wait(ctx, 50*time.Millisecond) { // a program is not started again at once
+		if !wait(ctx, 50*time.Millisecond) { // a program does not restart instantly
 			return nil
 		}
 	}
 }
 
-// close ends a client in order, or as if its program was killed.
+// close closes a client cleanly, or as if its program was killed.
 func (r *receiver) close(c *client.Client) {
 	r.wire.end(c, r.restless && r.rng.IntN(2) == 0)
 }

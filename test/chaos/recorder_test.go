@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// recorder collects what clients and the harness note, in one order.
+// recorder collects the events of the clients and the harness in one order.
 type recorder struct {
 	start     time.Time
 	receivers []check.Receiver
@@ -29,7 +29,7 @@ func (r *recorder) note(e check.Event) {
 	r.events = append(r.events, e)
 }
 
-// history returns what was noted so far.
+// history returns the events so far.
 func (r *recorder) history() check.History {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -37,12 +37,11 @@ func (r *recorder) history() check.History {
 		Receivers: r.receivers, Events: slices.Clone(r.events),
 		Race:  100 * time.Millisecond,
 		Fence: 8 * time.Second,  // delivery rule L3 says 5 s; the machine may be busy
-		Reach: 30 * time.Second, // twice the time after which all must be whole again
+		Reach: 30 * time.Second, // twice the time within which the deployment must recover
 	}
 }
 
-// save writes a history to a file, one event a line as people read it, and to
-// another one for programs.
+// save writes a history to two files: as text with one event per line, and as data for programs.
 func save(h check.History, text, data string) error {
 	f, err := os.Create(text)
 	if err != nil {

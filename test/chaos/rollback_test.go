@@ -44,7 +44,7 @@ func TestDatabaseLosesItsLastSeconds(t *testing.T) {
 			victim.start()
 		}
 		for _, node := range d.nodes {
-			node.awaitReady(patience)
+			node.awaitReady(waitLimit)
 		}
 		fault.Kind = check.Healed
 		rec.note(fault)

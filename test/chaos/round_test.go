@@ -21,7 +21,7 @@ func TestRound(t *testing.T) {
 	t.Cleanup(d.end)
 	w := newWorkload(t, rec, d.nodes, *seedFlag, *paceFlag)
 	t.Cleanup(w.cancel)
-	w.employ()
+	w.addOffice()
 	w.addRenderPool()
 	w.start()
 	faults, err := only(possible(*gatewaysFlag, *nodesFlag), *onlyFlag)
@@ -33,7 +33,7 @@ func TestRound(t *testing.T) {
 	}
 	d.play(steps)
 	for _, n := range d.nodes {
-		n.awaitReady(patience)
+		n.awaitReady(waitLimit)
 	}
 	linger := time.NewTimer(max(2*time.Second, began+*lengthFlag-time.Since(rec.start)))
 	<-linger.C
@@ -66,7 +66,7 @@ func logs(t *testing.T) string {
 	return dir
 }
 
-// report fails the test for each violation, and tells the story of the first.
+// report fails the test for each violation, and prints the context of the first.
 func report(t *testing.T, h check.History, result *check.Result) {
 	t.Helper()
 	if len(result.Violations) == 0 {

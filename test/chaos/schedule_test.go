@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// fault is something to break and to mend.
+// fault is a failure to inject and to heal.
 type fault struct {
 	kind   string
 	target string // a gateway "g0", a node "rabbitmq0", "redis", "postgres", a link "g0-rabbitmq", or all gateways
@@ -93,16 +93,15 @@ func possible(gateways, brokers int) []fault {
 	return list
 }
 
-// severe are the faults that a short round must not do without: they come
-// first in the bag.
+// severe reports whether even a short run must include a fault. Such faults are drawn first.
 func severe(f fault) bool {
 	return f.kind == kill || f.kind == flush || f.kind == stop && strings.HasPrefix(f.target, "g") ||
 		f.kind == swallow && strings.Contains(f.target, "rabbitmq")
 }
 
-// schedule draws the faults of a round from its seed. All are healed before
-// length is over; one follows the other, now and then two come together. Every
-// kind comes once before one comes again, the severe ones first.
+// schedule draws the faults of a run from its seed. They follow each other, sometimes two overlap,
+// and all are healed within length. Every kind occurs once before any repeats, the severe ones
+// first.
 func schedule(seed uint64, length time.Duration, faults []fault) []step {
 	rng := rand.New(rand.NewPCG(seed, 7))
 	between := func(low, high time.Duration) time.Duration { return low + time.Duration(rng.Int64N(int64(high-low))) }
@@ -171,7 +170,7 @@ func independent(a, b fault) bool {
 	return pa != pb && !covers(pa, pb) && !covers(pb, pa)
 }
 
-// part is what a target is a part of.
+// part returns the component that a target belongs to.
 func part(target string) string {
 	if strings.HasPrefix(target, allGateways) {
 		return target

@@ -10,12 +10,11 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// habit is how a sender goes about failures.
+// habit is a sender's way of handling failures.
 type habit int
 
 const (
-	// patient sends one message after the other and repeats each under its id
-	// until it has a receipt.
+	// patient sends one message at a time, and retries it with the same id until it has a receipt.
 	patient habit = iota
 	// hasty has many sends in flight. After a failure it waits for all responses and retries the
 	// failed sends, in order.
@@ -26,9 +25,9 @@ const (
 
 const (
 	sendTimeout = 20 * time.Second
-	// givesUp is when a sender stops repeating; ids are remembered for longer.
-	givesUp  = 2 * time.Minute
-	underWay = 32
+	// retryLimit is how long a sender retries. The gateway remembers ids for longer.
+	retryLimit = 2 * time.Minute
+	underWay   = 32
 )
 
 // sender sends numbered messages to a list of addresses in turn.
@@ -120,8 +119,8 @@ func (s *sender) launch(ctx context.Context, m check.Message) {
 	s.pending = append(s.pending, sent{m, p})
 }
 
-// collect waits for answers, in order, until at most so many are open, and goes
-// after those that failed when there are no others.
+// collect waits for results, in order, until at most open sends are in flight. It retries the
+// failed ones when no others are in flight.
 func (s *sender) collect(ctx context.Context, open int) {
 	var again []check.Message
 	for len(s.pending) > open || open > 0 && len(s.pending) > 0 && s.answered(s.pending[0]) {
@@ -134,7 +133,7 @@ func (s *sender) collect(ctx context.Context, open int) {
 				continue
 			}
 			s.failed(p.Message, err)
-			open = 0 // nothing more is sent before all is known
+			open = 0 // send nothing more until all results are known
 		}
 		again = append(again, p.Message)
 	}
@@ -163,7 +162,7 @@ func (s *sender) answered(p sent) bool {
 
 // insist sends a message until it has a receipt.
 func (s *sender) insist(ctx context.Context, m check.Message) {
-	for deadline := time.Now().Add(givesUp); time.Now().Before(deadline); {
+	for deadline := time.Now().Add(retryLimit); time.Now().Before(deadline); {
 		s.note(check.Attempt, m, "")
 		limited, cancel := context.WithTimeout(ctx, sendTimeout)
 		r, err := s.client.Send(limited, m.To, payload(m), client.WithMessageID(messageID(m)))

@@ -16,7 +16,7 @@ import (
 // and then; its workers live on.
 type starter struct {
 	*receiver
-	lazy     map[string]*receiver // whom it can start, by identity
+	lazy     map[string]*receiver // the agents that it can launch, by identity
 	restless bool
 	workers  *sync.WaitGroup
 }
@@ -83,7 +83,7 @@ func (s *starter) run(ctx context.Context, settle, stop <-chan struct{}, connect
 	}
 }
 
-// start starts a worker, or not: it refuses now and then, and forgets.
+// start launches a worker. Now and then it rejects or ignores the launch instead.
 func (s *starter) start(ctx context.Context, settle, stop <-chan struct{}, self *client.Client, a *client.Assignment) {
 	calm := false
 	select {
@@ -125,9 +125,9 @@ func serve(ctx context.Context, settle, stop <-chan struct{}, r *receiver, a *cl
 	}
 	c, err := r.connectWith(ctx, o)
 	if err != nil {
-		return // it was too late, or cannot come: the start is tried again
+		return // too late, or unable to connect; the launch is retried
 	}
-	// No successor comes soon, which would show that its session has ended.
+	// Record the end here, because no successor will show it soon.
 	defer func() { r.wire.rec.note(check.Event{Kind: check.Left, Who: r.Name, Session: c.Session().ID}) }()
 	w.use(c)
 	w.touch()

@@ -19,8 +19,8 @@ import (
 // sweepLimit is how long the gateways may take to notice a dead holder.
 const sweepLimit = 30 * time.Second
 
-// findStranded notes the tasks in the store that stay stranded for sweepLimit.
-// It stops an embedded gateway, which locks its store.
+// findStranded records the tasks in the store that stay stranded for sweepLimit. It stops an
+// embedded gateway, which locks its store.
 func (o *office) findStranded(d *deployment) {
 	tb := d.tb
 	tb.Helper()

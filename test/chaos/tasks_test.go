@@ -13,11 +13,11 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// What is handed out in a round: jobs, to a pool of workers that now and then
-// leave as if killed, and errands, to agents that are started for them.
+// A run has two kinds of task: jobs for a pool whose workers sometimes crash, and errands for
+// agents that are launched on demand.
 const (
 	jobs    = "jobs"
-	lazy    = "lazy" // the implementation that orchestrators start
+	lazy    = "lazy" // the implementation that orchestrators launch
 	profile = "process"
 )
 
@@ -75,9 +75,9 @@ func (c *creator) run(ctx context.Context, stop <-chan struct{}) {
 	}
 }
 
-// create creates a task, and repeats that until it is known to be there.
+// create creates a task, and retries until that is confirmed.
 func (c *creator) create(ctx context.Context, s client.TaskSpec) (id string, ok bool) {
-	for deadline := time.Now().Add(givesUp); time.Now().Before(deadline); {
+	for deadline := time.Now().Add(retryLimit); time.Now().Before(deadline); {
 		limited, cancel := context.WithTimeout(ctx, sendTimeout)
 		id, err := c.client.CreateTask(limited, s)
 		cancel()
@@ -93,12 +93,12 @@ func (c *creator) create(ctx context.Context, s client.TaskSpec) (id string, ok 
 			return "", false
 		}
 	}
-	c.tb.Errorf("%s could not create a task for %v", c.name, givesUp)
+	c.tb.Errorf("%s could not create a task for %v", c.name, retryLimit)
 	return "", false
 }
 
-// worker does the tasks that a client is handed. Its memory is that of a
-// process: another one after it was killed.
+// worker runs the tasks that are assigned to a client. Its state is that of one process, and is
+// lost in a crash.
 type worker struct {
 	rec      *recorder
 	identity string
@@ -110,8 +110,8 @@ type worker struct {
 
 	mu     sync.Mutex
 	client *client.Client
-	busy   map[string]bool // tasks in hand; true: it was handed once more meanwhile
-	last   time.Time       // when there was something to do
+	busy   map[string]bool // running tasks; true if it was assigned again meanwhile
+	last   time.Time       // when it last had work
 	closed bool
 }
 
@@ -121,7 +121,7 @@ func newWorker(ctx context.Context, rec *recorder, identity string, settle <-cha
 	return w
 }
 
-// use gives it its client; what it was handed before waits for that.
+// use gives the worker its client. Tasks that were assigned earlier wait for that.
 func (w *worker) use(c *client.Client) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -134,7 +134,7 @@ func (w *worker) touch() {
 	w.last = time.Now()
 }
 
-// idle is for how long there was nothing to do.
+// idle returns how long the worker has had no work.
 func (w *worker) idle() time.Duration {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -187,8 +187,8 @@ func (w *worker) settled() bool {
 	}
 }
 
-// hands is the client, when there is one.
-func (w *worker) hands() *client.Client {
+// awaitClient returns the client, once there is one.
+func (w *worker) awaitClient() *client.Client {
 	for {
 		w.mu.Lock()
 		c := w.client
@@ -199,9 +199,9 @@ func (w *worker) hands() *client.Client {
 	}
 }
 
-// do does a task: it says that it is at it, reports, and completes or fails it.
+// do claims a task, reports progress, and completes or fails it.
 func (w *worker) do(id string) {
-	c := w.hands()
+	c := w.awaitClient()
 	if c == nil {
 		return
 	}
@@ -240,7 +240,7 @@ func (w *worker) begin(c *client.Client, id string) (attempt int, ok bool) {
 	if err == nil {
 		return attempt, true
 	}
-	// Who was started for a task, or has come back to it, has it without a claim.
+	// A worker that was launched for a task, or has reconnected to it, holds it without a claim.
 	err = w.insist(func(ctx context.Context) error {
 		i, err := c.Task(ctx, id)
 		if err == nil {
@@ -251,9 +251,9 @@ func (w *worker) begin(c *client.Client, id string) (attempt int, ok bool) {
 	return attempt, ok && err == nil
 }
 
-// insist repeats what has failed for a reason that passes.
+// insist retries f after transient errors.
 func (w *worker) insist(f func(ctx context.Context) error) (err error) {
-	for deadline := time.Now().Add(givesUp); time.Now().Before(deadline); {
+	for deadline := time.Now().Add(retryLimit); time.Now().Before(deadline); {
 		limited, cancel := context.WithTimeout(w.ctx, sendTimeout)
 		err = f(limited)
 		cancel()
@@ -268,8 +268,7 @@ func (w *worker) insist(f func(ctx context.Context) error) (err error) {
 	return err
 }
 
-// remember takes up what the gateway says that this worker is at: it was killed
-// meanwhile.
+// remember resumes the tasks that the gateway lists for this worker after a crash.
 func (w *worker) remember(c *client.Client) {
 	_ = w.insist(func(ctx context.Context) error {
 		list, _, err := c.Tasks(ctx, client.TaskFilter{Workspace: ws, Statuses: []client.TaskStatus{client.TaskRunning}})
@@ -282,7 +281,7 @@ func (w *worker) remember(c *client.Client) {
 	})
 }
 
-// pooled is a worker of the pool, one process after the other.
+// pooled is a worker of the pool: a succession of processes.
 type pooled struct {
 	check.Receiver
 	*receiver
@@ -349,7 +348,7 @@ func (p *pooled) run(ctx context.Context, settle, stop <-chan struct{}, connecte
 	}
 }
 
-// closeClient ends a client in order, or without waiting for its handlers.
+// closeClient closes a client cleanly, or without waiting for its handlers.
 func closeClient(c *client.Client, atOnce bool) {
 	limit := 5 * time.Second
 	if atOnce {

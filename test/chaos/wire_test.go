@@ -19,10 +19,10 @@ import (
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
-// wire is how one client reaches the gateways: it dials one after the other, and
-// notes every frame with a message before the SDK sees it.
+// wire connects one client to the gateways. It dials them in turn, and records every delivery
+// before the SDK sees it.
 type wire struct {
-	who, source string // name, and the address by which receivers know it
+	who, source string // its name, and its source address
 	rec         *recorder
 	nodes       []*node
 	// flighty connections break by themselves every few seconds, so that the
@@ -87,7 +87,7 @@ func (w *wire) crash(c *client.Client) {
 	w.mu.Unlock()
 }
 
-// mortal is a connection that ends by itself.
+// mortal is a connection that closes itself after a while.
 type mortal struct {
 	net.Conn
 	end *time.Timer
@@ -112,7 +112,7 @@ func (w *wire) intercept(
 	return &session{ClientStream: s, w: w}, nil
 }
 
-// session is a stream whose frames are noted.
+// session is a stream whose frames are recorded.
 type session struct {
 	grpc.ClientStream
 	w           *wire
@@ -133,7 +133,7 @@ func (s *session) RecvMsg(m any) error {
 	for _, frame := range down.GetBatch() {
 		s.frame(frame)
 	}
-	s.frame(down) // of a batch it holds nothing itself
+	s.frame(down) // a batch has no payload of its own
 	return nil
 }
 
@@ -178,8 +178,8 @@ func (s *session) frame(m *aetherv1.DownstreamMessage) {
 	}
 }
 
-// payload is the text of a message: who sent what to whom, and some padding
-// that tells whether it is whole.
+// payload returns the text of a message: its sender, address and number, and padding that reveals
+// corruption.
 func payload(m check.Message) []byte {
 	head := fmt.Sprintf("%s|%s|%d|", m.Sender, m.To, m.Seq)
 	return []byte(head + strings.Repeat("x", 50+m.Seq%500) + fmt.Sprintf("|%08x", crc32.ChecksumIEEE([]byte(head))))
@@ -190,8 +190,8 @@ func messageID(m check.Message) string {
 	return fmt.Sprintf("%08x-%d", crc32.ChecksumIEEE([]byte(m.Sender+"|"+m.To)), m.Seq)
 }
 
-// parse tells which message a frame holds, and an error if it holds none or if
-// the gateway's words on it are not those of the payload.
+// parse returns the message in a frame. It fails if the frame holds none, or if the gateway's
+// fields contradict the payload.
 func parse(source, topic, id string, body []byte) (check.Message, error) {
 	parts := strings.Split(string(body), "|")
 	m := check.Message{}
@@ -211,7 +211,7 @@ func parse(source, topic, id string, body []byte) (check.Message, error) {
 	return m, nil
 }
 
-// wait waits, or until ctx ends.
+// wait sleeps for d, or until ctx ends.
 func wait(ctx context.Context, d time.Duration) bool {
 	t := time.NewTimer(d)
 	defer t.Stop()

@@ -69,7 +69,7 @@ func (w *workload) token(c auth.Claims) string {
 
 func (w *workload) rng(name string) *rand.Rand { return rand.New(rand.NewPCG(w.seed, hash(name)+1)) }
 
-// kind is what a principal is made of.
+// kind describes a principal.
 type kind struct {
 	identity  client.Identity
 	claims    auth.Claims
@@ -176,13 +176,13 @@ func (w *workload) populate() {
 	w.send("foreigner", agent(away, "foreigner"), patient, []string{"ag::" + away + "::i::stranger", "ga::" + away})
 }
 
-// send adds a sender, which also receives what its kind does.
+// send adds a sender, which also receives the messages for its kind.
 func (w *workload) send(name string, k kind, h habit, to []string) {
 	w.tb.Helper()
 	r := w.newReceiver(name, k)
 	r.wire.flighty = name == "hasty2" || name == "mover"
 	w.rec.receivers = append(w.rec.receivers, r.Receiver)
-	limited, cancel := context.WithTimeout(w.ctx, patience)
+	limited, cancel := context.WithTimeout(w.ctx, waitLimit)
 	defer cancel()
 	c, err := r.connect(limited)
 	if err != nil {
@@ -193,8 +193,8 @@ func (w *workload) send(name string, k kind, h habit, to []string) {
 	})
 }
 
-// start lets all work, the senders when the receivers are there: a user can be
-// addressed when it has been there once.
+// start starts the receivers and then the senders, because a user can be addressed only after its
+// first connect.
 func (w *workload) start() {
 	w.tb.Helper()
 	var ready sync.WaitGroup
@@ -219,8 +219,7 @@ func (w *workload) start() {
 	}
 }
 
-// finish lets the senders end and waits until all that was promised has come,
-// or for as long as it may take.
+// finish stops the senders and waits until every promised message has arrived, or until the limit.
 func (w *workload) finish(limit time.Duration) {
 	close(w.sent)
 	w.sending.Wait()
@@ -231,7 +230,7 @@ func (w *workload) finish(limit time.Duration) {
 	for deadline := time.Now().Add(limit); time.Now().Before(deadline) && calm < 3; <-tick.C {
 		round++
 		if w.office.settled(round) && drained(check.Judge(w.rec.history())) {
-			calm++ // what comes twice may come a little later
+			calm++ // a duplicate may arrive a little later
 		} else {
 			calm = 0
 		}
@@ -247,7 +246,7 @@ func (w *workload) finish(limit time.Duration) {
 	}
 	w.cancel()
 	w.rec.mu.Lock()
-	w.rec.events = w.rec.events[:len(h.Events)] // the end is no part of it
+	w.rec.events = w.rec.events[:len(h.Events)] // the shutdown is not part of the history
 	w.rec.mu.Unlock()
 }
 

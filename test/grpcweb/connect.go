@@ -22,14 +22,13 @@ const (
 	Send      = aetherv1.AetherBrowser_Send_FullMethodName
 )
 
-// maxFlying is how many frames may be on their way at once.
+// maxFlying bounds the frames in flight.
 const maxFlying = 32
 
-// Connect returns a stream such as AetherGateway.Connect gives, which goes by the
-// browser's service: the first frame subscribes, the others are sent by calls of
-// their own, whose replies come among the frames of the stream. A client without
-// a token takes the one of the init frame. Half-closing it aborts it. It ends
-// with ctx.
+// Connect returns a stream like that of AetherGateway.Connect, over the browser service. The first
+// frame subscribes. Each further frame is its own call, whose reply appears among the stream's
+// frames. A client without a token uses the one in the init frame. Half-closing aborts the stream,
+// and so does the end of ctx.
 func Connect(ctx context.Context, c *Client) grpc.BidiStreamingClient[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage] {
 	ctx, cancel := context.WithCancel(ctx)
 	return &link{ctx: ctx, cancel: cancel, client: *c, came: make(chan *aetherv1.DownstreamMessage, 1024), begun: make(chan struct{}), over: make(chan struct{}), flying: make(chan struct{}, maxFlying)}

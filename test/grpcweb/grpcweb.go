@@ -97,7 +97,7 @@ func unsent(err error) bool {
 	return errors.As(err, &op) && (op.Op == "write" || op.Op == "readfrom") || strings.Contains(err.Error(), "server closed idle connection")
 }
 
-// Raw begins a call with a body of whatever kind.
+// Raw begins a call with an arbitrary body.
 func (c *Client) Raw(ctx context.Context, method string, body []byte) (*Stream, error) {
 	contentType := "application/grpc-web+proto"
 	if c.Text {
@@ -140,7 +140,7 @@ func (c *Client) Raw(ctx context.Context, method string, body []byte) (*Stream, 
 	return st, nil
 }
 
-// HTTPError is a response that is none of gRPC.
+// HTTPError is a response that is not gRPC.
 type HTTPError struct {
 	Code int
 	Text string
@@ -148,11 +148,11 @@ type HTTPError struct {
 
 func (e *HTTPError) Error() string { return fmt.Sprintf("HTTP %d: %s", e.Code, e.Text) }
 
-// Stream are the answers to a call. Recv is for one goroutine.
+// Stream holds the responses of a call. Only one goroutine may call Recv.
 type Stream struct {
-	// Header is that of the response.
+	// Header is the response's header.
 	Header http.Header
-	// Trailer is there at the end, with keys as they were sent.
+	// Trailer is set at the end of the stream. Its keys are as the server sent them.
 	Trailer map[string]string
 	body    io.Reader
 	cancel  context.CancelFunc
@@ -160,8 +160,8 @@ type Stream struct {
 	over    error
 }
 
-// Recv reads the next answer. At the end it returns [io.EOF], or the status; of a
-// stream that was cut, [ErrCut].
+// Recv reads the next response. At the end it returns [io.EOF] or the status, or [ErrCut] if the
+// stream was truncated.
 func (s *Stream) Recv(m proto.Message) error {
 	if s.over != nil {
 		return s.over
@@ -194,7 +194,7 @@ func (s *Stream) frame() (flags byte, b []byte, err error) {
 	return head[0], b, err
 }
 
-// ended is the status in trailers.
+// ended returns the status in the trailers.
 func (s *Stream) ended(b []byte) error {
 	s.Trailer = map[string]string{}
 	for line := range strings.SplitSeq(strings.TrimSpace(string(b)), "\r\n") {
@@ -222,7 +222,7 @@ func (s *Stream) ended(b []byte) error {
 	return status.Error(codes.Code(code), message)
 }
 
-// Close aborts the call, as a browser does that leaves a page.
+// Close aborts the call, as a browser does when it leaves a page.
 func (s *Stream) Close() {
 	s.cancel()
 	_ = s.close()

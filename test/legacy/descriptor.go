@@ -15,7 +15,7 @@ import (
 // firstExtension is the lowest field number that a client of the base protocol does not know.
 const firstExtension = 100
 
-// roots are what such a client speaks: the frames, and what it finds inside payloads.
+// roots are the messages that such a client uses: the frames, and those inside payloads.
 var roots = []protoreflect.MessageDescriptor{
 	(*aetherv1.UpstreamMessage)(nil).ProtoReflect().Descriptor(),
 	(*aetherv1.DownstreamMessage)(nil).ProtoReflect().Descriptor(),
@@ -66,8 +66,8 @@ func strip() *descriptorpb.FileDescriptorProto {
 	return merged
 }
 
-// reach marks d, and what its fields of the base protocol refer to, and appends the
-// elements that stand at the top of their file.
+// reach marks d and the targets of its base-protocol fields, and appends the top-level elements
+// among them.
 func reach(d protoreflect.Descriptor, reached map[protoreflect.FullName]bool, top []protoreflect.Descriptor) []protoreflect.Descriptor {
 	if reached[d.FullName()] {
 		return top
@@ -94,7 +94,7 @@ func reach(d protoreflect.Descriptor, reached map[protoreflect.FullName]bool, to
 	return top
 }
 
-// stripMessage takes the extensions out of m, and what is nested in it for their sake.
+// stripMessage removes the extension fields from m, and the nested types that only they use.
 func stripMessage(m *descriptorpb.DescriptorProto, name protoreflect.FullName, reached map[protoreflect.FullName]bool) {
 	m.Field = keep(m.Field, func(f *descriptorpb.FieldDescriptorProto) bool { return f.GetNumber() < firstExtension })
 	m.ReservedRange = keep(m.ReservedRange, func(r *descriptorpb.DescriptorProto_ReservedRange) bool {
@@ -111,8 +111,8 @@ func stripMessage(m *descriptorpb.DescriptorProto, name protoreflect.FullName, r
 		return reached[inner]
 	})
 
-	// An optional field of the extensions leaves an empty oneof behind; fields refer to oneofs
-	// by their place.
+	// An optional extension field leaves an empty oneof behind, and fields refer to oneofs by
+	// index.
 	place := map[int32]int32{}
 	var used []*descriptorpb.OneofDescriptorProto
 	for _, f := range m.Field {

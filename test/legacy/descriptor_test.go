@@ -55,8 +55,8 @@ func TestNothingOfTheExtensionsIsLeft(t *testing.T) {
 	}
 }
 
-// What is left must be the generated descriptors to the letter, or the fixture would test
-// another protocol.
+// The remainder must equal the generated descriptors exactly, or the fixture would test another
+// protocol.
 func TestTheRestIsUnchanged(t *testing.T) {
 	t.Parallel()
 	for _, file := range []protoreflect.FileDescriptor{

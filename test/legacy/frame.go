@@ -7,7 +7,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 )
 
-// Identity is what a connection claims to be.
+// Identity is the identity that a connection claims.
 type Identity struct {
 	kind   protoreflect.Name // the member of InitConnection's oneof
 	fields map[protoreflect.Name]string

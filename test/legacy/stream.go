@@ -29,15 +29,15 @@ func Dial(ctx context.Context, conn grpc.ClientConnInterface, opts ...grpc.CallO
 	return &Stream{call: call}, nil
 }
 
-// Send sends a frame. The error is io.EOF if the stream has ended; Recv then tells why.
+// Send sends a frame. The error is io.EOF if the stream has ended; Recv then returns the reason.
 func (s *Stream) Send(frame *dynamicpb.Message) error { return s.call.SendMsg(frame) }
 
 // CloseSend half-closes the stream: nothing more will be sent.
 func (s *Stream) CloseSend() error { return s.call.CloseSend() }
 
-// Recv waits for the next frame. The numbers are those of the unknown fields in it, at any
-// depth, sorted and each once; UnknownFields tells where they stand. The error is io.EOF at
-// a clean end, else a gRPC status.
+// Recv waits for the next frame. It also returns the numbers of the frame's unknown fields at any
+// depth, sorted and without duplicates; UnknownFields locates them. The error is io.EOF at a clean
+// end, and otherwise a gRPC status.
 func (s *Stream) Recv() (*dynamicpb.Message, []protowire.Number, error) {
 	frame := dynamicpb.NewMessage(Message("DownstreamMessage"))
 	if err := s.call.RecvMsg(frame); err != nil {
@@ -58,8 +58,8 @@ type Unknown struct {
 	Number  protowire.Number
 }
 
-// UnknownFields lists the unknown fields of m and of the messages in it, m's own first. A
-// field that is there several times is listed as often.
+// UnknownFields lists the unknown fields of m and of its nested messages, m's own first. It lists
+// each occurrence of a field.
 func UnknownFields(m protoreflect.ProtoMessage) []Unknown { return unknownIn(nil, m.ProtoReflect()) }
 
 func unknownIn(list []Unknown, m protoreflect.Message) []Unknown {

@@ -26,10 +26,10 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// patience is how long a test waits for what comes at once when all is well.
-const patience = testtier.HangGuard
+// waitLimit bounds the wait for an expected event.
+const waitLimit = testtier.HangGuard
 
-// server is a gateway whose behaviour the test writes.
+// server is a gateway that the test scripts.
 type server struct {
 	aetherv1.UnimplementedAetherGatewayServer
 	connect func(aetherv1.AetherGateway_ConnectServer) error
@@ -37,7 +37,7 @@ type server struct {
 
 func (s *server) Connect(stream aetherv1.AetherGateway_ConnectServer) error { return s.connect(stream) }
 
-// dial opens a stream to a server that does what connect does.
+// dial opens a stream to a server whose handler is connect.
 func dial(t *testing.T, connect func(aetherv1.AetherGateway_ConnectServer) error) *legacy.Stream {
 	t.Helper()
 	listener := bufconn.Listen(64 << 10)
@@ -52,7 +52,7 @@ func dial(t *testing.T, connect func(aetherv1.AetherGateway_ConnectServer) error
 	if err != nil {
 		t.Fatal(err)
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitLimit)
 	t.Cleanup(func() {
 		cancel()
 		if err := conn.Close(); err != nil {
@@ -221,7 +221,7 @@ func TestExtensionsAreReportedAtAnyDepth(t *testing.T) {
 	}
 }
 
-// An unknown field in a list of messages has no other way to be seen than the walk.
+// Only the walk can find an unknown field in a list of messages.
 func TestUnknownFieldsNameTheirMessage(t *testing.T) {
 	t.Parallel()
 	frame, op := legacy.NewFrame("authority_grant_op")

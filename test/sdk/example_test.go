@@ -49,7 +49,7 @@ func Example() {
 	// Output: hello, Ada from ag::demo::greeter::1
 }
 
-// Messages wait for an agent that is away, and come once and in order.
+// Messages for an offline agent are queued, and arrive once and in order.
 func ExampleClient_Messages() {
 	gateway, stop := startGateway()
 	defer stop()
@@ -81,7 +81,7 @@ func ExampleClient_Messages() {
 	n := 0
 	for m := range agent.Messages(ctx) {
 		fmt.Printf("%s: %s\n", m.Source, m.Payload)
-		m.Ack() // without it the message comes again
+		m.Ack() // without it the message is redelivered
 		if n++; n == 3 {
 			break
 		}
@@ -95,7 +95,7 @@ func ExampleClient_Messages() {
 	// us::ada::window-1: three
 }
 
-// Many sends are under way at once; each gets its own answer.
+// Many sends are in flight at once, and each gets its own result.
 func ExampleClient_SendAsync() {
 	gateway, stop := startGateway()
 	defer stop()
@@ -136,7 +136,7 @@ func ExampleClient_SendAsync() {
 	// stored for ag::demo::reader::2
 }
 
-// A sender asks who has done what: the first that answers, or all that listen.
+// A tracked send waits for the first receiver's outcome, or for those of all subscribers.
 func ExampleWithAll() {
 	gateway, stop := startGateway()
 	defer stop()

@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// A desk gets the broadcasts that it has asked for, by their subjects.
+// An agent receives only the broadcasts whose subjects match its filters.
 func ExampleClient_SetFilters() {
 	gateway, stop := startGateway()
 	defer stop()
@@ -61,7 +61,7 @@ func ExampleClient_SetFilters() {
 	// ERR_INVALID_FILTER
 }
 
-// A session after a break has the filters that were accepted last.
+// After a reconnect, the session has the last accepted filters.
 func TestFilters(t *testing.T) {
 	t.Parallel()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)

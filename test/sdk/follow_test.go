@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
-// Who follows a task is told of its states and its progress, until it does not.
+// A follower receives a task's states and progress until it stops following.
 func TestFollowTask(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -54,7 +54,7 @@ func TestFollowTask(t *testing.T) {
 		t.Fatal(err)
 	}
 	x := next()
-	for x.Progress == nil { // that it runs may come first
+	for x.Progress == nil { // the running state may arrive first
 		x = next()
 	}
 	if p := x.Progress; x.ID != id || x.Subscription != sub || p.TaskID != id || p.State != "reading" || p.Completion != 0.5 || p.Summary != "half" || x.Status != "" {
@@ -74,8 +74,7 @@ func TestFollowTask(t *testing.T) {
 	}
 }
 
-// Who follows a task goes on doing so when its connection broke, under the same
-// subscription, and is told what has changed meanwhile.
+// A follower keeps its subscription across a reconnect, and receives the changes that it missed.
 func TestFollowTaskOverABreak(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

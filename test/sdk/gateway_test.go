@@ -15,12 +15,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
-// patience is how long a test waits for what must come from a real gateway.
-const patience = 30 * time.Second
+// waitLimit bounds the wait for an expected event from a real gateway.
+const waitLimit = 30 * time.Second
 
 func receive(t *testing.T, c *client.Client) *client.Message {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitLimit)
 	defer cancel()
 	m, err := c.Receive(ctx)
 	if err != nil {
@@ -57,7 +57,7 @@ func TestMailWaitsForAnAgentThatWasNeverThere(t *testing.T) {
 		}
 	}
 	o := client.Options{Addr: g.Addr, Token: g.AgentToken("w", "echo"), Identity: client.Agent("w", "echo", "1")}
-	for _, part := range [][2]int{{0, 400}, {400, n}} { // leaves and comes back
+	for _, part := range [][2]int{{0, 400}, {400, n}} { // disconnects and reconnects
 		agent := connect(t, o)
 		for i := part[0]; i < part[1]; i++ {
 			m := receive(t, agent)
@@ -144,10 +144,9 @@ func TestRefusals(t *testing.T) {
 	}
 }
 
-// The gateway ends the session when its token expires, if there was no new one
-// before; the client goes on with the next one, and neither side loses anything
-// by it.
-func TestTokensExpireAndSessionsGoOn(t *testing.T) {
+// The gateway ends a session whose token expires without a renewal. The client reconnects with the
+// next token, and no message is lost.
+func TestSessionsContinueAfterTokensExpire(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	notices := make(chan client.Notice, 100)
@@ -159,7 +158,7 @@ func TestTokensExpireAndSessionsGoOn(t *testing.T) {
 				notices <- n
 			}
 		},
-		// It has no new one as long as the old one is good.
+		// The source has no new token while the old one is valid.
 		TokenSource: func(context.Context) (string, error) {
 			if now := time.Now(); !now.Before(ends) {
 				claims := workspaces(auth.KindAgent, "echo", "w")
@@ -180,7 +179,7 @@ func TestTokensExpireAndSessionsGoOn(t *testing.T) {
 				t.Fatalf("notice: %+v", n)
 			}
 			epochs[begun.Session.Epoch] = true
-		case <-time.After(patience):
+		case <-time.After(waitLimit):
 			t.Fatal("no session")
 		}
 		if _, err := user.Send(t.Context(), agent.Address(), fmt.Append(nil, i)); err != nil {
@@ -194,8 +193,8 @@ func TestTokensExpireAndSessionsGoOn(t *testing.T) {
 	}
 }
 
-// A message whose handler fails comes again, marked, until it succeeds.
-func TestFailedMessageComesAgain(t *testing.T) {
+// A message whose handler fails is redelivered, flagged, until the handler succeeds.
+func TestFailedMessageIsRedelivered(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
 	user := connect(t, client.Options{Addr: g.Addr, Token: g.UserToken("u", "w"), Identity: client.User("u", "1")})
@@ -231,15 +230,14 @@ func TestFailedMessageComesAgain(t *testing.T) {
 			if got != want {
 				t.Errorf("attempt %d: %+v", i, got)
 			}
-		case <-time.After(patience):
+		case <-time.After(waitLimit):
 			t.Fatalf("attempt %d did not come", i)
 		}
 	}
 }
 
-// The gateway is restarted in the middle of the traffic. Every send gets its
-// receipt and every message arrives once and in order, without a line of code in
-// the program for it.
+// The gateway restarts during the traffic. Every send gets its receipt and every message arrives
+// once and in order, without any recovery code in the program.
 func TestRestartOfTheGateway(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -293,7 +291,7 @@ func TestRestartOfTheGateway(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-	case <-time.After(patience):
+	case <-time.After(waitLimit):
 		t.Fatal("not every send was answered")
 	}
 	for i := range n {
@@ -302,7 +300,7 @@ func TestRestartOfTheGateway(t *testing.T) {
 			if text != fmt.Sprint(i) {
 				t.Fatalf("%s instead of %d", text, i)
 			}
-		case <-time.After(patience):
+		case <-time.After(waitLimit):
 			t.Fatalf("message %d did not come", i)
 		}
 	}
@@ -317,9 +315,9 @@ func TestRestartOfTheGateway(t *testing.T) {
 	}
 }
 
-// The network swallows everything and says nothing, so that both ends still think
-// that they are connected. The client finds out by the silence and takes its own
-// session over; what was sent meanwhile arrives once and in order.
+// The network silently drops all traffic, so both ends still consider themselves connected. The
+// client detects the silence and resumes its session. Messages sent meanwhile arrive once and in
+// order.
 func TestNetworkThatSwallowsEverything(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.HeartbeatInterval = 300 * time.Millisecond })
@@ -352,7 +350,7 @@ func TestNetworkThatSwallowsEverything(t *testing.T) {
 			if text != fmt.Sprint(i) {
 				t.Fatalf("%s instead of %d", text, i)
 			}
-		case <-time.After(patience):
+		case <-time.After(waitLimit):
 			t.Fatalf("message %d did not come", i)
 		}
 	}
@@ -389,7 +387,7 @@ func TestEveryKindOfPrincipalConnects(t *testing.T) {
 	}
 }
 
-// Close tells the gateway that what was fetched ahead has not failed.
+// Close returns prefetched jobs to the gateway without counting a failure.
 func TestWorkOutlastsRollingRestarts(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -10,13 +10,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// A user lets an agent act for it, the agent passes that on, and the receiver
-// sees for whom a message was sent; when it is taken back, all is refused and all
-// are told.
+// A user lets an agent act on their behalf, the agent delegates further, and the receiver sees the
+// subject. After the revocation, all sends under the grants are denied and all delegates are
+// notified.
 func TestActingForAnother(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), waitLimit)
 	defer cancel()
 	agent := func(spec string, onNotice func(client.Notice)) *client.Client {
 		return connect(t, client.Options{Addr: g.Addr, Token: g.AgentToken("w", "echo"), Identity: client.Agent("w", "echo", spec), OnNotice: onNotice})

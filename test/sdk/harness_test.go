@@ -17,8 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// exampleTB stands in for the test that an example does not have. Whatever would
-// fail the test ends the program.
+// exampleTB is the testing.TB of an example. A failure ends the program.
 type exampleTB struct {
 	testing.TB
 	cleanups []func()

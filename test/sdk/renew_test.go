@@ -18,7 +18,7 @@ import (
 type renewing struct {
 	*client.Client
 	sealed atomic.Bool        // there are no more tokens
-	lost   chan client.Notice // connections lost, and warnings
+	lost   chan client.Notice // lost connections and expiry warnings
 }
 
 const tokenLife = 1000 * time.Second
@@ -47,21 +47,21 @@ func connectRenewing(t *testing.T, g *gatewaytest.Gateway, clock *gatewaytest.Cl
 	return r
 }
 
-// eventually waits until something is so.
+// eventually waits until a condition holds.
 func eventually(t *testing.T, what string, so func() bool) {
 	t.Helper()
 	tick := time.NewTicker(5 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(patience); !so(); <-tick.C {
+	for deadline := time.Now().Add(waitLimit); !so(); <-tick.C {
 		if time.Now().After(deadline) {
 			t.Fatalf("%s did not come about", what)
 		}
 	}
 }
 
-// Ten refreshes while 500 messages a second go from one agent to another: none is
-// lost or doubled, no session ends, each is preceded by its warning. Without a
-// new token the stream ends at the expiry.
+// An agent renews its token ten times while it sends 500 messages a second. No message is lost or
+// duplicated, no session ends, and a warning precedes each renewal. Without a new token the stream
+// ends at the expiry.
 func TestTenTokenRefreshesUnderLoad(t *testing.T) {
 	t.Parallel()
 	clock := &gatewaytest.Clock{}
@@ -143,7 +143,7 @@ func TestTenTokenRefreshesUnderLoad(t *testing.T) {
 	clock.Forward(tokenLife)
 	for n := range from.lost {
 		if d, ok := n.(client.Disconnected); ok {
-			// Its end was UNAUTHENTICATED, and for another session there was no token.
+			// The stream ended with UNAUTHENTICATED, and the source had no token for a new session.
 			if client.CodeOf(d.Err) != client.CodeTokenSource {
 				t.Errorf("ended with %v", d.Err)
 			}

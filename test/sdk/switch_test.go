@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// A user's window goes from one workspace into another.
+// A user's window switches to another workspace.
 func ExampleClient_SwitchWorkspace() {
 	gateway, stop := startGateway()
 	defer stop()
@@ -48,7 +48,7 @@ func ExampleClient_SwitchWorkspace() {
 	// ERR_PERMISSION_DENIED and still in support
 }
 
-// A worker tells one user how far it is.
+// A worker reports its progress to one user.
 func ExampleClient_Report() {
 	gateway, stop := startGateway()
 	defer stop()
@@ -94,8 +94,8 @@ func ExampleClient_Report() {
 	// ag::demo::painter::1: 100 % both sides
 }
 
-// What waits in the client of the old workspace is not handed out after a
-// change, and a session that follows begins in the new one.
+// After a switch, the client drops its queued messages of the old workspace, and a later session
+// begins in the new one.
 func TestSwitchWorkspace(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -134,7 +134,7 @@ func TestSwitchWorkspace(t *testing.T) {
 	}
 }
 
-// A session after a break begins in the workspace into which the user has changed.
+// After a reconnect, the session begins in the workspace that the user switched to.
 func TestReconnectAfterSwitch(t *testing.T) {
 	t.Parallel()
 	first := gatewaytest.Start(t)
@@ -188,13 +188,13 @@ func TestSwitchAndReportRefused(t *testing.T) {
 				}
 				return
 			}
-		case <-time.After(patience):
+		case <-time.After(waitLimit):
 			t.Fatal("the refusal does not come")
 		}
 	}
 }
 
-// Raw frames go on working beside the methods.
+// Raw frames still work alongside the methods.
 func TestRawSwitch(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -12,8 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// A worker takes tasks of its pool, reports how far it is, and ends them; who
-// created them hears of it.
+// A worker takes its pool's tasks, reports progress and completes them. Their creator is notified.
 func ExampleClient_CreateTask() {
 	gateway, stop := startGateway()
 	defer stop()
@@ -67,7 +66,7 @@ func ExampleClient_CreateTask() {
 	// Output: summary a long text true completed
 }
 
-// What may not be done is a typed error; what is somebody else's does not exist.
+// A forbidden operation returns a typed error. Another principal's task appears not to exist.
 func TestTasksOfOthers(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// outcome is a receipt in short.
+// outcome summarises a receipt.
 func outcome(t *testing.T, p *client.Pending) string {
 	t.Helper()
 	r, err := p.Wait(t.Context())
@@ -20,8 +20,8 @@ func outcome(t *testing.T, p *client.Pending) string {
 	return fmt.Sprintf("%s %d/%d %s", r.Outcome, r.Acked, r.Eligible, r.Reason)
 }
 
-// Receivers decide what a sender is told of a broadcast and of a message to one,
-// and a client that is behind refuses what it drops.
+// The receivers decide the outcome of a tracked broadcast or direct message. A client that falls
+// behind nacks the messages that it drops.
 func TestTrackedSends(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)
@@ -82,7 +82,7 @@ func TestTrackedSends(t *testing.T) {
 	wants(last, "nacked 0/1 not mine")
 }
 
-// What the gateway would refuse is refused at once.
+// The client itself rejects options that the gateway would reject.
 func TestTrackedRefusals(t *testing.T) {
 	t.Parallel()
 	g := gatewaytest.Start(t)

@@ -18,7 +18,7 @@ type mutation struct {
 	apply func(rng *rand.Rand, h *History) bool
 }
 
-// pick returns the index of a random event that wants takes.
+// pick returns the index of a random event that wants accepts.
 func pick(rng *rand.Rand, h *History, wants func(i int, e Event) bool) (int, bool) {
 	var list []int
 	for i, e := range h.Events {
@@ -34,8 +34,8 @@ func pick(rng *rand.Rand, h *History, wants func(i int, e Event) bool) (int, boo
 
 func prefix(s string) string { return s[:2] }
 
-// once reports whether the message was attempted once, has a receipt, and came
-// in one frame to each receiver.
+// once reports whether the message was attempted once, has a receipt, and was delivered once to
+// each receiver.
 func once(h *History, m Message) bool {
 	attempts, stored, came := 0, 0, map[string]int{}
 	for _, e := range h.Events {
@@ -72,8 +72,7 @@ func (h *History) without(drop func(Event) bool) {
 	h.Events = slices.DeleteFunc(slices.Clone(h.Events), drop)
 }
 
-// deliveredOnce picks the delivery of a message to an address of certain kinds
-// that came once.
+// deliveredOnce picks the only delivery of a message to an address of the given kinds.
 func deliveredOnce(to ...string) func(*rand.Rand, *History) (int, bool) {
 	return func(rng *rand.Rand, h *History) (int, bool) {
 		return pick(rng, h, func(_ int, e Event) bool {
@@ -148,7 +147,7 @@ var mutations = []mutation{
 		}
 		e := h.Events[i]
 		e.Who = map[string]string{"w1": "w2", "w2": "w1"}[e.Who]
-		e.Session = "" // the judge asks for no session of it
+		e.Session = "" // the judge needs no session for it
 		insert(h, i+1, e)
 		return true
 	}},
@@ -178,7 +177,7 @@ var mutations = []mutation{
 				next = k
 			}
 		}
-		// The second is sent right after the first, and comes before it.
+		// The second is sent right after the first, and arrives before it.
 		b := h.Events[next]
 		sent := func(m Message) int {
 			return slices.IndexFunc(h.Events, func(e Event) bool { return e.Kind == Attempt && e.Message() == m })
@@ -295,7 +294,7 @@ var mutations = []mutation{
 	}},
 }
 
-// pickTask changes a random event of a task that wants takes.
+// pickTask changes a random task event that wants accepts.
 func pickTask(kind Kind, wants func(h *History, e Event) bool, change func(h *History, i int)) func(*rand.Rand, *History) bool {
 	return func(rng *rand.Rand, h *History) bool {
 		i, ok := pick(rng, h, func(_ int, e Event) bool { return e.Kind == kind && (wants == nil || wants(h, e)) })
@@ -311,7 +310,7 @@ func (h *History) knows(task string, kind Kind, status string) bool {
 	return slices.ContainsFunc(h.Events, func(e Event) bool { return e.Task == task && e.Kind == kind && (status == "" || e.Status == status) })
 }
 
-// A task can be told of as completed, after all attempts that it has.
+// A task can be reported as completed, after all its attempts.
 func completed(h *History, e Event) bool { return h.knows(e.Task, Told, "completed") }
 
 var taskMutations = []mutation{
@@ -391,7 +390,7 @@ func report(r *Result) string {
 	return b.String()
 }
 
-// A correct history has no report, and one broken promise has one: its own.
+// A correct history has no violation. Breaking one promise yields exactly that violation.
 func property(t *testing.T, seed uint64, sends int) {
 	t.Helper()
 	h := correct(seed, sends)
@@ -419,7 +418,7 @@ func TestJudge(t *testing.T) {
 	}
 }
 
-// Each mutation must find something to break, else it shows nothing.
+// Each mutation must find something to break, or it proves nothing.
 func TestMutationsApply(t *testing.T) {
 	t.Parallel()
 	for _, m := range slices.Concat(mutations, taskMutations) {
@@ -441,7 +440,7 @@ func FuzzJudge(f *testing.F) {
 	f.Fuzz(func(t *testing.T, seed uint64, sends uint16) { property(t, seed, int(sends)%500) })
 }
 
-// The judge takes whatever a file holds.
+// The judge survives any history.
 func FuzzHistory(f *testing.F) {
 	h := correct(1, 20)
 	b, err := json.Marshal(h)

@@ -54,7 +54,7 @@ func (j *judge) delivered(i int, e Event) {
 	case shared:
 		if !slices.ContainsFunc(before, func(d delivery) bool { return d.who == e.Who && d.session == e.Session }) {
 			if slices.ContainsFunc(before, func(d delivery) bool { return d.who == e.Who }) {
-				row.Repeats++ // a new session on a gateway that was behind the old one's
+				row.Repeats++ // a new session on a gateway that lagged behind the old one's
 			}
 			j.rise(i, e, r, m)
 			return
@@ -72,7 +72,7 @@ func (j *judge) rise(i int, e Event, r *reader, m *message) {
 	j.overtaken(i, e, m, r.came)
 }
 
-// repeat judges a delivery that is not the first one.
+// repeat judges a redelivery.
 func (j *judge) repeat(i int, e Event, a *address, m *message, before []delivery) {
 	if a.mode != shared && e.Redelivered {
 		return
@@ -84,8 +84,8 @@ func (j *judge) repeat(i int, e Event, a *address, m *message, before []delivery
 	row := j.row(m.To)
 	row.UnflaggedRepeats++
 	if j.again(m) {
-		// A copy that was delivered live and surely not stored is followed by the
-		// one that was: the receiver's memory is for these.
+		// A copy that was delivered live but definitely not stored is followed by the stored one.
+		// Receivers deduplicate these.
 		row.RepeatsOfRepeatedSends++
 		return
 	}
@@ -104,11 +104,10 @@ func (j *judge) repeat(i int, e Event, a *address, m *message, before []delivery
 	}
 }
 
-// noticedLate reports whether a delivery may be the first one, although others
-// stand before it: events are written down by the receivers, each when it has
-// come to it. While the frames of one whose session has ended are on their way,
-// another one may have got the same again; if so, that was called a repeat, and
-// the session was there before.
+// noticedLate reports whether a delivery may be the first one, although the history lists others
+// before it. Each receiver records an event only when it gets to it. While the frames of an ended
+// session are still in flight, another receiver may get the same message. That delivery is then
+// flagged as a redelivery, and the ended session began before it.
 func (j *judge) noticedLate(e Event, before []delivery) bool {
 	began, known := j.began[e.Session]
 	return known && began < before[0].at && !slices.ContainsFunc(before, func(d delivery) bool {
@@ -116,7 +115,7 @@ func (j *judge) noticedLate(e Event, before []delivery) bool {
 	})
 }
 
-// late is a first delivery that was written down after a repeat.
+// late is a first delivery that was recorded after a redelivery.
 type late struct {
 	at      int
 	event   Event
@@ -124,8 +123,8 @@ type late struct {
 	repeat  time.Duration
 }
 
-// confirmLate reports those whose session went on after the repeat: then nothing
-// was on its way any more, unless something was broken.
+// confirmLate reports the late deliveries whose session continued after the redelivery. No frame
+// can have been in flight then, unless a fault was active.
 func (j *judge) confirmLate() {
 	for _, x := range j.late {
 		if j.newest[x.event.Session] > x.repeat && j.unbroken(x.repeat, x.event.At) {
@@ -134,9 +133,9 @@ func (j *judge) confirmLate() {
 	}
 }
 
-// overtaken judges a first delivery by those of the same sender and address
-// that came before it. Later sends may pass an earlier one that was sent again
-// after them, or whose failure was known before they were made.
+// overtaken judges a first delivery against the earlier ones of the same sender and address. A
+// later send may pass an earlier one that was retried after it, or whose failure was known before
+// it was made.
 func (j *judge) overtaken(i int, e Event, m *message, all map[pair]*seqs) {
 	p := pair{m.Sender, m.To}
 	came := all[p]

@@ -1,10 +1,9 @@
-// Package check judges what clients of a gateway have seen while things broke.
+// Package check judges the clients' observations of a gateway during faults.
 //
-// A [History] is what senders and receivers noted: each send and its answer,
-// each delivery, what was done with it, sessions, gateways that came and went.
-// [Judge] compares it with what the gateway promises and returns counts and
-// [Violation] values. It is pure: the same history has the same result, and it
-// knows nothing of how the history was made.
+// A [History] holds the records of senders and receivers: each send and its result, each delivery
+// and its handling, sessions, and the starts and ends of gateways. [Judge] compares it with the
+// gateway's promises and returns counts and [Violation] values. It is a pure function of the
+// history.
 //
 // Only tests import this package.
 package check

@@ -6,28 +6,27 @@ import (
 	"time"
 )
 
-// Kind says what an event tells.
+// Kind is the type of an event.
 type Kind string
 
-// The kinds of events. The fields that each one uses stand behind it; all have
-// At.
+// The kinds of events. Each comment ends with the fields that the kind uses; all have At.
 const (
 	// Attempt: a sender is about to hand a message to its client. Sender, To, Seq,
 	// Poison.
 	Attempt Kind = "attempt"
 	// Stored: the attempt has a receipt. Sender, To, Seq, Duplicate, NoConsumers.
 	Stored Kind = "stored"
-	// Refused: the attempt was surely not stored. Sender, To, Seq, Text.
+	// Refused: the attempt was definitely not stored. Sender, To, Seq, Text.
 	Refused Kind = "refused"
 	// Unknown: the attempt failed and may have been stored. Sender, To, Seq, Text.
 	Unknown Kind = "unknown"
-	// Joined: a client has a session. Who, Session, Gateway, and Sender: the
-	// address by which receivers know what it sends.
+	// Joined: a client has a session. Who, Session, Gateway, and Sender: the source address of its
+	// messages.
 	Joined Kind = "joined"
-	// Left: the session is over, for the client. Who, Session.
+	// Left: the client considers the session ended. Who, Session.
 	Left Kind = "left"
-	// Delivered: a frame with a message came, repeats included. Who, Session,
-	// Gateway, Sender, To, Seq, Redelivered, Position.
+	// Delivered: a frame with a message arrived, including redeliveries. Who, Session, Gateway,
+	// Sender, To, Seq, Redelivered, Position.
 	Delivered Kind = "delivered"
 	// Processed: the receiver's program has done its work on a message and is
 	// about to acknowledge it. Who, Sender, To, Seq.
@@ -42,36 +41,32 @@ const (
 	// Dead: an operator finds a message among the dead letters. Sender, To, Seq, Text: the reason,
 	// Until: when, Attempt: after how many.
 	Dead Kind = "dead"
-	// Gap: a receiver was told of a loss. Who, Session, Text: the address, "" for
-	// several.
+	// Gap: a receiver got a gap notice. Who, Session, Text: the address, "" for several.
 	Gap Kind = "gap"
-	// Garbled: something came that is no message of the workload, or a changed
-	// one. Who, Session, Text.
+	// Garbled: a message arrived that is not from the workload, or was changed. Who, Session, Text.
 	Garbled Kind = "garbled"
 	// Up and Down: a gateway's process began to serve, or has ended. Gateway.
 	Up   Kind = "up"
 	Down Kind = "down"
-	// Fault: something was broken. Who: the kind of fault, Text: the details,
-	// Gateway: the process whose frames it holds up, if it does. Rollback.
+	// Fault: a fault began. Who: the kind of fault, Text: the details, Gateway: the process whose
+	// frames it delays, if any. Rollback.
 	Fault Kind = "fault"
-	// Healed: it is whole again. All as for Fault.
+	// Healed: a fault ended. The fields are as for Fault.
 	Healed Kind = "healed"
-	// Created: a task was created, as its creator knows. Who, Task, Most, Text:
-	// whom it is for.
+	// Created: a creator learned that its task was created. Who, Task, Most, Text: the target.
 	Created Kind = "created"
-	// Handed: an orchestrator was given a start. Who, Task, Text: whom to start.
+	// Handed: an orchestrator was assigned a launch. Who, Task, Text: the identity to launch.
 	Handed Kind = "handed"
 	// Began: a worker has a task, as the gateway has confirmed. Who, Task, Attempt.
 	Began Kind = "began"
 	// Ended: the gateway has confirmed that a worker has completed a task. Who,
 	// Task, Attempt.
 	Ended Kind = "ended"
-	// Told: a creator was told how a task stands. Who, Session, Task, Attempt,
-	// Status.
+	// Told: a creator was notified of a task's status. Who, Session, Task, Attempt, Status.
 	Told Kind = "told"
-	// Is: how a task stood when an operator asked, noted again when that has
-	// changed. Task, Attempt, Most, Status, Text: whom it starts, "" if it is no
-	// start, Since: when it was created and Until: when it ended, to the second.
+	// Is: a task's status as an operator read it, recorded at each change. Task, Attempt, Most,
+	// Status, Text: the identity that it launches, or "", Since: its creation and Until: its end,
+	// to the second.
 	Is Kind = "is"
 	// Stuck: the store holds a task that nothing will move. Task, Text: why.
 	Stuck Kind = "stuck"
@@ -80,24 +75,24 @@ const (
 // NoPosition is the position of a delivery that had none.
 const NoPosition = -1
 
-// Event is one thing that a client or the harness noted. Events of a history
-// are in the order in which they were noted, and At never falls.
+// Event is one observation of a client or the harness. A history lists events in the order of their
+// recording, and At never decreases.
 type Event struct {
 	At   time.Duration // since the start
 	Kind Kind
 
 	Who     string `json:",omitempty"`
 	Session string `json:",omitempty"`
-	Gateway string `json:",omitempty"` // a process, "gateway/start": another one after each start
+	Gateway string `json:",omitempty"` // a process, "gateway/start"; each start has a new name
 
-	Sender string `json:",omitempty"` // the address by which receivers know it
+	Sender string `json:",omitempty"` // the source address that receivers see
 	To     string `json:",omitempty"`
 	Seq    int    `json:",omitempty"` // from 1, per sender and address, in the order of first attempts
 
 	Duplicate   bool   `json:",omitempty"`
-	NoConsumers bool   `json:",omitempty"` // the receipt says that no worker will get it
+	NoConsumers bool   `json:",omitempty"` // the receipt reports that no worker will get it
 	Poison      bool   `json:",omitempty"` // it kills every worker that handles it
-	Rollback    bool   `json:",omitempty"` // the fault takes the database's newest commits
+	Rollback    bool   `json:",omitempty"` // the fault loses the database's newest commits
 	Redelivered bool   `json:",omitempty"`
 	Position    int64  `json:",omitempty"`
 	Text        string `json:",omitempty"`
@@ -117,7 +112,7 @@ type Message struct {
 // Message returns the message that the event is about; its zero value if none.
 func (e Event) Message() Message { return Message{e.Sender, e.To, e.Seq} }
 
-// String names the message for people.
+// String formats the message for reports.
 func (m Message) String() string { return fmt.Sprintf("%s → %s #%d", m.Sender, m.To, m.Seq) }
 
 // String is the event as one line.
@@ -155,36 +150,33 @@ func (e Event) String() string {
 	return b.String()
 }
 
-// Receiver says what a client may get.
+// Receiver describes the messages that a client may get.
 type Receiver struct {
 	Name string // as in Event.Who
-	// Exclusive is the address that it alone reads, Workers the one whose
-	// messages it shares with others; "" for none. Shared are those of which all
-	// get everything.
+	// Exclusive is the address that only it reads, and Workers the pool that it shares with others;
+	// each may be "". Shared lists the broadcast addresses that it subscribes to.
 	Exclusive, Workers string
 	Shared             []string
-	// Own is the address by which its own broadcasts are known, which it is not
-	// sent.
+	// Own is the source address of its own broadcasts, which it does not receive.
 	Own string
 	// Class is the row of the table in which its exclusive address or its pool is
 	// counted.
 	Class string
-	// Remembers: it recognises repeats, so it must process nothing twice.
+	// Remembers reports that it deduplicates, so it must process no message twice.
 	Remembers bool
 }
 
-// History is a whole run. It ends when all that was promised should have come.
+// History is a whole run. It ends when every promised message should have arrived.
 type History struct {
 	Receivers []Receiver
 	Events    []Event
-	// Race is how much later than its client a sender may note an answer: what
-	// was sent so shortly before a failure was noted counts as sent after it.
+	// Race is how much later than its client a sender may record a result. A send within this time
+	// before a failure was recorded counts as sent after it.
 	Race time.Duration
-	// Fence is how long a session may still be given messages when a later one
-	// of the same receiver has begun, without the time for which a fault held up
-	// its frames. 0: for ever.
+	// Fence is how long a session may still get messages after a later session of the same receiver
+	// has begun. Time in which a fault delayed its frames does not count. 0 means no limit.
 	Fence time.Duration
-	// Reach is how long after its receipt a broadcast may come. A session that
-	// ends earlier need not get it.
+	// Reach is how long after its receipt a broadcast may arrive. A session that ends earlier need
+	// not get it.
 	Reach time.Duration
 }

@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// tell makes a history of lines, one a 100 ms: "attempt us::x>ag::w::a#1",
-// "delivered a/s1@g0/1 us::x>ag::w::a#1 flagged", "joined a/s1@g0/1", "up g0/1",
-// "fault link@g0/1", the gateway whose frames it holds up.
-func tell(t *testing.T, lines ...string) History {
+// parseHistory builds a history from lines that are 100 ms apart, such as "attempt
+// us::x>ag::w::a#1", "delivered a/s1@g0/1 us::x>ag::w::a#1 flagged", "joined a/s1@g0/1", "up g0/1",
+// or "fault link@g0/1" with the gateway whose frames it delays.
+func parseHistory(t *testing.T, lines ...string) History {
 	t.Helper()
 	h := History{Receivers: receivers, Race: 50 * time.Millisecond, Fence: 8 * time.Second, Reach: 30 * time.Second}
 	now := time.Duration(0)
@@ -64,7 +64,7 @@ func tell(t *testing.T, lines ...string) History {
 	return h
 }
 
-// What is not promised is not reported, and its neighbour that is promised is.
+// Behaviour outside the promises is not reported, and its nearest case inside them is.
 func TestExcuses(t *testing.T) {
 	t.Parallel()
 	const m1, m2 = "us::x>ag::w::a#1", "us::x>ag::w::a#2"
@@ -192,7 +192,7 @@ func TestExcuses(t *testing.T) {
 			"delivered w1/s1@g0/1 at=9 " + job, "processed w1 " + job, "delivered w1/s1@g0/1 at=8 " + job2, "processed w1 " + job2,
 		}},
 	} {
-		r := Judge(tell(t, c.lines...))
+		r := Judge(parseHistory(t, c.lines...))
 		var got []Rule
 		for _, v := range r.Violations {
 			got = append(got, v.Rule)
@@ -207,7 +207,7 @@ func TestExcuses(t *testing.T) {
 func TestTable(t *testing.T) {
 	t.Parallel()
 	const m1, m2, m3 = "us::x>ag::w::a#1", "us::x>ag::w::a#2", "us::x>ag::w::a#3"
-	h := tell(t, "up g0/1", "joined a/s1@g0/1", "joined b/s2@g0/1",
+	h := parseHistory(t, "up g0/1", "joined a/s1@g0/1", "joined b/s2@g0/1",
 		"attempt "+m1, "stored "+m1, "attempt "+m2, "refused "+m2, "attempt "+m3, "unknown "+m3,
 		"later 2s", "delivered a/s1@g0/1 "+m3, "processed a "+m3, "later 3s", "fault link")
 	r := Judge(h)
@@ -236,8 +236,8 @@ func TestTable(t *testing.T) {
 	}
 }
 
-// A creator may be told of the end before it has the answer to its creation.
-func TestToldBeforeCreated(t *testing.T) {
+// A creator may be notified of a task's end before it has the response to its creation.
+func TestNotifiedBeforeCreated(t *testing.T) {
 	t.Parallel()
 	h := History{Receivers: []Receiver{{Name: "boss", Shared: []string{"pg::w"}}}, Events: []Event{
 		{Kind: Joined, Who: "boss", Session: "s1", Gateway: "g0/1"},
@@ -282,7 +282,7 @@ func TestTimeForANoticeCountsFromTheReturnOfTheBroker(t *testing.T) {
 func TestJobsAndStrandedTasksAreCounted(t *testing.T) {
 	t.Parallel()
 	const job = "us::x>tb::w#"
-	h := tell(t,
+	h := parseHistory(t,
 		"attempt "+job+"1", "stored "+job+"1", "delivered w1/s1@g0/1 "+job+"1", "long w1 "+job+"1", "failed w1 "+job+"1", "processed w1 "+job+"1",
 		"attempt "+job+"2 poison", "stored "+job+"2", "crashed w1 "+job+"2", "dead "+job+"2",
 		"attempt "+job+"3", "stored "+job+"3 no_consumers",

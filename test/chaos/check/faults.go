@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// heal ends the fault that began last of those that are called the same.
+// heal ends the latest fault with the event's name.
 func (j *judge) heal(e Event) {
 	for _, f := range slices.Backward(j.faults) {
 		if f.to < 0 && f.fault.Who == e.Who && f.fault.Text == e.Text {
@@ -17,8 +17,8 @@ func (j *judge) heal(e Event) {
 	}
 }
 
-// held is for how long of a time faults held up what a gateway had for its
-// clients: what came then may have been sent before.
+// held returns how long faults delayed a gateway's frames within a period. A frame that arrived
+// then may have been sent earlier.
 func (j *judge) held(process string, from, to time.Duration) time.Duration {
 	gateway := func(process string) string {
 		name, _, _ := strings.Cut(process, "/")
@@ -38,16 +38,16 @@ func (j *judge) held(process string, from, to time.Duration) time.Duration {
 	return sum
 }
 
-// suspect is a report on a worker that stands if nothing excuses it: what was
-// on its way to another worker that leaves comes late, without a flag if it was
-// never written. That it left may be noted after the message came.
+// suspect is a violation by a worker that stands unless something excuses it. A job that was in
+// flight to a departing worker arrives late, and unflagged if it was never written. The departure
+// may be recorded after the job's arrival.
 type suspect struct {
 	a         *address
 	from, to  time.Duration
 	violation Violation
 }
 
-// suspect reports an order that is broken, at once but for workers.
+// suspect reports an ordering violation: at once, or for workers after confirm.
 func (j *judge) suspect(rule Rule, m *message, who string, event int, format string, args ...any) {
 	a := j.addresses[m.To]
 	if a.mode != workers {
@@ -69,10 +69,10 @@ func (j *judge) confirm() {
 	}
 }
 
-// recovery is how long after a fault claims may still be sorted out.
+// recovery is how long after a fault claims may still be reassigned.
 const recovery = 15 * time.Second
 
-// unbroken reports whether no fault can have had an effect in a time.
+// unbroken reports whether no fault can have affected a period.
 func (j *judge) unbroken(from, to time.Duration) bool {
 	return !slices.ContainsFunc(j.faults, func(f *span) bool { return f.from <= to && (f.to < 0 || f.to+recovery >= from) })
 }
@@ -82,7 +82,7 @@ func (j *judge) rolledBack(since time.Duration) bool {
 	return slices.ContainsFunc(j.faults, func(f *span) bool { return f.fault.Rollback && (f.to < 0 || f.to >= since) })
 }
 
-// calm reports whether no worker left in a time and nothing was broken.
+// calm reports whether a period had no fault and no departing worker.
 func (j *judge) calm(a *address, from, to time.Duration) bool {
 	return j.unbroken(from, to) && !a.stayed(func(s *span) bool { return s.to >= 0 && s.to+settled >= from && s.to <= to+settled })
 }

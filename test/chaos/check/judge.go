@@ -12,23 +12,21 @@ type Rule string
 
 // The promises that are judged.
 const (
-	// Lost: a message with a receipt was not processed by whom it was for, or
-	// a poison job is not among the dead letters.
+	// Lost: a message with a receipt was not processed by its receiver, or a poison job is not
+	// among the dead letters.
 	Lost Rule = "lost"
-	// DeadLettered: a message that is no poison is among the dead letters.
+	// DeadLettered: a message that is not poison is among the dead letters.
 	DeadLettered Rule = "dead-lettered"
-	// Duplicated: it was processed twice by a receiver that remembers, or came
-	// twice within a session, or to two workers as if it were new, or from two
-	// places in the log.
+	// Duplicated: a message was processed twice by a receiver that deduplicates, arrived twice
+	// within a session, reached two workers unflagged, or came from two positions in the log.
 	Duplicated Rule = "duplicated"
-	// Reordered: it came after a later one of its sender to its address.
+	// Reordered: a message arrived after a later one from its sender to its address.
 	Reordered Rule = "reordered"
 	// Foreign: a receiver got a message that was not for it, or was never sent.
 	Foreign Rule = "foreign"
-	// Unflagged: the process that delivered it before did not call it a repeat.
+	// Unflagged: a process delivered a message again without the redelivered flag.
 	Unflagged Rule = "unflagged"
-	// Stale: a session was still given messages long after another one had taken
-	// its place.
+	// Stale: a session still got messages long after another one had replaced it.
 	Stale Rule = "stale"
 	// Positions: the positions within a session do not rise.
 	Positions Rule = "positions"
@@ -40,14 +38,13 @@ const (
 	// TwoHolders: two workers had one attempt of a task, or one completed an
 	// attempt that was another's.
 	TwoHolders Rule = "two holders"
-	// Revived: a task that had ended went on, or ended otherwise than was
-	// confirmed.
+	// Revived: an ended task continued, or ended differently than was confirmed.
 	Revived Rule = "revived"
-	// Attempts: a task was tried, or a start handed out, more often than it may be.
+	// Attempts: a task was attempted, or a launch assigned, more often than allowed.
 	Attempts Rule = "attempts"
 	// TwoStarts: an identity had two concurrent launches.
 	TwoStarts Rule = "two starts"
-	// Untold: a creator that was there was not told how its task ended.
+	// Untold: a connected creator was not notified of its task's end.
 	Untold Rule = "untold"
 )
 
@@ -78,14 +75,14 @@ const (
 	shared
 )
 
-// address is what the receivers of a history say of one.
+// address describes the receivers of an address in a history.
 type address struct {
 	mode      mode
 	class     string
 	receivers []*reader
 }
 
-// reader is a receiver and what it has got.
+// reader is a receiver and the messages that it has received.
 type reader struct {
 	Receiver
 	session   string
@@ -99,17 +96,17 @@ type reader struct {
 // pair is a sender and an address.
 type pair struct{ sender, to string }
 
-// seqs are the sequences that came, of one pair.
+// seqs holds the sequence numbers that arrived for one pair.
 type seqs struct {
 	list    []int
 	highest int
 }
 
-// message is what is known of one.
+// message is the judge's state for one message.
 type message struct {
 	Message
 	attempts    []int         // indexes of the events
-	failed      time.Duration // when its first failure was told; -1: not
+	failed      time.Duration // when its first failure was recorded; -1: never
 	answered    bool
 	stored      bool
 	maybe       bool // a failure left open whether it is stored
@@ -117,11 +114,11 @@ type message struct {
 	joins       int  // sessions of its sender before the first attempt
 	repeated    bool // its sender, or its client, has sent it again
 	got         []delivery
-	position    int64 // the first that was told; NoPosition: none
+	position    int64 // the first one reported; NoPosition: none
 	processed   bool
 	dead        bool // it is among the dead letters
 	poison      bool
-	noConsumers bool // a receipt said so
+	noConsumers bool // a receipt reported no consumers
 }
 
 type delivery struct {
@@ -139,7 +136,7 @@ type judge struct {
 	first     map[pair]*seqs // of first deliveries to exclusive addresses
 	joins     map[string]int
 	began     map[string]time.Duration // sessions of readers
-	newest    map[string]time.Duration // when the latest message was sent that came to a session
+	newest    map[string]time.Duration // by session: the send time of its latest message
 	open      map[string]*span         // of readers, by session
 	faults    []*span
 	suspects  []suspect
@@ -151,11 +148,11 @@ type judge struct {
 // span is the time of a session or a fault; to is -1 while it lasts.
 type span struct {
 	from, to time.Duration
-	gaps     map[string]bool // of a session: addresses that it was told gaps of; "" is all
+	gaps     map[string]bool // of a session: the addresses with a gap notice; "" is all
 	fault    Event           // of a fault
 }
 
-// close ends a span that lasts.
+// close ends an open span.
 func (s *span) close(at time.Duration) {
 	if s != nil && s.to < 0 {
 		s.to = at
@@ -284,7 +281,7 @@ func (j *judge) join(e Event) {
 	if r == nil {
 		return
 	}
-	j.open[r.session].close(e.At) // whatever its stream still brings
+	j.open[r.session].close(e.At) // its stream may still bring frames
 	r.session, r.joined = e.Session, e.At
 	r.position, r.came = map[string]int64{}, map[pair]*seqs{}
 	s := &span{from: e.At, to: -1, gaps: map[string]bool{}}
@@ -338,7 +335,7 @@ func (j *judge) send(i int, e Event) {
 	m.answered = true
 }
 
-// sentAt is when a message was sent first.
+// sentAt returns the time of a message's first attempt.
 func (j *judge) sentAt(m *message) time.Duration { return j.h.Events[m.attempts[0]].At }
 
 // again reports whether the message may have been handed to gateways more than
@@ -347,7 +344,7 @@ func (j *judge) again(m *message) bool {
 	return m.repeated || !m.answered && j.joins[m.Sender] > m.joins
 }
 
-// process notes that a receiver's program has done its work.
+// process records that a receiver has processed a message.
 func (j *judge) process(i int, e Event) {
 	r, m := j.readers[e.Who], j.messages[e.Message()]
 	if r == nil || m == nil {

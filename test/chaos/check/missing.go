@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// end judges what did not come.
+// end judges the messages that never arrived.
 func (j *judge) end() {
 	j.confirm()
 	j.confirmLate()
@@ -71,24 +71,24 @@ func (j *judge) missing(m *message) {
 	}
 }
 
-// settled is how long a worker's session must have been there, on both sides of
-// a send, for the gateways to know of it.
+// settled is how long before and after a send a worker's session must last for the gateways to know
+// of it.
 const settled = time.Second
 
-// wanted reports whether a worker was surely connected when the message was
-// stored, so that its receipt must not say no_consumers.
+// wanted reports whether a worker was definitely connected when the message was stored, so that its
+// receipt must not say no_consumers.
 func (j *judge) wanted(m *message) bool {
 	return j.addresses[m.To].stayed(func(s *span) bool {
 		return s.from+settled <= j.sentAt(m) && (s.to < 0 || s.to >= m.storedAt+settled)
 	})
 }
 
-// stayed reports whether an address's receivers had such a session.
+// stayed reports whether a receiver of the address had a session that such accepts.
 func (a *address) stayed(such func(*span) bool) bool {
 	return slices.ContainsFunc(a.receivers, func(r *reader) bool { return slices.ContainsFunc(r.stays, such) })
 }
 
-// at returns the session that was there at a time; nil if none.
+// at returns the session that was open at a time, or nil.
 func (r *reader) at(t time.Duration) *span {
 	for _, s := range slices.Backward(r.stays) {
 		if s.from < t {

@@ -9,34 +9,32 @@ import (
 	"time"
 )
 
-// Result is what a history comes to.
+// Result is the verdict on a history.
 type Result struct {
 	// Rows are counts by class of address: "exclusive" or the class of its
 	// receiver, "workers", "shared", "other".
 	Rows       map[string]*Row
 	Violations []Violation // in the order of their events
 	Faults     map[string]int
-	Gaps       int // losses that receivers were told of
+	Gaps       int // gap notices that receivers got
 	Jobs       JobCounts
 	Tasks      TaskCounts
-	// LongestPause is the longest time without a receipt while there was a send
-	// to answer.
+	// LongestPause is the longest time without a receipt while a send was in flight.
 	LongestPause time.Duration
 
 	waitingSince time.Duration
 	waiting      bool
 }
 
-// Row are counts of one class of addresses. Sent, Stored, Refused and Unknown
-// count messages, the latter three by what is known in the end; the others
-// count events.
+// Row holds the counts of one class of addresses. Sent, Stored, Refused and Unknown count messages,
+// the last three by their final outcome. The other fields count events.
 type Row struct {
 	Sent, Stored, Refused, Unknown int
-	Delivered                      int // frames, repeats included
-	UnknownDelivered               int // of Unknown: came nevertheless
+	Delivered                      int // frames, including redeliveries
+	UnknownDelivered               int // of Unknown: delivered nevertheless
 	DuplicateReceipts              int
 	Repeats                        int // deliveries after the first
-	UnflaggedRepeats               int // of those: not called redelivered
+	UnflaggedRepeats               int // of those: without the redelivered flag
 	RepeatsOfRepeatedSends         int // of those: sent more than once
 
 	Lost, DeadLettered, Duplicated, Reordered, Foreign, Unflagged, Stale, Positions int
@@ -52,7 +50,7 @@ type JobCounts struct {
 	Poison       int // poison jobs that were dead-lettered
 	NoConsumers  int // the receipt reported a pool without workers, and none was connected
 	Lost         int
-	DeadLettered int // good jobs that were dead-lettered
+	DeadLettered int // dead-lettered jobs that were not poison
 
 	Long, Failures, Crashes int // long handler runs, failed handler runs, crashed workers
 }
@@ -107,9 +105,8 @@ func (r *Result) Table() string {
 	return b.String()
 }
 
-// Around returns the events that a violation should be read with: all of its
-// message, and the sessions of its receiver, faults and gateways in the half
-// minute around it.
+// Around returns the context of a violation: all events of its message, and its receiver's
+// sessions, the faults and the gateways within half a minute.
 func Around(h History, v Violation) []Event {
 	const near = 30 * time.Second
 	at := time.Duration(0)

@@ -16,11 +16,11 @@ var receivers = []Receiver{
 	{Name: "w2", Workers: "tb::w", Remembers: true},
 	{Name: "other", Exclusive: "ag::o::a", Shared: []string{"ga::o"}, Remembers: true},
 	{Name: "c", Shared: []string{"pg::w"}}, // creates tasks, and stays
-	{Name: "d", Shared: []string{"pg::w"}}, // creates tasks, and is not always told
+	{Name: "d", Shared: []string{"pg::w"}}, // creates tasks, and misses some notices
 }
 
-// synthetic makes a correct history: what a gateway that keeps its word might do
-// to clients in bad times.
+// synthetic generates a correct history: one that a gateway could produce during faults without
+// breaking a promise.
 type synthetic struct {
 	rng      *rand.Rand
 	h        History
@@ -33,7 +33,7 @@ type synthetic struct {
 	unacked  map[string][]Message // of an exclusive reader: delivered in order, not acknowledged
 	had      map[string][]string  // message+who → gateways that delivered it
 	tasks    int
-	is       []Event // how tasks stand in the end
+	is       []Event // the final statuses of the tasks
 }
 
 func newSynthetic(seed uint64) *synthetic {
@@ -66,7 +66,7 @@ func (s *synthetic) join(who string) {
 	s.note(Event{Kind: Joined, Who: who, Session: id, Gateway: s.gateway[id], Sender: "ag::w::" + who})
 }
 
-// rejoin breaks a reader's session. What it had not acknowledged comes again.
+// rejoin breaks a reader's session. Its unacknowledged messages are redelivered.
 func (s *synthetic) rejoin(who string) {
 	s.note(Event{Kind: Left, Who: who, Session: s.sessions[who]})
 	s.join(who)
@@ -77,8 +77,8 @@ func (s *synthetic) rejoin(who string) {
 	}
 }
 
-// deliver delivers a message and, mostly, processes it. A repeat is flagged if
-// the process knows of the earlier delivery, and sometimes otherwise.
+// deliver delivers a message and usually processes it. A redelivery is flagged if the process knows
+// of the earlier delivery, and sometimes otherwise.
 func (s *synthetic) deliver(who string, m Message, position int64) {
 	session := s.sessions[who]
 	key := who + m.String()
@@ -90,7 +90,7 @@ func (s *synthetic) deliver(who string, m Message, position int64) {
 	e.Redelivered = slices.Contains(before, e.Gateway) || len(before) > 0 && s.rng.IntN(2) == 0
 	s.had[key] = append(before, e.Gateway)
 	s.note(e)
-	// AUTO readers work on what comes again a second time.
+	// AUTO readers process a redelivery again.
 	if len(before) == 0 || who == "b" {
 		s.note(Event{Kind: Processed, Who: who, Sender: m.Sender, To: m.To, Seq: m.Seq})
 	}
@@ -157,8 +157,7 @@ func (s *synthetic) send() {
 	}
 }
 
-// task makes a task with all that comes of it. Its creator is told, unless it
-// was not there.
+// task generates a task and its events. Its creator is notified unless it was offline.
 func (s *synthetic) task() {
 	s.tasks++
 	e := Event{Task: fmt.Sprintf("t%d", s.tasks), Most: 3, Attempt: 1}

@@ -8,10 +8,10 @@ import (
 	"time"
 )
 
-// The statuses in which a task has ended.
+// over lists the terminal statuses of a task.
 var over = []string{"completed", "failed", "cancelled", "rejected"}
 
-// TaskCounts are counts of tasks and starts. The last seven are of violations.
+// TaskCounts holds the counts of tasks and launches. The last seven count violations.
 type TaskCounts struct {
 	Created, Completed, Failed, Cancelled int
 	// Repeated counts attempts after the first, Starts the launches, Handed the assignments to
@@ -32,16 +32,16 @@ func (c TaskCounts) String() string {
 		c.Stranded, c.Unfinished, c.TwoHolders, c.Revived, c.Attempts, c.TwoStarts, c.Untold)
 }
 
-// taskStory is what is known of a task.
+// taskStory is the judge's state for one task.
 type taskStory struct {
 	id, creator string
-	created     int                 // index of the event; -1: it is none of the creators'
+	created     int                 // index of the event; -1 if no creator made it
 	holders     map[int]string      // by attempt
 	latest      int                 // the highest attempt that a worker has begun
 	completed   int                 // index of the confirmation; -1: none
 	ends        map[string][]string // the terminal statuses that clients were notified of
-	handed      int                 // how often orchestrators were given it
-	is          Event               // how it stood last
+	handed      int                 // how often it was assigned to an orchestrator
+	is          Event               // its latest status
 	isAt        int
 }
 
@@ -98,8 +98,8 @@ func (j *judge) task(i int, e Event) {
 		}
 		t.completed = i
 	case Told:
-		// Who it is that has created it may be noted later: the notices of a task
-		// do not wait for the answer to its creation.
+		// The creator may be recorded later, because a task's notices can overtake the response to
+		// its creation.
 		if slices.Contains(over, e.Status) && !slices.Contains(t.ends[e.Who], e.Status) {
 			t.ends[e.Who] = append(t.ends[e.Who], e.Status)
 		}
@@ -111,7 +111,7 @@ func (j *judge) task(i int, e Event) {
 	}
 }
 
-// endTasks judges how tasks stand in the end.
+// endTasks judges the final statuses of the tasks.
 func (j *judge) endTasks() {
 	starts := map[string][]*taskStory{}
 	var all []*taskStory
@@ -173,7 +173,7 @@ func (j *judge) endTask(t *taskStory) {
 	if len(ends) > 0 {
 		return
 	}
-	// It is told on an address that replays nothing, to who is there.
+	// The notice goes to an address without a backlog, so only connected creators get it.
 	r := j.readers[t.creator]
 	if r == nil {
 		return

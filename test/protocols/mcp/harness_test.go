@@ -317,7 +317,7 @@ func (g *gateway) do(token string, request *http.Request) response {
 	return response{r.StatusCode, r.Header, string(body)}
 }
 
-// cause returns the gateway's code in a JSON-RPC error, or "" if the body is none.
+// cause returns the gateway's code in a JSON-RPC error, or "" if the body is not one.
 func (r response) cause() string {
 	var m struct {
 		Version string `json:"jsonrpc"`
