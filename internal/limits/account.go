@@ -2,27 +2,27 @@ package limits
 
 import "time"
 
-// Account is what one session sends on. Its methods are called by one goroutine
-// at a time. A nil Account lets everything pass.
+// Account holds the buckets that one session's sends are charged to. One goroutine at a time may
+// call its methods. A nil Account allows every send.
 type Account struct {
 	l                *Limiter
-	identity, source *bucket // nil: no limit
-	workspace        *bucket // of the session's own workspace; nil: none, or no limit
+	identity, source *bucket // nil without a limit
+	workspace        *bucket // for the session's own workspace; nil without a workspace or a limit
 	own              string
-	visited          map[string]*bucket // workspaces that a session without one sends to; at most maxVisited
+	visited          map[string]*bucket // other workspaces that the session sent to; at most maxVisited
 	closed           bool
 }
 
-// maxVisited bounds the workspaces whose buckets an account keeps at hand; past
-// it all are let go of and looked up again.
+// maxVisited bounds the workspace buckets that an account caches. At the bound, the account
+// releases them all.
 const maxVisited = 64
 
-// Take takes one message of so many bytes, sent in a workspace, which is empty
-// for a message without one. It takes from all limits or from none. It does not
-// wait, and does not allocate but for a workspace that is new to the session.
+// Take charges one message of the given size to the identity, the source and the workspace: to all
+// three, or to none. workspace is empty for a message without one. Take does not block, and
+// allocates only for a workspace that is new to the session.
 func (a *Account) Take(workspace string, bytes int) Verdict { return a.TakeShare(workspace, 1, bytes) }
 
-// TakeShare is Take for a request that counts as a share of a message, at most 1.
+// TakeShare is Take for a request that counts as a fraction of a message, at most 1.
 func (a *Account) TakeShare(workspace string, share float64, bytes int) Verdict {
 	if a == nil {
 		return Verdict{}
@@ -45,34 +45,34 @@ func (a *Account) TakeShare(workspace string, share float64, bytes int) Verdict 
 		for _, before := range path[:i] {
 			if before != nil {
 				before.mu.Lock()
-				before.back(&c)
+				before.refund(&c)
 				before.mu.Unlock()
 			}
 		}
-		a.l.refused[v.Scope].Add(1)
+		a.l.throttled[v.Scope].Add(1)
 		return v
 	}
 	return Verdict{}
 }
 
-// take takes from one bucket, and sees to it that others hear of it.
+// take charges one bucket, and queues it for a report to the other gateways.
 func (l *Limiter) take(b *bucket, now time.Time, c *cost) Verdict {
 	b.mu.Lock()
 	v := b.take(now, c)
-	touch, wake := false, false
+	enqueue, wake := false, false
 	if l.o.Counters != nil {
-		touch = !b.touched
-		b.touched = true
-		if !b.starved && b.urgent() {
-			b.starved, wake = true, true
+		enqueue = !b.queued
+		b.queued = true
+		if !b.reportSoon && b.needsEarlyReport() {
+			b.reportSoon, wake = true, true
 		}
 	}
 	b.mu.Unlock()
-	if touch {
-		l.touch(b)
+	if enqueue {
+		l.enqueue(b)
 	}
 	if wake {
-		l.hurry()
+		l.requestRound()
 	}
 	return v
 }
@@ -91,27 +91,26 @@ func (a *Account) visit(workspace string) *bucket {
 		return nil
 	}
 	if len(a.visited) >= maxVisited {
-		a.leaveVisited()
+		a.releaseVisited()
 	}
 	if a.visited == nil {
 		a.visited = map[string]*bucket{}
 	}
-	b := a.l.use(Workspace, workspace, a.l.o.Workspace)
+	b := a.l.acquire(Workspace, workspace, a.l.o.Workspace)
 	a.visited[workspace] = b
 	return b
 }
 
-// leaveVisited lets go of the workspaces that were sent to. The limiter's lock
-// is held.
-func (a *Account) leaveVisited() {
+// releaseVisited releases the cached workspace buckets. The caller holds Limiter.mu.
+func (a *Account) releaseVisited() {
 	for _, b := range a.visited {
-		a.l.leave(b, 0)
+		a.l.release(b, 0)
 	}
 	clear(a.visited)
 }
 
-// Close ends the account. What was used stays used. It may be called twice, and
-// by another goroutine than the one that takes, which takes nothing more.
+// Close releases the account's buckets; it refunds nothing. It is idempotent. Any goroutine may
+// call it, once the session has stopped calling Take.
 func (a *Account) Close() {
 	if a == nil {
 		return
@@ -122,14 +121,14 @@ func (a *Account) Close() {
 		return
 	}
 	a.closed = true
-	a.leaveVisited()
+	a.releaseVisited()
 	for _, b := range []*bucket{a.identity, a.source, a.workspace} {
 		if b != nil {
-			a.l.leave(b, 1)
+			a.l.release(b, 1)
 		}
 	}
 	a.l.mu.Unlock()
 	if a.l.o.Counters != nil {
-		a.l.hurry() // who comes back elsewhere is to find what was used
+		a.l.requestRound() // a client that reconnects to another gateway must find its usage there
 	}
 }

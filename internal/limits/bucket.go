@@ -7,74 +7,74 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// meter is one measure of a bucket.
+// meter is the token bucket for one unit: messages or bytes.
 type meter struct {
-	rate, burst float64 // of all gateways together; 0 is no limit
-	share       float64 // the part that this gateway may use
-	tokens      float64 // what it has left; negative after what was more than all
-	used, told  float64 // see [presence.Measure]
-	tried       float64 // what was asked for since it was told
-	wanted      float64 // per second, as it was told
+	rate, burst    float64 // for all gateways together; 0 is no limit
+	share          float64 // this gateway's fraction of rate and burst
+	tokens         float64 // negative after a send that was larger than the burst
+	used, reported float64 // running totals; see [presence.Measure]
+	attempted      float64 // the cost of all sends since the last report, throttled or not
+	wanted         float64 // the demand in the last report, per second
 }
 
-// cost is what a send takes of each measure.
+// cost is the size of a send in each unit.
 type cost [units]float64
 
-// bucket is what a key has left on this gateway.
+// bucket is this gateway's state for one identity, source or workspace.
 type bucket struct {
 	scope Scope
 	name  string // of the identity, source or workspace
-	key   string // among the counters
+	key   string // in [presence.Counters]
 
-	// Guarded by the limiter's lock.
-	refs    int  // accounts that use it
-	holders int  // of these, those of sessions that count
-	leaving bool // nobody uses it, and the others have to be told
-	place   int  // among the shared ones, -1: not among them
+	// Limiter.mu guards these four fields.
+	refs        int  // accounts that use the bucket
+	holders     int  // those of refs that count towards the session limit
+	leaving     bool // refs is 0, and the other gateways do not know yet
+	sharedIndex int  // in Limiter.shared, or -1
 
-	mu      sync.Mutex
-	at      time.Time // of tokens
-	meters  [units]meter
-	touched bool // it is on the list of those to be told of
-	starved bool // and soon
-	toldAt  time.Time
-	others  int // sessions of other gateways
-	peers   int // other gateways that have it open
+	mu         sync.Mutex
+	at         time.Time // when the meters were last refilled
+	meters     [units]meter
+	queued     bool // the bucket is in Limiter.queue
+	reportSoon bool // the next round must report it
+	reportedAt time.Time
+	others     int // sessions on other gateways
+	peers      int // other gateways that use the key
 }
 
-// fill adds what time has brought. The lock is held, here and below.
-func (b *bucket) fill(now time.Time) {
-	passed := now.Sub(b.at).Seconds()
-	if passed <= 0 {
+// refill adds the tokens for the elapsed time. The caller of any bucket method holds b.mu.
+func (b *bucket) refill(now time.Time) {
+	elapsed := now.Sub(b.at).Seconds()
+	if elapsed <= 0 {
 		return
 	}
 	b.at = now
 	for i := range b.meters {
 		if m := &b.meters[i]; m.rate > 0 {
-			m.tokens = min(m.burst*m.share, m.tokens+m.rate*m.share*passed)
+			m.tokens = min(m.burst*m.share, m.tokens+m.rate*m.share*elapsed)
 		}
 	}
 }
 
-// take takes the cost of one send, or says what is missing. What costs more
-// than can be saved up passes when all that can be is there.
+// take charges one send, or returns the limit that throttles it. A send that is larger than the
+// burst passes when the bucket is full, and leaves a debt.
 func (b *bucket) take(now time.Time, c *cost) Verdict {
-	b.fill(now)
+	b.refill(now)
 	for i := range b.meters {
 		m := &b.meters[i]
 		if m.rate <= 0 {
 			continue
 		}
-		if lack := min(c[i], m.burst*m.share) - m.tokens; lack > 0 {
+		if deficit := min(c[i], m.burst*m.share) - m.tokens; deficit > 0 {
 			for j := range b.meters {
-				b.meters[j].tried += c[j]
+				b.meters[j].attempted += c[j]
 			}
-			return Verdict{Refused: true, Scope: b.scope, Unit: Unit(i), Limit: m.rate, After: m.wait(lack)}
+			return Verdict{Refused: true, Scope: b.scope, Unit: Unit(i), Limit: m.rate, After: m.wait(deficit)}
 		}
 	}
 	for i := range b.meters {
 		m := &b.meters[i]
-		m.tried += c[i]
+		m.attempted += c[i]
 		m.used += c[i]
 		if m.rate > 0 {
 			m.tokens -= c[i]
@@ -83,43 +83,44 @@ func (b *bucket) take(now time.Time, c *cost) Verdict {
 	return Verdict{}
 }
 
-// shareWait is how soon a part that is too small may have grown.
+// shareWait is the time in which a busy gateway can expect its share to grow.
 const shareWait = 250 * time.Millisecond
 
-// wait is how long it takes until so much more is there.
-func (m *meter) wait(lack float64) time.Duration {
-	whole := seconds(lack / m.rate)
+// wait estimates when the missing tokens will be available: at the current share, or at the whole
+// rate after shareWait, whichever is sooner.
+func (m *meter) wait(deficit float64) time.Duration {
+	whole := seconds(deficit / m.rate)
 	if m.share >= 1 {
 		return whole
 	}
-	if part := lack / (m.rate * max(m.share, 1e-6)); part < (whole + shareWait).Seconds() {
+	if part := deficit / (m.rate * max(m.share, 1e-6)); part < (whole + shareWait).Seconds() {
 		return seconds(part)
 	}
 	return whole + shareWait
 }
 
-// maxWait bounds what a sender is told to wait.
+// maxWait bounds [Verdict.RetryAfter].
 const maxWait = time.Minute
 
 func seconds(s float64) time.Duration {
 	return min(max(time.Duration(min(s, maxWait.Seconds())*float64(time.Second)), time.Millisecond), maxWait)
 }
 
-// back gives back what a send took that was refused for another reason.
-func (b *bucket) back(c *cost) {
+// refund reverses take, for a send that a later bucket throttled.
+func (b *bucket) refund(c *cost) {
 	for i := range b.meters {
 		m := &b.meters[i]
 		m.used -= c[i]
-		m.tried -= c[i]
+		m.attempted -= c[i]
 		if m.rate > 0 {
 			m.tokens += c[i]
 		}
 	}
 }
 
-// full reports whether forgetting the bucket would change nothing.
+// full reports whether the bucket equals a new one, so that it can be dropped.
 func (b *bucket) full(now time.Time) bool {
-	b.fill(now)
+	b.refill(now)
 	for i := range b.meters {
 		if m := &b.meters[i]; m.rate > 0 && m.tokens < m.burst*m.share {
 			return false
@@ -128,25 +129,26 @@ func (b *bucket) full(now time.Time) bool {
 	return true
 }
 
-// urgent reports whether the others are to be told soon: because this gateway
-// needs a larger part, or because it has used much that they do not know of.
-func (b *bucket) urgent() bool {
+// needsEarlyReport reports whether this gateway needs a larger share, or has used a quarter of the
+// burst since its last report.
+func (b *bucket) needsEarlyReport() bool {
 	for i := range b.meters {
 		m := &b.meters[i]
 		if m.rate <= 0 {
 			continue
 		}
-		if b.peers > 0 && m.share < 1 && m.tokens < m.burst*m.share/2 || m.used-m.told >= m.burst/4 {
+		if b.peers > 0 && m.share < 1 && m.tokens < m.burst*m.share/2 || m.used-m.reported >= m.burst/4 {
 			return true
 		}
 	}
 	return false
 }
 
-// due reports whether the others are to be told by now.
+// due reports whether a round should report the bucket: on request, after maxReportDelay, or when
+// usage or demand has changed by reportFraction of the rate.
 func (b *bucket) due(now time.Time) bool {
-	passed := max(now.Sub(b.toldAt), roundEvery)
-	if b.starved || b.toldAt.IsZero() || passed >= tellAtLeast {
+	elapsed := max(now.Sub(b.reportedAt), roundInterval)
+	if b.reportSoon || b.reportedAt.IsZero() || elapsed >= maxReportDelay {
 		return true
 	}
 	for i := range b.meters {
@@ -154,73 +156,73 @@ func (b *bucket) due(now time.Time) bool {
 		if m.rate <= 0 {
 			continue
 		}
-		if m.used-m.told >= m.rate*tellPart {
+		if m.used-m.reported >= m.rate*reportFraction {
 			return true
 		}
-		if d := m.tried/passed.Seconds() - m.wanted; d > m.rate*tellPart || -d > m.rate*tellPart {
+		if d := m.attempted/elapsed.Seconds() - m.wanted; d > m.rate*reportFraction || -d > m.rate*reportFraction {
 			return true
 		}
 	}
 	return false
 }
 
-// tell makes what is told of the bucket.
-func (b *bucket) tell(now time.Time, u *presence.Usage) {
-	passed := now.Sub(b.toldAt).Seconds()
-	if b.toldAt.IsZero() || passed > tellAtLeast.Seconds() {
-		passed = tellAtLeast.Seconds()
+// report fills u with the bucket's usage and demand, and starts a new reporting interval.
+func (b *bucket) report(now time.Time, u *presence.Usage) {
+	elapsed := now.Sub(b.reportedAt).Seconds()
+	if b.reportedAt.IsZero() || elapsed > maxReportDelay.Seconds() {
+		elapsed = maxReportDelay.Seconds()
 	}
-	passed = max(passed, minRound.Seconds())
+	elapsed = max(elapsed, minRoundInterval.Seconds())
 	u.Key = b.key
 	for i := range b.meters {
 		m := &b.meters[i]
-		rate := m.tried / passed
-		if half := m.wanted / 2; rate < half && half > m.rate*tellPart {
-			rate = half // a pause between two bursts gives nothing away
+		rate := m.attempted / elapsed
+		if half := m.wanted / 2; rate < half && half > m.rate*reportFraction {
+			rate = half // demand decays, so a pause between bursts does not give up the share
 		}
-		m.wanted, m.tried = min(rate, m.rate), 0
-		u.Measures[i] = presence.Measure{Rate: m.rate, Burst: m.burst, Used: m.used, Told: m.told, Wanted: m.wanted}
+		m.wanted, m.attempted = min(rate, m.rate), 0
+		u.Measures[i] = presence.Measure{Rate: m.rate, Burst: m.burst, Used: m.used, Told: m.reported, Wanted: m.wanted}
 	}
-	b.toldAt, b.starved = now, false
+	b.reportedAt, b.reportSoon = now, false
 }
 
-// told takes the answer.
-func (b *bucket) told(now time.Time, u *presence.Usage) {
-	b.fill(now)
+// apply updates the share and the tokens from the response to a report. It subtracts the usage
+// since that report.
+func (b *bucket) apply(now time.Time, u *presence.Usage) {
+	b.refill(now)
 	b.others, b.peers = 0, len(u.Others)
 	for _, o := range u.Others {
 		b.others += o.Holders
 	}
 	for i := range b.meters {
 		m, answer := &b.meters[i], &u.Measures[i]
-		m.told = answer.Used
+		m.reported = answer.Used
 		if m.rate <= 0 {
 			continue
 		}
 		m.share = share(m.rate, answer.Wanted, u.Others, Unit(i))
-		m.settle(answer.Left*m.share - (m.used - answer.Used))
+		m.reconcile(answer.Left*m.share - (m.used - answer.Used))
 	}
 }
 
-// settle brings what the gateway believes to have left to its part of what all
-// have. A little difference is what others have used and not told yet, or the
-// other way round: following it at once would let the one that asks last go
-// short.
-func (m *meter) settle(left float64) {
+// reconcile moves the tokens to this gateway's share of what all gateways have left. A small
+// difference comes from usage that is not reported yet, so reconcile corrects only a quarter of it.
+// A full correction would penalise the gateway that reports last.
+func (m *meter) reconcile(left float64) {
 	if d := left - m.tokens; d < m.rate*noise && -d < m.rate*noise {
 		left = m.tokens + d/4
 	}
 	m.tokens = min(m.burst*m.share, left)
 }
 
-// noise is the part of a second's rate within which a difference is none.
+// noise is the largest difference that reconcile treats as small, in seconds of the rate.
 const noise = 0.2
 
-// resting reports whether nothing is to be told of the bucket.
-func (b *bucket) resting() bool {
+// settled reports whether the bucket has no demand and no unreported usage.
+func (b *bucket) settled() bool {
 	for i := range b.meters {
 		m := &b.meters[i]
-		if m.tried > 0 || m.wanted > 0 || m.used != m.told {
+		if m.attempted > 0 || m.wanted > 0 || m.used != m.reported {
 			return false
 		}
 	}

@@ -1,10 +1,12 @@
-// Package limits says how much a sender may send: messages and bytes per
-// second, for its identity, for the credential or user behind it, and for its
-// workspace; and how many sessions a workspace and a credential may have.
+// Package limits enforces rate limits and session limits. Rates are in messages and bytes per
+// second, and apply to an identity, to its source (the credential or user), and to a workspace.
+// Session limits apply to a source and to a workspace.
 //
-// It decides from memory. Where several gateways share a limit, each has a part
-// of it, and the parts follow the demand: a goroutine tells the others what was
-// used and asks what is left, some times a second, for those who send (see
-// [presence.Counters]). It knows numbers and keys; what is refused, and how that
-// is told, is the caller's.
+// A session calls [Limiter.Open] once, and [Account.Take] for each send. Take decides from token
+// buckets in memory and never waits. The caller turns the [Verdict] into an error.
+//
+// With several gateways, each one gets a share of every rate. In a round, a background goroutine
+// reports the usage and demand of active buckets to [presence.Counters]. The response has the
+// tokens left and the demand of the other gateways, from which the limiter computes its new share.
+// While the counters are unavailable, each gateway keeps its last share.
 package limits

@@ -16,32 +16,32 @@ import (
 
 // Options configure a [Limiter].
 type Options struct {
-	// Identity, Source and Workspace are the rates of each.
+	// Identity, Source and Workspace are the rates for each [Scope].
 	Identity, Source, Workspace Rate
-	// User replaces Source for the sessions of a user; nil: Source applies.
+	// User replaces Source for the sessions of a user. If it is nil, Source applies.
 	User *Rate
-	// SourceSessions and WorkspaceSessions are how many sessions one source and
-	// one workspace may have on all gateways together; 0 is no limit.
+	// SourceSessions and WorkspaceSessions limit the sessions of one source and of one workspace,
+	// on all gateways together; 0 is no limit.
 	SourceSessions, WorkspaceSessions int
-	// Counters are shared with the other gateways; nil: there are none.
+	// Counters are shared with the other gateways. They are nil for a single gateway.
 	Counters presence.Counters
-	// Gateways says how many gateways there are, for what begins while the
-	// counters cannot be asked; nil: one.
+	// Gateways returns the number of running gateways; default 1. A new bucket has an even share
+	// until its first round succeeds.
 	Gateways func() int
 	Logger   *slog.Logger
 	// Now is the clock; default [time.Now].
 	Now func() time.Time
 
-	manual bool // for tests: rounds are made when they are called for
+	manual bool // the test runs the rounds, and no goroutine starts
 }
 
-// Limited reports whether there is anything to limit.
+// Limited reports whether any limit is set.
 func (o Options) Limited() bool {
 	return !o.Identity.none() || !o.Source.none() || !o.sourceRate(true).none() || !o.Workspace.none() ||
 		o.SourceSessions > 0 || o.WorkspaceSessions > 0
 }
 
-// sourceRate is the rate of a user or of a credential.
+// sourceRate returns the rate of a user or of a credential.
 func (o Options) sourceRate(user bool) Rate {
 	if user && o.User != nil {
 		return *o.User
@@ -50,57 +50,54 @@ func (o Options) sourceRate(user bool) Rate {
 }
 
 const (
-	// roundEvery is how often others are told of those who send much; changes
-	// of demand go at once, minRound after the last round at the earliest.
-	roundEvery = 100 * time.Millisecond
-	minRound   = 10 * time.Millisecond
-	// tellPart is the part of a second's rate from which on use counts as much,
-	// tellAtLeast how late little use is told of.
-	tellPart    = 0.02
-	tellAtLeast = time.Second
-	// renewEvery is how often a gateway says that it has a key open on which
-	// nothing is sent; below [presence.CounterKept].
-	renewEvery = 10 * time.Second
-	// openTimeout is how long a session that begins waits to hear what others
-	// have left of its limits.
+	// roundInterval is the time between regular rounds. A change in demand triggers an early round,
+	// at least minRoundInterval after the last one.
+	roundInterval    = 100 * time.Millisecond
+	minRoundInterval = 10 * time.Millisecond
+	// A round reports a change of reportFraction of the rate. Smaller changes wait for up to
+	// maxReportDelay.
+	reportFraction = 0.02
+	maxReportDelay = time.Second
+	// renewInterval is how often a gateway reports a key that has sessions but no sends. It must be
+	// below [presence.CounterTTL].
+	renewInterval = 10 * time.Second
+	// openTimeout bounds how long a new session waits for the first round on its buckets.
 	openTimeout = 500 * time.Millisecond
 	// roundTimeout bounds one round.
 	roundTimeout = time.Second
 
-	// maxIdle bounds the buckets that nobody uses and that are not full. Past
-	// it one is folded into the coarse ones, of which there are coarse: a name
-	// that begins anew begins with no more than was left in its coarse bucket,
-	// so nobody gets rid of what it has used by bringing in many others.
-	maxIdle = 1 << 16
-	coarse  = 1 << 10
+	// maxIdle bounds the unused buckets that are not full yet. At the bound, the limiter evicts one
+	// and keeps its debt in one of debtSlots hashed slots. A new bucket starts with the debt of its
+	// slot, so a client cannot clear its usage by opening many other identities.
+	maxIdle   = 1 << 16
+	debtSlots = 1 << 10
 )
 
-// Limiter keeps the limits of a gateway. All methods are safe for concurrent
-// use. It is as large as the number of sessions, and of those that have ended
-// within the last seconds and had used much.
+// Limiter enforces the limits on one gateway. All methods are safe for concurrent use. Its memory
+// grows with the open sessions, and with the ended ones whose buckets have not refilled yet.
 type Limiter struct {
-	o       Options
-	log     *slog.Logger
-	maxIdle int // the constant, but in tests
-	refused [scopes]atomic.Uint64
+	o         Options
+	log       *slog.Logger
+	maxIdle   int // the constant maxIdle, except in tests
+	throttled [scopes]atomic.Uint64
 
-	wake   chan struct{} // capacity 1: a round is wanted soon
-	begin  chan struct{} // capacity 1: a round is wanted at once
+	wake   chan struct{} // capacity 1: requests a round, after minRoundInterval
+	begin  chan struct{} // capacity 1: requests a round at once, for a new session
 	stop   chan struct{}
 	once   sync.Once
 	wg     sync.WaitGroup
-	failed bool // the last round did; of the goroutine of rounds
+	failed bool // the last round failed; only the goroutine of run uses it
 
 	mu      sync.Mutex
 	buckets map[bucketName]*bucket
-	idle    map[*bucket]struct{} // nobody uses them, and they are not full
-	shared  []*bucket            // in use, of a kind that several gateways have open
-	at      int                  // of shared: whose turn it is
-	folded  [coarse]debt
+	idle    map[*bucket]struct{} // unused buckets that are not full or are leaving
+	shared  []*bucket            // source and workspace buckets in use, which rounds renew in turn
+	renewAt int                  // the index in shared of the next bucket to renew
+	debts   [debtSlots]debt
 	opening []opening
 
-	tmu     sync.Mutex
-	touched []*bucket
+	queueMu sync.Mutex
+	queue   []*bucket // buckets with something to report; guarded by queueMu
 }
 
 type bucketName struct {
@@ -108,20 +105,20 @@ type bucketName struct {
 	name  string
 }
 
-// debt is what is missing in a coarse bucket: of each measure, in seconds of its
-// rate.
+// debt is the deficit of evicted buckets at a time, for each unit in seconds of its rate.
 type debt struct {
 	at      time.Time
 	missing [units]float64
 }
 
-// opening is who waits for the first answer about some buckets.
+// opening is a session that waits for the first round on its buckets.
 type opening struct {
 	buckets []*bucket
 	done    chan struct{}
 }
 
-// New returns a limiter, which must be closed; nil if there is nothing to limit.
+// New returns a limiter, which must be closed. It returns nil if no limit is set. All methods
+// accept a nil Limiter.
 func New(o Options) *Limiter {
 	if !o.Limited() {
 		return nil
@@ -145,8 +142,7 @@ func New(o Options) *Limiter {
 	return l
 }
 
-// Close stops the limiter. All accounts should be closed; a nil Limiter needs
-// none.
+// Close runs a last round and stops the limiter. Close all accounts first.
 func (l *Limiter) Close() {
 	if l == nil {
 		return
@@ -155,18 +151,18 @@ func (l *Limiter) Close() {
 	l.wg.Wait()
 }
 
-// Refused returns how many sends each [Scope] has refused.
+// Throttled returns the number of throttled sends for each [Scope].
 func (l *Limiter) Refused() (counts [scopes]uint64) {
 	if l == nil {
 		return counts
 	}
-	for i := range l.refused {
-		counts[i] = l.refused[i].Load()
+	for i := range l.throttled {
+		counts[i] = l.throttled[i].Load()
 	}
 	return counts
 }
 
-// Len returns how many buckets are kept.
+// Len returns the number of buckets in memory.
 func (l *Limiter) Len() int {
 	if l == nil {
 		return 0
@@ -176,19 +172,19 @@ func (l *Limiter) Len() int {
 	return len(l.buckets)
 }
 
-// Party is whose limits a session comes under.
+// Party names the limits that apply to a session.
 type Party struct {
-	// Identity is the identity string, Source names the credential or user,
-	// Workspace is the session's own, empty for one without.
+	// Identity is the identity string, and Source names the credential or user. Workspace is the
+	// session's own workspace, if it has one.
 	Identity, Source, Workspace string
 	// User reports that Source names a user.
 	User bool
-	// Resumed lets the session in however many there are: it takes the place of
-	// one that may not have been counted out yet.
+	// Resumed exempts the session from the session limits, because its predecessor may still be
+	// counted.
 	Resumed bool
 }
 
-// SessionsError says that there are too many sessions.
+// SessionsError reports that a session limit is reached.
 type SessionsError struct {
 	Scope Scope // [Source] or [Workspace]
 	Limit int
@@ -201,13 +197,12 @@ func (e *SessionsError) Error() string {
 	return "the credential or user has reached its session limit"
 }
 
-// ErrClosed is returned by a limiter that was closed.
+// ErrClosed reports that the limiter or the account is closed.
 var ErrClosed = errors.New("limits: closed")
 
-// Open makes the account of a session that begins. With other gateways it asks
-// them first what is left, and waits for that a moment; if they do not answer,
-// the session begins with an even part. It returns a [*SessionsError] if there
-// are too many sessions. A nil Limiter returns a nil Account.
+// Open returns the account for a new session, or a [*SessionsError] at a session limit. With
+// several gateways it waits up to openTimeout for the shared counters. Without their response, the
+// session starts with an even share. A nil Limiter returns a nil Account.
 func (l *Limiter) Open(ctx context.Context, p Party) (*Account, error) {
 	if l == nil {
 		return nil, nil
@@ -219,9 +214,9 @@ func (l *Limiter) Open(ctx context.Context, p Party) (*Account, error) {
 		if name == "" || rate.none() && sessions <= 0 {
 			return nil
 		}
-		b := l.use(scope, name, rate)
+		b := l.acquire(scope, name, rate)
 		b.holders++
-		if l.o.Counters != nil && (scope != Identity || b.toldAt.IsZero()) {
+		if l.o.Counters != nil && (scope != Identity || b.reportedAt.IsZero()) {
 			ask = append(ask, b)
 		}
 		return b
@@ -241,14 +236,14 @@ func (l *Limiter) Open(ctx context.Context, p Party) (*Account, error) {
 			return nil, err
 		}
 	}
-	if err := l.crowded(a); err != nil && !p.Resumed {
+	if err := l.checkSessions(a); err != nil && !p.Resumed {
 		a.Close()
 		return nil, err
 	}
 	return a, nil
 }
 
-// await waits until others have answered, or for long enough.
+// await requests a round, and waits until it closes done or openTimeout passes.
 func (l *Limiter) await(ctx context.Context, done chan struct{}) error {
 	if l.o.manual {
 		l.round(l.o.Now())
@@ -271,16 +266,16 @@ func (l *Limiter) await(ctx context.Context, done chan struct{}) error {
 	return nil
 }
 
-// crowded returns an error if an account is one too many.
-func (l *Limiter) crowded(a *Account) error {
-	if err := l.full(a.source, l.o.SourceSessions); err != nil {
+// checkSessions returns an error if the account exceeds a session limit.
+func (l *Limiter) checkSessions(a *Account) error {
+	if err := l.checkSessionLimit(a.source, l.o.SourceSessions); err != nil {
 		return err
 	}
-	return l.full(a.workspace, l.o.WorkspaceSessions)
+	return l.checkSessionLimit(a.workspace, l.o.WorkspaceSessions)
 }
 
-// full returns an error if a bucket has more sessions than the limit.
-func (l *Limiter) full(b *bucket, limit int) error {
+// checkSessionLimit returns an error if a bucket's sessions on all gateways exceed limit.
+func (l *Limiter) checkSessionLimit(b *bucket, limit int) error {
 	if b == nil || limit <= 0 {
 		return nil
 	}
@@ -296,9 +291,9 @@ func (l *Limiter) full(b *bucket, limit int) error {
 	return nil
 }
 
-// use returns the bucket of a name for one more account. The lock is held, here
-// and below.
-func (l *Limiter) use(scope Scope, name string, rate Rate) *bucket {
+// acquire returns the bucket for a name and adds a reference to it. The caller holds l.mu, as for
+// release, evict, debtOf and forget.
+func (l *Limiter) acquire(scope Scope, name string, rate Rate) *bucket {
 	b := l.buckets[bucketName{scope, name}]
 	if b == nil {
 		b = l.newBucket(scope, name, rate)
@@ -308,7 +303,7 @@ func (l *Limiter) use(scope Scope, name string, rate Rate) *bucket {
 		delete(l.idle, b)
 		b.leaving = false
 		if scope != Identity && l.o.Counters != nil {
-			b.place = len(l.shared)
+			b.sharedIndex = len(l.shared)
 			l.shared = append(l.shared, b)
 		}
 	}
@@ -317,15 +312,15 @@ func (l *Limiter) use(scope Scope, name string, rate Rate) *bucket {
 }
 
 func (l *Limiter) newBucket(scope Scope, name string, rate Rate) *bucket {
-	b := &bucket{scope: scope, name: name, place: -1, at: l.o.Now()}
+	b := &bucket{scope: scope, name: name, sharedIndex: -1, at: l.o.Now()}
 	if l.o.Counters != nil {
 		b.key = key(scope, name)
 	}
 	part := 1.0
 	if l.o.Counters != nil {
-		part = 1 / float64(max(l.o.Gateways(), 1)) // until the others have answered
+		part = 1 / float64(max(l.o.Gateways(), 1)) // until the first round
 	}
-	missing := l.missing(scope, name, b.at)
+	missing := l.debtOf(scope, name, b.at)
 	for i := range b.meters {
 		m := &b.meters[i]
 		m.rate = rate.of(Unit(i))
@@ -335,8 +330,7 @@ func (l *Limiter) newBucket(scope Scope, name string, rate Rate) *bucket {
 	return b
 }
 
-// key is the name of a bucket among the counters: of one length, and telling
-// nothing.
+// key returns a bucket's key in the counters. The hash gives it a fixed length and hides the name.
 func key(scope Scope, name string) string {
 	sum := sha256.Sum256([]byte(name))
 	return scopeNames[scope][:1] + base64.RawURLEncoding.EncodeToString(sum[:16])
@@ -344,13 +338,14 @@ func key(scope Scope, name string) string {
 
 var seed = maphash.MakeSeed()
 
-// slot is the coarse bucket of a name.
+// slot returns the index of a name in Limiter.debts.
 func slot(scope Scope, name string) int {
-	return int(maphash.Comparable(seed, bucketName{scope, name}) % coarse)
+	return int(maphash.Comparable(seed, bucketName{scope, name}) % debtSlots)
 }
 
-// leave lets go of a bucket for one account, and so many sessions.
-func (l *Limiter) leave(b *bucket, sessions int) {
+// release removes one reference and the given number of sessions from a bucket. An unused bucket
+// stays idle until it has refilled, or until a round has reported its usage.
+func (l *Limiter) release(b *bucket, sessions int) {
 	b.refs--
 	b.holders -= sessions
 	if b.refs > 0 {
@@ -359,65 +354,65 @@ func (l *Limiter) leave(b *bucket, sessions int) {
 		}
 		return
 	}
-	if b.place >= 0 {
+	if b.sharedIndex >= 0 {
 		last := l.shared[len(l.shared)-1]
-		l.shared[b.place], last.place = last, b.place
+		l.shared[b.sharedIndex], last.sharedIndex = last, b.sharedIndex
 		l.shared = l.shared[:len(l.shared)-1]
-		b.place = -1
+		b.sharedIndex = -1
 	}
 	b.mu.Lock()
-	full, unknown := b.full(l.o.Now()), b.toldAt.IsZero()
-	touch := l.o.Counters != nil && !unknown && !b.touched
-	b.touched = b.touched || touch
+	full, unknown := b.full(l.o.Now()), b.reportedAt.IsZero()
+	enqueue := l.o.Counters != nil && !unknown && !b.queued
+	b.queued = b.queued || enqueue
 	b.mu.Unlock()
 	if l.o.Counters != nil && !unknown {
-		b.leaving = true // the next round tells
+		b.leaving = true // the next round reports it
 	} else if full {
 		l.forget(b)
 		return
 	}
-	if touch {
-		l.touch(b)
+	if enqueue {
+		l.enqueue(b)
 	}
 	if len(l.idle) >= l.maxIdle {
 		for other := range l.idle {
-			l.fold(other)
+			l.evict(other)
 			break
 		}
 	}
 	l.idle[b] = struct{}{}
 }
 
-// recount has the others told with the next round that a session has left.
+// recount makes the next round report a bucket's lower session count.
 func (l *Limiter) recount(b *bucket) {
 	b.mu.Lock()
-	touch := !b.touched
-	b.touched, b.starved = true, true
+	enqueue := !b.queued
+	b.queued, b.reportSoon = true, true
 	b.mu.Unlock()
-	if touch {
-		l.touch(b)
+	if enqueue {
+		l.enqueue(b)
 	}
 }
 
-// fold forgets a bucket that nobody uses, all but what is missing in it.
-func (l *Limiter) fold(b *bucket) {
+// evict drops an idle bucket, and records its debt in its slot.
+func (l *Limiter) evict(b *bucket) {
 	l.forget(b)
 	now := l.o.Now()
-	missing := l.missing(b.scope, b.name, now)
+	missing := l.debtOf(b.scope, b.name, now)
 	b.mu.Lock()
-	b.fill(now)
+	b.refill(now)
 	for i := range b.meters {
 		if m := &b.meters[i]; m.rate > 0 {
 			missing[i] = max(missing[i], (m.burst*m.share-m.tokens)/m.rate)
 		}
 	}
 	b.mu.Unlock()
-	l.folded[slot(b.scope, b.name)] = debt{now, missing}
+	l.debts[slot(b.scope, b.name)] = debt{now, missing}
 }
 
-// missing is what a name begins without.
-func (l *Limiter) missing(scope Scope, name string, now time.Time) (missing [units]float64) {
-	d := &l.folded[slot(scope, name)]
+// debtOf returns the debt that a new bucket starts with, in seconds of its rate.
+func (l *Limiter) debtOf(scope Scope, name string, now time.Time) (missing [units]float64) {
+	d := &l.debts[slot(scope, name)]
 	if d.at.IsZero() {
 		return missing
 	}
@@ -427,7 +422,7 @@ func (l *Limiter) missing(scope Scope, name string, now time.Time) (missing [uni
 	return missing
 }
 
-// sweep forgets buckets that nobody uses and that are full again.
+// sweep drops the idle buckets that have refilled.
 func (l *Limiter) sweep(now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -441,7 +436,7 @@ func (l *Limiter) sweep(now time.Time) {
 	}
 }
 
-// forget drops a bucket that nobody uses.
+// forget drops an unused bucket.
 func (l *Limiter) forget(b *bucket) {
 	b.leaving = false
 	delete(l.idle, b)

@@ -18,15 +18,15 @@ func TestBurstThenRate(t *testing.T) {
 	f := &flow{a: w.open(0, Party{Identity: "a"}), rate: 50_000}
 	w.run(10*time.Millisecond, f)
 	if f.ok != 500 {
-		t.Fatalf("of 500 at once %d pass", f.ok)
+		t.Fatalf("%d sends of a burst of 500 passed", f.ok)
 	}
 	w.run(990*time.Millisecond, f)
-	within(t, "the burst and a second", float64(f.ok), 3000, 0.01)
+	within(t, "the burst and the first second", float64(f.ok), 3000, 0.01)
 	f.ok = 0
 	w.run(5*time.Second, f)
 	within(t, "five seconds", float64(f.ok), 5000, 0.01)
 	if v := f.last; v.Scope != Identity || v.Unit != Messages || v.Limit != 1000 || v.After < time.Millisecond || v.After > 2*time.Millisecond {
-		t.Errorf("told %+v", v)
+		t.Errorf("verdict %+v", v)
 	}
 }
 
@@ -38,7 +38,7 @@ func TestSharesOfAMessageAddUp(t *testing.T) {
 		passed++
 	}
 	if passed != 80 {
-		t.Errorf("%d quarters pass in a burst of 20 messages", passed)
+		t.Errorf("%d quarter messages passed in a burst of 20 messages", passed)
 	}
 }
 
@@ -47,20 +47,19 @@ func TestBytes(t *testing.T) {
 	w := setup(t, 1, Options{Identity: Rate{Bytes: 1 << 20}})
 	a := w.open(0, Party{Identity: "a"})
 	if v := a.Take("", 5<<20); v.Refused {
-		t.Fatal("what is larger than all that can be saved up never passes")
+		t.Fatal("a send larger than the burst was throttled by a full bucket")
 	}
 	v := a.Take("", 1)
 	if !v.Refused || v.Unit != Bytes || v.After < 3*time.Second {
-		t.Fatalf("it has not been paid for: %+v", v)
+		t.Fatalf("the oversized send left no debt: %+v", v)
 	}
 	w.advance(v.After)
 	if v := a.Take("", 1); v.Refused {
-		t.Errorf("refused after the time that was told: %+v", v)
+		t.Errorf("throttled after the advised wait: %+v", v)
 	}
 }
 
-// Only the offender is refused, and
-// takes nothing from those with whom it shares a limit.
+// Throttled sends take no tokens from the limits that the client shares with others.
 func TestOnlyTheNoisyClientIsThrottled(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 1, Options{Identity: Rate{Messages: 100}, Source: Rate{Messages: 300}, Workspace: Rate{Messages: 500}})
@@ -68,19 +67,18 @@ func TestOnlyTheNoisyClientIsThrottled(t *testing.T) {
 	quiet := &flow{a: w.open(0, Party{Identity: "b", Source: "s", Workspace: "w"}), in: "w", rate: 90}
 	other := &flow{a: w.open(0, Party{Identity: "c", Source: "z", Workspace: "w"}), in: "w", rate: 90}
 	w.run(10*time.Second, noisy, quiet, other)
-	within(t, "the noisy one", float64(noisy.ok), 1200, 0.01)
+	within(t, "the noisy client", float64(noisy.ok), 1200, 0.01)
 	for _, f := range []*flow{quiet, other} {
 		if f.last.Refused || f.ok < 890 {
-			t.Errorf("a quiet one: %d pass, refused %+v", f.ok, f.last)
+			t.Errorf("a quiet client: %d sends passed, last verdict %+v", f.ok, f.last)
 		}
 	}
 	if got := w.gateways[0].Refused(); got[Identity] == 0 || got[Source] != 0 || got[Workspace] != 0 {
-		t.Errorf("refused %v", got)
+		t.Errorf("throttled by scope: %v", got)
 	}
 }
 
-// One token with a thousand windows is one source.
-func TestOneSource(t *testing.T) {
+func TestWindowsOfAUserShareOneLimit(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 1, Options{Identity: Rate{Messages: 1000}, Source: Rate{Messages: 1000}})
 	var flows []*flow
@@ -94,7 +92,7 @@ func TestOneSource(t *testing.T) {
 	}
 	within(t, "all windows", float64(total), 5000, 0.01)
 	if flows[999].last.Scope != Source && flows[0].last.Scope != Source {
-		t.Errorf("told %+v", flows[0].last)
+		t.Errorf("verdict %+v", flows[0].last)
 	}
 }
 
@@ -122,23 +120,23 @@ func TestTwoGatewaysHoldOneLimit(t *testing.T) {
 	phase := func(what string, ra, rb, wantA, wantB float64) {
 		t.Helper()
 		a.rate, b.rate = ra, rb
-		w.run(time.Second, a, b) // what was saved up, and the change
+		w.run(time.Second, a, b) // drain the burst, and let the shares adapt
 		a.ok, b.ok = 0, 0
 		w.run(4*time.Second, a, b)
 		within(t, what+", on the first", float64(a.ok), 4*wantA, 0.1)
 		within(t, what+", on the second", float64(b.ok), 4*wantB, 0.1)
-		within(t, what+", in all", float64(a.ok+b.ok), 4*(wantA+wantB), 0.02)
+		within(t, what+", in total", float64(a.ok+b.ok), 4*(wantA+wantB), 0.02)
 	}
 	w.run(3*time.Second, &flow{a: a.a, rate: 20_000, size: 100})
 	phase("both", 10_000, 10_000, 500, 500)
 	phase("unequal", 20_000, 2000, 500, 500)
-	phase("one wants little", 20_000, 200, 800, 200)
+	phase("one has low demand", 20_000, 200, 800, 200)
 	phase("all on one", 20_000, 0, 1000, 0)
 	phase("moved", 0, 20_000, 0, 1000)
 	phase("moved back", 20_000, 0, 1000, 0)
 }
 
-// Every window of some seconds obeys the limit while the load moves to and fro.
+// The limit holds in every two-second window while the load moves between gateways.
 func TestMovingLoad(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 3, Options{Workspace: Rate{Messages: 2000}})
@@ -162,35 +160,33 @@ func TestMovingLoad(t *testing.T) {
 		for _, f := range flows {
 			after += f.ok
 		}
-		within(t, fmt.Sprint("two seconds, turn ", i), float64(after-before), 4000, 0.1)
+		within(t, fmt.Sprint("two seconds, step ", i), float64(after-before), 4000, 0.1)
 	}
 }
 
-// Without the counters each gateway keeps its part, so the limit holds; what
-// was used meanwhile does not come back as a debt of long ago.
-func TestCountersAway(t *testing.T) {
+// Each gateway keeps its share, so the limit holds. Usage during the outage does not become a debt
+// afterwards.
+func TestLimitHoldsWhileCountersAreUnavailable(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 2, Options{Source: Rate{Messages: 1000}})
 	a := &flow{a: w.open(0, Party{Source: "s"}), rate: 5000}
 	b := &flow{a: w.open(1, Party{Source: "s"}), rate: 5000}
 	w.run(4*time.Second, a, b)
-	w.away.Store(true)
+	w.unavailable.Store(true)
 	a.ok, b.ok = 0, 0
 	w.run(10*time.Second, a, b)
 	within(t, "without counters", float64(a.ok+b.ok), 10_000, 0.1)
 	c := &flow{a: w.open(1, Party{Source: "new"}), rate: 5000}
 	w.run(10*time.Second, c)
-	within(t, "who begins then has an even part", float64(c.ok), 500*(10+burstSeconds), 0.1)
-	w.away.Store(false)
+	within(t, "a new session has an even share", float64(c.ok), 500*(10+burstSeconds), 0.1)
+	w.unavailable.Store(false)
 	w.run(3*time.Second, a, b)
 	a.ok, b.ok = 0, 0
 	w.run(4*time.Second, a, b)
 	within(t, "with counters again", float64(a.ok+b.ok), 4000, 0.1)
 }
 
-// Who sends seldom is not refused, on whatever gateway, and has all that can be
-// saved up.
-func TestSeldomSendersHaveTheirBurst(t *testing.T) {
+func TestInfrequentSenderHasItsWholeBurst(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 2, Options{Identity: Rate{Messages: 100}, Source: Rate{Messages: 100}})
 	a := w.open(0, Party{Identity: "a", Source: "s"})
@@ -204,8 +200,7 @@ func TestSeldomSendersHaveTheirBurst(t *testing.T) {
 	}
 }
 
-// A limiter with its own clock and goroutine, over two gateways, in real time:
-// the answers come, and Close ends it.
+// Two limiters run their own rounds on the real clock, until Close.
 func TestRealTime(t *testing.T) {
 	t.Parallel()
 	c := local.NewCounters(nil)
@@ -225,7 +220,7 @@ func TestRealTime(t *testing.T) {
 		accounts = append(accounts, account)
 	}
 	if _, err := b.Open(t.Context(), Party{Source: "s"}); err == nil {
-		t.Error("a third session")
+		t.Error("a third session was admitted")
 	}
 	var passed atomic.Int64
 	began := time.Now()
@@ -242,15 +237,13 @@ func TestRealTime(t *testing.T) {
 		})
 	}
 	wg.Wait()
-	// The first may have begun with the whole of what can be saved up, of which
-	// the second has got a half.
+	// The first gateway may start with the whole burst, and the second with half of it.
 	if n, most := float64(passed.Load()), 500*(time.Since(began).Seconds()+1.1*burstSeconds)+500; n > most {
-		t.Errorf("%.0f have passed, %.0f at most", n, most)
+		t.Errorf("%.0f sends passed, want at most %.0f", n, most)
 	}
 }
 
-// A gateway that ends tells the others what it has used.
-func TestCloseTells(t *testing.T) {
+func TestCloseReportsUsage(t *testing.T) {
 	t.Parallel()
 	stopped := time.Unix(1_800_000_000, 0)
 	c := local.NewCounters(func() time.Time { return stopped })
@@ -260,7 +253,7 @@ func TestCloseTells(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for range 300 { // a part that would be told later
+	for range 300 { // too few for an early report
 		account.Take("", 1)
 	}
 	account.Close()
@@ -271,7 +264,7 @@ func TestCloseTells(t *testing.T) {
 		t.Fatal(err)
 	}
 	if left := u.Measures[Messages].Left; left != 2000-300 || len(u.Others) != 0 {
-		t.Errorf("%v are left, others: %+v", left, u.Others)
+		t.Errorf("%v tokens are left, others: %+v", left, u.Others)
 	}
 }
 
@@ -279,16 +272,16 @@ func TestNoLimit(t *testing.T) {
 	t.Parallel()
 	l := New(Options{})
 	if l != nil {
-		t.Fatal("a limiter without limits")
+		t.Fatal("New returned a limiter without limits")
 	}
 	a, err := l.Open(t.Context(), Party{Identity: "a", Source: "s", Workspace: "w"})
 	if err != nil || a.Take("w", 1e9).Refused {
-		t.Error("no limiter limits")
+		t.Error("a nil limiter rejected a session or a send")
 	}
 	a.Close()
 	l.Close()
 	if l.Len() != 0 || l.Refused() != [scopes]uint64{} {
-		t.Error("no limiter counts")
+		t.Error("a nil limiter has counts")
 	}
 }
 
@@ -304,7 +297,7 @@ func TestTakeDoesNotAllocate(t *testing.T) {
 	for !b.Take("w", 1).Refused {
 	}
 	if n := testing.AllocsPerRun(1000, func() { b.Take("w", 256) }); n != 0 {
-		t.Errorf("%v allocations per refusal", n)
+		t.Errorf("%v allocations per throttled send", n)
 	}
 }
 
@@ -312,7 +305,7 @@ func BenchmarkTake(b *testing.B) {
 	for _, c := range []struct {
 		name string
 		rate Rate
-	}{{"passes", Rate{1e12, 1e15}}, {"refused", Rate{Messages: 1}}} {
+	}{{"passes", Rate{1e12, 1e15}}, {"throttled", Rate{Messages: 1}}} {
 		b.Run(c.name, func(b *testing.B) {
 			l := New(Options{Identity: c.rate, Source: Rate{1e12, 1e15}, Workspace: Rate{1e12, 1e15}})
 			defer l.Close()
@@ -328,7 +321,7 @@ func BenchmarkTake(b *testing.B) {
 	}
 }
 
-func TestUserAndFleetHaveRatesOfTheirOwn(t *testing.T) {
+func TestUsersAndFleetsHaveSeparateRates(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 1, Options{Identity: Rate{Messages: 100}, Source: Rate{Messages: 2000}, User: &Rate{Messages: 100}})
 	var windows, fleet []*flow

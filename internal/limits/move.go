@@ -2,18 +2,17 @@ package limits
 
 import "context"
 
-// Moving is a session's change to another workspace, as far as limits go: the
-// session counts in both until it is settled, by Commit or by Cancel. Nil is
-// that of a nil [Account].
+// PendingMove is a session's switch to another workspace. The session counts in both workspaces
+// until Commit or Cancel. A nil [Account] has a nil PendingMove.
 type Moving struct {
 	a   *Account
 	own string
-	to  *bucket // nil: no limit
+	to  *bucket // nil without a limit
 }
 
-// Move prepares the change of the account's session to another workspace; empty
-// is none. With other gateways it asks what is left there, and waits for that a
-// moment. It returns a [*SessionsError] if there is no room.
+// Move prepares the session's switch to another workspace, or to none if workspace is empty. Like
+// [Limiter.Open], it waits briefly for the shared counters. It returns a [*SessionsError] if the
+// workspace is at its session limit.
 func (a *Account) Move(ctx context.Context, workspace string) (*Moving, error) {
 	if a == nil {
 		return nil, nil
@@ -29,7 +28,7 @@ func (a *Account) Move(ctx context.Context, workspace string) (*Moving, error) {
 		l.mu.Unlock()
 		return nil, ErrClosed
 	}
-	m.to = l.use(Workspace, workspace, l.o.Workspace)
+	m.to = l.acquire(Workspace, workspace, l.o.Workspace)
 	m.to.holders++
 	if l.o.Counters != nil {
 		done = make(chan struct{})
@@ -41,7 +40,7 @@ func (a *Account) Move(ctx context.Context, workspace string) (*Moving, error) {
 		err = l.await(ctx, done)
 	}
 	if err == nil {
-		err = l.full(m.to, l.o.WorkspaceSessions)
+		err = l.checkSessionLimit(m.to, l.o.WorkspaceSessions)
 	}
 	if err != nil {
 		m.Cancel()
@@ -50,8 +49,8 @@ func (a *Account) Move(ctx context.Context, workspace string) (*Moving, error) {
 	return m, nil
 }
 
-// Commit makes the change: what is taken from now on is taken in the new
-// workspace. It is called by the goroutine that takes.
+// Commit makes the new workspace the account's own. It must not run concurrently with
+// [Account.Take].
 func (m *Moving) Commit() {
 	if m == nil {
 		return
@@ -65,27 +64,27 @@ func (m *Moving) Commit() {
 		m.a.workspace, m.a.own = m.to, m.own
 	}
 	if old != nil {
-		l.leave(old, 1)
+		l.release(old, 1)
 	}
 	l.mu.Unlock()
-	m.tell()
+	m.report()
 }
 
-// Cancel leaves the account as it is.
+// Cancel leaves the account in its old workspace.
 func (m *Moving) Cancel() {
 	if m == nil || m.to == nil {
 		return
 	}
 	l := m.a.l
 	l.mu.Lock()
-	l.leave(m.to, 1)
+	l.release(m.to, 1)
 	l.mu.Unlock()
-	m.tell()
+	m.report()
 }
 
-// tell has the others told soon where the session counts.
-func (m *Moving) tell() {
+// report requests a round, so that other gateways learn the new session counts.
+func (m *Moving) report() {
 	if m.a.l.o.Counters != nil {
-		m.a.l.hurry()
+		m.a.l.requestRound()
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// A session that changes its workspace counts in the new one and no more in the
-// old one, on all gateways; one that is refused, or gives up, counts as before.
+// After a switch, the session counts only in the new workspace, on all gateways. A rejected or
+// cancelled switch changes nothing.
 func TestSessionCountFollowsASwitch(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 2, Options{Workspace: Rate{Messages: 10}, WorkspaceSessions: 2})
@@ -18,9 +18,9 @@ func TestSessionCountFollowsASwitch(t *testing.T) {
 	}
 	a := w.open(0, Party{Identity: "us::u::1", Workspace: "w"})
 	open = append(open, a)
-	var crowd *SessionsError
-	if _, err := a.Move(t.Context(), "v"); !errors.As(err, &crowd) || crowd.Scope != Workspace || crowd.Limit != 2 {
-		t.Fatalf("there is no room: %v", err)
+	var limitErr *SessionsError
+	if _, err := a.Move(t.Context(), "v"); !errors.As(err, &limitErr) || limitErr.Scope != Workspace || limitErr.Limit != 2 {
+		t.Fatalf("a switch to a full workspace: %v", err)
 	}
 	moving, err := a.Move(t.Context(), "x")
 	if err != nil {
@@ -37,7 +37,7 @@ func TestSessionCountFollowsASwitch(t *testing.T) {
 	for in, room := range map[string]bool{"v": false, "w": true} {
 		b, err := w.gateways[1].Open(t.Context(), Party{Identity: "x", Workspace: in})
 		if (err == nil) != room {
-			t.Errorf("a session more in %s: %v", in, err)
+			t.Errorf("another session in %s: %v", in, err)
 		}
 		b.Close()
 	}
@@ -46,15 +46,15 @@ func TestSessionCountFollowsASwitch(t *testing.T) {
 			continue
 		}
 		if v < 5 {
-			t.Errorf("refused after %d", v)
+			t.Errorf("throttled after %d sends", v)
 		}
 		break
 	}
 	if !a.Take("v", 1).Refused {
-		t.Error("the new workspace's rate does not count")
+		t.Error("the new workspace's rate does not apply")
 	}
 	if a.Take("w", 1).Refused {
-		t.Error("what was used in the new workspace counts in the old one")
+		t.Error("sends in the new workspace count in the old one")
 	}
 	for _, a := range open {
 		a.Close()
@@ -67,7 +67,7 @@ func TestSessionCountFollowsASwitch(t *testing.T) {
 	}
 }
 
-// A session may end while it changes.
+// A session may end during a switch.
 func TestMoveAndClose(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 1, Options{WorkspaceSessions: 1})
@@ -79,11 +79,11 @@ func TestMoveAndClose(t *testing.T) {
 	a.Close()
 	moving.Commit()
 	if _, err := a.Move(t.Context(), "v"); !errors.Is(err, ErrClosed) {
-		t.Errorf("an account that is closed: %v", err)
+		t.Errorf("a move of a closed account: %v", err)
 	}
 	w.advance(2 * time.Second)
 	if n := w.gateways[0].Len(); n != 0 {
-		t.Errorf("%d buckets are kept", n)
+		t.Errorf("%d buckets remain", n)
 	}
 	var none *Account
 	if moving, err = none.Move(t.Context(), "v"); err != nil {

@@ -2,15 +2,14 @@ package limits
 
 import "time"
 
-// Rate is how much may be sent per second; 0 is no limit. Twice as much may be
-// saved up and sent at once.
+// Rate is a limit per second; 0 is no limit. The burst is twice the rate.
 type Rate struct {
 	Messages, Bytes int64
 }
 
 func (r Rate) none() bool { return r.Messages <= 0 && r.Bytes <= 0 }
 
-// of returns the rate of one measure.
+// of returns the rate in one unit.
 func (r Rate) of(u Unit) float64 {
 	if u == Messages {
 		return float64(max(r.Messages, 0))
@@ -18,20 +17,20 @@ func (r Rate) of(u Unit) float64 {
 	return float64(max(r.Bytes, 0))
 }
 
-// burstSeconds is how much can be saved up.
+// burstSeconds is the capacity of a bucket, in seconds of its rate.
 const burstSeconds = 2
 
-// Scope is whose limit it is.
+// Scope is the kind of entity that a limit applies to.
 type Scope uint8
 
-// The scopes, in the order in which they are asked: who is over its own limit
-// takes nothing from those with whom it shares another.
+// The scopes, in the order in which they are checked. A sender that exceeds its own limit thus
+// takes no tokens from a limit that it shares.
 const (
-	// Identity is one identity string, wherever it is connected.
+	// Identity is one identity string, on any gateway.
 	Identity Scope = iota
-	// Source is all that one credential, or one user, lets in.
+	// Source is all sessions of one credential or one user.
 	Source
-	// Workspace is everybody in a workspace.
+	// Workspace is all senders in a workspace.
 	Workspace
 
 	scopes
@@ -39,10 +38,10 @@ const (
 
 var scopeNames = [scopes]string{"identity", "credential", "workspace"}
 
-// String is the word for the scope in errors and metrics.
+// String returns the scope's name in errors and metrics.
 func (s Scope) String() string { return scopeNames[s] }
 
-// Unit is what is counted.
+// Unit is the quantity that a rate counts.
 type Unit uint8
 
 // The units.
@@ -53,7 +52,7 @@ const (
 	units
 )
 
-// String is the word for the unit.
+// String returns the unit's name in errors.
 func (u Unit) String() string {
 	if u == Messages {
 		return "messages"
@@ -61,13 +60,13 @@ func (u Unit) String() string {
 	return "bytes"
 }
 
-// Verdict is the answer to a send. The zero value lets it pass.
+// Verdict is the decision on a send. The zero value allows it.
 type Verdict struct {
 	Refused bool
-	// Scope and Unit are what stands against it, Limit its rate per second.
+	// Scope and Unit identify the exceeded limit, and Limit is its rate per second.
 	Scope Scope
 	Unit  Unit
 	Limit float64
-	// After is when a repeat may pass.
+	// RetryAfter estimates when a retry will pass.
 	After time.Duration
 }

@@ -7,25 +7,24 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// touch puts a bucket on the list of those that others are to be told of. It is
-// on it once at most.
-func (l *Limiter) touch(b *bucket) {
-	l.tmu.Lock()
-	l.touched = append(l.touched, b)
-	l.tmu.Unlock()
+// enqueue queues a bucket for a report. The caller has set b.queued, which prevents duplicates.
+func (l *Limiter) enqueue(b *bucket) {
+	l.queueMu.Lock()
+	l.queue = append(l.queue, b)
+	l.queueMu.Unlock()
 }
 
-// hurry asks for a round soon.
-func (l *Limiter) hurry() {
+// requestRound requests an early round. It does not block.
+func (l *Limiter) requestRound() {
 	select {
 	case l.wake <- struct{}{}:
 	default:
 	}
 }
 
-// run is the goroutine of rounds. Without other gateways it only forgets.
+// run runs the rounds and sweeps until Close. A single gateway only sweeps.
 func (l *Limiter) run() {
-	every := roundEvery
+	every := roundInterval
 	if l.o.Counters == nil {
 		every = time.Second
 	}
@@ -39,7 +38,7 @@ func (l *Limiter) run() {
 		select {
 		case <-l.stop:
 			if l.o.Counters != nil {
-				l.round(l.o.Now()) // what was used last goes to those who go on
+				l.round(l.o.Now()) // report the last usage to the remaining gateways
 			}
 			return
 		case <-pause.C:
@@ -51,8 +50,8 @@ func (l *Limiter) run() {
 		}
 		if l.o.Counters != nil {
 			l.round(l.o.Now())
-			wake = nil // not before the pause is over
-			pause.Reset(minRound)
+			wake = nil // ignore requests until minRoundInterval has passed
+			pause.Reset(minRoundInterval)
 		}
 		if now := l.o.Now(); now.Sub(swept) >= time.Second {
 			swept = now
@@ -61,14 +60,15 @@ func (l *Limiter) run() {
 	}
 }
 
-// told is one bucket in a round.
-type told struct {
+// roundItem is one bucket in a round.
+type roundItem struct {
 	b       *bucket
 	usage   presence.Usage
 	leaving bool
 }
 
-// round tells the others what was used, and takes what they answer.
+// round reports the due buckets to the counters and applies the response. It queues a bucket again
+// if the exchange failed or the bucket is still active.
 func (l *Limiter) round(now time.Time) {
 	openings, list, usages := l.collect(now)
 	defer func() {
@@ -95,39 +95,39 @@ func (l *Limiter) round(now time.Time) {
 		t := &list[i]
 		t.b.mu.Lock()
 		if err == nil {
-			t.b.told(now, &t.usage)
+			t.b.apply(now, &t.usage)
 		}
-		again := err != nil || !t.b.resting()
-		touch := again && !t.b.touched
-		t.b.touched = t.b.touched || touch
+		again := err != nil || !t.b.settled()
+		enqueue := again && !t.b.queued
+		t.b.queued = t.b.queued || enqueue
 		t.b.mu.Unlock()
-		if touch {
-			l.touch(t.b)
+		if enqueue {
+			l.enqueue(t.b)
 		}
 		if t.leaving && err == nil {
-			l.gone(t.b)
+			l.forgetLeaving(t.b)
 		}
 	}
 }
 
-// collect takes what is to be told: of those who begin, of those who have sent,
-// and, in turn, of those who have a key open.
-func (l *Limiter) collect(now time.Time) ([]opening, []told, []*presence.Usage) {
-	l.tmu.Lock()
-	touched := l.touched
-	l.touched = nil
-	l.tmu.Unlock()
+// collect builds the reports of a round. It takes the buckets of new sessions, the queued buckets
+// that are due, and the next few shared buckets for renewal.
+func (l *Limiter) collect(now time.Time) ([]opening, []roundItem, []*presence.Usage) {
+	l.queueMu.Lock()
+	queued := l.queue
+	l.queue = nil
+	l.queueMu.Unlock()
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	openings := l.opening
 	l.opening = nil
-	var list []told
+	var list []roundItem
 	in := map[*bucket]bool{}
 	add := func(b *bucket) {
 		if !in[b] && (b.refs > 0 || b.leaving) {
 			in[b] = true
-			list = append(list, told{b: b, leaving: b.leaving})
+			list = append(list, roundItem{b: b, leaving: b.leaving})
 		}
 	}
 	for _, o := range openings {
@@ -136,10 +136,10 @@ func (l *Limiter) collect(now time.Time) ([]opening, []told, []*presence.Usage) 
 		}
 	}
 	var later []*bucket
-	for _, b := range touched {
+	for _, b := range queued {
 		b.mu.Lock()
 		due := b.leaving || b.due(now)
-		b.touched = !due
+		b.queued = !due
 		b.mu.Unlock()
 		if due {
 			add(b)
@@ -147,29 +147,29 @@ func (l *Limiter) collect(now time.Time) ([]opening, []told, []*presence.Usage) 
 			later = append(later, b)
 		}
 	}
-	turn := len(l.shared)/int(renewEvery/roundEvery) + 1
+	turn := len(l.shared)/int(renewInterval/roundInterval) + 1
 	for range min(turn, len(l.shared)) {
-		if l.at >= len(l.shared) {
-			l.at = 0
+		if l.renewAt >= len(l.shared) {
+			l.renewAt = 0
 		}
-		b := l.shared[l.at]
-		l.at++
+		b := l.shared[l.renewAt]
+		l.renewAt++
 		b.mu.Lock()
-		due := now.Sub(b.toldAt) >= renewEvery/2
+		due := now.Sub(b.reportedAt) >= renewInterval/2
 		b.mu.Unlock()
 		if due {
 			add(b)
 		}
 	}
-	l.tmu.Lock()
-	l.touched = append(later, l.touched...)
-	l.tmu.Unlock()
+	l.queueMu.Lock()
+	l.queue = append(later, l.queue...)
+	l.queueMu.Unlock()
 
 	usages := make([]*presence.Usage, len(list))
 	for i := range list {
 		t := &list[i]
 		t.b.mu.Lock()
-		t.b.tell(now, &t.usage)
+		t.b.report(now, &t.usage)
 		t.b.mu.Unlock()
 		t.usage.Holders, t.usage.Leaving = t.b.holders, t.leaving
 		usages[i] = &t.usage
@@ -177,8 +177,8 @@ func (l *Limiter) collect(now time.Time) ([]opening, []told, []*presence.Usage) 
 	return openings, list, usages
 }
 
-// gone forgets a bucket that others have been told of, if nobody uses it.
-func (l *Limiter) gone(b *bucket) {
+// forgetLeaving drops a bucket after its last report, unless a session uses it again.
+func (l *Limiter) forgetLeaving(b *bucket) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if b.refs == 0 && b.leaving {

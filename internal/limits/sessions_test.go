@@ -22,10 +22,10 @@ func TestVisitedWorkspaces(t *testing.T) {
 		}
 	}
 	if v := a.Take("w0", 1); !v.Refused {
-		t.Error("what was used is forgotten with the place at hand")
+		t.Error("evicting a cached bucket cleared its usage")
 	}
 	if v := a.Take("", 1); v.Refused {
-		t.Error("no workspace, no limit of one")
+		t.Error("a send without a workspace was throttled")
 	}
 	if n := w.gateways[0].Len(); n != 200 {
 		t.Errorf("%d buckets", n)
@@ -34,11 +34,11 @@ func TestVisitedWorkspaces(t *testing.T) {
 	a.Close()
 	w.advance(3 * time.Second)
 	if n := w.gateways[0].Len(); n != 0 {
-		t.Errorf("%d buckets are kept", n)
+		t.Errorf("%d buckets remain", n)
 	}
 }
 
-func TestSessions(t *testing.T) {
+func TestSessionLimits(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 2, Options{SourceSessions: 3, WorkspaceSessions: 4})
 	try := func(gateway int, p Party) (*Account, error) {
@@ -48,17 +48,17 @@ func TestSessions(t *testing.T) {
 	for i := range 3 {
 		open = append(open, w.open(i%2, Party{Identity: fmt.Sprint("i", i), Source: "s", Workspace: "w"}))
 	}
-	var crowd *SessionsError
-	if _, err := try(0, Party{Identity: "x", Source: "s", Workspace: "other"}); !errors.As(err, &crowd) || crowd.Scope != Source || crowd.Limit != 3 {
+	var limitErr *SessionsError
+	if _, err := try(0, Party{Identity: "x", Source: "s", Workspace: "other"}); !errors.As(err, &limitErr) || limitErr.Scope != Source || limitErr.Limit != 3 {
 		t.Errorf("a fourth session of a credential: %v", err)
 	}
 	open = append(open, w.open(0, Party{Identity: "y", Source: "t", Workspace: "w"}))
-	if _, err := try(1, Party{Identity: "z", Source: "u", Workspace: "w"}); !errors.As(err, &crowd) || crowd.Scope != Workspace {
+	if _, err := try(1, Party{Identity: "z", Source: "u", Workspace: "w"}); !errors.As(err, &limitErr) || limitErr.Scope != Workspace {
 		t.Errorf("a fifth session of a workspace: %v", err)
 	}
 	resumed, err := try(1, Party{Identity: "y", Source: "t", Workspace: "w", Resumed: true})
 	if err != nil {
-		t.Errorf("a session that takes the place of another one: %v", err)
+		t.Errorf("a resumed session: %v", err)
 	}
 	resumed.Close()
 	open[0].Close()
@@ -74,12 +74,11 @@ func TestSessions(t *testing.T) {
 		}
 	}
 	if n := w.counters.Len(); n != 0 {
-		t.Errorf("%d counters are kept", n)
+		t.Errorf("%d counters remain", n)
 	}
 }
 
-// A hundred thousand identities that come, send and go leave nothing, nor do
-// ten thousand on two gateways.
+// 100,000 identities on one gateway, and 10,000 on two, connect, send and disconnect.
 func TestChurnLeavesNothing(t *testing.T) {
 	t.Parallel()
 	for _, gateways := range []int{1, 2} {
@@ -96,25 +95,24 @@ func TestChurnLeavesNothing(t *testing.T) {
 			if i%100 == 0 {
 				w.advance(10 * time.Millisecond)
 			}
-			if n := w.gateways[i%gateways].Len(); n > 25_000 { // what a second brings
+			if n := w.gateways[i%gateways].Len(); n > 25_000 { // the buckets of one second between sweeps
 				t.Fatalf("%d buckets after %d identities", n, i)
 			}
 		}
 		w.advance(5 * time.Second)
 		for i, l := range w.gateways {
-			if n, touched := l.Len(), len(l.touched); n != 0 || touched != 0 || len(l.idle) != 0 || len(l.shared) != 0 {
-				t.Errorf("gateway %d of %d keeps %d buckets, %d touched, %d idle, %d shared", i, gateways, n, touched, len(l.idle), len(l.shared))
+			if n, queued := l.Len(), len(l.queue); n != 0 || queued != 0 || len(l.idle) != 0 || len(l.shared) != 0 {
+				t.Errorf("gateway %d of %d keeps %d buckets, %d queued, %d idle, %d shared", i, gateways, n, queued, len(l.idle), len(l.shared))
 			}
 		}
 		if n := w.counters.Len(); n != 0 {
-			t.Errorf("%d counters are kept", n)
+			t.Errorf("%d counters remain", n)
 		}
 	}
 }
 
-// Past the bound of what is kept of those who have left, what they used is kept
-// in coarse buckets: nobody gets rid of a debt by bringing in many others.
-func TestFoldedDebtsCount(t *testing.T) {
+// A client cannot clear its debt by forcing the eviction of its bucket.
+func TestEvictedBucketKeepsItsDebt(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 1, Options{Identity: Rate{Messages: 10}})
 	l := w.gateways[0]
@@ -134,20 +132,19 @@ func TestFoldedDebtsCount(t *testing.T) {
 	}
 	l.mu.Lock()
 	if b := l.buckets[bucketName{Identity, "offender"}]; b != nil {
-		l.fold(b)
+		l.evict(b)
 	}
 	l.mu.Unlock()
 	if a := w.open(0, Party{Identity: "offender"}); !a.Take("", 1).Refused {
-		t.Error("its debt is forgotten")
+		t.Error("the eviction cleared the debt")
 	}
 	w.advance(3 * time.Second)
 	if a := w.open(0, Party{Identity: "another"}); a.Take("", 1).Refused {
-		t.Error("a debt is kept for longer than it lasts")
+		t.Error("the debt did not expire")
 	}
 }
 
-// A flood that is refused makes nothing grow, and no round about it is due more
-// often than about anybody else.
+// A throttled flood grows neither the buckets nor the report queue.
 func TestFloodGrowsNothing(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 2, Options{Identity: Rate{Messages: 10}, Source: Rate{Messages: 10}, Workspace: Rate{Messages: 100}})
@@ -158,8 +155,8 @@ func TestFloodGrowsNothing(t *testing.T) {
 		for range 1000 {
 			a.Take("w", 100)
 		}
-		if n := len(l.touched); n > 3 {
-			t.Fatalf("%d buckets wait to be told of", n)
+		if n := len(l.queue); n > 3 {
+			t.Fatalf("%d buckets are queued for a report", n)
 		}
 		w.advance(10 * time.Millisecond)
 	}
@@ -167,6 +164,6 @@ func TestFloodGrowsNothing(t *testing.T) {
 		t.Errorf("%d buckets", n)
 	}
 	if got := l.Refused(); got[Identity]+got[Source] < 99_000 || got[Workspace] != 0 {
-		t.Errorf("refused: %v", got)
+		t.Errorf("throttled by scope: %v", got)
 	}
 }

@@ -6,11 +6,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// share returns the part of a rate that one gateway may use, 0 to 1, if it and
-// the others want what they said. Who wants little gets it; who wants more
-// shares the rest evenly with others like it; what nobody wants is shared by
-// all, so that whoever begins to send has something to begin with. The parts of
-// all gateways are 1 together once they have heard of each other.
+// share returns the fraction of a rate that this gateway may use, by max-min fairness over the
+// demands of all gateways. The unclaimed rest is split evenly, so that an idle gateway can start to
+// send. The shares add up to 1 once all gateways know the same demands.
 func share(rate, own float64, others []presence.OtherUsage, unit Unit) float64 {
 	if len(others) == 0 || rate <= 0 {
 		return 1
@@ -26,7 +24,7 @@ func share(rate, own float64, others []presence.OtherUsage, unit Unit) float64 {
 		got := min(want, left/float64(len(wants)-i))
 		left -= got
 		if want == own {
-			mine = got // who wants the same gets the same
+			mine = got // equal demands get equal shares
 		}
 	}
 	return (mine + left/float64(len(wants))) / rate

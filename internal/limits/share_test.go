@@ -9,9 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// The parts of gateways that have heard of each other are the whole, and nobody
-// gets less than it wants while another has more than it wants.
-func TestSharesAreTheWhole(t *testing.T) {
+// The shares add up to 1. A gateway whose demand is not met has the largest share.
+func TestSharesAreMaxMinFair(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		const rate = 1000
@@ -29,12 +28,12 @@ func TestSharesAreTheWhole(t *testing.T) {
 			sum += parts[i]
 		}
 		if math.Abs(sum-1) > 1e-9 {
-			t.Fatalf("%v get %v, in all %v", wants, parts, sum)
+			t.Fatalf("demands %v get shares %v, in total %v", wants, parts, sum)
 		}
 		for i := range wants {
 			for j := range wants {
 				if parts[i]*rate < wants[i]-1e-6 && parts[j] > parts[i]+1e-9 {
-					t.Fatalf("%v wants more than %v, and %v gets %v", wants[i], parts[i]*rate, wants[j], parts[j]*rate)
+					t.Fatalf("demand %v gets only %v, while demand %v gets %v", wants[i], parts[i]*rate, wants[j], parts[j]*rate)
 				}
 			}
 		}

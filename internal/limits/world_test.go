@@ -12,14 +12,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 )
 
-// world is gateways that share counters, under one clock.
+// world is a set of gateways with shared counters and a manual clock.
 type world struct {
-	t        *testing.T
-	mu       sync.Mutex
-	at       time.Time
-	counters *local.Counters
-	gateways []*Limiter
-	away     atomic.Bool // the counters cannot be reached
+	t           *testing.T
+	mu          sync.Mutex
+	at          time.Time
+	counters    *local.Counters
+	gateways    []*Limiter
+	unavailable atomic.Bool // the counters are unavailable
 }
 
 func (w *world) now() time.Time {
@@ -34,13 +34,13 @@ type faulty struct {
 }
 
 func (f faulty) Exchange(ctx context.Context, usages []*presence.Usage) error {
-	if f.w.away.Load() {
+	if f.w.unavailable.Load() {
 		return presence.ErrCounters
 	}
 	return f.Counters.Exchange(ctx, usages)
 }
 
-// setup starts n gateways; one alone has no counters.
+// setup starts n gateways. A single gateway has no counters.
 func setup(t *testing.T, n int, o Options) *world {
 	t.Helper()
 	w := &world{t: t, at: time.Unix(1_800_000_000, 0)}
@@ -57,8 +57,7 @@ func setup(t *testing.T, n int, o Options) *world {
 	return w
 }
 
-// advance moves the clock; gateways make the rounds that are due, not at the
-// same moment, as they would.
+// advance moves the clock and runs the due rounds, staggered between the gateways.
 func (w *world) advance(d time.Duration) {
 	const step = 10 * time.Millisecond
 	for ; d > 0; d -= step {
@@ -70,13 +69,13 @@ func (w *world) advance(d time.Duration) {
 			if l.o.Counters == nil {
 				continue
 			}
-			hurried := false
+			requested := false
 			select {
 			case <-l.wake:
-				hurried = true
+				requested = true
 			default:
 			}
-			if hurried || (ms/10+int64(3*i))%10 == 0 {
+			if requested || (ms/10+int64(3*i))%10 == 0 {
 				l.round(w.now())
 			}
 			if ms%1000 == 0 {
@@ -98,7 +97,7 @@ func (w *world) open(gateway int, p Party) *Account {
 	return a
 }
 
-// flow is somebody who tries to send so many messages a second.
+// flow is a client that attempts rate sends per second.
 type flow struct {
 	a     *Account
 	in    string
@@ -110,7 +109,7 @@ type flow struct {
 	last  Verdict
 }
 
-// run lets flows send for a while.
+// run lets the flows send for the duration d.
 func (w *world) run(d time.Duration, flows ...*flow) {
 	const step = 10 * time.Millisecond
 	for ; d > 0; d -= step {

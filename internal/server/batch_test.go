@@ -16,61 +16,59 @@ func batched(frames ...[]byte) []byte {
 	return f.appendTo(nil)
 }
 
-// What is wrong with a batch, and what comes of it.
-func TestBatches(t *testing.T) {
+func TestBatchValidation(t *testing.T) {
 	t.Parallel()
 	small := encoded(t, ackFrame(&aetherv1.DeliveryAck{UpTo: 1}))
 	big := encoded(t, sendFrame(&aetherv1.SendMessage{TargetTopic: "ga::w", Payload: make([]byte, 20<<10)}))
 	huge := encoded(t, sendFrame(&aetherv1.SendMessage{TargetTopic: "ga::w", Payload: make([]byte, 100<<10)}))
 	broken := sendWith("\xff", "r")
 	for _, x := range []struct {
-		name            string
-		agreed          bool
-		b               []byte
-		frames, refused int
-		what            string // is told of the last that was refused
+		name             string
+		negotiated       bool
+		b                []byte
+		frames, rejected int
+		what             string // part of the error for the first rejected frame
 	}{
 		{"two", true, batched(small, big), 2, 0, ""},
 		{"64", true, batched(slices.Repeat([][]byte{small}, 64)...), 64, 0, ""},
 		{"65", true, batched(slices.Repeat([][]byte{small}, 65)...), 0, 1, "64 frames"},
 		{"a million", true, batched(slices.Repeat([][]byte{{}}, 1_000_000)...), 0, 1, "64 frames"},
 		{"too many bytes", true, batched(big, big), 0, 1, "32768 bytes"},
-		{"a large one, alone", true, batched(huge), 1, 0, ""},
-		{"not agreed on", false, batched(small, small), 0, 1, "not negotiated"},
+		{"a single large frame", true, batched(huge), 1, 0, ""},
+		{"not negotiated", false, batched(small, small), 0, 1, "not negotiated"},
 		{"nested", true, batched(small, batched(small, small), small), 2, 1, "cannot be nested"},
-		{"a broken one between", true, batched(small, broken, big), 2, 1, ""},
-		{"an empty one between", true, batched(small, nil, small), 3, 0, ""},
+		{"a malformed frame in the middle", true, batched(small, broken, big), 2, 1, ""},
+		{"an empty frame in the middle", true, batched(small, nil, small), 3, 0, ""},
 		{"cut", true, batched(small, big)[:200], 0, 1, "malformed"},
-		{"a payload beside it", true, append(slices.Clone(small), batched(small)...), 0, 1, "both a batch and a payload"},
-		{"a payload behind it", true, append(batched(small), small...), 0, 1, "both a batch and a payload"},
-		{"extensions beside it", true, append(protowire.AppendString(protowire.AppendTag(nil, 32, protowire.BytesType), "urn:x"), batched(small, small)...), 2, 0, ""},
+		{"a payload before the batch", true, append(slices.Clone(small), batched(small)...), 0, 1, "both a batch and a payload"},
+		{"a payload after the batch", true, append(batched(small), small...), 0, 1, "both a batch and a payload"},
+		{"extensions before the batch", true, append(protowire.AppendString(protowire.AppendTag(nil, 32, protowire.BytesType), "urn:x"), batched(small, small)...), 2, 0, ""},
 	} {
-		in := inbound{batches: x.agreed}
+		in := inbound{batches: x.negotiated}
 		got := receive(t, &in, x.b)
-		if len(got.frames) != x.frames || len(got.refused) != x.refused {
-			t.Errorf("%s: %d frames, %v refused", x.name, len(got.frames), got.refused)
+		if len(got.frames) != x.frames || len(got.rejected) != x.rejected {
+			t.Errorf("%s: %d frames, rejected %v", x.name, len(got.frames), got.rejected)
 			continue
 		}
-		if x.what != "" && !strings.Contains(got.refused[0].Batch, x.what) {
-			t.Errorf("%s: refused because %q", x.name, got.refused[0].Batch)
+		if x.what != "" && !strings.Contains(got.rejected[0].Batch, x.what) {
+			t.Errorf("%s: rejected because %q", x.name, got.rejected[0].Batch)
 		}
-		if in.buf != nil || in.one != nil || in.left != nil {
-			t.Errorf("%s: something is kept", x.name)
+		if in.buf != nil || in.message != nil || in.left != nil {
+			t.Errorf("%s: the buffer was not released", x.name)
 		}
 	}
 }
 
-// A send that is broken is answered under its own name in a batch, too.
-func TestBrokenInBatch(t *testing.T) {
+func TestMalformedSendInBatchKeepsItsRequestID(t *testing.T) {
 	t.Parallel()
 	in := inbound{batches: true}
 	got := receive(t, &in, batched(sendWith("\xff", "r"), sendWith("ga::w", "s")))
-	if len(got.refused) != 1 || got.refused[0].RequestID != "r" || !got.refused[0].Topic || got.refused[0].Batch != "" {
-		t.Fatalf("refused %+v", got.refused)
+	if len(got.rejected) != 1 || got.rejected[0].RequestID != "r" || !got.rejected[0].Topic || got.rejected[0].Batch != "" {
+		t.Fatalf("rejected %+v", got.rejected)
 	}
 }
 
-// FuzzBatch: the frames of a batch are read as if they had come one by one.
+// FuzzBatch checks that the frames of a batch decode like separate frames.
 func FuzzBatch(f *testing.F) {
 	small := encoded(f, ackFrame(&aetherv1.DeliveryAck{UpTo: 1}))
 	f.Add(batched(small, small))
@@ -81,8 +79,8 @@ func FuzzBatch(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		in := inbound{batches: true}
 		got := receive(t, &in, b)
-		if !holdsBatch(b) || in.survey(b) != "" {
-			return // FuzzFrame looks at those
+		if !holdsBatch(b) || in.checkBatch(b) != "" {
+			return // FuzzFrame covers these inputs
 		}
 		var want received
 		for rest := b; len(rest) > 0; {
@@ -95,26 +93,25 @@ func FuzzBatch(f *testing.F) {
 				var m aetherv1.UpstreamMessage
 				switch {
 				case holdsBatch(frame), proto.Unmarshal(frame, &m) != nil:
-					want.refused = append(want.refused, nil)
+					want.rejected = append(want.rejected, nil)
 				default:
 					want.frames = append(want.frames, &m)
 				}
 			}
 			rest = rest[n:]
 		}
-		if len(got.frames) != len(want.frames) || len(got.refused) != len(want.refused) {
-			t.Fatalf("%x: %d frames and %d refused, not %d and %d", b, len(got.frames), len(got.refused), len(want.frames), len(want.refused))
+		if len(got.frames) != len(want.frames) || len(got.rejected) != len(want.rejected) {
+			t.Fatalf("%x: %d frames and %d rejected, want %d and %d", b, len(got.frames), len(got.rejected), len(want.frames), len(want.rejected))
 		}
 		for i := range want.frames {
-			if diff := differ(want.frames[i], got.frames[i]); diff != "" {
+			if diff := diffFrames(want.frames[i], got.frames[i]); diff != "" {
 				t.Fatal(diff)
 			}
 		}
 	})
 }
 
-// What goes out as a batch is one to protobuf.
-func TestBatchOut(t *testing.T) {
+func TestProtobufDecodesDownstreamBatch(t *testing.T) {
 	t.Parallel()
 	c := newCodec()
 	for _, sizes := range [][]int{{1, 2}, {127, 128, 129}, {16383, 16384}, {0, 300}} {

@@ -19,8 +19,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
-// browserService is the AetherBrowser service. The generated one decodes frames
-// where a malformed one could not be told from a broken call any more.
+// browserService describes the AetherBrowser service. The generated handlers decode each frame
+// inside gRPC, where a malformed frame is indistinguishable from a broken call.
 var browserService = grpc.ServiceDesc{
 	ServiceName: aetherv1.AetherBrowser_ServiceDesc.ServiceName,
 	HandlerType: (*any)(nil),
@@ -55,7 +55,7 @@ func (u *upload) decode(data mem.BufferSlice) error {
 	return nil
 }
 
-// parse reports false for what is no BrowserSend.
+// parse reports false if b is not a valid BrowserSend.
 func (u *upload) parse(b []byte) bool {
 	for len(b) > 0 {
 		num, typ, n := protowire.ConsumeTag(b)
@@ -81,8 +81,7 @@ func (u *upload) parse(b []byte) bool {
 	return true
 }
 
-// subscription is an aether.v1.BrowserSubscribe, also one that protobuf does not
-// take.
+// subscription is an aether.v1.BrowserSubscribe. bad reports that it did not decode.
 type subscription struct {
 	aetherv1.BrowserSubscribe
 	bad bool
@@ -106,12 +105,12 @@ func (s *Server) upload(ctx context.Context, u *upload) (*frame, error) {
 	return &frame{b: reply}, nil
 }
 
-// BrowserStreams returns how many streams of browsers are open.
+// BrowserStreams returns the number of open Subscribe streams.
 func (s *Server) BrowserStreams() int {
 	s.streams.mu.Lock()
 	defer s.streams.mu.Unlock()
 	n := 0
-	for p, streams := range s.streams.by {
+	for p, streams := range s.streams.byKey {
 		if p.address == "" {
 			n += streams
 		}
@@ -132,15 +131,15 @@ func (s *Server) subscribe(st grpc.ServerStream) error {
 	return s.o.Sessions.Serve(d)
 }
 
-// downlink is a Subscribe stream as the session package sees it.
+// downlink adapts a Subscribe stream to [session.Downlink].
 type downlink struct {
 	st      grpc.ServerStream
-	init    *aetherv1.InitConnection // nil once it has been received
+	init    *aetherv1.InitConnection // returned by the first Recv
 	begun   bool
 	size    int   // the memory of the last decoded frame
-	out     frame // of the pump
-	streams *streams
-	places  []place
+	out     frame // reused by the session's pump
+	streams *streamCounts
+	keys    []streamKey
 }
 
 var (
@@ -150,7 +149,7 @@ var (
 
 func (d *downlink) Context() context.Context { return d.st.Context() }
 
-// Recv returns the init frame, and then waits for the end.
+// Recv returns the init frame. The next call blocks until the stream ends.
 func (d *downlink) Recv() (*aetherv1.UpstreamMessage, error) {
 	if !d.begun {
 		d.begun = true
@@ -168,8 +167,8 @@ func (d *downlink) Send(b []byte) error {
 	return d.st.SendMsg(&d.out)
 }
 
-// Lost is always so when the stream has ended before its session: between a
-// browser and its gateway anything may lie, and what it has read is not known.
+// Lost treats every end of the stream as a lost connection. Proxies may sit between the browser and
+// the gateway, so the gateway cannot know which frames the browser has read.
 func (d *downlink) Lost() bool { return d.Context().Err() != nil }
 
 func (d *downlink) Authorization() []string {
@@ -183,7 +182,8 @@ func (d *downlink) Peer() string { return peerOf(d.Context()) }
 func (d *downlink) Decode(b []byte) (*aetherv1.UpstreamMessage, error) {
 	f := new(aetherv1.UpstreamMessage)
 	var err error
-	if d.size, err = unmarshal(b, f, maxOverhead); err != nil {
+	d.size, err = unmarshal(b, f, maxOverhead)
+	if err != nil {
 		return nil, malformed(b, err)
 	}
 	return f, nil
@@ -191,75 +191,76 @@ func (d *downlink) Decode(b []byte) (*aetherv1.UpstreamMessage, error) {
 
 func (d *downlink) FrameSize() int { return d.size }
 
-// ChargeTo has no use for the claim, because each upload is a call of its own.
+// ChargeTo ignores the claim, because each upload is a separate call.
 func (d *downlink) ChargeTo(*budget.Claim) {}
 
 func (d *downlink) Enter(id auth.Identity) error {
 	if id.Kind == acl.Task {
-		return nil // each pool worker becomes an identity of its own, with one stream
+		return nil // each pool worker gets its own identity, which has one stream
 	}
-	who := id.UserID
-	if who == "" {
-		who = id.String()
+	user := id.UserID
+	if user == "" {
+		user = id.String()
 	}
 	var err error
-	d.places, err = d.streams.enter(who, callOf(d.Context()), transportOf(d.Context()))
+	d.keys, err = d.streams.enter(user, webCallOf(d.Context()), transportOf(d.Context()))
 	return err
 }
 
-func (d *downlink) leave() { d.streams.leave(d.places) }
+func (d *downlink) leave() { d.streams.leave(d.keys) }
 
 const (
-	// maxStreamsHTTP1 is how many streams a user may have from one address over
-	// HTTP/1.1: browsers open six connections, and what they send needs one.
+	// maxStreamsHTTP1 limits a user's HTTP/1.1 streams from one address. Browsers open six
+	// connections per host, and uploads need one of them.
 	maxStreamsHTTP1 = 5
-	// maxStreamsUser is how many a user may have at this gateway.
+	// maxStreamsUser limits a user's streams on this gateway.
 	maxStreamsUser = 100
 )
 
-// streams counts the Subscribe streams of each user, so that one too many gets
-// an answer. The zero value counts none.
-type streams struct {
-	mu sync.Mutex
-	by map[place]int // as many as there are streams, twice at most
+// streamCounts counts the Subscribe streams of each user, so that a stream beyond a limit gets an
+// error and does not hang. The zero value is ready to use.
+type streamCounts struct {
+	mu    sync.Mutex
+	byKey map[streamKey]int // at most two keys per open stream
 }
 
-// place is what is counted.
-type place struct {
-	user, address string // address is empty if it is counted wherever it comes from
+// streamKey selects the streams of a user from one address.
+type streamKey struct {
+	user, address string // an empty address selects all of the user's streams
 }
 
-func (s *streams) enter(user string, c *call, t auth.Transport) ([]place, error) {
-	places := []place{{user: user}}
-	// A proxy may speak HTTP/1.1 to us, and has as many connections as it likes.
+func (s *streamCounts) enter(user string, c *webCall, t auth.Transport) ([]streamKey, error) {
+	keys := []streamKey{{user: user}}
+	// A proxy may use HTTP/1.1, but it has no limit of six connections.
 	http1 := c != nil && c.http1 && !c.proxied
 	if http1 {
-		places = append(places, place{user, t.Peer.String()})
+		keys = append(keys, streamKey{user, t.Peer.String()})
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	switch {
-	case http1 && s.by[places[1]] >= maxStreamsHTTP1:
+	case http1 && s.byKey[keys[1]] >= maxStreamsHTTP1:
 		return nil, status.Errorf(codes.ResourceExhausted,
 			"the user has %d streams over HTTP/1.1, where browsers allow only six connections; close a window, share a stream between windows, or serve HTTPS", maxStreamsHTTP1)
-	case s.by[places[0]] >= maxStreamsUser:
+	case s.byKey[keys[0]] >= maxStreamsUser:
 		return nil, status.Errorf(codes.ResourceExhausted, "the user has %d streams on this gateway; close some", maxStreamsUser)
 	}
-	if s.by == nil {
-		s.by = map[place]int{}
+	if s.byKey == nil {
+		s.byKey = map[streamKey]int{}
 	}
-	for _, p := range places {
-		s.by[p]++
+	for _, p := range keys {
+		s.byKey[p]++
 	}
-	return places, nil
+	return keys, nil
 }
 
-func (s *streams) leave(places []place) {
+func (s *streamCounts) leave(keys []streamKey) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for _, p := range places {
-		if s.by[p]--; s.by[p] == 0 {
-			delete(s.by, p)
+	for _, p := range keys {
+		s.byKey[p]--
+		if s.byKey[p] == 0 {
+			delete(s.byKey, p)
 		}
 	}
 }

@@ -13,17 +13,17 @@ import (
 	"github.com/aether-gateway/gateway/internal/httpcall"
 )
 
-// frame is a message that is encoded already, or, if batch is not nil, several
-// of them that go out as one.
+// frame is an encoded downstream message. If batch is not nil, it holds several such messages,
+// which are sent as one.
 type frame struct {
 	b     []byte
 	batch [][]byte
 }
 
-// batchTag begins each frame of a batch, downwards as upwards.
+// batchTag precedes each frame of a batch, in both directions.
 const batchTag = upBatch<<3 | uint64(protowire.BytesType)
 
-// size is how many bytes appendTo appends.
+// size returns the number of bytes that appendTo appends.
 func (f *frame) size() int {
 	if f.batch == nil {
 		return len(f.b)
@@ -47,8 +47,8 @@ func (f *frame) appendTo(dst []byte) []byte {
 	return dst
 }
 
-// codec sends frames as they are, reads those of clients as [inbound] does, and
-// leaves everything else to protobuf. To clients it is protobuf.
+// codec is a protobuf codec with fast paths. It sends encoded frames unchanged, and passes the
+// bytes of upstream frames to [inbound].
 type codec struct {
 	proto encoding.CodecV2
 }
@@ -82,12 +82,13 @@ func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
 	if !ok {
 		m, ok := v.(protobuf.Message)
 		if !ok {
-			return fmt.Errorf("%T is no protobuf message", v)
+			return fmt.Errorf("%T is not a protobuf message", v)
 		}
 		_, err := unmarshal(data.Materialize(), m, maxOverhead)
 		return err
 	}
-	if in.chunk, in.chunkData = httpcall.SplitChunk(data, httpcall.UpChunk); in.chunk != nil {
+	in.chunk, in.chunkData = httpcall.SplitChunk(data, httpcall.UpChunk)
+	if in.chunk != nil {
 		return nil
 	}
 	if len(data) == 1 {
@@ -99,8 +100,7 @@ func (c codec) Unmarshal(data mem.BufferSlice, v any) error {
 	return nil
 }
 
-// decoder is a message that decodes itself, as far as it is wanted decoded. It
-// keeps nothing of data.
+// decoder is a message that decodes itself. It must not retain data.
 type decoder interface {
 	decode(data mem.BufferSlice) error
 }

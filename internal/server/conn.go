@@ -9,8 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/socket"
 )
 
-// listener marks connections, so that a stream can tell a client that
-// cancelled it from one whose connection is gone.
+// listener wraps connections, so that a stream can distinguish a cancellation by the client from a
+// lost connection.
 type listener struct{ net.Listener }
 
 func (l listener) Accept() (net.Conn, error) {
@@ -18,22 +18,22 @@ func (l listener) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	marked := &conn{Conn: socket.Wrap(c), remote: &remote{Addr: c.RemoteAddr()}}
-	if ready, ok := marked.Conn.(socket.ReadyReader); ok {
-		return &readyConn{marked, ready}, nil
+	wrapped := &conn{Conn: socket.Wrap(c), remote: &remoteAddr{Addr: c.RemoteAddr()}}
+	if ready, ok := wrapped.Conn.(socket.ReadyReader); ok {
+		return &readyConn{wrapped, ready}, nil
 	}
-	return marked, nil
+	return wrapped, nil
 }
 
-// conn notes its own end before the transport can tell the streams of it.
+// conn records that it has ended, before gRPC cancels its streams.
 type conn struct {
 	net.Conn
-	remote *remote
+	remote *remoteAddr
 }
 
-// remote is a peer's address; gRPC hands it on with the context of each
-// stream.
-type remote struct {
+// remoteAddr is a peer's address with the state of its connection. gRPC puts it in the context of
+// each stream.
+type remoteAddr struct {
 	net.Addr
 	gone atomic.Bool
 }
@@ -53,7 +53,7 @@ func (c *conn) Close() error {
 	return c.Conn.Close()
 }
 
-// readyConn is a [conn] that offers gRPC ReadOnReady.
+// readyConn is a [conn] that lets gRPC wait for data without holding a read buffer.
 type readyConn struct {
 	*conn
 	ready socket.ReadyReader

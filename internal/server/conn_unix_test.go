@@ -10,7 +10,7 @@ import (
 	"testing"
 )
 
-// countingPool counts the buffers that are out.
+// countingPool counts the buffers in use.
 type countingPool struct {
 	out      atomic.Int32
 	returned chan struct{}
@@ -57,6 +57,6 @@ func TestAnIdleConnectionHoldsNoReadBuffer(t *testing.T) {
 		t.Errorf("after the peer closed: error %v, gone %v", err, c.remote.gone.Load())
 	}
 	if out := pool.out.Load(); out != 1 {
-		t.Errorf("%d buffers are out, want the one with data", out)
+		t.Errorf("%d buffers are in use, want only the one with data", out)
 	}
 }

@@ -6,16 +6,16 @@ import (
 	"strings"
 )
 
-// What pages of other origins may send and read.
+// The CORS response headers for allowed origins.
 const (
 	allowedHeaders = "authorization, content-type, x-grpc-web, x-user-agent, grpc-timeout"
 	exposedHeaders = "grpc-status, grpc-message, grpc-status-details-bin"
 	preflightAge   = "600" // seconds
 )
 
-// cors turns away the pages of other origins that are not let in, and answers
-// what browsers ask for those that are. It reports whether the request is to be
-// served. A request without an origin is of no page.
+// cors rejects requests from origins that are not allowed, and answers preflight requests. It
+// reports whether the caller should serve the request. A request without an Origin header does not
+// come from a page, and is served.
 func (w *Web) cors(rw http.ResponseWriter, r *http.Request) bool {
 	rw.Header().Add("Vary", "Origin")
 	origins := r.Header.Values("Origin")

@@ -8,15 +8,15 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Field numbers of the frames that are read by hand.
+// Field numbers of the frames that [hotDecoder] decodes.
 const (
-	// Of UpstreamMessage.
+	// Fields of UpstreamMessage.
 	upSend      = 2
 	upAck       = 100
 	upHeartbeat = 103
 	upBatch     = 110
 
-	// Of SendMessage.
+	// Fields of SendMessage.
 	sendTarget       = 1
 	sendPayload      = 2
 	sendType         = 3
@@ -30,15 +30,15 @@ const (
 	sendSequence     = 107
 	sendResumesFrom  = 108
 
-	ackUpTo         = 1 // of DeliveryAck
-	heartbeatSentAt = 1 // of Heartbeat
+	ackUpTo         = 1 // in DeliveryAck
+	heartbeatSentAt = 1 // in Heartbeat
 )
 
-// hot reads the frames of which there are many: sends, acknowledgements and
-// heartbeats, in the form in which clients write them. What it takes is what
-// protobuf takes, and reads as the same; whatever is odd it leaves to protobuf,
-// which judges it. It has one of each, so a frame is valid until the next.
-type hot struct {
+// hotDecoder decodes the most frequent frames without reflection: sends, acks and heartbeats, in
+// their usual encoding. Every frame that it accepts decodes to the same value as with protobuf. It
+// leaves any other frame to protobuf. It reuses its messages, so a frame is valid only until the
+// next parse.
+type hotDecoder struct {
 	frame aetherv1.UpstreamMessage
 
 	sends      aetherv1.UpstreamMessage_Send
@@ -49,22 +49,22 @@ type hot struct {
 	ack       aetherv1.DeliveryAck
 	heartbeat aetherv1.Heartbeat
 
-	// What clients say again and again is kept, and not made anew.
+	// The last value of each field that clients tend to repeat, which saves an allocation.
 	target, appWorkspace, subject string
 }
 
-func newHot() *hot {
-	h := &hot{}
+func newHotDecoder() *hotDecoder {
+	h := &hotDecoder{}
 	h.sends.Send, h.acks.Ack, h.heartbeats.Heartbeat = &h.send, &h.ack, &h.heartbeat
 	return h
 }
 
-// forget drops what the last frame has of the bytes that it was read from.
-func (h *hot) forget() { h.send.Payload, h.send.Metadata = nil, nil }
+// forget drops the last frame's payload, which points into the receive buffer, and its metadata.
+func (h *hotDecoder) forget() { h.send.Payload, h.send.Metadata = nil, nil }
 
-// parse reads a frame; nil if that is for protobuf. The payload of a send stays
-// a part of b.
-func (h *hot) parse(b []byte) *aetherv1.UpstreamMessage {
+// parse decodes a frame, or returns nil if protobuf must decode it. The payload of a send points
+// into b.
+func (h *hotDecoder) parse(b []byte) *aetherv1.UpstreamMessage {
 	num, body, n := bytesField(b)
 	if n != len(b) || n == 0 {
 		return nil
@@ -95,7 +95,7 @@ func (h *hot) parse(b []byte) *aetherv1.UpstreamMessage {
 	return &h.frame
 }
 
-// isHot reports whether parse is worth a try.
+// isHot reports whether b starts with a field that parse may accept.
 func isHot(b []byte) bool {
 	switch num, _, _ := bytesField(b); num {
 	case upSend, upAck, upHeartbeat:
@@ -104,8 +104,8 @@ func isHot(b []byte) bool {
 	return false
 }
 
-// bytesField reads a field that has a length. n is 0 if there is none at the
-// start of b.
+// bytesField reads the length-delimited field at the start of b. n is its encoded size, or 0 if
+// there is no such field.
 func bytesField(b []byte) (num uint64, body []byte, n int) {
 	tag, n := uvarint(b)
 	if n <= 0 || protowire.Type(tag&7) != protowire.BytesType {
@@ -119,7 +119,7 @@ func bytesField(b []byte) (num uint64, body []byte, n int) {
 	return tag >> 3, b[at : at+int(size)], at + int(size)
 }
 
-// uvarint reads a number; n is less than one if there is none.
+// uvarint reads a varint. n is less than 1 if b does not start with one.
 func uvarint(b []byte) (v uint64, n int) {
 	if len(b) > 0 && b[0] < 0x80 {
 		return uint64(b[0]), 1
@@ -130,8 +130,7 @@ func uvarint(b []byte) (v uint64, n int) {
 	return protowire.ConsumeVarint(b)
 }
 
-// oneVarint reads a message that has one number, and nothing else. The empty
-// message has 0.
+// oneVarint decodes a message whose only field is the given varint. An empty message yields 0.
 func oneVarint(b []byte, field uint64) (v uint64, ok bool) {
 	if len(b) == 0 {
 		return 0, true
@@ -144,7 +143,7 @@ func oneVarint(b []byte, field uint64) (v uint64, ok bool) {
 	return v, m > 0 && n+m == len(b)
 }
 
-func (h *hot) parseSend(b []byte) bool {
+func (h *hotDecoder) parseSend(b []byte) bool {
 	s := &h.send
 	s.Reset()
 	for len(b) > 0 {
@@ -187,8 +186,8 @@ func (h *hot) parseSend(b []byte) bool {
 	return true
 }
 
-// sendField takes a field of a send that has a length.
-func (h *hot) sendField(field uint64, body []byte) bool {
+// sendField decodes a length-delimited field of a send.
+func (h *hotDecoder) sendField(field uint64, body []byte) bool {
 	s := &h.send
 	if field == sendPayload {
 		s.Payload = body
@@ -202,11 +201,11 @@ func (h *hot) sendField(field uint64, body []byte) bool {
 	}
 	switch field {
 	case sendTarget:
-		s.TargetTopic = same(&h.target, body)
+		s.TargetTopic = reuseString(&h.target, body)
 	case sendAppWorkspace:
-		s.AppWorkspace = same(&h.appWorkspace, body)
+		s.AppWorkspace = reuseString(&h.appWorkspace, body)
 	case sendSubject:
-		s.Subject = same(&h.subject, body)
+		s.Subject = reuseString(&h.subject, body)
 	case sendMessageID:
 		s.MessageId = string(body)
 	case sendRequestID:
@@ -217,16 +216,16 @@ func (h *hot) sendField(field uint64, body []byte) bool {
 	return true
 }
 
-// maxKeptText bounds a text that is kept.
-const maxKeptText = 512
+// maxReusedString bounds the length of a string that reuseString retains.
+const maxReusedString = 512
 
-// same is a text, and the last one if it is equal.
-func same(last *string, b []byte) string {
+// reuseString converts b to a string. It returns *last if that is equal, without allocating.
+func reuseString(last *string, b []byte) string {
 	if *last == string(b) {
 		return *last
 	}
 	text := string(b)
-	if len(text) <= maxKeptText {
+	if len(text) <= maxReusedString {
 		*last = text
 	}
 	return text
@@ -235,8 +234,8 @@ func same(last *string, b []byte) string {
 // maxHotEntries bounds the metadata that is decoded without a measure of its memory.
 const maxHotEntries = 1024
 
-// metadata takes an entry of a map of texts.
-func (h *hot) metadata(b []byte) bool {
+// metadata decodes one entry of a send's metadata map.
+func (h *hotDecoder) metadata(b []byte) bool {
 	var key, value []byte
 	for len(b) > 0 {
 		field, body, n := bytesField(b)

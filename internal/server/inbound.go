@@ -10,55 +10,54 @@ import (
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
-// Bounds of a batch; a single larger frame may stand in one.
+// The limits of a batch. A batch of a single frame may exceed maxBatchBytes.
 const (
 	maxBatchFrames = 64
 	maxBatchBytes  = 32 << 10
 )
 
-// inbound is what a client has sent and was not handed on yet: one frame, or a
-// batch of them. A frame that is malformed is told as such: it must not end a
-// stream on which others are in flight. It is used by one goroutine; the zero
-// value is empty.
+// inbound holds one received gRPC message, a frame or a batch, and yields its frames. It reports a
+// malformed frame as a [session.MalformedError] and not through gRPC, which would end a stream that
+// has other requests in flight. One goroutine uses it. The zero value is empty.
 type inbound struct {
-	batches bool // they were agreed on
+	batches bool // the client has negotiated batches
 	first   bool // the next frame is the first of its stream
 	size    int  // the memory of the last frame that protobuf decoded
 
-	buf  mem.Buffer // what the frames are parts of; nil: none is out
-	left []byte     // of a batch, the fields that come next
-	one  []byte     // all that has come
-	hot  *hot       // nil until there is something for it: who only listens needs none
+	buf     mem.Buffer  // the buffer that the frames point into; nil after release
+	left    []byte      // the unread fields of a batch
+	message []byte      // the whole message
+	hot     *hotDecoder // created on first use, so a client that sends no such frame does not pay for it
 
 	// A large chunk of an HTTP body keeps its data in gRPC's buffers.
-	chunk     *aetherv1.ProxyHttpBodyChunk // nil once it was handed on
+	chunk     *aetherv1.ProxyHttpBodyChunk // nil once next has returned it
 	chunkData mem.BufferSlice
 
-	single bool // nobody has looked at one
+	unread bool // next has not examined message yet
 }
 
-// take takes what has come, and owns buf. There must be nothing left.
+// take sets the next message, and takes ownership of buf. The previous message must be exhausted.
 func (in *inbound) take(buf mem.Buffer) {
-	in.buf, in.one, in.single = buf, buf.ReadOnlyData(), true
+	in.buf, in.message, in.unread = buf, buf.ReadOnlyData(), true
 }
 
-// next returns the next frame, valid until the call after it; io.EOF if nothing
-// is left.
+// next returns the next frame, which is valid until the following call. It returns io.EOF after the
+// last frame.
 func (in *inbound) next() (*aetherv1.UpstreamMessage, error) {
 	if chunk := in.chunk; chunk != nil {
 		in.chunk = nil
 		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ProxyHttpBodyChunk{ProxyHttpBodyChunk: chunk}}, nil
 	}
-	if in.single {
-		in.single = false
-		frame, batch, err := in.parse(in.one)
+	if in.unread {
+		in.unread = false
+		frame, batch, err := in.parse(in.message)
 		if !batch {
 			return frame, err
 		}
-		if what := in.survey(in.one); what != "" {
-			return nil, &session.MalformedError{Batch: what}
+		if reason := in.checkBatch(in.message); reason != "" {
+			return nil, &session.MalformedError{Batch: reason}
 		}
-		in.left = in.one
+		in.left = in.message
 	}
 	for len(in.left) > 0 {
 		num, typ, n := fieldOf(in.left)
@@ -78,23 +77,23 @@ func (in *inbound) next() (*aetherv1.UpstreamMessage, error) {
 	return nil, io.EOF
 }
 
-// release gives back what the last frame was read from.
+// release frees the buffers of the current message.
 func (in *inbound) release() {
 	if in.hot != nil {
 		in.hot.forget()
 	}
 	in.chunkData.Free()
-	in.one, in.left, in.chunkData = nil, nil, nil
+	in.message, in.left, in.chunkData = nil, nil, nil
 	if in.buf != nil {
 		in.buf.Free()
 		in.buf = nil
 	}
 }
 
-// parse reads a frame, or reports that it is a batch.
+// parse decodes a frame, or reports that b is a batch.
 func (in *inbound) parse(b []byte) (_ *aetherv1.UpstreamMessage, batch bool, _ error) {
 	if in.hot == nil && isHot(b) {
-		in.hot = newHot()
+		in.hot = newHotDecoder()
 	}
 	if in.hot != nil {
 		if frame := in.hot.parse(b); frame != nil {
@@ -110,15 +109,16 @@ func (in *inbound) parse(b []byte) (_ *aetherv1.UpstreamMessage, batch bool, _ e
 		limit = maxFirstOverhead
 	}
 	var err error
-	if in.size, err = unmarshal(b, frame, limit); err != nil {
+	in.size, err = unmarshal(b, frame, limit)
+	if err != nil {
 		return nil, false, malformed(b, err)
 	}
 	return frame, false, nil
 }
 
-// survey says what is wrong with a batch; "" is nothing. It goes no further than
-// it must.
-func (in *inbound) survey(b []byte) string {
+// checkBatch returns the reason why a batch is invalid, or "". It stops at the first violation,
+// which bounds its work.
+func (in *inbound) checkBatch(b []byte) string {
 	if !in.batches {
 		return "batches were not negotiated"
 	}
@@ -146,8 +146,8 @@ func (in *inbound) survey(b []byte) string {
 	return ""
 }
 
-// fieldOf returns a field's number, type, and how many bytes it takes; n is
-// less than 0 if there is none.
+// fieldOf returns the number, type and encoded size of the field at the start of b. n is negative
+// if the field is malformed.
 func fieldOf(b []byte) (num protowire.Number, typ protowire.Type, n int) {
 	num, typ, n = protowire.ConsumeTag(b)
 	if n < 0 {
@@ -171,8 +171,8 @@ func isPayload(num protowire.Number) bool {
 	return f != nil && f.ContainingOneof() != nil
 }
 
-// holdsBatch reports whether there is a batch in a frame. It is not decoded:
-// each of its frames may be of two bytes, and take a hundred.
+// holdsBatch reports whether a frame has a batch field. Protobuf must not decode such a frame: each
+// two-byte element would take a hundred bytes of memory.
 func holdsBatch(b []byte) bool {
 	for len(b) > 0 {
 		num, typ, n := fieldOf(b)

@@ -9,8 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
-// malformed says what is known of bytes that are no upstream frame. Mostly a
-// text in it is no UTF-8, which leaves the rest readable.
+// malformed extracts the request id and the cause from a frame that did not decode, as far as
+// possible. The usual cause is invalid UTF-8 in a string, which leaves the other fields readable.
 func malformed(b []byte, cause error) *session.MalformedError {
 	e := &session.MalformedError{TooLarge: errors.Is(cause, errTooManyElements)}
 	number, _, _ := protowire.ConsumeTag(b)

@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
-// sendWith encodes a send whose fields need not be text.
+// sendWith encodes a send whose strings need not be valid UTF-8.
 func sendWith(target, requestID string) []byte {
 	var b []byte
 	b = protowire.AppendTag(b, sendTarget, protowire.BytesType)
@@ -22,7 +22,7 @@ func sendWith(target, requestID string) []byte {
 	return protowire.AppendBytes(out, b)
 }
 
-// A text that is no UTF-8 once ended the whole stream with INTERNAL.
+// Invalid UTF-8 must fail only its frame. A codec error would end the stream with INTERNAL.
 func TestMalformed(t *testing.T) {
 	t.Parallel()
 	c := newCodec()
@@ -54,8 +54,7 @@ func TestMalformed(t *testing.T) {
 	}
 }
 
-// A frame that is encoded goes out as it is; a small one in a small buffer.
-func TestFrame(t *testing.T) {
+func TestEncodedFrameIsSentUnchanged(t *testing.T) {
 	t.Parallel()
 	c := newCodec()
 	for _, size := range []int{0, 1, bufpool.MinSize, bufpool.MinSize + 1, 1 << 20} {
@@ -68,7 +67,7 @@ func TestFrame(t *testing.T) {
 			t.Fatal(err)
 		}
 		if got := out.Materialize(); string(got) != string(b) {
-			t.Fatalf("%d bytes came out as %d others", size, len(got))
+			t.Fatalf("%d bytes were encoded as %d different bytes", size, len(got))
 		}
 		out.Free()
 	}

@@ -16,10 +16,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-// Gate decides who may call the operators' service.
+// Gate authenticates and authorises calls to the admin service.
 type Gate interface {
-	// Open returns the context for a call that shows this and how to end it, or
-	// the status of a refusal.
+	// Open checks a call's credential. It returns the call's context and its cancel function, or a
+	// gRPC status error.
 	Open(ctx context.Context, shown auth.Shown) (context.Context, context.CancelFunc, error)
 }
 
@@ -57,7 +57,7 @@ func (r registrar) RegisterService(d *grpc.ServiceDesc, impl any) {
 	r.grpc.RegisterService(&service, impl)
 }
 
-// admit opens the gate for a call to an operators' method.
+// admit passes a call that needs an operator to the gate.
 func (s *Server) admit(ctx context.Context) (context.Context, context.CancelFunc, error) {
 	if s.o.Gate == nil {
 		return nil, nil, status.Error(codes.PermissionDenied, "this gateway has no admin API")
@@ -65,8 +65,8 @@ func (s *Server) admit(ctx context.Context) (context.Context, context.CancelFunc
 	return s.o.Gate.Open(ctx, auth.Shown{Authorization: metadata.ValueFromIncomingContext(ctx, "authorization"), Transport: transportOf(ctx)})
 }
 
-// expired is the status of an operator's call that failed: that the credential
-// has expired meanwhile, if that is why, else the one it had.
+// expired replaces a call's error with Unauthenticated if the operator's credential expired during
+// the call.
 func expired(admitted context.Context, err error) error {
 	if err == nil || !errors.Is(context.Cause(admitted), auth.ErrExpired) {
 		return err
@@ -74,8 +74,8 @@ func expired(admitted context.Context, err error) error {
 	return status.Error(codes.Unauthenticated, "the credential expired during the call")
 }
 
-// guard admits the operators' methods, charges the frames of every call, and keeps a defect in one call
-// from ending the process.
+// guard intercepts every call. It admits operators, meters the frames, and turns a panic into an
+// error.
 func (s *Server) guard(srv any, ss grpc.ServerStream, info *grpc.StreamServerInfo, next grpc.StreamHandler) (err error) {
 	defer markError(ss.Context(), &err)
 	defer s.recovered(info.FullMethod, &err)
@@ -99,7 +99,7 @@ func markError(ctx context.Context, err *error) {
 	}
 }
 
-// recovered makes an error of a panic.
+// recovered converts a panic to an Internal error. The caller defers it.
 func (s *Server) recovered(method string, err *error) {
 	if r := recover(); r != nil {
 		s.o.Logger.Error("a call panicked", "method", method, "panic", r)

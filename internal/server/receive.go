@@ -25,9 +25,10 @@ const (
 	receiveStep = 128 << 10
 )
 
-// wire is gRPC's transport stream. RecvMsg returns only whole messages, so it cannot charge one that is
-// still arriving. TestArrivingFramesHoldOnlyTheirCallersShare fails if gRPC changes these methods.
-type wire interface {
+// transportStream is gRPC's internal stream. RecvMsg returns only whole messages, so it cannot
+// charge one that is still arriving. TestArrivingFramesHoldOnlyTheirCallersShare fails if gRPC
+// changes these methods.
+type transportStream interface {
 	ReadMessageHeader(header []byte) error
 	Read(n int) (mem.BufferSlice, error)
 	RecvCompress() string
@@ -40,8 +41,8 @@ type metered struct {
 	grpc.ServerStream
 	server *Server
 	ctx    context.Context
-	wire   wire // nil for gRPC-Web, whose body is charged already
-	single bool // the method takes one request
+	wire   transportStream // nil for gRPC-Web, whose body is charged already
+	single bool            // the method takes one request
 
 	head      [frameHead]byte
 	claim     *budget.Claim // nil until a frame needs it
@@ -55,8 +56,8 @@ type meteredKey struct{}
 func (s *Server) meter(ctx context.Context, ss grpc.ServerStream, info *grpc.StreamServerInfo) *metered {
 	m := &metered{ServerStream: ss, server: s, single: !info.IsClientStream}
 	m.ctx = context.WithValue(ctx, meteredKey{}, m)
-	if callOf(ctx) == nil {
-		m.wire, _ = grpc.ServerTransportStreamFromContext(ctx).(wire)
+	if webCallOf(ctx) == nil {
+		m.wire, _ = grpc.ServerTransportStreamFromContext(ctx).(transportStream)
 	}
 	return m
 }

@@ -9,23 +9,22 @@ import (
 )
 
 const (
-	// segmentSlots times twice maxSegment, the frames and their encoding, is the most
-	// that the cache keeps alive: 18 MiB.
+	// The cache retains at most segmentSlots × 2 × maxSegment bytes, for the frames and their
+	// encoding: 18 MiB.
 	segmentSlots = 256
 	maxSegment   = 36 << 10
 )
 
-// segments caches the encoding of runs of shared frames. The readers of a ring
-// mostly stand at the same few places, so what was put together for one serves the
-// next without a copy.
+// segmentCache caches the encoded batches of broadcast frames. Most readers of a ring are at the
+// same few positions, so a batch that was encoded for one reader serves the next without a copy.
 //
-// A frame is known by where it lies in memory: shared frames never change, and a
-// segment keeps its own alive, so nothing else can come to lie there. A reader thus
-// gets a segment only if it was to get these very frames, whatever its filters are.
-// The zero value is ready, and safe for concurrent use.
-type segments struct {
+// The cache identifies a frame by its memory address. Shared frames are immutable, and a segment
+// keeps its frames alive, so no other frame can get the same address. A reader thus gets a segment
+// only for exactly the frames that it asked for, whatever its filters are. The zero value is ready
+// to use, and safe for concurrent use.
+type segmentCache struct {
 	slots [segmentSlots]struct {
-		asked   atomic.Uint64 // the hash of the last run that was not found
+		missed  atomic.Uint64 // the hash of the last batch that missed
 		segment atomic.Pointer[segment]
 	}
 }
@@ -38,10 +37,9 @@ type segment struct {
 
 var segmentSeed = maphash.MakeSeed()
 
-// of returns the message that consists of these frames, none of which is empty. It
-// is nil for a batch that nobody has asked for before: for a single reader a pooled
-// buffer is cheaper.
-func (c *segments) of(frames [][]byte) *segment {
+// of returns the segment for these frames, none of which may be empty. It returns nil on the first
+// request for a batch, because a pooled buffer is cheaper for a single reader.
+func (c *segmentCache) of(frames [][]byte) *segment {
 	hash := maphash.Comparable(segmentSeed, [2]*byte{&frames[0][0], &frames[len(frames)-1][0]})
 	slot := &c.slots[hash%segmentSlots]
 	if s := slot.segment.Load(); s != nil && slices.EqualFunc(s.frames, frames, sameFrame) {
@@ -49,7 +47,7 @@ func (c *segments) of(frames [][]byte) *segment {
 	}
 	encoded := frames[0]
 	if len(frames) > 1 {
-		if slot.asked.Swap(hash) != hash {
+		if slot.missed.Swap(hash) != hash {
 			return nil
 		}
 		f := frame{batch: frames}

@@ -16,39 +16,39 @@ func sharedFrames(n int) (frames [][]byte) {
 }
 
 func TestSegmentIsEncodedOnce(t *testing.T) {
-	var cache segments
+	var cache segmentCache
 	frames := sharedFrames(64)
 	if cache.of(frames) != nil {
-		t.Error("a segment was made for a single reader")
+		t.Error("a segment was built for a single reader")
 	}
 	second := cache.of(frames)
 	if second == nil || cache.of(frames) != second {
 		t.Fatal("the third reader does not get the segment of the second")
 	}
 	if n := testing.AllocsPerRun(100, func() { cache.of(frames) }); n != 0 {
-		t.Errorf("%v allocations for a segment that is there", n)
+		t.Errorf("%v allocations for a cached segment", n)
 	}
 }
 
-func TestLargeSegmentIsNotKept(t *testing.T) {
+func TestLargeSegmentIsNotCached(t *testing.T) {
 	t.Parallel()
-	var cache segments
+	var cache segmentCache
 	large := [][]byte{make([]byte, maxSegment+1)}
 	if first := cache.of(large); first.encoded.Len() != maxSegment+1 || cache.of(large) == first {
-		t.Error("it is cut short, or kept")
+		t.Error("the segment was truncated or cached")
 	}
 }
 
-// Readers with other filters take runs that begin and end alike and differ between.
+// Readers with different filters request batches with the same first and last frame.
 func TestSegmentsAreNeverMixedUp(t *testing.T) {
 	t.Parallel()
-	var cache segments
+	var cache segmentCache
 	all := sharedFrames(6)
 	var readers sync.WaitGroup
 	for seed := range uint64(4) {
 		readers.Go(func() {
 			random := rand.New(rand.NewPCG(seed, 0))
-			var taken [][]byte // used again, as a pump does
+			var taken [][]byte // reused, as in a session's pump
 			for range 5000 {
 				taken = append(taken[:0], all[0])
 				for _, f := range all[1:] {
@@ -61,7 +61,7 @@ func TestSegmentsAreNeverMixedUp(t *testing.T) {
 					want = (&frame{batch: taken}).appendTo(nil)
 				}
 				if s := cache.of(taken); s != nil && !bytes.Equal(s.encoded.Materialize(), want) {
-					t.Errorf("for %q came %q", taken, s.encoded.Materialize())
+					t.Errorf("frames %q were encoded as %q", taken, s.encoded.Materialize())
 					return
 				}
 			}

@@ -25,7 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/socket"
 )
 
-// Sessions serves the streams that the server takes.
+// Sessions serves the streams and uploads that the server accepts.
 type Sessions interface {
 	Serve(session.Stream) error
 	Upload(ctx context.Context, c session.Call, u session.Upload) ([]byte, error)
@@ -35,14 +35,13 @@ type Sessions interface {
 type Options struct {
 	Sessions Sessions
 	Logger   *slog.Logger
-	// KeepaliveTime is how long a connection may be silent before it is
-	// pinged, KeepaliveTimeout how long the answer may take; 10 s each by
-	// default.
+	// KeepaliveTime is the idle time before the server pings a connection. KeepaliveTimeout is how
+	// long it waits for the response. Both default to 10 s.
 	KeepaliveTime, KeepaliveTimeout time.Duration
 	// Reflection serves the gRPC reflection service.
 	Reflection bool
-	// Admin is the operators' service, behind Gate; nil serves none. Without a
-	// gate nobody is let in.
+	// Admin is the admin service; if it is nil, the server has none. Gate admits its callers, and a
+	// nil Gate denies them all.
 	Admin adminv1.AdminServer
 	Gate  Gate
 	// Claim returns the claim that holds the large requests of a call; nil sets no limit.
@@ -51,12 +50,12 @@ type Options struct {
 	TLS *tls.Config
 }
 
-// maxReceive is the largest frame that gets a typed answer; a larger one ends
-// its stream.
+// maxReceive is the size of the largest frame that gets a typed response. A larger frame ends its
+// stream.
 const maxReceive = 4 << 20
 
-// The most that one system call reads or writes. Connections share these buffers, but one that does
-// not read keeps its write buffer.
+// The most bytes that one system call reads or writes. The buffers are pooled, but a connection
+// whose client does not read keeps its write buffer.
 const (
 	pooledReadBuffer = 288 << 10
 	writeBuffer      = 128 << 10
@@ -70,21 +69,20 @@ const keptReadBuffer = 8 << 10
 // window also turns off gRPC's bandwidth probe, which answers each lone frame with a ping.
 const receiveWindow = 1 << 20
 
-// minPing is how often clients may ping, a little more often than the 10 s
-// that they are promised.
+// minPing is the shortest allowed interval between a client's pings. It leaves a margin below the
+// documented 10 s.
 const minPing = 5 * time.Second
 
-// maxStreams bounds the streams of a connection; those of a client are few, a
-// proxy's many. Past it a client waits for one to end. A stream that has ended
-// counts until the client has read its end: so one that never reads is bounded,
-// too.
+// maxStreams bounds the streams of a connection; a client needs few, but a proxy needs many. At the
+// bound, a new stream waits. An ended stream counts until the client has read its end, which also
+// bounds a client that never reads.
 const maxStreams = 1024
 
-// maxHeaders bounds the metadata of a call, of which a token has 16 KiB at most. It
-// is kept as long as the stream, before anything is known of the client.
+// maxHeaders bounds a call's metadata, which includes a token of up to 16 KiB. The server holds it
+// before authentication and for the life of the stream.
 const maxHeaders = 64 << 10
 
-// maxHandshake is how long a connection may take to begin.
+// maxHandshake bounds a connection's TLS and HTTP/2 handshakes.
 const maxHandshake = 20 * time.Second
 
 // Server is the gRPC server.
@@ -94,12 +92,12 @@ type Server struct {
 	grpc   *grpc.Server
 	health *health.Server
 
-	calls    calls
-	streams  streams
-	segments segments
+	calls    webCalls
+	streams  streamCounts
+	segments segmentCache
 }
 
-// New returns a server that serves nothing yet.
+// New returns a server. Its health service reports NOT_SERVING until [Server.SetServing].
 func New(o Options) *Server {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
@@ -149,7 +147,7 @@ func New(o Options) *Server {
 	return s
 }
 
-// SetServing sets what the gRPC health service answers.
+// SetServing sets the status that the gRPC health service reports.
 func (s *Server) SetServing(serving bool) {
 	state := healthpb.HealthCheckResponse_NOT_SERVING
 	if serving {
@@ -159,7 +157,7 @@ func (s *Server) SetServing(serving bool) {
 	s.health.SetServingStatus(aetherv1.AetherGateway_ServiceDesc.ServiceName, state)
 }
 
-// Serve takes connections until the server is stopped. It closes l.
+// Serve accepts connections until the server stops. It closes l.
 func (s *Server) Serve(l net.Listener) error {
 	if err := s.grpc.Serve(listener{l}); err != nil && !errors.Is(err, grpc.ErrServerStopped) {
 		return err
@@ -167,11 +165,11 @@ func (s *Server) Serve(l net.Listener) error {
 	return nil
 }
 
-// Stop stops taking connections and waits for the streams to end until ctx
-// does; then it cuts them.
+// Stop stops accepting connections and waits for the streams to end. When ctx ends, it aborts the
+// remaining ones.
 func (s *Server) Stop(ctx context.Context) {
 	s.health.Shutdown()
-	// GracefulStop cuts the calls of the HTTP port.
+	// GracefulStop would abort the gRPC-Web calls, so they drain first.
 	s.calls.drain(ctx)
 	done := make(chan struct{})
 	go func() {

@@ -18,13 +18,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/session"
 )
 
-// stream is a Connect stream as the session package sees it.
+// stream adapts a Connect stream to [session.Stream].
 type stream struct {
 	st       grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]
-	in       inbound // of who receives
-	out      frame   // of the pump
+	in       inbound // used only by the session's receive loop
+	out      frame   // reused by the session's pump
 	batches  atomic.Bool
-	segments *segments // of all streams
+	segments *segmentCache // shared by all streams
 }
 
 var (
@@ -34,7 +34,7 @@ var (
 	_ session.Splicing  = (*stream)(nil)
 )
 
-func newStream(st grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage], cache *segments) *stream {
+func newStream(st grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage], cache *segmentCache) *stream {
 	return &stream{st: st, segments: cache, in: inbound{first: true}}
 }
 
@@ -94,7 +94,7 @@ func (s *stream) Lost() bool {
 	if !ok {
 		return true
 	}
-	r, ok := p.Addr.(*remote)
+	r, ok := p.Addr.(*remoteAddr)
 	return !ok || r.gone.Load()
 }
 

@@ -12,10 +12,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-// forwarding are the metadata by which proxies name whom they serve.
-var forwarding = []string{"x-forwarded-for", "forwarded", "x-real-ip"}
+// forwardingHeaders are the headers in which a proxy names its client.
+var forwardingHeaders = []string{"x-forwarded-for", "forwarded", "x-real-ip"}
 
-// transportOf is what is known of the connection that a call came by.
+// transportOf describes the connection that carries a call.
 func transportOf(ctx context.Context) auth.Transport {
 	var t auth.Transport
 	p, ok := peer.FromContext(ctx)
@@ -23,32 +23,31 @@ func transportOf(ctx context.Context) auth.Transport {
 		return t
 	}
 	addr := p.Addr
-	if r, ok := addr.(*remote); ok {
+	if r, ok := addr.(*remoteAddr); ok {
 		addr = r.Addr
 	}
 	if tcp, ok := addr.(*net.TCPAddr); ok {
 		t.Peer = tcp.AddrPort().Addr().Unmap()
-	} else if text, err := netip.ParseAddrPort(addr.String()); err == nil { // of the HTTP port
+	} else if text, err := netip.ParseAddrPort(addr.String()); err == nil { // gRPC-Web
 		t.Peer = text.Addr().Unmap()
 	}
-	if c := callOf(ctx); c != nil && !c.localHost {
-		// A page that had its own name resolve to this machine is not from here.
+	if c := webCallOf(ctx); c != nil && !c.localHost {
+		// A page that has rebound its DNS name to this machine must not count as local.
 		t.Forwarded = true
 	}
-	for _, key := range forwarding {
+	for _, key := range forwardingHeaders {
 		if len(metadata.ValueFromIncomingContext(ctx, key)) > 0 {
 			t.Forwarded = true
 		}
 	}
-	// Only what the handshake has verified: a certificate that was merely shown
-	// proves nothing.
+	// An unverified certificate proves nothing.
 	if tls, ok := p.AuthInfo.(credentials.TLSInfo); ok && len(tls.State.VerifiedChains) > 0 {
 		t.Certificates = tls.State.PeerCertificates
 	}
 	return t
 }
 
-// peerOf names the other end, for logs.
+// peerOf returns the peer's address, for logs.
 func peerOf(ctx context.Context) string {
 	if p, ok := peer.FromContext(ctx); ok {
 		return p.Addr.String()

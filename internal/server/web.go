@@ -23,36 +23,34 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// WebPaths begin the paths of the services that a [Web] serves.
+// WebPaths are the path prefixes of the services that a [Web] serves.
 var WebPaths = []string{
 	"/" + aetherv1.AetherBrowser_ServiceDesc.ServiceName + "/",
 	"/" + adminv1.Admin_ServiceDesc.ServiceName + "/",
 }
 
-// WebOptions configure a [Web]. The zero value serves pages of its own origin.
+// WebOptions configure a [Web]. The zero value allows only the gateway's own origin.
 type WebOptions struct {
-	// Origins are those whose pages may call, besides the one that is served
-	// itself, such as https://app.example.com. LocalOrigins lets in every page of
-	// this machine.
+	// Origins lists further allowed origins, such as https://app.example.com. LocalOrigins allows
+	// every origin on this machine.
 	Origins      []string
 	LocalOrigins bool
-	// WriteTimeout is how long a client may take nothing; default 60 s.
+	// WriteTimeout bounds a write to a client that does not read; default 60 s.
 	WriteTimeout time.Duration
-	// ReadTimeout is how long a request may take to come; default 10 s.
+	// ReadTimeout bounds the reading of a request's body; default 10 s.
 	ReadTimeout time.Duration
 }
 
 const (
 	// smallBody is the size up to which a body is not charged, which saves a check of its credential.
 	smallBody = 16 << 10
-	frameHead = 5 // bytes before a message: flags and its length
+	frameHead = 5 // the prefix of a message: one byte of flags and four of length
 	maxBody   = frameHead + maxReceive
 )
 
-// Web serves the browser's and the operators' service by gRPC-Web, which it
-// translates for the gRPC server: calls of browsers are HTTP requests whose
-// trailers stand in the body. It is safe for concurrent use, and answers that the
-// gateway starts until it is given one.
+// Web serves the browser and admin services over gRPC-Web. It translates each HTTP request for the
+// gRPC server, and appends the trailers to the response body. It answers Unavailable until
+// [Web.Use] provides the server. It is safe for concurrent use.
 type Web struct {
 	o       WebOptions
 	origins map[string]bool
@@ -74,7 +72,7 @@ func NewWeb(o WebOptions) *Web {
 	return w
 }
 
-// Use gives it the server that it serves.
+// Use sets the server that handles the calls.
 func (w *Web) Use(s *Server) { w.server.Store(s) }
 
 // ServeHTTP implements [http.Handler].
@@ -93,19 +91,19 @@ func (w *Web) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 		return
 	}
 	out := &webWriter{rw: rw, control: http.NewResponseController(rw), text: text, timeout: w.o.WriteTimeout, header: http.Header{}}
-	s, call := w.server.Load(), translated(r)
+	s, call := w.server.Load(), toGRPCRequest(r)
 	if s == nil {
 		out.end(codes.Unavailable, "the gateway is starting; retry in a moment")
 		return
 	}
 	claim := s.claim(call)
 	defer claim.Release()
-	body, code, why := w.read(rw, r, out, text, claim)
+	body, code, reason := w.read(rw, r, out, text, claim)
 	switch {
 	case code == codes.Canceled:
-		return // nobody is there to be answered
+		return // read has already answered
 	case code != codes.OK:
-		out.end(code, why)
+		out.end(code, reason)
 		return
 	}
 	if !s.calls.begin() {
@@ -118,8 +116,8 @@ func (w *Web) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
 	out.trailers()
 }
 
-// webType reports whether a content type is one of gRPC-Web, and whether its
-// bodies are base64.
+// webType reports whether a content type is gRPC-Web (ok), and whether its bodies are base64
+// (text).
 func webType(contentType string) (text, ok bool) {
 	media, _, err := mime.ParseMediaType(contentType)
 	if err != nil {
@@ -134,9 +132,9 @@ func webType(contentType string) (text, ok bool) {
 	return false, false
 }
 
-// read reads the one message of a request, with the head before it. A code other
-// than OK says why there is none.
-func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text bool, claim *budget.Claim) (body []byte, code codes.Code, why string) {
+// read returns the request's single message with its prefix. On failure it returns a status code
+// and message. Canceled means that it has already written an HTTP error.
+func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text bool, claim *budget.Claim) (body []byte, code codes.Code, reason string) {
 	limit := int64(maxBody)
 	if text {
 		limit = int64(base64.StdEncoding.EncodedLen(maxBody))
@@ -155,12 +153,12 @@ func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text
 	case isFull:
 		return nil, codes.ResourceExhausted, full.Message
 	case err != nil:
-		// Slow, or gone: the connection is not good for another request.
+		// The client is slow or gone, so the connection cannot be reused.
 		rw.Header().Set("Connection", "close")
 		rw.WriteHeader(http.StatusRequestTimeout)
 		return nil, codes.Canceled, ""
 	}
-	// The stream may last, whatever the server sets for other requests.
+	// A stream may outlive the HTTP server's deadlines for other requests.
 	_ = out.control.SetReadDeadline(time.Time{})
 	_ = out.control.SetWriteDeadline(time.Time{})
 	if text {
@@ -179,7 +177,7 @@ func (w *Web) read(rw http.ResponseWriter, r *http.Request, out *webWriter, text
 	return body, codes.OK, ""
 }
 
-// decodeText decodes base64 that may have been encoded piece by piece.
+// decodeText decodes base64 in place. The text may be a concatenation of padded pieces.
 func decodeText(text []byte) ([]byte, error) {
 	out := text[:0]
 	for len(text) > 0 {
@@ -196,13 +194,13 @@ func decodeText(text []byte) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, piece[:size]...) // shorter than what it was decoded from
+		out = append(out, piece[:size]...) // never overtakes the unread text
 		text = text[n:]
 	}
 	return out, nil
 }
 
-// validTimeout reports whether gRPC would take it.
+// validTimeout reports whether gRPC accepts t as a grpc-timeout header.
 func validTimeout(t string) bool {
 	if t == "" {
 		return true
@@ -226,22 +224,22 @@ func (s *Server) claim(r *http.Request) *budget.Claim {
 	return s.o.Claim(r.Context(), session.Call{Authorization: r.Header.Values("Authorization"), Transport: transport})
 }
 
-// passed are the headers that go on to the gRPC side. Cookies do not.
-var passed = []string{"Authorization", "Grpc-Timeout", "X-Forwarded-For", "Forwarded", "X-Real-Ip"}
+// passedHeaders are the headers that reach the gRPC server. They exclude cookies.
+var passedHeaders = []string{"Authorization", "Grpc-Timeout", "X-Forwarded-For", "Forwarded", "X-Real-Ip"}
 
-// translated is a request as the gRPC server takes it.
-func translated(r *http.Request) *http.Request {
-	c := &call{http1: r.ProtoMajor < 2, localHost: localHost(r.Host)}
+// toGRPCRequest returns a shallow copy of r that the gRPC server accepts.
+func toGRPCRequest(r *http.Request) *http.Request {
+	c := &webCall{http1: r.ProtoMajor < 2, localHost: localHost(r.Host)}
 	header := http.Header{"Content-Type": {"application/grpc+proto"}, "Te": {"trailers"}}
-	for _, key := range passed {
+	for _, key := range passedHeaders {
 		if values := r.Header.Values(key); len(values) > 0 {
 			header[key] = values
 		}
 	}
-	for _, key := range forwarding {
+	for _, key := range forwardingHeaders {
 		c.proxied = c.proxied || r.Header.Get(key) != ""
 	}
-	t := r.WithContext(context.WithValue(r.Context(), callKey{}, c))
+	t := r.WithContext(context.WithValue(r.Context(), webCallKey{}, c))
 	t.Header, t.ProtoMajor, t.ProtoMinor = header, 2, 0
 	return t
 }

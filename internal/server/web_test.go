@@ -34,9 +34,9 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-const patience = testtier.HangGuard
+const hangGuard = testtier.HangGuard
 
-// fakeSessions does what a test says.
+// fakeSessions implements [Sessions] with the test's functions.
 type fakeSessions struct {
 	serve  func(session.Stream) error
 	upload func(context.Context, session.Call, session.Upload) ([]byte, error)
@@ -48,8 +48,8 @@ func (f *fakeSessions) Upload(ctx context.Context, c session.Call, u session.Upl
 	return f.upload(ctx, c, u)
 }
 
-// webOf serves the sessions and returns where. config nil is plain text.
-func webOf(t *testing.T, f *fakeSessions, o WebOptions, config *tls.Config) (url string, s *Server) {
+// startWeb serves f over gRPC-Web, with TLS unless config is nil.
+func startWeb(t *testing.T, f *fakeSessions, o WebOptions, config *tls.Config) (url string, s *Server) {
 	t.Helper()
 	s = New(Options{Sessions: f})
 	w := NewWeb(o)
@@ -76,7 +76,7 @@ func client(t *testing.T, url string) *grpcweb.Client {
 	t.Helper()
 	transport := &http.Transport{}
 	t.Cleanup(transport.CloseIdleConnections)
-	return &grpcweb.Client{Base: url, HTTP: &http.Client{Transport: transport, Timeout: patience}}
+	return &grpcweb.Client{Base: url, HTTP: &http.Client{Transport: transport, Timeout: hangGuard}}
 }
 
 func downFrame(t *testing.T, n int) []byte {
@@ -88,9 +88,8 @@ func downFrame(t *testing.T, n int) []byte {
 	return b
 }
 
-// Each message is there before the next is sent, the first one too, over
-// HTTP/1.1, as base64, and over HTTP/2; a stream that has ended says so, with its
-// status, and one that was cut does not.
+// Each message arrives before the next is sent: over HTTP/1.1, as base64, and over HTTP/2. A stream
+// that ends has a status, and an aborted one has none.
 func TestStreamFlushesEachMessageAndItsStatus(t *testing.T) {
 	t.Parallel()
 	authority := tlstest.New(t, "authority")
@@ -128,7 +127,7 @@ func TestStreamFlushesEachMessageAndItsStatus(t *testing.T) {
 				}
 				return s.Err()
 			}}
-			url, s := webOf(t, f, WebOptions{}, x.config)
+			url, s := startWeb(t, f, WebOptions{}, x.config)
 			c := client(t, url)
 			c.Text = x.text
 			if x.config != nil {
@@ -168,28 +167,28 @@ func TestStreamFlushesEachMessageAndItsStatus(t *testing.T) {
 			if err := cut.Recv(&m); err != nil {
 				t.Fatal(err)
 			}
-			s.grpc.Stop() // as a gateway that dies
+			s.grpc.Stop() // like a crash of the gateway
 			if err := cut.Recv(&m); !errors.Is(err, grpcweb.ErrCut) {
-				t.Errorf("a stream that was cut ended with %v", err)
+				t.Errorf("an aborted stream ended with %v", err)
 			}
 			close(next)
 		})
 	}
 }
 
-// Pages of other origins get nothing, before anything is done for them.
+// A request from an origin that is not allowed is denied before it reaches a session.
 func TestOrigins(t *testing.T) {
 	t.Parallel()
 	f := &fakeSessions{upload: func(context.Context, session.Call, session.Upload) ([]byte, error) { return nil, nil }}
-	strict, _ := webOf(t, f, WebOptions{Origins: []string{"https://App.example.com"}}, nil)
-	local, _ := webOf(t, f, WebOptions{LocalOrigins: true}, nil)
+	strict, _ := startWeb(t, f, WebOptions{Origins: []string{"https://App.example.com"}}, nil)
+	local, _ := startWeb(t, f, WebOptions{LocalOrigins: true}, nil)
 	for _, x := range []struct {
 		url     string
 		origins []string
-		let     bool
+		allow   bool
 	}{
 		{strict, nil, true},
-		{strict, []string{strict}, true}, // its own page
+		{strict, []string{strict}, true}, // the gateway's own origin
 		{strict, []string{"https://app.example.com"}, true},
 		{strict, []string{"http://app.example.com"}, false},
 		{strict, []string{"https://app.example.com:8443"}, false},
@@ -216,7 +215,7 @@ func TestOrigins(t *testing.T) {
 		var reply aetherv1.BrowserReply
 		err := c.Unary(t.Context(), grpcweb.Send, &aetherv1.BrowserSend{}, &reply)
 		forbidden, is := errors.AsType[*grpcweb.HTTPError](err)
-		if x.let && err != nil || !x.let && (!is || forbidden.Code != http.StatusForbidden) {
+		if x.allow && err != nil || !x.allow && (!is || forbidden.Code != http.StatusForbidden) {
 			t.Errorf("%q at %s: %v", x.origins, x.url, err)
 		}
 		r, _ := http.NewRequestWithContext(t.Context(), http.MethodOptions, x.url+grpcweb.Send, nil)
@@ -228,7 +227,7 @@ func TestOrigins(t *testing.T) {
 		}
 		_ = response.Body.Close()
 		allowed := response.Header.Get("Access-Control-Allow-Origin")
-		if x.let && x.origins != nil && (allowed != x.origins[0] || response.StatusCode != http.StatusNoContent || !strings.Contains(response.Header.Get("Access-Control-Allow-Headers"), "authorization")) || !x.let && allowed != "" {
+		if x.allow && x.origins != nil && (allowed != x.origins[0] || response.StatusCode != http.StatusNoContent || !strings.Contains(response.Header.Get("Access-Control-Allow-Headers"), "authorization")) || !x.allow && allowed != "" {
 			t.Errorf("%q at %s: preflight %d %q", x.origins, x.url, response.StatusCode, allowed)
 		}
 		if response.Header.Get("Access-Control-Allow-Credentials") != "" || !strings.Contains(response.Header.Get("Vary"), "Origin") {
@@ -237,14 +236,14 @@ func TestOrigins(t *testing.T) {
 	}
 }
 
-// What is no call gets an answer that says so, and reaches no session.
+// A malformed request gets an error, and reaches no session.
 func TestBadRequests(t *testing.T) {
 	t.Parallel()
 	f := &fakeSessions{
 		upload: func(context.Context, session.Call, session.Upload) ([]byte, error) { return nil, errors.New("reached") },
 		serve:  func(session.Stream) error { return errors.New("reached") },
 	}
-	url, _ := webOf(t, f, WebOptions{}, nil)
+	url, _ := startWeb(t, f, WebOptions{}, nil)
 	c := client(t, url)
 	for _, x := range []struct {
 		name string
@@ -253,9 +252,9 @@ func TestBadRequests(t *testing.T) {
 	}{
 		{"empty", nil, codes.InvalidArgument},
 		{"short", []byte{0, 0, 0}, codes.InvalidArgument},
-		{"shorter than it says", append(grpcweb.Frame([]byte("abc")), 'd'), codes.InvalidArgument},
-		{"longer than it says", []byte{0, 0, 0, 0, 9, 1}, codes.InvalidArgument},
-		{"as long as nothing is", []byte{0, 0xff, 0xff, 0xff, 0xff}, codes.InvalidArgument},
+		{"longer than its prefix says", append(grpcweb.Frame([]byte("abc")), 'd'), codes.InvalidArgument},
+		{"shorter than its prefix says", []byte{0, 0, 0, 0, 9, 1}, codes.InvalidArgument},
+		{"the maximum length prefix", []byte{0, 0xff, 0xff, 0xff, 0xff}, codes.InvalidArgument},
 		{"compressed", append([]byte{1}, grpcweb.Frame([]byte("abc"))[1:]...), codes.Unimplemented},
 		{"trailers", append([]byte{0x80}, grpcweb.Frame([]byte("abc"))[1:]...), codes.Unimplemented},
 		{"garbage", grpcweb.Frame([]byte{0xff, 0xff, 0xff}), codes.InvalidArgument},
@@ -278,7 +277,7 @@ func TestBadRequests(t *testing.T) {
 	c.Text = false
 	c.Header = http.Header{"Grpc-Timeout": {"soon"}}
 	if err := c.Unary(t.Context(), grpcweb.Send, &aetherv1.BrowserSend{}, new(aetherv1.BrowserReply)); status.Code(err) != codes.InvalidArgument {
-		t.Errorf("a timeout that is none: %v", err)
+		t.Errorf("an invalid timeout: %v", err)
 	}
 	c.Header = nil
 	if err := c.Unary(t.Context(), "/aether.v1.AetherBrowser/None", &aetherv1.BrowserSend{}, new(aetherv1.BrowserReply)); status.Code(err) != codes.Unimplemented {
@@ -291,7 +290,7 @@ func TestBadRequests(t *testing.T) {
 		{"GET", "application/grpc-web+proto", http.StatusMethodNotAllowed},
 		{"PUT", "application/grpc-web+proto", http.StatusMethodNotAllowed},
 		{"POST", "application/grpc", http.StatusUnsupportedMediaType},
-		{"POST", "text/plain", http.StatusUnsupportedMediaType}, // what pages may send without being asked
+		{"POST", "text/plain", http.StatusUnsupportedMediaType}, // pages may send this type without a preflight
 		{"POST", "", http.StatusUnsupportedMediaType},
 	} {
 		r, _ := http.NewRequestWithContext(t.Context(), x.method, url+grpcweb.Send, strings.NewReader(string(grpcweb.Frame(nil))))
@@ -314,18 +313,18 @@ func TestBadRequests(t *testing.T) {
 	defer h.Close(context.Background())
 	early := client(t, "http://"+l.Addr().String())
 	if err := early.Unary(t.Context(), grpcweb.Send, &aetherv1.BrowserSend{}, new(aetherv1.BrowserReply)); status.Code(err) != codes.Unavailable {
-		t.Errorf("a gateway that starts: %v", err)
+		t.Errorf("a starting gateway: %v", err)
 	}
 	early.HTTP.CloseIdleConnections()
 }
 
-// A request that drips in is given up, and one that never ends is cut off at its
-// limit; a client that reads nothing is cut after a while, and its stream told.
+// A request whose body stalls times out. So does a stream whose client does not read, and its
+// session gets an error.
 func TestSlowClients(t *testing.T) {
 	t.Parallel()
 	ended := make(chan error, 1)
 	f := &fakeSessions{serve: func(st session.Stream) error {
-		large := make([]byte, 1<<20) // field 0: no message, but nobody reads it
+		large := make([]byte, 1<<20) // not a valid message, but the client never reads it
 		for {
 			if err := st.Send(large); err != nil {
 				ended <- err
@@ -333,7 +332,7 @@ func TestSlowClients(t *testing.T) {
 			}
 		}
 	}}
-	url, _ := webOf(t, f, WebOptions{ReadTimeout: 200 * time.Millisecond}, nil)
+	url, _ := startWeb(t, f, WebOptions{ReadTimeout: 200 * time.Millisecond}, nil)
 	c := client(t, url)
 	reader, writer := io.Pipe()
 	defer writer.Close()
@@ -344,25 +343,24 @@ func TestSlowClients(t *testing.T) {
 	if err == nil {
 		_ = response.Body.Close()
 		if response.StatusCode != http.StatusRequestTimeout {
-			t.Errorf("a request that drips: %d", response.StatusCode)
+			t.Errorf("a stalled request: %d", response.StatusCode)
 		}
 	}
 
-	url, _ = webOf(t, f, WebOptions{WriteTimeout: 300 * time.Millisecond}, nil)
-	// The timeout may cut the stream even before its header.
+	url, _ = startWeb(t, f, WebOptions{WriteTimeout: 300 * time.Millisecond}, nil)
+	// The timeout may abort the stream even before its header.
 	st, err := client(t, url).Stream(t.Context(), grpcweb.Subscribe, &aetherv1.BrowserSubscribe{Init: &aetherv1.InitConnection{}})
 	if err == nil {
 		defer st.Close()
 	}
 	select {
 	case <-ended:
-	case <-time.After(patience):
+	case <-time.After(hangGuard):
 		t.Errorf("an unread stream did not end; opening it returned: %v", err)
 	}
 }
 
-// A stream too many gets a clear answer, counted for each user and
-// address; what a proxy passes on is not counted so.
+// The HTTP/1.1 limit applies per user and address, and not to requests through a proxy.
 func TestStreamBeyondTheLimitIsRejected(t *testing.T) {
 	t.Parallel()
 	f := &fakeSessions{serve: func(st session.Stream) error {
@@ -375,7 +373,7 @@ func TestStreamBeyondTheLimitIsRejected(t *testing.T) {
 		<-st.Context().Done()
 		return nil
 	}}
-	url, s := webOf(t, f, WebOptions{}, nil)
+	url, s := startWeb(t, f, WebOptions{}, nil)
 	open := func(token string, header http.Header) (*grpcweb.Stream, error) {
 		t.Helper()
 		c := client(t, url)
@@ -396,20 +394,20 @@ func TestStreamBeyondTheLimitIsRejected(t *testing.T) {
 		streams = append(streams, st)
 	}
 	if _, err := open("alice", nil); status.Code(err) != codes.ResourceExhausted || !strings.Contains(err.Error(), "six connections") {
-		t.Errorf("one too many: %v", err)
+		t.Errorf("a stream beyond the limit: %v", err)
 	}
 	if _, err := open("bob", nil); err != nil {
 		t.Errorf("another user: %v", err)
 	}
 	if _, err := open("alice", http.Header{"X-Forwarded-For": {"192.0.2.1"}}); err != nil {
-		t.Errorf("by a proxy: %v", err)
+		t.Errorf("through a proxy: %v", err)
 	}
 	streams[0].Close()
-	for deadline := time.Now().Add(patience); ; {
+	for deadline := time.Now().Add(hangGuard); ; {
 		if _, err := open("alice", nil); err == nil {
 			break
 		} else if time.Now().After(deadline) {
-			t.Fatalf("in the place of one that has gone: %v", err)
+			t.Fatalf("a new stream after one has closed: %v", err)
 		}
 	}
 	if n := s.BrowserStreams(); n != maxStreamsHTTP1+2 {
@@ -417,9 +415,9 @@ func TestStreamBeyondTheLimitIsRejected(t *testing.T) {
 	}
 }
 
-// Of the headers only what a call needs goes on: cookies do not, and who called
-// this machine by another's name is not from here.
-func TestPassedOn(t *testing.T) {
+// Cookies and unknown headers do not reach the gRPC server. A request for a foreign host name does
+// not count as local.
+func TestOnlyListedHeadersArePassedOn(t *testing.T) {
 	t.Parallel()
 	type seen struct {
 		md metadata.MD
@@ -432,7 +430,7 @@ func TestPassedOn(t *testing.T) {
 		calls <- seen{md, c, u}
 		return nil, nil
 	}}
-	url, _ := webOf(t, f, WebOptions{}, nil)
+	url, _ := startWeb(t, f, WebOptions{}, nil)
 	c := client(t, url)
 	c.Token = "t"
 	c.Header = http.Header{"Cookie": {"session=stolen"}, "X-Other": {"x"}, "Bad-Bin": {"%%%"}, "Grpc-Timeout": {"9S"}}
@@ -463,7 +461,7 @@ func TestPassedOn(t *testing.T) {
 	}
 	_ = response.Body.Close()
 	if got := <-calls; !got.c.Transport.Forwarded {
-		t.Error("who called another name counts as from here")
+		t.Error("a request for a foreign host name counts as local")
 	}
 }
 

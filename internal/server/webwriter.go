@@ -19,31 +19,31 @@ const trailerFlag = 0x80
 
 func newBody(b []byte) io.Reader { return bytes.NewReader(b) }
 
-// webWriter makes a gRPC-Web response of what the gRPC server writes: a body that
-// ends with the trailers. One without them was cut. It is used by one goroutine.
+// webWriter converts the gRPC server's output to a gRPC-Web response, whose body ends with the
+// trailers. A client treats a body without trailers as truncated. One goroutine uses it.
 type webWriter struct {
-	rw      http.ResponseWriter
-	control *http.ResponseController
-	text    bool
-	timeout time.Duration
-	header  http.Header // as the gRPC server sets it, its trailers too
-	began   bool
-	refused bool // not by gRPC: the body is a text
-	waiting []byte
+	rw       http.ResponseWriter
+	control  *http.ResponseController
+	text     bool
+	timeout  time.Duration
+	header   http.Header // the headers and trailers that the gRPC server sets
+	began    bool
+	rejected bool // the gRPC server answered with an HTTP error, whose body is discarded
+	pending  []byte
 }
 
 func (w *webWriter) Header() http.Header { return w.header }
 
-// WriteHeader implements [http.ResponseWriter]. A code that is not 200 is how the
-// gRPC server refuses what is no call.
+// WriteHeader implements [http.ResponseWriter]. The gRPC server uses a code other than 200 to
+// reject a request that is not a valid call.
 func (w *webWriter) WriteHeader(code int) {
 	if code != http.StatusOK {
-		w.refused = true
+		w.rejected = true
 	}
 	w.begin()
 }
 
-// begin sends the headers with the first that is written.
+// begin writes the response headers, once.
 func (w *webWriter) begin() {
 	if w.began {
 		return
@@ -57,53 +57,54 @@ func (w *webWriter) begin() {
 	h.Set("Content-Type", contentType)
 	h.Set("Cache-Control", "no-store")
 	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("X-Accel-Buffering", "no") // some proxies keep what they get until there is more
+	h.Set("X-Accel-Buffering", "no") // disables buffering in proxies such as nginx
 	w.rw.WriteHeader(http.StatusOK)
 }
 
-// Write implements [http.ResponseWriter]. What is written goes out with Flush, a
-// message with its head.
+// Write implements [http.ResponseWriter]. It buffers until Flush, so that a message is sent
+// together with its prefix.
 func (w *webWriter) Write(b []byte) (int, error) {
-	if w.refused {
+	if w.rejected {
 		return len(b), nil
 	}
-	w.waiting = append(w.waiting, b...)
+	w.pending = append(w.pending, b...)
 	return len(b), nil
 }
 
-// maxKept is what a stream keeps for its next message.
+// maxKept bounds the buffer that a stream keeps for its next message.
 const maxKept = 4 << 10
 
 // Flush implements [http.Flusher].
 func (w *webWriter) Flush() {
 	w.begin()
-	// A client that takes nothing must not hold the stream for ever; an idle one
-	// may wait as long as it likes.
+	// The deadline ends the stream of a client that does not read. It covers only this write, so an
+	// idle stream stays open.
 	_ = w.control.SetWriteDeadline(time.Now().Add(w.timeout))
-	if len(w.waiting) > 0 {
-		out := w.waiting
+	if len(w.pending) > 0 {
+		out := w.pending
 		if w.text {
 			out = base64.StdEncoding.AppendEncode(nil, out)
 		}
-		_, _ = w.rw.Write(out) // the context of the request ends with the connection
-		if w.waiting = w.waiting[:0]; cap(w.waiting) > maxKept {
-			w.waiting = nil
+		_, _ = w.rw.Write(out) // a broken connection cancels the request's context
+		w.pending = w.pending[:0]
+		if cap(w.pending) > maxKept {
+			w.pending = nil
 		}
 	}
 	_ = w.control.Flush()
 	_ = w.control.SetWriteDeadline(time.Time{})
 }
 
-// trailers ends the response with the status that the gRPC server has left; if it
-// has left none, the call was cut, and so is the response.
+// trailers ends the response with the status that the gRPC server set. Without a status the call
+// was aborted, and trailers aborts the response.
 func (w *webWriter) trailers() {
-	if w.refused {
-		w.refused = false
+	if w.rejected {
+		w.rejected = false
 		w.end(codes.Internal, "malformed call")
 		return
 	}
 	if w.header.Get("Grpc-Status") == "" {
-		panic(http.ErrAbortHandler) // so that no proxy takes it for complete
+		panic(http.ErrAbortHandler) // so that no proxy treats the response as complete
 	}
 	var b []byte
 	for key, values := range w.header {
@@ -126,16 +127,16 @@ func appendTrailer(b []byte, name, value string) []byte {
 	return append(append(append(append(b, name...), ": "...), value...), "\r\n"...)
 }
 
-// end answers a call that has not come to the gRPC server. The message is plain
-// ASCII without percent signs.
+// end answers a call with a status that does not come from the gRPC server. The message must be
+// plain ASCII without percent signs.
 func (w *webWriter) end(code codes.Code, message string) {
 	b := appendTrailer(nil, "grpc-status", strconv.Itoa(int(code)))
 	w.finish(appendTrailer(appendTrailer(b, "grpc-message", message), errorMark, "1"))
 }
 
 func (w *webWriter) finish(trailers []byte) {
-	w.waiting = append(w.waiting, trailerFlag)
-	w.waiting = binary.BigEndian.AppendUint32(w.waiting, uint32(len(trailers)))
-	w.waiting = append(w.waiting, trailers...)
+	w.pending = append(w.pending, trailerFlag)
+	w.pending = binary.BigEndian.AppendUint32(w.pending, uint32(len(trailers)))
+	w.pending = append(w.pending, trailers...)
 	w.Flush()
 }

@@ -13,7 +13,7 @@ import (
 	"testing"
 )
 
-// The bounds of what the quota does not count.
+// The bounds on data that the quota does not count.
 const (
 	byOperator   = "only an operator writes it"
 	byDeployment = "a fixed number of rows per partition or deployment"

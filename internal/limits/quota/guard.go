@@ -165,7 +165,8 @@ func (g guarded) ChangeKV(ctx context.Context, space store.KVSpace, key string, 
 		if err != nil || c.Verb != store.KVPut {
 			return c, err
 		}
-		if w.bytes = store.KVCharge(int64(len(key) + len(c.Value))); row != nil {
+		w.bytes = store.KVCharge(int64(len(key) + len(c.Value)))
+		if row != nil {
 			w.bytes -= store.KVCharge(int64(len(key) + len(row.Value)))
 		}
 		if w.bytes <= reserved {

@@ -27,8 +27,8 @@ const (
 	acceptedWork purpose = true
 )
 
-// Log reports the bytes that workspaces have in the log. It is safe for concurrent use.
-type Log interface {
+// LogUsage reports the bytes that workspaces have in the log. It is safe for concurrent use.
+type LogUsage interface {
 	// MessageBytes does not block.
 	MessageBytes(workspace string) int64
 	AllMessageBytes() map[string]int64
@@ -52,7 +52,7 @@ type Options struct {
 // gateway's share of the burst, or before a rejection, the meter reads the workspace's count again.
 type Meter struct {
 	o    Options
-	log  Log
+	log  LogUsage
 	stop context.CancelFunc
 	wg   sync.WaitGroup
 
@@ -64,7 +64,7 @@ type Meter struct {
 	polled      uint64 // the number of the last poll that succeeded
 }
 
-// account is what a gateway knows of one workspace. Meter.mu guards it.
+// account is this gateway's view of one workspace's usage. Meter.mu guards it.
 type account struct {
 	// stored is the store's count at the read with the number read; 0 means that there was none.
 	stored int64
@@ -148,7 +148,8 @@ func (m *Meter) admit(a *account, bytes int64) (done func()) {
 	return func() {
 		m.mu.Lock()
 		defer m.mu.Unlock()
-		if a.settled += bytes; a.settled == a.admitted && a.waiters > 0 {
+		a.settled += bytes
+		if a.settled == a.admitted && a.waiters > 0 {
 			select {
 			case a.wake <- struct{}{}:
 			default:

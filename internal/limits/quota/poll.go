@@ -20,7 +20,7 @@ const (
 )
 
 // Start reads the counts and keeps them current. Without a limit it reads nothing.
-func (m *Meter) Start(log Log) {
+func (m *Meter) Start(log LogUsage) {
 	ctx, stop := context.WithCancel(context.Background())
 	m.log, m.stop = log, stop
 	if m.o.Limit <= 0 {

@@ -13,8 +13,8 @@ const (
 	DeadLetters store.UsageKind = "dead_letters"
 )
 
-// deadLetterPatience bounds how long a report waits for the log.
-const deadLetterPatience = time.Second
+// deadLetterTimeout bounds how long a report waits for the log.
+const deadLetterTimeout = time.Second
 
 // Report returns the current usage of all workspaces that have bytes, also without a limit. While
 // the log is unavailable, it has the last count of the dead letters.
@@ -35,7 +35,7 @@ func (m *Meter) Report(ctx context.Context) (map[string]store.WorkspaceUsage, er
 		}
 	}
 	add(Messages, m.log.AllMessageBytes())
-	ctx, cancel := context.WithTimeout(ctx, deadLetterPatience)
+	ctx, cancel := context.WithTimeout(ctx, deadLetterTimeout)
 	defer cancel()
 	_ = m.pollDeadLetters(ctx)
 	m.mu.RLock()

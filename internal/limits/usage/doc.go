@@ -1,8 +1,8 @@
-// Package usage counts how many bytes each workspace has in the log, so that no workspace can evict
-// another's backlog.
+// Package usage counts the bytes that each workspace has in the log. The storage quota uses the
+// counts, so that one workspace cannot evict another's backlog.
 //
-// Every gateway reads the whole log and counts alike; no gateway asks another.
-// The counts are kept by slots of time, which go with retention, and are saved
-// in the store now and then, so that a gateway that starts knows what was stored
-// long before. It refuses nothing itself.
+// The tail of every gateway reads the whole log and calls [Partition.Add], so all gateways reach
+// the same counts without communicating. The counts are grouped in time slots, which are dropped as
+// retention removes their entries. [Usage.Run] saves them to the store periodically, so a starting
+// gateway need not read the old log. The package rejects nothing itself.
 package usage

@@ -31,7 +31,7 @@ func (p *Partition) Sent(workspace string, seq uint64, bytes int) {
 		if f.totals == nil {
 			f.totals = map[string]*total{}
 		}
-		t = p.u.hold(workspace, false)
+		t = p.u.acquire(workspace, false)
 		f.totals[strings.Clone(workspace)] = t
 	}
 	t.bytes.Add(int64(bytes))

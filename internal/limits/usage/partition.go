@@ -11,36 +11,35 @@ import (
 
 const none int64 = -1
 
-// offsets is how many positions an entry has.
-const offsets = 1024
+// positionsPerEntry converts between a position and an entry's offset.
+const positionsPerEntry = 1024
 
-// Partition counts what one partition holds. Add is called by one goroutine, in
-// the order of the log.
+// Partition counts the bytes in one partition. One goroutine calls Add, in log order.
 type Partition struct {
 	u  *Usage
 	id int
 
 	mu     sync.Mutex
 	upTo   int64   // the last position that was counted
-	loaded int64   // what that was when this gateway began
-	slots  []*slot // in the order of their numbers; at most slots + 2, then the oldest are one
+	loaded int64   // the value of upTo that was loaded from the store
+	slots  []*slot // in ascending order; beyond slots + 2, the two oldest are merged
 	cells  int
-	reset  bool // the log was recreated, and the store does not know
+	reset  bool // the store's counts belong to a lost log, and the next save resets them
 
 	inFlight inFlight
 }
 
-// slot is what was sent within a stretch of time.
+// slot holds the counts of one time interval.
 type slot struct {
 	number      int64
-	first, last uint64 // offsets
+	first, last uint64 // entry offsets
 	cells       map[string]*cell
-	dirty       bool // not saved
+	dirty       bool // changed since the last save
 }
 
-// cell is what a workspace has of a slot.
+// cell is one workspace's bytes in a slot.
 type cell struct {
-	total *total // to which it counts
+	total *total // the total that includes bytes
 	bytes int64
 }
 
@@ -49,20 +48,20 @@ func (c *cell) add(bytes int64) {
 	c.total.bytes.Add(bytes)
 }
 
-// Add counts one envelope of the log. What lies at or below a position that was
-// counted is passed over. own says that this process has written it.
+// Add counts one envelope of the log. It skips positions that are already counted. own reports that
+// this process wrote the envelope.
 func (p *Partition) Add(workspace []byte, stampMS int64, position int64, bytes int, own bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if own && position <= p.loaded {
-		p.forget() // what was counted before this process wrote was in another log
+		p.forget() // a new write at an old position: the loaded counts belong to another log
 	}
 	if position <= p.upTo {
 		return
 	}
 	p.upTo = position
-	s := p.slot(p.u.slot(stampMS), uint64(position)/offsets)
-	s.last = max(s.last, uint64(position)/offsets)
+	s := p.slot(p.u.slot(stampMS), uint64(position)/positionsPerEntry)
+	s.last = max(s.last, uint64(position)/positionsPerEntry)
 	s.dirty = true
 	c := s.cells[string(workspace)]
 	if c == nil {
@@ -71,14 +70,14 @@ func (p *Partition) Add(workspace []byte, stampMS int64, position int64, bytes i
 	c.add(int64(bytes))
 }
 
-// slot returns the slot of a number, which may lie a little in the past or, if a
-// clock is wrong, anywhere. The mutex is held.
+// slot returns the slot for a number, and creates it if necessary. With a wrong clock, the number
+// can have any value. The caller holds p.mu.
 func (p *Partition) slot(number int64, offset uint64) *slot {
 	if n := len(p.slots); n > 0 && p.slots[n-1].number == number {
 		return p.slots[n-1]
 	}
-	// The log is in the order of time, but for what clocks differ by: a stamp
-	// before or far behind the others counts with its neighbours in the log.
+	// The log is in time order, apart from clock skew. A timestamp that is out of order or in the
+	// future counts with its neighbours in the log.
 	newest := p.u.slot(p.u.o.Now().UnixMilli()) + 1
 	number = min(number, newest)
 	if n := len(p.slots); n > 0 {
@@ -95,7 +94,7 @@ func (p *Partition) slot(number int64, offset uint64) *slot {
 	return s
 }
 
-// merge makes one slot of the two oldest.
+// merge combines the two oldest slots.
 func (p *Partition) merge() {
 	a, b := p.slots[0], p.slots[1]
 	for workspace, c := range a.cells {
@@ -105,24 +104,25 @@ func (p *Partition) merge() {
 			continue
 		}
 		to.add(c.bytes)
-		p.empty(c)
+		p.removeCell(c)
 	}
 	b.first, b.dirty = a.first, true
 	p.slots = p.slots[1:]
 }
 
-// empty takes a cell away.
-func (p *Partition) empty(c *cell) {
+// removeCell subtracts a cell from its total.
+func (p *Partition) removeCell(c *cell) {
 	c.add(-c.bytes)
 	p.u.release(c.total)
 	p.cells--
 }
 
-// cell returns a new cell for a workspace, or the one that many share.
+// cell adds a cell for a workspace to a slot. Beyond the bounds, it returns the slot's overflow
+// cell.
 func (p *Partition) cell(s *slot, workspace string) *cell {
-	t := p.u.hold(workspace, p.cells >= maxCells)
-	if t.name == together {
-		if c := s.cells[together]; c != nil {
+	t := p.u.acquire(workspace, p.cells >= maxCells)
+	if t.name == overflow {
+		if c := s.cells[overflow]; c != nil {
 			p.u.release(t)
 			return c
 		}
@@ -133,7 +133,7 @@ func (p *Partition) cell(s *slot, workspace string) *cell {
 	return c
 }
 
-// load takes what was saved. It is called before the first Add.
+// load restores the saved counts. It must precede the first Add.
 func (p *Partition) load(saved store.StoredUsage) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -177,7 +177,7 @@ func (p *Partition) trim(first uint64) {
 
 func (p *Partition) drop(s *slot) {
 	for _, c := range s.cells {
-		p.empty(c)
+		p.removeCell(c)
 	}
 }
 
@@ -196,7 +196,7 @@ func (p *Partition) Rewind(to int64) {
 	}
 }
 
-// forget resets the counts. The mutex is held.
+// forget resets the counts. The caller holds p.mu.
 func (p *Partition) forget() {
 	for _, s := range p.slots {
 		p.drop(s)
@@ -204,7 +204,7 @@ func (p *Partition) forget() {
 	p.slots, p.upTo, p.loaded, p.reset = nil, none, none, true
 }
 
-// save saves the slots that have changed since this gateway last did.
+// save writes the slots that changed since this gateway's last save.
 func (p *Partition) save(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
@@ -240,8 +240,8 @@ func (p *Partition) save(ctx context.Context) error {
 	if len(saved) == 0 {
 		return nil
 	}
-	// Half a round: gateways that save in turn need not all do it.
-	done, err := p.u.o.Store.SaveStored(ctx, p.id, u, oldest, p.u.o.Now().Add(-saveEvery/2))
+	// The store skips the write if any gateway has saved within half an interval.
+	done, err := p.u.o.Store.SaveStored(ctx, p.id, u, oldest, p.u.o.Now().Add(-saveInterval/2))
 	if err != nil || !done {
 		p.mu.Lock()
 		for _, s := range saved {

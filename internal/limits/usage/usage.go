@@ -11,66 +11,63 @@ import (
 )
 
 const (
-	// slots is how many stretches of time the retention is divided into; what is
-	// removed by age is noticed to that fraction of it.
+	// slots is the number of time slots in the retention period. It sets the precision with which
+	// the counts follow retention.
 	slots = 64
-	// unlimitedKeep is the width of all slots together where retention is by size
-	// alone. What is older is counted with the oldest.
-	unlimitedKeep = 64 * 24 * time.Hour
-	// leastSlot bounds the width from below.
-	leastSlot = time.Second
+	// unlimitedRetention is the time that the slots span if retention has no age limit. Older
+	// entries count in the oldest slot.
+	unlimitedRetention = 64 * 24 * time.Hour
+	minSlotWidth       = time.Second
 
-	// maxWorkspaces bounds the workspaces that are counted for themselves; past
-	// it all others are counted together, as one, under their common quota.
+	// maxWorkspaces bounds the workspaces that have their own total. All further ones share the
+	// overflow total, and thus one quota.
 	maxWorkspaces = 1 << 14
-	// maxCells bounds what is kept of a partition: a number for each slot and
-	// workspace; past it, too, workspaces are counted together.
+	// maxCells bounds the cells of a partition. Further cells count in the overflow total.
 	maxCells = 1 << 17
 
-	// saveEvery is how often counts are saved, by one of all gateways; trimEvery
-	// how often it is looked what retention has removed.
-	saveEvery   = 10 * time.Second
-	trimEvery   = time.Minute
-	callTimeout = 5 * time.Second
+	// saveInterval is how often one of the gateways saves the counts. trimInterval is how often a
+	// gateway checks which entries retention has removed.
+	saveInterval = 10 * time.Second
+	trimInterval = time.Minute
+	callTimeout  = 5 * time.Second
 )
 
-// together names the workspaces that are counted as one. No workspace has a
-// space in its name.
-const together = "all others"
+// overflow is the stored name of the total for workspaces beyond the bounds. A workspace name
+// cannot contain a space.
+const overflow = "all others"
 
 // Options configure a [Usage]. Partitions and First are required.
 type Options struct {
 	Partitions int
-	// Keep is how long the log keeps what is stored; 0 is without end.
+	// Keep is the log's retention by age; 0 is no limit.
 	Keep time.Duration
 	// First returns the offset of the first entry that a partition still has.
 	First func(ctx context.Context, partition int) (offset uint64, err error)
-	// Store keeps the counts; nil: they begin with what the log shows from now
-	// on.
+	// Store persists the counts. If it is nil, the counts start at zero.
 	Store  store.Stored
 	Logger *slog.Logger
 	// Now is the clock; default [time.Now].
 	Now func() time.Time
 }
 
-// Usage counts. All methods are safe for concurrent use.
+// Usage holds the counts of all partitions. All methods are safe for concurrent use.
 type Usage struct {
 	o     Options
 	width time.Duration
 	parts []*Partition
 
 	mu     sync.RWMutex
-	totals map[string]*total // at most maxWorkspaces, and one for all others
+	totals map[string]*total // at most maxWorkspaces, plus overflow
 }
 
-// total is what a workspace has in all partitions.
+// total is a workspace's bytes in all partitions.
 type total struct {
-	name  string // the workspace, or together
+	name  string // the workspace, or overflow
 	bytes atomic.Int64
-	cells int // that count towards it; without any it goes; guarded by Usage.mu
+	cells int // references; the total is dropped at 0; guarded by Usage.mu
 }
 
-// New returns counts of nothing; [Usage.Load] reads what was saved.
+// New returns empty counts. [Usage.Load] reads the saved ones.
 func New(o Options) *Usage {
 	if o.Now == nil {
 		o.Now = time.Now
@@ -80,9 +77,9 @@ func New(o Options) *Usage {
 	}
 	keep := o.Keep
 	if keep <= 0 {
-		keep = unlimitedKeep
+		keep = unlimitedRetention
 	}
-	u := &Usage{o: o, width: max(keep/slots, leastSlot).Truncate(time.Millisecond), totals: map[string]*total{}}
+	u := &Usage{o: o, width: max(keep/slots, minSlotWidth).Truncate(time.Millisecond), totals: map[string]*total{}}
 	for i := range o.Partitions {
 		u.parts = append(u.parts, &Partition{u: u, id: i, upTo: none, loaded: none})
 	}
@@ -98,7 +95,7 @@ func (u *Usage) Of(workspace string) int64 {
 	defer u.mu.RUnlock()
 	t := u.totals[workspace]
 	if t == nil && len(u.totals) >= maxWorkspaces {
-		t = u.totals[together]
+		t = u.totals[overflow]
 	}
 	if t == nil {
 		return 0
@@ -117,15 +114,14 @@ func (u *Usage) All() map[string]int64 {
 	return all
 }
 
-// hold returns the total to which a workspace counts, for one cell more. coarse
-// asks for the one that many share.
-func (u *Usage) hold(workspace string, coarse bool) *total {
+// acquire returns the total in which a workspace counts, and adds a reference to it.
+func (u *Usage) acquire(workspace string, forceOverflow bool) *total {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	t := u.totals[workspace]
-	if coarse || t == nil && len(u.totals) >= maxWorkspaces {
-		workspace = together
-		t = u.totals[together]
+	if forceOverflow || t == nil && len(u.totals) >= maxWorkspaces {
+		workspace = overflow
+		t = u.totals[overflow]
 	}
 	if t == nil {
 		t = &total{name: workspace}
@@ -135,17 +131,18 @@ func (u *Usage) hold(workspace string, coarse bool) *total {
 	return t
 }
 
-// release takes a cell off a total.
+// release removes a reference from a total.
 func (u *Usage) release(t *total) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	if t.cells--; t.cells == 0 {
+	t.cells--
+	if t.cells == 0 {
 		delete(u.totals, t.name)
 	}
 }
 
-// Load reads what was saved. It is called before the first Add; after an error
-// the counts begin with nothing.
+// Load reads the saved counts. It must precede the first Add. After an error, the partitions that
+// were not loaded start at zero.
 func (u *Usage) Load(ctx context.Context) error {
 	if u.o.Store == nil {
 		return nil
@@ -166,7 +163,7 @@ func (u *Usage) Load(ctx context.Context) error {
 
 // Run saves the counts and follows retention until ctx ends.
 func (u *Usage) Run(ctx context.Context) {
-	tick := time.NewTicker(saveEvery)
+	tick := time.NewTicker(saveInterval)
 	defer tick.Stop()
 	trimmed := u.o.Now()
 	for {
@@ -178,7 +175,7 @@ func (u *Usage) Run(ctx context.Context) {
 		for _, p := range u.parts {
 			p.expireSends()
 		}
-		if now := u.o.Now(); now.Sub(trimmed) >= trimEvery {
+		if now := u.o.Now(); now.Sub(trimmed) >= trimInterval {
 			trimmed = now
 			u.Trim(ctx)
 		}
@@ -188,20 +185,20 @@ func (u *Usage) Run(ctx context.Context) {
 	}
 }
 
-// Trim forgets what retention has removed.
+// Trim subtracts the entries that retention has removed.
 func (u *Usage) Trim(ctx context.Context) {
 	for _, p := range u.parts {
 		bounded, cancel := context.WithTimeout(ctx, callTimeout)
 		first, err := u.o.First(bounded, p.id)
 		cancel()
 		if err != nil {
-			continue // the next time
+			continue // the next Trim retries
 		}
 		p.trim(first)
 	}
 }
 
-// Save saves what has changed, unless another gateway has just done it.
+// Save writes the changed counts, unless another gateway has just saved them.
 func (u *Usage) Save(ctx context.Context) error {
 	if u.o.Store == nil {
 		return nil

@@ -105,11 +105,11 @@ func (w *world) gateway() *Usage {
 func (w *world) add(workspace string, bytes int, gateways ...*Usage) {
 	w.last++
 	for _, u := range gateways {
-		w.show(u, workspace, bytes, w.last, false)
+		w.count(u, workspace, bytes, w.last, false)
 	}
 }
 
-func (w *world) show(u *Usage, workspace string, bytes int, offset uint64, own bool) {
+func (w *world) count(u *Usage, workspace string, bytes int, offset uint64, own bool) {
 	u.Partition(0).Add([]byte(workspace), w.now.UnixMilli(), int64(offset)*1024, bytes, own)
 }
 
@@ -136,7 +136,7 @@ func TestCounts(t *testing.T) {
 	w.want(u, "a", 600)
 	w.want(u, "unknown", 0)
 	w.add("a", 400, u)
-	w.show(u, "a", 400, w.last, false) // repeated by a reopened tail
+	w.count(u, "a", 400, w.last, false) // repeated by a reopened tail
 	w.want(u, "a", 1000)
 	w.want(u, "b", 10)
 }
@@ -165,7 +165,7 @@ func TestSendsInFlightCountUntilTheyArriveOrExpire(t *testing.T) {
 	}
 }
 
-// Retention takes the counts along: by whole slots and by parts of them.
+// Trim removes whole slots, and parts of a slot in proportion.
 func TestRetention(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -187,7 +187,7 @@ func TestRetention(t *testing.T) {
 	u.Trim(t.Context())
 	w.want(u, "a", 0)
 	if len(u.totals) != 0 || u.parts[0].cells != 0 {
-		t.Errorf("%d totals and %d cells are left of nothing", len(u.totals), u.parts[0].cells)
+		t.Errorf("%d totals and %d cells remain for an empty log", len(u.totals), u.parts[0].cells)
 	}
 }
 
@@ -205,14 +205,14 @@ func TestRestart(t *testing.T) {
 	w.add("a", 7, one)
 	two := w.gateway()
 	w.want(two, "a", 250)
-	for offset := w.last - 2; offset <= w.last; offset++ { // its tail looks back
-		w.show(two, "a", map[bool]int{true: 7, false: 50}[offset == w.last], offset, false)
+	for offset := w.last - 2; offset <= w.last; offset++ { // its tail starts a few entries earlier
+		w.count(two, "a", map[bool]int{true: 7, false: 50}[offset == w.last], offset, false)
 	}
 	w.want(two, "a", 257)
 	w.now = w.now.Add(time.Minute)
 	w.add("b", 3, one, two)
 	w.save(one)
-	w.save(two) // has just been done
+	w.save(two) // skipped: the first gateway has just saved
 	w.now = w.now.Add(time.Minute)
 	w.add("a", 1, one, two)
 	w.save(two)
@@ -232,9 +232,9 @@ func TestRecreatedLogResetsTheCounts(t *testing.T) {
 	}
 	w.save(u)
 	next := w.gateway()
-	w.show(next, "a", 1, 3, false) // looks like what was counted
-	w.show(next, "a", 2, 4, true)
-	w.show(next, "a", 4, 5, false)
+	w.count(next, "a", 1, 3, false) // looks like an entry that was already counted
+	w.count(next, "a", 2, 4, true)
+	w.count(next, "a", 4, 5, false)
 	w.want(next, "a", 6)
 	w.now = w.now.Add(time.Minute)
 	w.save(next)
@@ -242,18 +242,18 @@ func TestRecreatedLogResetsTheCounts(t *testing.T) {
 
 	next.Partition(0).Rewind(-1)
 	w.want(next, "a", 0)
-	w.show(next, "a", 8, 0, false)
+	w.count(next, "a", 8, 0, false)
 	w.want(next, "a", 8)
-	w.show(next, "a", 16, 9, false)
+	w.count(next, "a", 16, 9, false)
 	next.Partition(0).Rewind(5 * 1024) // the end of the log was lost
-	w.show(next, "a", 1, 6, false)
+	w.count(next, "a", 1, 6, false)
 	w.want(next, "a", 25)
 	w.now = w.now.Add(time.Minute)
 	w.save(next)
 	w.want(w.gateway(), "a", 25)
 }
 
-func TestSlotsOfAnotherWidth(t *testing.T) {
+func TestLoadConvertsTheSlotWidth(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	u := w.gateway()
@@ -276,11 +276,11 @@ func TestSlotsOfAnotherWidth(t *testing.T) {
 	w.first = 6
 	other.Trim(t.Context())
 	if got := other.Of("a"); got < 200 || got > 350 {
-		t.Errorf("%d bytes are left of about the half", got)
+		t.Errorf("%d bytes remain, want about half of 500", got)
 	}
 }
 
-func TestStoreAway(t *testing.T) {
+func TestFailedSaveIsRetried(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	u := w.gateway()
@@ -294,7 +294,7 @@ func TestStoreAway(t *testing.T) {
 	w.want(w.gateway(), "a", 50)
 }
 
-// What is kept is bounded, in workspaces and in time, whatever stamps come.
+// The totals and slots stay bounded, for any workspaces and timestamps.
 func TestBounds(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -306,11 +306,11 @@ func TestBounds(t *testing.T) {
 		t.Errorf("%d workspaces are counted", n)
 	}
 	w.want(u, "w5", 1)
-	w.want(u, fmt.Sprint("w", maxWorkspaces+3), 500) // as all others together
+	w.want(u, fmt.Sprint("w", maxWorkspaces+3), 500) // the overflow total
 	for i := range 500 {
 		w.now = w.now.Add(time.Hour)
 		w.add("w5", 1, u)
-		u.Partition(0).Add([]byte("w5"), int64(i)*1e15, int64(w.last)*1024+1, 1, false) // a clock gone wrong
+		u.Partition(0).Add([]byte("w5"), int64(i)*1e15, int64(w.last)*1024+1, 1, false) // a wrong clock
 	}
 	if n := len(u.parts[0].slots); n > slots+2 {
 		t.Errorf("%d slots", n)
@@ -319,12 +319,11 @@ func TestBounds(t *testing.T) {
 	w.first = w.last + 1
 	u.Trim(t.Context())
 	if len(u.totals) != 0 || u.parts[0].cells != 0 {
-		t.Errorf("%d totals and %d cells are left of nothing", len(u.totals), u.parts[0].cells)
+		t.Errorf("%d totals and %d cells remain for an empty log", len(u.totals), u.parts[0].cells)
 	}
 }
 
-// However entries, retention, saves and restarts follow each other, the counts
-// are those of the log, to the part of a slot that retention has cut.
+// The counts match the log after any sequence of entries, saves and restarts.
 func TestModel(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(r *rapid.T) {
@@ -347,7 +346,7 @@ func TestModel(t *testing.T) {
 				from := w.store.u.Position / 1024
 				u = w.gateway()
 				for i := max(int(from)-3, 0); i < len(log); i++ {
-					w.show(u, log[i].workspace, log[i].bytes, uint64(i+1), false)
+					w.count(u, log[i].workspace, log[i].bytes, uint64(i+1), false)
 				}
 			},
 			"": func(r *rapid.T) {
