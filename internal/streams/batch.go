@@ -5,47 +5,46 @@ import (
 	"time"
 )
 
-// itemOverhead is what an item counts towards MaxPendingBytes besides its
-// envelope.
+// itemOverhead is the size that each item adds to its envelope's towards MaxPendingBytes.
 const itemOverhead = 64
 
 // growWhole is the size from which an entry's buffer grows to its limit in one step. Growth
 // by append would copy a full entry five times.
 const growWhole = 48 << 10
 
-// mark is what happened to one item of a formed entry.
-type mark uint8
+// itemFlags record what has happened to one item of a batch.
+type itemFlags uint8
 
 const (
-	told    mark = 1 << iota // its outcome was told before the entry's
-	removed                  // its envelope is to be emptied before a resend
-	emptied                  // its envelope has been emptied
+	reported itemFlags = 1 << iota // Settled got its outcome before the entry was confirmed
+	removed                        // its envelope must be emptied before the next send
+	emptied                        // its envelope has been emptied
 )
 
-// batch is an entry with the items that belong to its envelopes: growing while
-// it is pending, fixed once it has an id.
+// batch is an entry together with the items of its envelopes. It grows while it is pending, and is
+// fixed once it has an id.
 type batch[T any] struct {
-	id     uint64 // publishing id; 0 while pending
-	data   []byte // the encoded entry
-	items  []T    // one for each envelope
-	marks  []mark // one for each item, nil for none
-	first  uint64 // number of the first item, counted over the writer's life
-	untold int    // items that have no outcome yet
+	id         uint64      // publishing id; 0 while pending
+	data       []byte      // the encoded entry
+	items      []T         // one for each envelope
+	flags      []itemFlags // one for each item; nil until a flag is set
+	first      uint64      // the number of the first item, counted from the writer's start
+	unreported int         // items without an outcome
 
 	since  time.Time // when the first item was appended
-	sentAt time.Time // when it was handed to the present producer
+	sentAt time.Time // when it was last sent
 
-	sealed    bool // takes no more, because its first item has waited for a while
-	timedOut  bool // its items have been told
+	sealed    bool // accepts no more items; see Writer.arm
+	timedOut  bool // its items were reported as Unknown
 	confirmed bool
-	// shared: a producer that was left behind may still read data.
+	// shared reports that an abandoned producer may still read data, so it must not be reused.
 	shared bool
 }
 
-// size is what the batch counts towards MaxPendingBytes.
+// size returns the bytes that the batch counts towards MaxPendingBytes.
 func (b *batch[T]) size() int { return len(b.data) + itemOverhead*len(b.items) }
 
-func (b *batch[T]) takes(envelope, limit int) bool {
+func (b *batch[T]) hasRoom(envelope, limit int) bool {
 	return !b.sealed && len(b.items) < MaxEnvelopes && len(b.data)+encodedSize(envelope) <= min(MaxEntryBytes, limit)
 }
 
@@ -55,32 +54,32 @@ func (b *batch[T]) add(envelope []byte, sum uint32, item T) {
 	}
 	b.data = appendEnvelope(b.data, envelope, sum)
 	b.items = append(b.items, item)
-	b.untold++
+	b.unreported++
 }
 
-func (b *batch[T]) is(i int, m mark) bool { return b.marks != nil && b.marks[i]&m != 0 }
+func (b *batch[T]) is(i int, m itemFlags) bool { return b.flags != nil && b.flags[i]&m != 0 }
 
-func (b *batch[T]) set(i int, m mark) {
-	if b.marks == nil {
-		b.marks = make([]mark, len(b.items))
+func (b *batch[T]) set(i int, m itemFlags) {
+	if b.flags == nil {
+		b.flags = make([]itemFlags, len(b.items))
 	}
-	b.marks[i] |= m
+	b.flags[i] |= m
 }
 
-// tell marks the items that choose selects, and that have no outcome yet, as
-// told, and appends them to list.
-func (b *batch[T]) tell(list []T, choose func(*T) bool) []T {
+// takeUnreported appends the unreported items that choose selects to list, and flags them as
+// reported.
+func (b *batch[T]) takeUnreported(list []T, choose func(*T) bool) []T {
 	for i := range b.items {
-		if !b.is(i, told) && choose(&b.items[i]) {
-			b.set(i, told)
-			b.untold--
+		if !b.is(i, reported) && choose(&b.items[i]) {
+			b.set(i, reported)
+			b.unreported--
 			list = append(list, b.items[i])
 		}
 	}
 	return list
 }
 
-// envelopeEnd returns where the envelope that begins at data[at] ends.
+// envelopeEnd returns the end of the envelope that starts at data[at].
 func envelopeEnd(data []byte, at int) int {
 	length, n := binary.Uvarint(data[at:])
 	at += n
@@ -90,8 +89,7 @@ func envelopeEnd(data []byte, at int) int {
 	return at
 }
 
-// drop takes items that choose selects, with their envelopes, out of a pending
-// batch.
+// drop removes the items that choose selects, and their envelopes, from a pending batch.
 func (b *batch[T]) drop(choose func(*T) bool) {
 	kept, to := 0, 1
 	for i, at := 0, 1; i < len(b.items); i++ {
@@ -104,16 +102,15 @@ func (b *batch[T]) drop(choose func(*T) bool) {
 		at = end
 	}
 	clear(b.items[kept:])
-	b.items, b.data, b.untold = b.items[:kept], b.data[:to], kept
+	b.items, b.data, b.unreported = b.items[:kept], b.data[:to], kept
 }
 
-// empty replaces the envelopes of removed items by empty ones, for a resend
-// (delivery rule P5). It writes into new memory: a producer that was left
-// behind may still read the old one.
+// empty replaces the envelopes of removed items with empty ones (delivery rule P5). It writes to a
+// new buffer, because an abandoned producer may still read the old one.
 func (b *batch[T]) empty() {
 	pending := false
-	for i := range b.marks {
-		pending = pending || b.marks[i]&(removed|emptied) == removed
+	for i := range b.flags {
+		pending = pending || b.flags[i]&(removed|emptied) == removed
 	}
 	if !pending {
 		return

@@ -6,26 +6,25 @@ import (
 	"github.com/cenkalti/backoff/v5"
 )
 
-// Clock is where time comes from, so that tests can hold it in their hands.
-// It is safe for concurrent use.
+// Clock is a source of time that tests can replace. It is safe for concurrent use.
 type Clock interface {
 	Now() time.Time
 	// NewTimer returns a timer that fires once, d from now.
 	NewTimer(d time.Duration) Timer
 }
 
-// Timer is a timer as of package time: after Stop or Reset no earlier firing
-// is received any more. It is safe for concurrent use.
+// Timer behaves like [time.Timer]: after Stop or Reset, C delivers no stale value. It is safe for
+// concurrent use.
 type Timer interface {
 	C() <-chan time.Time
 	Reset(d time.Duration)
-	// ResetAt is Reset for a time that was reckoned from an earlier reading of the
-	// clock, which may have moved on since.
+	// ResetAt is Reset for an absolute time. It stays correct if the clock has advanced since the
+	// caller computed due.
 	ResetAt(due time.Time)
 	Stop()
 }
 
-// RealClock is the clock of package time.
+// RealClock returns the system clock.
 func RealClock() Clock { return realClock{} }
 
 type realClock struct{}
@@ -41,9 +40,8 @@ func (t realTimer) Reset(d time.Duration) { t.t.Reset(d) }
 func (t realTimer) ResetAt(due time.Time) { t.t.Reset(time.Until(due)) }
 func (t realTimer) Stop()                 { t.t.Stop() }
 
-// newBackoff returns the waits between attempts to connect. The first ones
-// are short, because most losses of a connection are over at once; the jitter
-// keeps gateways from coming back all together.
+// newBackoff returns the backoff between connection attempts. It starts short, because most outages
+// are brief. The jitter keeps gateways from reconnecting at the same time.
 func newBackoff() *backoff.ExponentialBackOff {
 	b := &backoff.ExponentialBackOff{
 		InitialInterval:     50 * time.Millisecond,
@@ -55,7 +53,7 @@ func newBackoff() *backoff.ExponentialBackOff {
 	return b
 }
 
-// pause waits for d and reports false if stop was closed first.
+// pause sleeps for d. It reports false if stop was closed first.
 func pause(clock Clock, d time.Duration, stop <-chan struct{}) bool {
 	t := clock.NewTimer(d)
 	defer t.Stop()

@@ -1,12 +1,18 @@
-// Package streams is the log: a few partitions that hold the messages of many
-// addresses, in order.
+// Package streams is the log: a few partitions, each of which stores the messages of many addresses
+// in order. [Placement] maps an address to its partition.
 //
-// The unit that a partition stores is an [Entry] of 1 to [MaxEnvelopes]
-// envelopes; a [Position] names one envelope in it. A [Writer] forms entries
-// of what waits and has them stored, a [Tail] reads on at the partition's end,
-// and a [Driver] does either on something durable: RabbitMQ Streams or SQLite.
+// A partition stores entries. An [Entry] holds 1 to [MaxEnvelopes] envelopes, and a [Position]
+// identifies one envelope. A [Driver] stores the entries, in RabbitMQ Streams or in SQLite. Drivers
+// never reconnect or resend; [Writer] and [Tail] do.
 //
-// The package knows bytes, offsets and confirms. It does not look into an
-// envelope and knows nothing of addresses but the text that [Placement] maps
-// to a partition.
+// [Writer.Append] adds an envelope to a pending batch. The writer's flusher goroutine gives each
+// batch a publishing id and sends it as one entry. The batch stays in memory until the driver
+// confirms it, and the writer then reports each envelope's [Outcome]. After a reconnect the flusher
+// resends all unconfirmed entries, and the log discards duplicates by their id. The janitor
+// goroutine reports envelopes that time out.
+//
+// A [Tail] follows the end of a partition and passes each entry to its handler once. After a
+// reconnect it rereads its last entries, to detect a log that has lost data.
+//
+// The package treats envelopes as opaque bytes.
 package streams

@@ -2,14 +2,14 @@ package streams
 
 import "context"
 
-// waiter is a Flush that waits for the items up to a number.
+// waiter is a call of Flush that waits for the items up to a number.
 type waiter struct {
 	upTo uint64
 	done chan struct{}
 }
 
-// Flush waits until every item appended before has been told an outcome, or
-// until ctx ends; it returns the error of ctx then.
+// Flush waits until Settled has received an outcome for every item that was appended before the
+// call. It returns the error of ctx if ctx ends first.
 func (w *Writer[T]) Flush(ctx context.Context) error {
 	w.mu.Lock()
 	done := make(chan struct{})
@@ -29,20 +29,20 @@ func (w *Writer[T]) Flush(ctx context.Context) error {
 			return ctx.Err()
 		}
 	}
-	return nil // released meanwhile
+	return nil // release won the race
 }
 
-// release wakes the flushes whose items have all been told.
+// release wakes the flushes whose items have all been reported. The caller holds w.mu.
 func (w *Writer[T]) release() {
-	if w.telling || len(w.waiters) == 0 {
-		return // whoever tells looks again afterwards
+	if w.reporting || len(w.waiters) == 0 {
+		return // the reporting goroutine calls release again
 	}
-	lowest := w.appended + 1 // of the items without an outcome
+	lowest := w.appended + 1 // the number of the oldest unreported item, or a lower bound
 	if len(w.pending) > 0 {
 		lowest = w.pending[0].first
 	}
-	for _, b := range w.suffix {
-		if b.untold > 0 {
+	for _, b := range w.unconfirmed {
+		if b.unreported > 0 {
 			lowest = b.first
 			break
 		}
@@ -58,10 +58,9 @@ func (w *Writer[T]) release() {
 	w.waiters = kept
 }
 
-// Close refuses further items, flushes until ctx ends, then stops: what is
-// still pending is told NotStored, what is in an unconfirmed entry Unknown.
-// It returns the error of ctx if it had to do so. Further calls wait for the
-// first.
+// Close rejects further items, flushes until ctx ends, and stops the writer. If ctx ends first,
+// Close returns its error, and reports pending items as NotStored and unconfirmed ones as Unknown.
+// Further calls wait for the first.
 func (w *Writer[T]) Close(ctx context.Context) error {
 	w.mu.Lock()
 	first := !w.closing
@@ -83,29 +82,28 @@ func (w *Writer[T]) Close(ctx context.Context) error {
 	return err
 }
 
-// abandon tells everything that is left. There is no session any more and no
-// further Append succeeds.
+// abandon reports all remaining items. The connection has ended, and Append already fails.
 func (w *Writer[T]) abandon() {
 	w.settling.Lock()
 	defer w.settling.Unlock()
 
 	w.mu.Lock()
 	var unknown, notStored []T
-	for _, b := range w.suffix {
-		unknown = b.tell(unknown, func(*T) bool { return true })
+	for _, b := range w.unconfirmed {
+		unknown = b.takeUnreported(unknown, func(*T) bool { return true })
 	}
 	for _, b := range w.pending {
 		notStored = append(notStored, b.items...)
 	}
-	w.suffix, w.pending, w.free, w.bytes = nil, nil, nil, 0
-	w.telling = true
+	w.unconfirmed, w.pending, w.free, w.bytes = nil, nil, nil, 0
+	w.reporting = true
 	w.mu.Unlock()
 
-	w.tell(unknown, Unknown)
-	w.tell(notStored, NotStored)
+	w.report(unknown, Unknown)
+	w.report(notStored, NotStored)
 
 	w.mu.Lock()
-	w.telling = false
+	w.reporting = false
 	w.release()
 	w.mu.Unlock()
 }

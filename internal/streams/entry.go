@@ -18,16 +18,15 @@ func (e Entry) Checksum() int64 {
 	return int64(len(e.Data)+1)<<32 | int64(crc32.ChecksumIEEE(e.Data[:min(len(e.Data), 64)]))
 }
 
-// BeginEntry appends the head of an entry to dst. Envelopes follow by
-// [AppendEnvelope].
+// BeginEntry appends an entry's header to dst. [AppendEnvelope] adds the envelopes.
 //
-// An entry is a version byte, then for each envelope its length as a uvarint
-// and, if that is not 0, the CRC-32C of its bytes (4 bytes, big endian) and
-// the bytes. All drivers store exactly this.
+// The header is one version byte. Each envelope follows as its length (uvarint) and, unless the
+// length is 0, its CRC-32C (4 bytes, big endian) and its bytes. All drivers store exactly this
+// format.
 func BeginEntry(dst []byte) []byte { return append(dst, entryVersion) }
 
-// AppendEnvelope appends one envelope to an entry. An envelope of no bytes
-// takes up an index and is never read (delivery rule P5).
+// AppendEnvelope appends one envelope to an entry. An empty envelope takes up an index, but readers
+// skip it (delivery rule P5).
 func AppendEnvelope(dst, envelope []byte) []byte {
 	return appendEnvelope(dst, envelope, checksum(envelope))
 }
@@ -43,19 +42,18 @@ func appendEnvelope(dst, envelope []byte, sum uint32) []byte {
 	return append(dst, envelope...)
 }
 
-// encodedSize bounds what an envelope of n bytes takes up in an entry.
+// encodedSize returns the maximum size of an envelope of n bytes in an entry.
 func encodedSize(n int) int { return binary.MaxVarintLen32 + checksumBytes + n }
 
-// Envelopes walks through the envelopes of an entry:
+// Envelopes iterates over the envelopes of an entry:
 //
 //	it := streams.Open(entry.Data)
 //	for it.Next() {
 //		use(it.Index(), it.Bytes())
 //	}
 //
-// It passes over empty envelopes and over those whose checksum is wrong; their
-// indexes count on, so that the others keep their positions. It is used by one
-// goroutine and allocates nothing.
+// It skips empty envelopes and those with a wrong checksum. They still take up an index, so the
+// others keep their positions. One goroutine uses it, and it does not allocate.
 type Envelopes struct {
 	rest    []byte
 	current []byte
@@ -64,8 +62,8 @@ type Envelopes struct {
 	damaged bool
 }
 
-// Open starts a walk through an encoded entry. It never fails: what cannot be
-// read shows in [Envelopes.Skipped] and [Envelopes.Damaged].
+// Open returns an iterator over an encoded entry. It never fails: [Envelopes.Skipped] and
+// [Envelopes.Damaged] report corrupt data.
 func Open(data []byte) Envelopes {
 	if len(data) == 0 || data[0] != entryVersion {
 		return Envelopes{damaged: true}
@@ -73,12 +71,11 @@ func Open(data []byte) Envelopes {
 	return Envelopes{rest: data[1:]}
 }
 
-// Next moves on to the next readable envelope and reports whether there is
-// one.
+// Next advances to the next readable envelope, and reports whether there is one.
 func (e *Envelopes) Next() bool {
 	for len(e.rest) > 0 {
 		length, n := binary.Uvarint(e.rest)
-		if n <= 0 || e.next == indexes {
+		if n <= 0 || e.next == positionsPerEntry {
 			return e.stop(true)
 		}
 		rest := e.rest[n:]
@@ -110,17 +107,15 @@ func (e *Envelopes) stop(damaged bool) bool {
 	return false
 }
 
-// Index returns the current envelope's place in the entry.
+// Index returns the current envelope's index in the entry.
 func (e *Envelopes) Index() int { return e.next - 1 }
 
-// Bytes returns the current envelope. It is a part of the entry's data: read
-// it only.
+// Bytes returns the current envelope. It points into the entry's data and is read-only.
 func (e *Envelopes) Bytes() []byte { return e.current }
 
-// Skipped returns how many envelopes so far were passed over because their
-// checksum is wrong.
+// Skipped returns the number of envelopes with a wrong checksum so far.
 func (e *Envelopes) Skipped() int { return e.skipped }
 
-// Damaged reports whether the walk ended early because the framing is broken
-// or the version unknown: what follows in this entry cannot be read.
+// Damaged reports whether the iteration ended early, because of broken framing or an unknown
+// version. The rest of the entry is then unreadable.
 func (e *Envelopes) Damaged() bool { return e.damaged }

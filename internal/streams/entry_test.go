@@ -33,7 +33,7 @@ func decode(data []byte) (list []string, skipped int, damaged bool) {
 	return list, it.Skipped(), it.Damaged()
 }
 
-// TestEntryBytes holds the format: what is in a log must stay readable.
+// TestEntryBytes pins the stored format, so that existing logs stay readable.
 func TestEntryBytes(t *testing.T) {
 	t.Parallel()
 	// 01, then 03 + CRC-32C of "abc" + "abc", then an empty one, then 01 + …
@@ -47,7 +47,7 @@ func TestEntryBytes(t *testing.T) {
 func TestEntryDamage(t *testing.T) {
 	t.Parallel()
 	good := encode("one", "two", "three")
-	spoil := func(at int) []byte {
+	corrupt := func(at int) []byte {
 		data := slices.Clone(good)
 		data[at] ^= 0x10
 		return data
@@ -69,11 +69,11 @@ func TestEntryDamage(t *testing.T) {
 		{"nothing", nil, nil, 0, true},
 		{"another version", append([]byte{2}, good[1:]...), nil, 0, true},
 		{"empty envelopes keep their index", encode("", "a", "", "", "b"), []string{"1:a", "4:b"}, 0, false},
-		{"bytes spoilt", spoil(1 + 8 + 1 + 4), []string{"0:one", "2:three"}, 1, false},
-		{"checksum spoilt", spoil(1 + 1), []string{"1:two", "2:three"}, 1, false},
-		{"cut in the bytes", good[:len(good)-1], []string{"0:one", "1:two"}, 0, true},
-		{"cut in the checksum", good[:1+8+8+3], []string{"0:one", "1:two"}, 0, true},
-		{"cut in a length", append(encode("one"), 0x80), []string{"0:one"}, 0, true},
+		{"corrupt bytes", corrupt(1 + 8 + 1 + 4), []string{"0:one", "2:three"}, 1, false},
+		{"corrupt checksum", corrupt(1 + 1), []string{"1:two", "2:three"}, 1, false},
+		{"truncated in the bytes", good[:len(good)-1], []string{"0:one", "1:two"}, 0, true},
+		{"truncated in the checksum", good[:1+8+8+3], []string{"0:one", "1:two"}, 0, true},
+		{"truncated in a length", append(encode("one"), 0x80), []string{"0:one"}, 0, true},
 		{"length past the end", append(encode("one"), 0xff, 0xff, 3, 0, 0, 0, 0), []string{"0:one"}, 0, true},
 		{"length of 2^64-1", append(append(encode("one"), bytes.Repeat([]byte{0xff}, 9)...), 1, 0, 0, 0, 0), []string{"0:one"}, 0, true},
 		{"length that overflows", append(append(encode("one"), bytes.Repeat([]byte{0xff}, 10)...), 1), []string{"0:one"}, 0, true},
@@ -135,7 +135,7 @@ func FuzzOpen(f *testing.F) {
 		if !bytes.Equal(before, data) {
 			t.Fatal("the data was changed")
 		}
-		// What is read encodes to an entry that reads the same.
+		// Encoding the decoded envelopes again gives an entry with the same content.
 		again := streams.BeginEntry(nil)
 		next := 0
 		for it := streams.Open(data); it.Next(); next++ {
@@ -147,7 +147,7 @@ func FuzzOpen(f *testing.F) {
 		want, _, _ := decode(data)
 		got, skipped, damaged := decode(again)
 		if !slices.Equal(got, want) || skipped > 0 || damaged {
-			t.Fatalf("%q comes back as %q", want, got)
+			t.Fatalf("%q was decoded as %q", want, got)
 		}
 	})
 }

@@ -1,6 +1,7 @@
 package streams
 
-// failures collects failed items and finds those that follow one of them.
+// failures is a set of failed items. It finds the later items that must fail with them; see
+// [WriterOptions.Follows].
 type failures[T any] struct {
 	follows func(failed, later *T) bool
 	key     func(*T) uint64
@@ -16,8 +17,8 @@ func newFailures[T any](follows func(failed, later *T) bool, key func(*T) uint64
 
 func (f *failures[T]) none() bool { return len(f.byKey) == 0 }
 
-// add adds failed items. One that follows a failed one already adds nothing:
-// what follows it follows the first as well.
+// add records failed items. It skips an item that follows a recorded one, because the relation is
+// transitive.
 func (f *failures[T]) add(items []T) {
 	if f.follows == nil {
 		return
@@ -33,7 +34,7 @@ func (f *failures[T]) add(items []T) {
 	}
 }
 
-// followed reports whether an item follows one that has failed.
+// followed reports whether an item follows a failed one.
 func (f *failures[T]) followed(item *T) bool {
 	if f.none() {
 		return false

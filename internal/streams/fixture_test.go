@@ -15,9 +15,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-const patience = testtier.HangGuard
+const hangGuard = testtier.HangGuard
 
-// send is a text whose first letter is its sender.
+// send is a test item. Its first letter names its sender.
 type send string
 
 func follows(failed, later *send) bool { return (*failed)[0] == (*later)[0] }
@@ -29,17 +29,17 @@ func eventually(t testing.TB, what string, cond func() bool) {
 	t.Helper()
 	ticker := time.NewTicker(time.Millisecond)
 	defer ticker.Stop()
-	giveUp := time.After(patience)
+	expired := time.After(hangGuard)
 	for !cond() {
 		select {
 		case <-ticker.C:
-		case <-giveUp:
-			t.Fatalf("waited in vain for %s", what)
+		case <-expired:
+			t.Fatalf("timed out waiting for %s", what)
 		}
 	}
 }
 
-// recorder is a driver that notes what is sent.
+// recorder is a driver that records the entries that are sent.
 type recorder struct {
 	streams.Driver
 	clock streams.Clock
@@ -47,7 +47,7 @@ type recorder struct {
 	mu          sync.Mutex
 	sends       []sentEntry
 	unconfirmed map[uint64]bool
-	most        int // unconfirmed at a time
+	peak        int // the peak number of unconfirmed entries
 }
 
 type sentEntry struct {
@@ -78,7 +78,7 @@ func (p recordedProducer) Send(id uint64, entry []byte) error {
 	p.r.mu.Lock()
 	p.r.sends = append(p.r.sends, sentEntry{id, string(entry), p.r.clock.Now()})
 	p.r.unconfirmed[id] = true
-	p.r.most = max(p.r.most, len(p.r.unconfirmed))
+	p.r.peak = max(p.r.peak, len(p.r.unconfirmed))
 	p.r.mu.Unlock()
 	return p.Producer.Send(id, entry)
 }
@@ -89,7 +89,7 @@ func (r *recorder) all() []sentEntry {
 	return slices.Clone(r.sends)
 }
 
-// fixture is a writer on a log in memory, with a clock that stands still.
+// fixture is a writer on an in-memory log, with a manual clock.
 type fixture struct {
 	*streams.Writer[send]
 	t        *testing.T
@@ -97,12 +97,12 @@ type fixture struct {
 	clock    *streamstest.Clock
 	recorder *recorder
 
-	mu   sync.Mutex
-	told []string // "text outcome"
+	mu       sync.Mutex
+	reported []string // "text outcome"
 }
 
-// timeout is the fixture's. Every other wait is much shorter, but the ticks of
-// the janitor, a tenth of it.
+// timeout is the fixture's Timeout. The janitor's tick is a tenth of it, and all other waits are
+// much shorter.
 const timeout = time.Minute
 
 func setup(t *testing.T, change func(*streams.WriterOptions[send])) *fixture {
@@ -110,8 +110,8 @@ func setup(t *testing.T, change func(*streams.WriterOptions[send])) *fixture {
 	return setupOn(t, streamstest.NewMemory(1), change)
 }
 
-// setupAway is setup with a log that refuses connections.
-func setupAway(t *testing.T, change func(*streams.WriterOptions[send])) *fixture {
+// setupUnavailable is setup with a log that refuses connections.
+func setupUnavailable(t *testing.T, change func(*streams.WriterOptions[send])) *fixture {
 	t.Helper()
 	m := streamstest.NewMemory(1)
 	m.Refuse(true)
@@ -125,12 +125,12 @@ func setupOn(t *testing.T, m *streamstest.Memory, change func(*streams.WriterOpt
 	o := streams.WriterOptions[send]{
 		Driver: f.recorder, Name: "writer", Clock: f.clock, Timeout: timeout,
 		Follows: follows, FollowsKey: senderOf,
-		PaceEnvelopes: 1, // the tests form their entries while a fixed pace holds them back
+		PaceEnvelopes: 1, // a fixed pace lets the tests choose the content of each entry
 		Settled: func(items []send, outcome streams.Outcome) {
 			f.mu.Lock()
 			defer f.mu.Unlock()
 			for _, s := range items {
-				f.told = append(f.told, string(s)+" "+outcome.String())
+				f.reported = append(f.reported, string(s)+" "+outcome.String())
 			}
 		},
 	}
@@ -153,29 +153,28 @@ func (f *fixture) connected() *fixture {
 	return f
 }
 
-// reconnect loses the connection, waits out the pause and connects again.
+// reconnect drops the connection and waits for a new one.
 func (f *fixture) reconnect() {
 	f.t.Helper()
 	f.m.Drop()
-	f.comeBack()
+	f.awaitReconnect()
 }
 
-// comeBack waits out the pause after a lost connection.
-func (f *fixture) comeBack() {
+// awaitReconnect waits until the writer has lost its connection and has a new one.
+func (f *fixture) awaitReconnect() {
 	f.t.Helper()
 	eventually(f.t, "the loss of the connection", func() bool { return !f.Connected() })
-	f.letIn()
+	f.awaitConnection()
 }
 
-// letIn waits for the connection of a writer that had none: an attempt may be
-// on its way already.
-func (f *fixture) letIn() {
+// awaitConnection advances the clock through the backoff until the writer is connected.
+func (f *fixture) awaitConnection() {
 	f.t.Helper()
-	f.clock.AdvanceUntil(f.t, longestPause, "the connection", f.Connected)
+	f.clock.AdvanceUntil(f.t, maxBackoff, "the connection", f.Connected)
 }
 
-// longestPause is that between attempts to connect.
-const longestPause = 3 * time.Second
+// maxBackoff is the longest wait between connection attempts.
+const maxBackoff = 3 * time.Second
 
 // append appends texts, all of which must be accepted.
 func (f *fixture) append(texts ...string) {
@@ -187,8 +186,7 @@ func (f *fixture) append(texts ...string) {
 	}
 }
 
-// entry appends a text after a pause and waits until it was sent, as the n-th
-// Send.
+// entry appends a text after a pause, and waits for the n-th Send.
 func (f *fixture) entry(n int, text string) {
 	f.t.Helper()
 	f.clock.Advance(time.Second)
@@ -196,8 +194,8 @@ func (f *fixture) entry(n int, text string) {
 	f.awaitSends(n)
 }
 
-// appendWhole appends three texts that, as long as they are pending, fill an
-// entry: the next one goes to another.
+// appendWhole appends three padded texts that fill a pending entry, so the next text starts a new
+// one.
 func (f *fixture) appendWhole(a, b, c string) {
 	f.t.Helper()
 	for _, s := range []string{a, b, c} {
@@ -208,12 +206,12 @@ func (f *fixture) appendWhole(a, b, c string) {
 	}
 }
 
-// whole has three texts sent in one entry, as the n-th Send. The entry before
-// it must have gone just now, so that it is the pace that they wait for.
-func (f *fixture) whole(n int, a, b, c string) {
+// sendWhole sends three texts in one entry, as the n-th Send. The previous entry must have just
+// been sent, so that the pace holds them back.
+func (f *fixture) sendWhole(n int, a, b, c string) {
 	f.t.Helper()
 	f.appendWhole(a, b, c)
-	f.clock.AdvanceUntil(f.t, 2*time.Millisecond, "the entry to go", func() bool { return len(f.recorder.all()) >= n })
+	f.clock.AdvanceUntil(f.t, 2*time.Millisecond, "the entry to be sent", func() bool { return len(f.recorder.all()) >= n })
 }
 
 func (f *fixture) awaitSends(n int) []sentEntry {
@@ -222,15 +220,15 @@ func (f *fixture) awaitSends(n int) []sentEntry {
 	return f.recorder.all()
 }
 
-func (f *fixture) tellings() []string {
+func (f *fixture) outcomes() []string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	return slices.Clone(f.told)
+	return slices.Clone(f.reported)
 }
 
-// checkTold waits until so many outcomes are told, since the last check, and
-// compares them: "a1 b1 unknown, a2 not stored".
-func (f *fixture) checkTold(want string) {
+// checkOutcomes waits for the outcomes since the last check, and compares them with a list such as
+// "a1 b1 unknown, a2 not stored".
+func (f *fixture) checkOutcomes(want string) {
 	f.t.Helper()
 	var list []string
 	for part := range strings.SplitSeq(want, ", ") {
@@ -244,16 +242,16 @@ func (f *fixture) checkTold(want string) {
 			list = append(list, s+" "+outcome)
 		}
 	}
-	eventually(f.t, want, func() bool { return len(f.tellings()) >= len(list) })
+	eventually(f.t, want, func() bool { return len(f.outcomes()) >= len(list) })
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if !slices.Equal(f.told, list) {
-		f.t.Errorf("told %q, want %q", f.told, list)
+	if !slices.Equal(f.reported, list) {
+		f.t.Errorf("outcomes %q, want %q", f.reported, list)
 	}
-	f.told = nil
+	f.reported = nil
 }
 
-// checkLog compares the stored entries: the envelopes as by decode, joined.
+// checkLog compares the stored entries, each as the joined output of decode.
 func (f *fixture) checkLog(want ...string) {
 	f.t.Helper()
 	var got []string
@@ -269,7 +267,7 @@ func (f *fixture) checkLog(want ...string) {
 	}
 }
 
-// flush flushes while the clock goes on as the pace wants it.
+// flush calls Flush, and advances the clock for the pace.
 func (f *fixture) flush() {
 	f.t.Helper()
 	done := make(chan error, 1)

@@ -7,34 +7,34 @@ import (
 	"time"
 )
 
-// session is one connection of a writer, from an opened producer to its end.
-type session struct {
-	// sent is the highest id handed to this producer, under the writer's
-	// lock; 0 means that the whole suffix has to be sent again.
+// writerConn is the state of one open producer of a writer.
+type writerConn struct {
+	// sent is the highest id that was sent on this connection. It starts at 0, so the flusher first
+	// resends all unconfirmed entries. Writer.mu guards it.
 	sent uint64
 
-	wake  chan struct{} // buffered: there is something for the sender to look at
-	reset chan struct{} // buffered: the connection is to be dropped
-	stop  chan struct{} // closed: over
+	wake  chan struct{} // capacity 1: wakes the flusher
+	reset chan struct{} // capacity 1: asks serve to drop the connection
+	stop  chan struct{} // closed when the connection has ended
 }
 
-func newSession() *session {
-	return &session{
+func newWriterConn() *writerConn {
+	return &writerConn{
 		wake:  make(chan struct{}, 1),
 		reset: make(chan struct{}, 1),
 		stop:  make(chan struct{}),
 	}
 }
 
-func (s *session) signal() {
+func (s *writerConn) signal() {
 	select {
 	case s.wake <- struct{}{}:
 	default:
 	}
 }
 
-// drop asks for the end of the session; nil has none.
-func (s *session) drop() {
+// drop asks for the connection to be closed. It does nothing on a nil connection.
+func (s *writerConn) drop() {
 	if s == nil {
 		return
 	}
@@ -44,17 +44,17 @@ func (s *session) drop() {
 	}
 }
 
-// run keeps the writer connected until it stops.
+// run keeps the writer connected, with backoff, until it stops.
 func (w *Writer[T]) run() {
 	retry := newBackoff()
 	failures := 0
 	for {
-		s := newSession()
+		s := newWriterConn()
 		p, err := guardOpen(&w.guard, w.stop, func(ctx context.Context) (Producer, error) {
 			return w.o.Driver.OpenProducer(ctx, w.o.Partition, w.o.Name, func(id uint64) { w.confirmed(s, id) })
 		})
 		if err == nil {
-			err = w.knownOnlyToUs(p)
+			err = w.checkLastID(p)
 		}
 		switch {
 		case errors.Is(err, ErrNameUsed):
@@ -65,16 +65,16 @@ func (w *Writer[T]) run() {
 			w.o.Logger.Info("writer connected", "failures", failures)
 			failures = 0
 			before := w.o.Clock.Now()
-			why := w.serve(s, p)
-			w.inTrouble(why)
-			if !errors.Is(why, errStopped) {
-				w.o.Logger.Warn("writer lost its connection", "error", why)
+			reason := w.serve(s, p)
+			w.setDownReason(reason)
+			if !errors.Is(reason, errStopped) {
+				w.o.Logger.Warn("writer lost its connection", "error", reason)
 			}
 			if w.o.Clock.Now().Sub(before) > retry.MaxInterval {
 				retry.Reset()
 			}
 		case !errors.Is(err, errStopped):
-			w.inTrouble(err)
+			w.setDownReason(err)
 			if failures++; failures == 1 {
 				w.o.Logger.Warn("writer cannot connect; retrying", "error", err)
 			}
@@ -85,81 +85,79 @@ func (w *Writer[T]) run() {
 	}
 }
 
-// knownOnlyToUs closes a producer whose name has stored ids that this writer
-// has not given: everything up to them would be confirmed and dropped
-// (delivery rule P1).
-func (w *Writer[T]) knownOnlyToUs(p Producer) error {
+// checkLastID closes the producer and returns [ErrNameUsed] if the log has an id that this writer
+// did not assign. The log would confirm and discard all entries up to that id (delivery rule P1).
+func (w *Writer[T]) checkLastID(p Producer) error {
 	w.mu.Lock()
-	given, stored := w.lastID, w.storedID
+	assigned, stored := w.lastID, w.storedID
 	w.mu.Unlock()
 	last := p.LastID()
 	if last < stored {
 		w.o.Logger.Error("the log lost confirmed entries or this producer's name",
 			"last", last, "confirmed", stored)
 	}
-	if last <= given {
+	if last <= assigned {
 		return nil
 	}
 	w.guard.close(p)
-	return fmt.Errorf("%w: last id %d, given %d", ErrNameUsed, last, given)
+	return fmt.Errorf("%w: last id %d, given %d", ErrNameUsed, last, assigned)
 }
 
-// serve sends through p until its connection ends, is reset, or the writer
-// stops, and returns which.
-func (w *Writer[T]) serve(s *session, p Producer) (why error) {
+// serve runs a flusher on p until the connection is lost or reset, or the writer stops. It returns
+// the reason.
+func (w *Writer[T]) serve(s *writerConn, p Producer) (reason error) {
 	w.mu.Lock()
-	w.session = s
+	w.conn = s
 	w.wantItem, w.wantRoom = false, false
 	w.mu.Unlock()
 
-	sender := make(chan struct{})
+	flusherDone := make(chan struct{})
 	go func() {
-		defer close(sender)
+		defer close(flusherDone)
 		w.send(s, p)
 	}()
-	why = ErrClosed
+	reason = ErrClosed
 	select {
 	case <-p.Done():
-	case <-sender:
+	case <-flusherDone:
 	case <-s.reset:
-		why = errReset
+		reason = errReset
 	case <-w.stop:
-		why = errStopped
+		reason = errStopped
 	}
 
 	w.mu.Lock()
-	w.session = nil
-	w.trouble = errLost
+	w.conn = nil
+	w.downReason = errLost
 	w.downSince = w.o.Clock.Now()
 	w.mu.Unlock()
 	close(s.stop)
 	closed := w.guard.close(p)
-	if w.guard.wait(sender) && closed {
-		return why
+	if w.guard.wait(flusherDone) && closed {
+		return reason
 	}
-	// The producer was left behind and may still read the entries.
+	// The abandoned producer may still read the entries' buffers.
 	w.o.Logger.Warn("closing a producer timed out; abandoning it")
 	w.mu.Lock()
-	for _, b := range w.suffix {
+	for _, b := range w.unconfirmed {
 		b.shared = true
 	}
 	w.mu.Unlock()
-	return why
+	return reason
 }
 
-// send is the flusher of one session (delivery rule P2): it alone gives ids
-// and enqueues, so ids rise in the order of enqueueing. It ends with the
-// session, or when the producer refuses.
-func (w *Writer[T]) send(s *session, p Producer) {
+// send is the flusher of one connection (delivery rule P2). It alone assigns ids and sends entries,
+// so the ids reach the log in order. It returns when the connection ends or Send fails.
+func (w *Writer[T]) send(s *writerConn, p Producer) {
 	timer := w.o.Clock.NewTimer(w.o.Pace)
 	timer.Stop()
 	defer timer.Stop()
-	pace := pacer{most: w.o.Pace, busy: w.o.PaceEnvelopes}
+	pace := pacer{maxDelay: w.o.Pace, busy: w.o.PaceEnvelopes}
 	for {
 		id, data, due, idle := w.next(s, &pace)
 		switch {
 		case id != 0:
-			// No lock is held: Send may block until a confirm is taken.
+			// No lock is held, because Send may block until a confirm is handled.
 			if p.Send(id, data) != nil {
 				return
 			}
@@ -167,7 +165,7 @@ func (w *Writer[T]) send(s *session, p Producer) {
 			timer.ResetAt(due)
 			select {
 			case <-timer.C():
-			case <-s.wake: // the entry may be full, or the last one confirmed
+			case <-s.wake: // the entry is full, or the previous one is confirmed
 			case <-s.stop:
 				return
 			}
@@ -178,13 +176,13 @@ func (w *Writer[T]) send(s *session, p Producer) {
 				return
 			}
 			if idle && pace.paused(w.o.Clock.Now()) && w.lingers() {
-				nap(w.o.Linger)
+				shortSleep(w.o.Linger)
 			}
 		}
 	}
 }
 
-// lingers reports whether what has come after a pause is to wait for a moment.
+// lingers reports whether the pending items should wait for Linger after a pause.
 func (w *Writer[T]) lingers() bool {
 	if w.o.Linger <= 0 || w.o.Lingers == nil {
 		return w.o.Linger > 0
@@ -201,16 +199,16 @@ func (w *Writer[T]) lingers() bool {
 	return false
 }
 
-// next returns the entry to be sent now; or when the pace allows it; or
-// neither, when the sender has to sleep until it is woken; idle says that it
-// does so because there is nothing to send.
-func (w *Writer[T]) next(s *session, pace *pacer) (id uint64, data []byte, due time.Time, idle bool) {
+// next returns the flusher's next step. With an id, the flusher sends data now; resends come before
+// new entries. With a due time, it waits for the pace. Otherwise it sleeps until it is woken, and
+// idle reports that nothing is pending.
+func (w *Writer[T]) next(s *writerConn, pace *pacer) (id uint64, data []byte, due time.Time, idle bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.session != s {
-		return 0, nil, time.Time{}, false // over; stop is closed or about to be
+	if w.conn != s {
+		return 0, nil, time.Time{}, false // the connection has ended, and serve closes s.stop
 	}
-	for _, b := range w.suffix {
+	for _, b := range w.unconfirmed {
 		if b.id > s.sent {
 			w.void(b)
 			b.sentAt = w.o.Clock.Now()
@@ -222,15 +220,14 @@ func (w *Writer[T]) next(s *session, pace *pacer) (id uint64, data []byte, due t
 		w.wantItem = true
 		return 0, nil, time.Time{}, true
 	}
-	if len(w.suffix) >= w.o.MaxUnconfirmed {
+	if len(w.unconfirmed) >= w.o.MaxUnconfirmed {
 		w.wantRoom = true
 		return 0, nil, time.Time{}, false
 	}
 	now := w.o.Clock.Now()
-	// The pace makes entries fuller. One that has another behind it cannot
-	// become so: it does not wait.
-	if due := pace.due(len(w.suffix)); due.After(now) && len(w.pending) == 1 {
-		w.wantRoom = len(w.suffix) > 0
+	// Pacing makes entries fuller. An entry with a successor cannot grow, so it does not wait.
+	if due := pace.due(len(w.unconfirmed)); due.After(now) && len(w.pending) == 1 {
+		w.wantRoom = len(w.unconfirmed) > 0
 		return 0, nil, due, false
 	}
 	b := w.pending[0]
@@ -240,14 +237,14 @@ func (w *Writer[T]) next(s *session, pace *pacer) (id uint64, data []byte, due t
 	w.void(b)
 	w.lastID++
 	b.id, b.sentAt = w.lastID, now
-	w.suffix = append(w.suffix, b)
+	w.unconfirmed = append(w.unconfirmed, b)
 	s.sent = b.id
 	pace.sent(now, len(b.items))
 	return b.id, b.data, time.Time{}, false
 }
 
-// void empties the envelopes of a batch that is about to be sent and may not be
-// stored (delivery rule P5).
+// void empties the envelopes that must not be stored, just before a batch is sent (delivery rule
+// P5).
 func (w *Writer[T]) void(b *batch[T]) {
 	w.discardOversized(b)
 	if w.o.Voided != nil {

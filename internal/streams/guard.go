@@ -9,13 +9,12 @@ import (
 )
 
 const (
-	// openTimeout is how long opening a producer or consumer may take.
+	// openTimeout bounds the opening of a producer or consumer.
 	openTimeout = 5 * time.Second
-	// grace is how long a driver call may go on after its context has ended,
-	// and how long closing may take, before it is left behind.
-	grace = time.Second
-	// maxHung bounds the calls left behind: while so many hang no new
-	// connection is tried.
+	// gracePeriod is how long a guard waits for a cancelled call or for a Close, before it abandons
+	// the call.
+	gracePeriod = time.Second
+	// maxHung bounds the abandoned calls of open. At the bound, guardOpen fails at once.
 	maxHung = 4
 )
 
@@ -25,16 +24,16 @@ var (
 	errReset   = errors.New("streams: connection was reset")
 )
 
-// guard makes the calls into a driver. A driver promises to end its calls with
-// their context, but what is below it may block on a peer that is silent; the
-// guard then leaves the call behind in its goroutine and goes on.
+// guard protects a writer or tail from driver calls that hang. A driver must return when its
+// context ends, but its client library may block on a silent peer. The guard runs each call in a
+// goroutine, which it can abandon.
 type guard struct {
 	clock Clock
 	hung  atomic.Int32
 }
 
-// guardOpen calls open and waits for it until openTimeout or stop, and grace
-// after that. A result that comes later is closed.
+// guardOpen calls open, and cancels it after openTimeout or when stop is closed. It then waits for
+// up to gracePeriod. It closes a result that arrives after the cancellation.
 func guardOpen[R io.Closer](g *guard, stop <-chan struct{}, open func(context.Context) (R, error)) (R, error) {
 	type result struct {
 		r   R
@@ -47,7 +46,7 @@ func guardOpen[R io.Closer](g *guard, stop <-chan struct{}, open func(context.Co
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 
-	var decided atomic.Bool // by whoever is first: the result or the waiter's patience
+	var decided atomic.Bool // set by the first to finish: the call, or the wait for it
 	done := make(chan result, 1)
 	go func() {
 		r, err := open(ctx)
@@ -72,7 +71,7 @@ func guardOpen[R io.Closer](g *guard, stop <-chan struct{}, open func(context.Co
 		end = errStopped
 	}
 	cancel()
-	timer.Reset(grace)
+	timer.Reset(gracePeriod)
 	select {
 	case res := <-done:
 		if res.err == nil {
@@ -92,7 +91,7 @@ func guardOpen[R io.Closer](g *guard, stop <-chan struct{}, open func(context.Co
 	return none, end
 }
 
-// close closes c and reports whether that ended in time.
+// close closes c, and reports whether Close returned within gracePeriod.
 func (g *guard) close(c io.Closer) bool {
 	done := make(chan struct{})
 	go func() {
@@ -102,14 +101,14 @@ func (g *guard) close(c io.Closer) bool {
 	return g.wait(done)
 }
 
-// wait waits for done, but not longer than grace.
+// wait reports whether done is closed within gracePeriod.
 func (g *guard) wait(done <-chan struct{}) bool {
 	select {
 	case <-done:
 		return true
 	default:
 	}
-	timer := g.clock.NewTimer(grace)
+	timer := g.clock.NewTimer(gracePeriod)
 	defer timer.Stop()
 	select {
 	case <-done:

@@ -8,7 +8,7 @@ type Limited interface {
 	EntryLimit() int
 }
 
-// entryHead is what an entry adds to its only envelope, at most.
+// entryHead is the most bytes that an entry adds to a single envelope.
 const entryHead = 16
 
 func entryLimit(d Driver) int {
@@ -36,9 +36,9 @@ func (w *Writer[T]) discardOversized(b *batch[T]) {
 	if !b.timedOut || len(b.data) <= entryLimit(w.o.Driver) {
 		return
 	}
-	for _, later := range w.suffix {
+	for _, later := range w.unconfirmed {
 		for i := range later.items {
-			if later.id >= b.id && later.is(i, told) {
+			if later.id >= b.id && later.is(i, reported) {
 				later.set(i, removed)
 			}
 		}

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Only an entry with an item for which that is worth while waits after a pause.
+// Only an entry with an item that Lingers selects waits after a pause.
 func TestLingers(t *testing.T) {
 	t.Parallel()
 	odd := func(i *int) bool { return *i%2 == 1 }
@@ -17,11 +17,11 @@ func TestLingers(t *testing.T) {
 		want    bool
 	}{
 		{"none", 0, nil, [][]int{{1}}, false},
-		{"none, although some would", 0, odd, [][]int{{1}}, false},
+		{"selected items without Linger", 0, odd, [][]int{{1}}, false},
 		{"all", time.Microsecond, nil, [][]int{{2}}, true},
-		{"nothing waits", time.Microsecond, odd, nil, false},
-		{"not worth while", time.Microsecond, odd, [][]int{{2, 4}, {6}}, false},
-		{"one of them", time.Microsecond, odd, [][]int{{2, 4}, {6, 7}}, true},
+		{"nothing pending", time.Microsecond, odd, nil, false},
+		{"no selected item", time.Microsecond, odd, [][]int{{2, 4}, {6}}, false},
+		{"one selected item", time.Microsecond, odd, [][]int{{2, 4}, {6, 7}}, true},
 	} {
 		w := &Writer[int]{o: WriterOptions[int]{Linger: c.linger, Lingers: c.lingers}}
 		for _, items := range c.items {
@@ -35,7 +35,7 @@ func TestLingers(t *testing.T) {
 
 func TestOnlyAnEntryAfterAPauseLingers(t *testing.T) {
 	t.Parallel()
-	pace, began := pacer{most: 2 * time.Millisecond}, time.Now()
+	pace, began := pacer{maxDelay: 2 * time.Millisecond}, time.Now()
 	if !pace.paused(began) {
 		t.Error("the first entry does not follow a pause")
 	}

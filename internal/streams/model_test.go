@@ -14,16 +14,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
-// TestWriterKeepsItsPromises lets everything happen in any order and checks
-// what holds all the same: what is told Stored is stored once, what is told
-// NotStored or removed while pending is not, nothing is stored twice, and each
-// sender's envelopes are stored in their order.
+// For any order of appends and faults: a Stored envelope is stored once, one that is NotStored or
+// was removed while pending is not stored, none is stored twice, and each sender's envelopes are in
+// order.
 func TestWriterKeepsItsPromises(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(rt *rapid.T) {
 		m, clock := streamstest.NewMemory(1), streamstest.NewClock()
 		var mu sync.Mutex
-		told := map[send]streams.Outcome{}
+		reported := map[send]streams.Outcome{}
 		w := streams.NewWriter(streams.WriterOptions[send]{
 			Driver: m.Driver(), Name: "model", Clock: clock, Timeout: 5 * time.Second,
 			MaxUnconfirmed: rapid.IntRange(1, 4).Draw(rt, "unconfirmed"),
@@ -32,10 +31,10 @@ func TestWriterKeepsItsPromises(t *testing.T) {
 				mu.Lock()
 				defer mu.Unlock()
 				for _, s := range items {
-					if before := told[s]; before != 0 && !(before == streams.Unknown && outcome == streams.Stored) {
-						t.Errorf("%s was told %v, then %v", s, before, outcome)
+					if before := reported[s]; before != 0 && !(before == streams.Unknown && outcome == streams.Stored) {
+						t.Errorf("%s was reported as %v, then as %v", s, before, outcome)
 					}
-					told[s] = outcome
+					reported[s] = outcome
 				}
 			},
 		})
@@ -63,7 +62,7 @@ func TestWriterKeepsItsPromises(t *testing.T) {
 			"connect": func(rt *rapid.T) {
 				m.Refuse(false)
 				m.Stall(false)
-				clock.AdvanceUntil(t, longestPause, "the connection", w.Connected)
+				clock.AdvanceUntil(t, maxBackoff, "the connection", w.Connected)
 			},
 			"drop":   func(*rapid.T) { m.Drop() },
 			"refuse": func(rt *rapid.T) { m.Refuse(on.Draw(rt, "refuse")) },
@@ -107,16 +106,16 @@ func TestWriterKeepsItsPromises(t *testing.T) {
 		}
 		silent := 0
 		for s := range accepted {
-			switch outcome := told[s]; {
+			switch outcome := reported[s]; {
 			case outcome == 0:
 				silent++
 				fallthrough
 			case outcome == streams.NotStored:
 				if stored[s] != 0 {
-					rt.Errorf("%s was told %v and is stored", s, outcome)
+					rt.Errorf("%s was reported as %v, but is stored", s, outcome)
 				}
 			case outcome == streams.Stored && stored[s] != 1, stored[s] > 1:
-				rt.Errorf("%s was told %v and is stored %d times", s, outcome, stored[s])
+				rt.Errorf("%s was reported as %v, and is stored %d times", s, outcome, stored[s])
 			}
 		}
 		if silent != removed {
@@ -124,7 +123,7 @@ func TestWriterKeepsItsPromises(t *testing.T) {
 		}
 		for s := range stored {
 			if !accepted[s] {
-				rt.Errorf("%s is stored and was refused", s)
+				rt.Errorf("%s was rejected, but is stored", s)
 			}
 		}
 	})

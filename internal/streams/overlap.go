@@ -20,8 +20,8 @@ type handled struct {
 	checksum int64
 }
 
-// remember records the entry that is handled next. The lock of the callbacks is held throughout
-// this file.
+// remember records an entry that is about to be handled. The caller holds t.handling, as for all
+// unexported methods in this file.
 func (t *Tail) remember(e Entry) {
 	if len(t.recent) == overlap {
 		t.recent = slices.Delete(t.recent, 0, 1)
@@ -30,7 +30,13 @@ func (t *Tail) remember(e Entry) {
 }
 
 // continues reports whether an entry is the successor of the last handled one (delivery rule C2).
-func (t *Tail) continues(o *opening, e Entry) bool {
+//
+// It first checks the connection: it drops a repeated offset, and reconnects after a jump that the
+// driver does not explain. A new connection then rereads the entries in t.recent, and joins when it
+// reaches the last one unchanged. An entry that differs means that the log was rewritten. If the
+// connection passes the last entry without seeing it, the cause is Restart, retention or a
+// rewritten log.
+func (t *Tail) continues(o *tailConn, e Entry) bool {
 	switch {
 	case o.ended || o.began && e.Offset < o.next:
 		return false
@@ -69,7 +75,7 @@ func (t *Tail) continues(o *opening, e Entry) bool {
 // continues the entries that it has handled. Until then, an offset may name another entry.
 func (t *Tail) Joined() <-chan struct{} { return *t.joined.Load() }
 
-func (t *Tail) join(o *opening) {
+func (t *Tail) join(o *tailConn) {
 	if !o.joined {
 		o.joined = true
 		close(*t.joined.Load())
@@ -77,8 +83,8 @@ func (t *Tail) join(o *opening) {
 }
 
 // overtaken reports whether retention has removed the last handled entry, which the log lacks. If
-// not, it ends the opening. It releases the lock while it asks the driver.
-func (t *Tail) overtaken(o *opening, last uint64) bool {
+// not, it ends the connection. It releases the lock while it asks the driver.
+func (t *Tail) overtaken(o *tailConn, last uint64) bool {
 	ctx, cancel := context.WithTimeout(context.Background(), firstTimeout)
 	defer cancel()
 	t.handling.Unlock()

@@ -5,8 +5,8 @@ import "time"
 // pacer spaces a writer's entries so that they grow with the load. A broker's cost is
 // per entry, but a sender that awaits each receipt gains nothing from a delay.
 type pacer struct {
-	most      time.Duration
-	busy      int       // the size of an entry, in envelopes, that earns the longest wait
+	maxDelay  time.Duration
+	busy      int       // the number of envelopes in an entry that causes maxDelay
 	last      time.Time // when the last new entry was sent
 	envelopes int       // in that entry
 }
@@ -17,13 +17,13 @@ type pacer struct {
 // the delay is proportional to the size of the last entry, and zero after a single envelope.
 func (p *pacer) due(unconfirmed int) time.Time {
 	if unconfirmed*p.envelopes > 1 || p.envelopes >= p.busy {
-		return p.last.Add(p.most)
+		return p.last.Add(p.maxDelay)
 	}
-	return p.last.Add(p.most * time.Duration(max(p.envelopes-1, 0)) / time.Duration(p.busy))
+	return p.last.Add(p.maxDelay * time.Duration(max(p.envelopes-1, 0)) / time.Duration(p.busy))
 }
 
 // paused reports whether the last entry is two paces old. Senders that take turns faster are
 // waiting for their receipts.
-func (p *pacer) paused(now time.Time) bool { return now.Sub(p.last) >= 2*p.most }
+func (p *pacer) paused(now time.Time) bool { return now.Sub(p.last) >= 2*p.maxDelay }
 
 func (p *pacer) sent(at time.Time, envelopes int) { p.last, p.envelopes = at, envelopes }

@@ -31,7 +31,7 @@ func TestSenderThatAwaitsEachReceiptIsNotPaced(t *testing.T) {
 		for i := range 5 {
 			f.append("a")
 			f.wantSends(i + 1)
-			f.checkTold("a stored")
+			f.checkOutcomes("a stored")
 		}
 	})
 }

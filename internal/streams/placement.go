@@ -14,8 +14,8 @@ const (
 	maxRuleText = 1024
 )
 
-// Rule gives the addresses that it matches a stream of their own. Exactly one
-// field is set. Both compare the address as text, byte by byte.
+// Rule gives the matching addresses their own partition. Exactly one field is set. Both compare the
+// address byte by byte.
 type Rule struct {
 	// Equals matches one whole address.
 	Equals string
@@ -30,16 +30,15 @@ func (r Rule) matches(address string) bool {
 	return r.HasPrefix != "" && strings.HasPrefix(address, r.HasPrefix)
 }
 
-// Placement maps addresses to partitions. It is fixed when a deployment is
-// born (delivery rule C9): another one would look for mail in the wrong
-// streams. The zero value is one partition for everything.
+// Placement maps addresses to partitions. It is fixed when a deployment is created (delivery rule
+// C9), because another placement would look for backlogs in the wrong partitions. The zero value
+// has one partition.
 //
-// Partitions 0 to Partitions-1 share the addresses by hash; behind them comes
-// one partition for each rule. Methods may be called concurrently as long as
-// nobody changes the fields.
+// Partitions 0 to Partitions-1 share the addresses by hash. One partition for each rule follows
+// them. The methods are safe for concurrent use while the fields do not change.
 type Placement struct {
-	// Partitions is over how many streams the addresses spread that no rule
-	// matches; below 1 counts as 1.
+	// Partitions is the number of partitions for addresses that match no rule. A value below 1
+	// counts as 1.
 	Partitions int
 	// Rules are tried in order; the first match wins.
 	Rules []Rule
@@ -57,7 +56,7 @@ func (p Placement) Of(address string) int {
 	return int(fnv1a(address) % uint64(p.hashed()))
 }
 
-// fnv1a is FNV-1a with 64 bits, here because hash/fnv allocates.
+// fnv1a is the 64-bit FNV-1a hash. Package hash/fnv would allocate.
 func fnv1a(s string) uint64 {
 	h := uint64(14695981039346656037)
 	for i := range len(s) {
@@ -66,11 +65,11 @@ func fnv1a(s string) uint64 {
 	return h
 }
 
-// Count returns how many partitions there are in all.
+// Count returns the total number of partitions.
 func (p Placement) Count() int { return p.hashed() + len(p.Rules) }
 
-// StreamName returns the name of a partition's stream: short, and the same
-// whatever the addresses in it are.
+// StreamName returns the name of a partition's stream. It is short, and does not depend on the
+// addresses.
 func (p Placement) StreamName(i int) string {
 	if n := p.hashed(); i >= n {
 		return fmt.Sprintf("aether.r%04d", i-n)
@@ -78,13 +77,12 @@ func (p Placement) StreamName(i int) string {
 	return fmt.Sprintf("aether.p%04d", i)
 }
 
-// DeadLetterStream is the name of the stream for messages that were given up
-// (delivery rule S8). A driver has it behind the placement's partitions, as
-// partition [Placement.Count].
+// DeadLetterStream is the name of the stream for dead letters (delivery rule S8). In a driver it
+// follows the placement's partitions, as partition [Placement.Count].
 const DeadLetterStream = "aether.dead"
 
-// Fingerprint identifies the placement: two that place any address
-// differently have different ones.
+// Fingerprint identifies the placement. Placements that map any address differently have different
+// fingerprints.
 func (p Placement) Fingerprint() string {
 	h := sha256.New()
 	fmt.Fprintf(h, "fnv1a64\n%d\n", p.hashed())
@@ -95,7 +93,7 @@ func (p Placement) Fingerprint() string {
 	return "p" + strconv.Itoa(p.hashed()) + "-r" + strconv.Itoa(len(p.Rules)) + "-" + sum
 }
 
-// Validate reports everything that is wrong with the placement.
+// Validate returns all problems of the placement.
 func (p Placement) Validate() error {
 	var problems []error
 	if p.Partitions < 1 {

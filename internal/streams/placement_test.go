@@ -59,7 +59,7 @@ func TestPlacementByRule(t *testing.T) {
 	}
 	for _, address := range []string{"ag::busy", "ev:", "", "ag::other::one"} {
 		if n := p.Of(address); n > 1 {
-			t.Errorf("%q is in %d, of a rule", address, n)
+			t.Errorf("%q is in %d, which belongs to a rule", address, n)
 		}
 	}
 }
@@ -98,7 +98,7 @@ func TestPlacementFingerprint(t *testing.T) {
 		}
 		seen[p.Fingerprint()] = i
 	}
-	// A deployment keeps it for life: it must not change with the code.
+	// Deployments store the fingerprint, so it must never change.
 	if got, want := (streams.Placement{Partitions: 4}).Fingerprint(), "p4-r0-20811cbce54999e0"; got != want {
 		t.Errorf("the fingerprint is %s, want %s", got, want)
 	}

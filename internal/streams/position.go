@@ -2,35 +2,33 @@ package streams
 
 import "strconv"
 
-// Limits of what a [Writer] puts into one entry. A reader accepts a little
-// more: as many envelopes as a [Position] can tell apart.
+// The limits of an entry that a [Writer] builds. A reader accepts up to 1024 envelopes, the most
+// that a [Position] can address.
 const (
-	// MaxEnvelopes is how many envelopes an entry holds at most.
+	// MaxEnvelopes is the maximum number of envelopes in an entry.
 	MaxEnvelopes = 1000
-	// MaxEntryBytes is the size of an encoded entry at most, unless it holds
-	// a single envelope.
+	// MaxEntryBytes is the maximum size of an encoded entry with more than one envelope.
 	MaxEntryBytes = 256 << 10
 )
 
-// indexes is how many envelopes of one entry a position tells apart.
-const indexes = 1024
+// positionsPerEntry is the number of positions that each offset spans.
+const positionsPerEntry = 1024
 
-// Position names one envelope of a partition: the offset of its entry × 1024
-// plus its index in that entry. Positions of one partition rise in the order
-// of storing but are not dense: compare them, never subtract them.
+// Position identifies one envelope in a partition: its entry's offset × 1024, plus its index in the
+// entry. Positions rise in storage order but have gaps, so compare them and never subtract them.
 type Position uint64
 
 // At returns the position of the envelope with this index in the entry at
 // this offset. An index outside 0..1023 is clamped.
 func At(offset uint64, index int) Position {
-	return Position(offset*indexes + uint64(min(max(index, 0), indexes-1)))
+	return Position(offset*positionsPerEntry + uint64(min(max(index, 0), positionsPerEntry-1)))
 }
 
 // Offset returns the offset of the envelope's entry.
-func (p Position) Offset() uint64 { return uint64(p) / indexes }
+func (p Position) Offset() uint64 { return uint64(p) / positionsPerEntry }
 
-// Index returns the envelope's place in its entry, from 0.
-func (p Position) Index() int { return int(p % indexes) }
+// Index returns the envelope's index in its entry, from 0.
+func (p Position) Index() int { return int(p % positionsPerEntry) }
 
 // String returns "offset+index", for logs.
 func (p Position) String() string {

@@ -27,10 +27,10 @@ func TestPositionIsOneNumber(t *testing.T) {
 		}
 	}
 	if p := streams.At(1, 5000); p.Offset() != 1 || p.Index() != 1023 {
-		t.Errorf("an index too large leads to %v", p)
+		t.Errorf("an index that is too large gives %v", p)
 	}
 	if p := streams.At(1, -1); p != streams.At(1, 0) {
-		t.Errorf("an index below 0 leads to %v", p)
+		t.Errorf("a negative index gives %v", p)
 	}
 }
 
@@ -45,7 +45,7 @@ func TestPositionsRise(t *testing.T) {
 			t.Fatalf("(%d, %d) before (%d, %d): %v", o1, i1, o2, i2, got)
 		}
 		if p := streams.At(o1, i1); p.Offset() != o1 || p.Index() != i1 {
-			t.Fatalf("(%d, %d) comes back as (%d, %d)", o1, i1, p.Offset(), p.Index())
+			t.Fatalf("(%d, %d) was decoded as (%d, %d)", o1, i1, p.Offset(), p.Index())
 		}
 	})
 }

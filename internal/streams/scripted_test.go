@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// scripted is a driver whose producers do what a test says.
+// scripted is a driver whose confirms the test sends.
 type scripted struct {
 	nullDriver
 	mu   sync.Mutex
@@ -50,7 +50,7 @@ func (p *scriptedProducer) Close() error {
 	return nil
 }
 
-// producer waits until the n-th producer has sent so many entries.
+// producer waits until the n-th producer has sent the given number of entries.
 func (d *scripted) producer(t *testing.T, n, sends int) *scriptedProducer {
 	t.Helper()
 	var p *scriptedProducer
@@ -75,8 +75,7 @@ func setupScripted(t *testing.T) (*fixture, *scripted) {
 	return f.connected(), d
 }
 
-// TestWriterTakesConfirmsOneByOne: a confirm speaks for its own entry only,
-// and outcomes keep the order of the entries.
+// A confirm applies only to its own entry, and outcomes keep the order of the entries.
 func TestWriterTakesConfirmsOneByOne(t *testing.T) {
 	t.Parallel()
 	f, d := setupScripted(t)
@@ -88,57 +87,55 @@ func TestWriterTakesConfirmsOneByOne(t *testing.T) {
 	p.confirmed(7)
 	p.confirmed(2)
 	p.confirmed(2)
-	if got := f.tellings(); len(got) > 0 {
-		t.Errorf("told %q by the confirm of another entry", got)
+	if got := f.outcomes(); len(got) > 0 {
+		t.Errorf("the confirm of another entry reported %q", got)
 	}
 	p.confirmed(1)
-	f.checkTold("a1 a2 stored")
+	f.checkOutcomes("a1 a2 stored")
 }
 
-// TestWriterIgnoresConfirmsOfOldProducers: their entries are being sent again,
-// and the bytes must stay until that is confirmed.
+// The writer is resending the entry, and must keep its bytes until the new producer confirms it.
 func TestWriterIgnoresConfirmsOfOldProducers(t *testing.T) {
 	t.Parallel()
 	f, d := setupScripted(t)
 	f.append("a1")
 	first := d.producer(t, 1, 1)
 	f.Reset()
-	f.comeBack()
+	f.awaitReconnect()
 	second := d.producer(t, 2, 1)
 	first.confirmed(1)
-	if got := f.tellings(); len(got) > 0 {
-		t.Errorf("told %q by an old producer", got)
+	if got := f.outcomes(); len(got) > 0 {
+		t.Errorf("an old producer's confirm reported %q", got)
 	}
 	second.confirmed(1)
-	f.checkTold("a1 stored")
+	f.checkOutcomes("a1 stored")
 }
 
-// TestWriterFlushWaitsForTelling: not only for the confirm.
-func TestWriterFlushWaitsForTelling(t *testing.T) {
+func TestFlushWaitsForSettledToReturn(t *testing.T) {
 	t.Parallel()
-	telling, release := make(chan struct{}), make(chan struct{})
+	reporting, release := make(chan struct{}), make(chan struct{})
 	d := new(scripted)
 	f := setup(t, func(o *streams.WriterOptions[send]) {
 		o.Driver = d
 		o.Settled = func([]send, streams.Outcome) {
-			close(telling)
+			close(reporting)
 			<-release
 		}
 	}).connected()
 	f.append("a1")
 	p := d.producer(t, 1, 1)
 	go p.confirmed(1)
-	<-telling
+	<-reporting
 	over, cancel := context.WithCancel(context.Background())
 	cancel()
 	if err := f.Flush(over); !errors.Is(err, context.Canceled) {
-		t.Errorf("a flush while the outcome is being told: %v", err)
+		t.Errorf("a flush while Settled runs: %v", err)
 	}
 	close(release)
 	f.flush()
 }
 
-// TestWriterSendsFullEntriesAtOnce: they have nothing to gain from the pace.
+// A full entry gains nothing from the pace.
 func TestWriterSendsFullEntriesAtOnce(t *testing.T) {
 	t.Parallel()
 	f := setup(t, nil).connected()
@@ -149,16 +146,16 @@ func TestWriterSendsFullEntriesAtOnce(t *testing.T) {
 	f.clock.Advance(2 * time.Millisecond)
 	sends := f.awaitSends(4)
 	if took := sends[3].at.Sub(sends[0].at); took > 2*time.Millisecond {
-		t.Errorf("three full entries went within %v", took)
+		t.Errorf("three full entries took %v", took)
 	}
 	f.flush()
 }
 
-// TestWriterReportsALogThatForgets: confirmed entries are gone, or the
-// producer's name is. It goes on, and says so.
-func TestWriterReportsALogThatForgets(t *testing.T) {
+// The log has lost confirmed entries or the producer's name. The writer logs an error and
+// continues.
+func TestWriterLogsLostEntries(t *testing.T) {
 	t.Parallel()
-	d := new(scripted) // whose last id is always 0
+	d := new(scripted) // its last id is always 0
 	var mu sync.Mutex
 	var logged strings.Builder
 	f := setup(t, func(o *streams.WriterOptions[send]) {
@@ -171,12 +168,12 @@ func TestWriterReportsALogThatForgets(t *testing.T) {
 	}).connected()
 	f.append("a1")
 	d.producer(t, 1, 1).confirmed(1)
-	f.checkTold("a1 stored")
+	f.checkOutcomes("a1 stored")
 	f.Reset()
-	f.comeBack()
+	f.awaitReconnect()
 	f.append("a2")
 	d.producer(t, 2, 1).confirmed(2)
-	f.checkTold("a2 stored")
+	f.checkOutcomes("a2 stored")
 	mu.Lock()
 	defer mu.Unlock()
 	if got := logged.String(); strings.Count(got, "lost confirmed entries") != 1 || !strings.Contains(got, "confirmed=1") {

@@ -2,40 +2,40 @@ package streams
 
 import "time"
 
-// confirmed is called by the driver for each entry that is safely stored.
+// confirmed handles the driver's confirm of an entry. It settles the confirmed prefix of the
+// unconfirmed entries, so that outcomes keep their order.
 //
-// It tells the items in the driver's goroutine: handing them to another one
-// would cost a wake-up for each entry.
-func (w *Writer[T]) confirmed(s *session, id uint64) {
+// It calls Settled on the driver's goroutine, because a hand-off would cost a wake-up per entry.
+func (w *Writer[T]) confirmed(s *writerConn, id uint64) {
 	w.settling.Lock()
 	defer w.settling.Unlock()
 
 	w.mu.Lock()
-	if w.session != s || id > s.sent {
-		// Of a connection that is given up. Its entries are being sent again,
-		// so their bytes must stay; they will be confirmed once more.
+	if w.conn != s || id > s.sent {
+		// The confirm is from an old connection. The new one resends the entry and still needs its
+		// bytes, and will get its own confirm.
 		w.mu.Unlock()
 		return
 	}
-	for _, b := range w.suffix {
+	for _, b := range w.unconfirmed {
 		if b.id == id {
 			b.confirmed = true
 		}
 	}
 	n := 0
-	for n < len(w.suffix) && w.suffix[n].confirmed {
+	for n < len(w.unconfirmed) && w.unconfirmed[n].confirmed {
 		n++
 	}
 	if n == 0 {
 		w.mu.Unlock()
 		return
 	}
-	w.storedID = w.suffix[n-1].id
-	w.settled = append(w.settled[:0], w.suffix[:n]...)
-	rest := copy(w.suffix, w.suffix[n:])
-	clear(w.suffix[rest:])
-	w.suffix = w.suffix[:rest]
-	w.telling = true
+	w.storedID = w.unconfirmed[n-1].id
+	w.settled = append(w.settled[:0], w.unconfirmed[:n]...)
+	rest := copy(w.unconfirmed, w.unconfirmed[n:])
+	clear(w.unconfirmed[rest:])
+	w.unconfirmed = w.unconfirmed[:rest]
+	w.reporting = true
 	wake := w.wantRoom
 	w.wantRoom = false
 	w.mu.Unlock()
@@ -44,23 +44,23 @@ func (w *Writer[T]) confirmed(s *session, id uint64) {
 	}
 
 	for _, b := range w.settled {
-		w.tellStored(b)
+		w.reportStored(b)
 	}
 
 	w.mu.Lock()
 	for _, b := range w.settled {
 		w.recycle(b)
 	}
-	w.telling = false
+	w.reporting = false
 	w.release()
 	w.mu.Unlock()
 	clear(w.settled)
 }
 
-// tellStored tells the items of a confirmed entry. Those whose envelopes were
-// emptied for a resend are Unknown: nobody can say which copy was stored.
-func (w *Writer[T]) tellStored(b *batch[T]) {
-	if b.marks == nil {
+// reportStored reports the items of a confirmed entry. An item whose envelope was emptied is
+// Unknown, because the log may hold either copy of the entry.
+func (w *Writer[T]) reportStored(b *batch[T]) {
+	if b.flags == nil {
 		w.o.Settled(b.items, Stored)
 		return
 	}
@@ -69,22 +69,22 @@ func (w *Writer[T]) tellStored(b *batch[T]) {
 		switch {
 		case !b.is(i, emptied):
 			stored = append(stored, b.items[i])
-		case !b.is(i, told):
+		case !b.is(i, reported):
 			unknown = append(unknown, b.items[i])
 		}
 	}
-	w.tell(unknown, Unknown)
-	w.tell(stored, Stored)
+	w.report(unknown, Unknown)
+	w.report(stored, Stored)
 }
 
-func (w *Writer[T]) tell(items []T, outcome Outcome) {
+func (w *Writer[T]) report(items []T, outcome Outcome) {
 	if len(items) > 0 {
 		w.o.Settled(items, outcome)
 	}
 }
 
-// sweepOnTime runs the janitor: one timer for all that can time out.
-func (w *Writer[T]) sweepOnTime() {
+// runJanitor calls sweep whenever the timer fires. One timer serves all timeouts.
+func (w *Writer[T]) runJanitor() {
 	defer w.janitor.Stop()
 	for {
 		select {
@@ -96,10 +96,9 @@ func (w *Writer[T]) sweepOnTime() {
 	}
 }
 
-// sweep answers what has waited too long (delivery rule P4). Items in an entry
-// are told Unknown, all of it at once, and the entry stays in the suffix to be
-// resent; pending ones are told NotStored and dropped. Items that follow a
-// failed one fail with it; all others are left alone.
+// sweep fails the items that have timed out (delivery rule P4). All items of an unconfirmed entry
+// become Unknown, and the entry stays to be resent. Pending items become NotStored and are dropped.
+// Later items fail too if they follow a failed one.
 func (w *Writer[T]) sweep() {
 	w.settling.Lock()
 	defer w.settling.Unlock()
@@ -111,10 +110,9 @@ func (w *Writer[T]) sweep() {
 	all := func(*T) bool { return true }
 
 	var unknown, notStored []T
-	for _, b := range w.suffix {
-		if s := w.session; s != nil && b.id <= s.sent && overdue(b.sentAt) {
-			// The peer took an entry and is silent since: stopped, or cut off
-			// without a word.
+	for _, b := range w.unconfirmed {
+		if s := w.conn; s != nil && b.id <= s.sent && overdue(b.sentAt) {
+			// The broker has not confirmed the entry: it hangs, or the link is dead.
 			s.drop()
 		}
 		choose := failed.followed
@@ -123,7 +121,7 @@ func (w *Writer[T]) sweep() {
 			choose = all
 			failed.add(b.items)
 		}
-		unknown = b.tell(unknown, choose)
+		unknown = b.takeUnreported(unknown, choose)
 	}
 	for len(w.pending) > 0 && overdue(w.pending[0].since) {
 		b := w.pending[0]
@@ -142,22 +140,22 @@ func (w *Writer[T]) sweep() {
 		})
 	}
 	w.arm(now)
-	w.telling = true
+	w.reporting = true
 	w.mu.Unlock()
 
-	w.tell(unknown, Unknown)
-	w.tell(notStored, NotStored)
+	w.report(unknown, Unknown)
+	w.report(notStored, NotStored)
 
 	w.mu.Lock()
-	w.telling = false
+	w.reporting = false
 	w.release()
 	w.mu.Unlock()
 }
 
-// arm sets the janitor's timer to the next time at which something can be
-// overdue, but at most a tick away; without anything to watch it stays off.
+// arm sets the janitor's timer to the next timeout, at most one tick away. An idle writer leaves
+// the timer off and releases spare batches. The caller holds w.mu.
 func (w *Writer[T]) arm(now time.Time) {
-	w.armed = len(w.pending)+len(w.suffix) > 0
+	w.armed = len(w.pending)+len(w.unconfirmed) > 0
 	if !w.armed {
 		if len(w.free) > idleFree {
 			clear(w.free[idleFree:])
@@ -167,15 +165,15 @@ func (w *Writer[T]) arm(now time.Time) {
 	}
 	next := w.tick
 	soon := func(t time.Time) { next = min(next, t.Add(w.o.Timeout).Sub(now)) }
-	for _, b := range w.suffix {
+	for _, b := range w.unconfirmed {
 		if !b.timedOut {
 			soon(b.since)
 		}
 	}
 	if len(w.pending) > 0 {
 		soon(w.pending[0].since)
-		// All items of a batch time out together. So that the last ones are
-		// not answered much too early, a batch stops growing after a tick.
+		// All items of a batch time out together. A batch stops growing after one tick, so that its
+		// last items do not time out much too early.
 		if b := w.pending[len(w.pending)-1]; now.Sub(b.since) >= w.tick {
 			b.sealed = true
 		}
@@ -183,7 +181,7 @@ func (w *Writer[T]) arm(now time.Time) {
 	w.janitor.ResetAt(now.Add(max(next, time.Millisecond)))
 }
 
-// fail ends the writer for good: nothing can be stored under its name.
+// fail ends the writer permanently.
 func (w *Writer[T]) fail(err error) {
 	w.mu.Lock()
 	w.fatal = err

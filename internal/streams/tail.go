@@ -12,17 +12,14 @@ import (
 type TailOptions struct {
 	Driver    Driver
 	Partition int
-	// Start is where the first opening begins, and every one until an entry
-	// was handled. Usually [Next].
+	// Start is where the tail opens until it has handled an entry; usually [Next].
 	Start Start
-	// Handle gets the entries, with rising offsets, each once, also over
-	// reconnects, from one goroutine at a time. While it runs the tail reads
-	// no further.
+	// Handle receives each entry once, in offset order, also across reconnects. It is called from
+	// one goroutine at a time, and the tail reads nothing while it runs.
 	Handle func(Entry)
-	// Up is called when the log was opened or reopened, before the first
-	// Handle of that opening.
+	// Up is called for each new connection, before its first Handle.
 	Up func()
-	// Down is called when an opening has ended, after the last Handle of it.
+	// Down is called when a connection has ended, after its last Handle.
 	Down func(error)
 	// Rewritten is called when the log differs from the handled entries, at offset or before it: the
 	// log has lost its end, or was recreated. The tail handles nothing more until [Tail.Rewind].
@@ -31,61 +28,58 @@ type TailOptions struct {
 	// Overtaken is called before the next Handle if retention has removed the last handled entry
 	// while the tail was down.
 	Overtaken func()
-	// Logger gets lost and regained connections. Default: none.
+	// Logger logs connection changes. The default discards them.
 	Logger *slog.Logger
 	// Clock defaults to [RealClock].
 	Clock Clock
 }
 
-// Tail reads on at the end of a partition, whatever happens to its
-// connection: it reopens at the last entries that it has handled, checks that they
-// are unchanged, and continues after them. It also reopens after a jump of offsets that the driver
-// does not explain.
+// Tail follows the end of a partition across reconnects. It reopens at the last entries that it has
+// handled, checks that they are unchanged, and continues after them. It also reopens after a jump
+// of offsets that the driver does not explain.
 //
-// A peer that is silent and one that has nothing to say look alike. Who knows
-// that something should have come calls [Tail.Reset].
+// A tail cannot distinguish a dead connection from an idle log. A caller that expects an entry and
+// does not get it calls [Tail.Reset].
 //
-// Methods are safe for concurrent use; Close must not be called from a
-// callback. A Tail must be closed.
+// The methods are safe for concurrent use. A Tail must be closed, but not from a callback.
 type Tail struct {
 	o     TailOptions
 	guard guard
 
-	// handling is held while a callback runs; it guards what follows.
+	// handling is held while a callback runs. It guards the next four fields.
 	handling sync.Mutex
-	recent   []handled // the last entries, oldest first; at most overlap
-	start    Start     // where to begin while there is none
-	rewound  bool      // Rewind was called: nothing is handled before the next opening
-	skip     *Start    // where the next opening begins; nil: at the recent entries
+	recent   []handled // the last handled entries, oldest first; at most overlap
+	start    Start     // where to open while recent is empty
+	rewound  bool      // Rewind was called: handle nothing until the next connection
+	skip     *Start    // set by Restart: where the next connection starts
 
-	anchored atomic.Bool // Restart has no effect
+	anchored atomic.Bool // set by Anchor: Restart has no effect
 
-	trouble atomic.Pointer[error] // why there is no connection; nil: there is one
+	downReason atomic.Pointer[error] // nil while connected
 
 	joined atomic.Pointer[chan struct{}] // see Joined; replaced and closed under handling
 
-	reset    chan struct{} // buffered
+	reset    chan struct{} // capacity 1: asks serve to drop the connection
 	stop     chan struct{}
 	stopOnce sync.Once
 	stopped  chan struct{}
 }
 
-// opening is one consumer of a tail.
-type opening struct {
-	up chan struct{} // closed when Up was called: entries may pass
-	// over is closed when the consumer is given up: entries that still come
-	// are dropped.
+// tailConn is the state of one consumer of a tail.
+type tailConn struct {
+	up chan struct{} // closed after Up; entries wait for it
+	// over is closed when the tail drops the consumer. Later entries are discarded.
 	over    chan struct{}
-	skipped bool // it began where Restart said
+	skipped bool // it started at the place that Restart gave
 
-	// The lock of the callbacks guards the rest.
-	began  bool   // an entry has come
+	// Tail.handling guards the remaining fields.
+	began  bool   // an entry has arrived
 	next   uint64 // the offset after that entry
 	joined bool   // it has passed the entries that were handled before
 	ended  bool   // its entries are dropped
 }
 
-func (o *opening) isOver() bool {
+func (o *tailConn) isOver() bool {
 	select {
 	case <-o.over:
 		return true
@@ -124,12 +118,12 @@ func NewTail(o TailOptions) *Tail {
 		stopped: make(chan struct{}),
 	}
 	t.joined.Store(new(make(chan struct{})))
-	t.inTrouble(errConnecting)
+	t.setDownReason(errConnecting)
 	go t.run()
 	return t
 }
 
-// Reset drops the connection and reopens where it was.
+// Reset drops the connection. The tail reconnects and continues where it was.
 func (t *Tail) Reset() {
 	select {
 	case t.reset <- struct{}{}:
@@ -137,9 +131,8 @@ func (t *Tail) Reset() {
 	}
 }
 
-// Restart drops the connection and begins anew at from. What lies between the
-// last handled entry and there is passed over; what lies before that entry is
-// not handled again.
+// Restart drops the connection and reopens at from. The tail skips the entries between the last
+// handled one and from, and never handles an entry twice.
 func (t *Tail) Restart(from Start) {
 	t.handling.Lock()
 	t.skip = &from
@@ -147,11 +140,11 @@ func (t *Tail) Restart(from Start) {
 	t.Reset()
 }
 
-// Anchor makes every later opening continue at the last handled entry, also if [Tail.Restart] has
-// been called already. Handle may call it.
+// Anchor makes every later connection continue at the last handled entry, even if [Tail.Restart]
+// has already been called. Handle may call it.
 func (t *Tail) Anchor() { t.anchored.Store(true) }
 
-// Close stops the tail. When it has returned, nothing is called any more.
+// Close stops the tail. No callback runs after it returns.
 func (t *Tail) Close() {
 	t.stopOnce.Do(func() { close(t.stop) })
 	<-t.stopped
@@ -162,7 +155,7 @@ func (t *Tail) run() {
 	retry := newBackoff()
 	failures := 0
 	for {
-		o := &opening{up: make(chan struct{}), over: make(chan struct{})}
+		o := &tailConn{up: make(chan struct{}), over: make(chan struct{})}
 		c, err := guardOpen(&t.guard, t.stop, func(ctx context.Context) (Consumer, error) {
 			return t.o.Driver.OpenConsumer(ctx, t.o.Partition, t.from(o), func(e Entry) { t.handle(o, e) })
 		})
@@ -171,15 +164,15 @@ func (t *Tail) run() {
 			t.o.Logger.Info("tail connected", "failures", failures)
 			failures = 0
 			before := t.o.Clock.Now()
-			t.inTrouble(nil)
-			t.inTrouble(t.serve(o, c))
+			t.setDownReason(nil)
+			t.setDownReason(t.serve(o, c))
 			if t.o.Clock.Now().Sub(before) > retry.MaxInterval {
 				retry.Reset()
 			}
 		default:
-			// A consumer that comes late may already be handing entries over.
+			// An abandoned open may still succeed and deliver entries.
 			close(o.over)
-			t.inTrouble(err)
+			t.setDownReason(err)
 			if failures++; failures == 1 && !errors.Is(err, errStopped) {
 				t.o.Logger.Warn("tail cannot connect; retrying", "error", err)
 			}
@@ -190,10 +183,11 @@ func (t *Tail) run() {
 	}
 }
 
-func (t *Tail) from(o *opening) Start {
+func (t *Tail) from(o *tailConn) Start {
 	t.handling.Lock()
 	defer t.handling.Unlock()
-	if t.rewound = false; t.anchored.Load() {
+	t.rewound = false
+	if t.anchored.Load() {
 		t.skip = nil
 	}
 	if t.skip != nil {
@@ -206,24 +200,24 @@ func (t *Tail) from(o *opening) Start {
 	return t.start
 }
 
-// serve hands entries on until the connection ends, is reset, or the tail is
-// closed, and returns which.
-func (t *Tail) serve(o *opening, c Consumer) error {
+// serve lets the consumer's entries through until the connection is lost or reset, or the tail is
+// closed. It returns the reason.
+func (t *Tail) serve(o *tailConn, c Consumer) error {
 	select {
-	case <-t.reset: // was meant for an earlier connection
+	case <-t.reset: // stale: it was meant for an earlier connection
 	default:
 	}
 	t.handling.Lock()
 	if o.skipped {
 		t.skip = nil
 	} else if t.skip != nil {
-		t.Reset() // asked for while this was being opened
+		t.Reset() // Restart was called while this connection opened
 	}
 	t.o.Up()
 	if len(t.recent) == 0 {
 		t.join(o)
 	}
-	if t.rewound { // since this opening began
+	if t.rewound { // Rewind was called while this connection opened
 		t.Reset()
 	}
 	t.handling.Unlock()
@@ -238,8 +232,8 @@ func (t *Tail) serve(o *opening, c Consumer) error {
 		err = errStopped
 	}
 
-	// Entries that wait in handle give way before the lock is asked for, so
-	// that a consumer that has much to hand on cannot go on for long.
+	// Close over before taking the lock, so that a consumer with many queued entries cannot keep
+	// the lock busy.
 	close(o.over)
 	t.handling.Lock()
 	if o.joined {
@@ -256,8 +250,8 @@ func (t *Tail) serve(o *opening, c Consumer) error {
 	return err
 }
 
-// handle hands an entry on if its opening is not over and the entry is new.
-func (t *Tail) handle(o *opening, e Entry) {
+// handle passes a new entry of the current connection to Handle.
+func (t *Tail) handle(o *tailConn, e Entry) {
 	select {
 	case <-o.up:
 	case <-o.over:
@@ -271,9 +265,8 @@ func (t *Tail) handle(o *opening, e Entry) {
 	}
 }
 
-// Rewind makes the tail begin anew at start: the log there is not the one that
-// was read before (delivery rule C2). What the present connection still hands on
-// is dropped.
+// Rewind forgets the handled entries and reopens at start, after the log was rewritten (delivery
+// rule C2). It discards further entries of the current connection.
 func (t *Tail) Rewind(start Start) {
 	t.handling.Lock()
 	t.recent = nil

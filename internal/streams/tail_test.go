@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
-// tailFixture is a tail on a log in memory whose calls are noted.
+// tailFixture is a tail on an in-memory log. It records the callbacks.
 type tailFixture struct {
 	*streams.Tail
 	t        *testing.T
@@ -34,7 +34,7 @@ type tailFixture struct {
 func setupTail(t *testing.T, start streams.Start, wrap func(streams.Driver) streams.Driver) *tailFixture {
 	t.Helper()
 	f := &tailFixture{t: t, m: streamstest.NewMemory(1), clock: streamstest.NewClock()}
-	f.reproduce()
+	f.reopenProducer()
 	d := f.m.Driver()
 	if wrap != nil {
 		d = wrap(d)
@@ -42,17 +42,17 @@ func setupTail(t *testing.T, start streams.Start, wrap func(streams.Driver) stre
 	d = &counting{d, &f.opens}
 	f.Tail = streams.NewTail(streams.TailOptions{
 		Driver: d, Start: start, Clock: f.clock,
-		Up:   func() { f.note("up") },
-		Down: func(err error) { f.note(fmt.Sprintf("down %v", err)) },
+		Up:   func() { f.record("up") },
+		Down: func(err error) { f.record(fmt.Sprintf("down %v", err)) },
 		Handle: func(e streams.Entry) {
 			list, _, _ := decode(e.Data)
-			f.note(list[0])
+			f.record(list[0])
 			f.mu.Lock()
 			block := f.block
 			f.mu.Unlock()
 			if block != nil {
 				<-block
-				f.note("handled")
+				f.record("handled")
 			}
 		},
 	})
@@ -60,7 +60,7 @@ func setupTail(t *testing.T, start streams.Start, wrap func(streams.Driver) stre
 	return f
 }
 
-func (f *tailFixture) note(event string) {
+func (f *tailFixture) record(event string) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.events = append(f.events, event)
@@ -72,8 +72,7 @@ func (f *tailFixture) all() []string {
 	return slices.Clone(f.events)
 }
 
-// check waits until so many events are noted, since the last check, and
-// compares them.
+// check waits for the events since the last check, and compares them.
 func (f *tailFixture) check(want ...string) {
 	f.t.Helper()
 	eventually(f.t, fmt.Sprint(want), func() bool { return len(f.all()) >= len(want) })
@@ -85,7 +84,7 @@ func (f *tailFixture) check(want ...string) {
 	f.events = nil
 }
 
-func (f *tailFixture) reproduce() {
+func (f *tailFixture) reopenProducer() {
 	f.t.Helper()
 	p, err := f.m.Driver().OpenProducer(context.Background(), 0, "feed", func(uint64) {})
 	if err != nil {
@@ -105,11 +104,11 @@ func (f *tailFixture) store(text string) {
 	eventually(f.t, text+" to be stored", func() bool { return len(f.m.Entries(0)) == n+1 })
 }
 
-// pause waits out the pause before the tail opens again.
-func (f *tailFixture) pause() {
+// awaitReopen advances the clock through the backoff until the tail opens again.
+func (f *tailFixture) awaitReopen() {
 	f.t.Helper()
 	before := f.opens.Load()
-	f.clock.AdvanceUntil(f.t, longestPause, "the tail to open again", func() bool { return f.opens.Load() > before })
+	f.clock.AdvanceUntil(f.t, maxBackoff, "the tail to open again", func() bool { return f.opens.Load() > before })
 }
 
 // counting counts the attempts to open a consumer.
@@ -126,7 +125,7 @@ func (c *counting) OpenConsumer(ctx context.Context, partition int, from streams
 func (f *tailFixture) drop() {
 	f.t.Helper()
 	f.m.Drop()
-	f.reproduce()
+	f.reopenProducer()
 }
 
 const (
@@ -135,7 +134,7 @@ const (
 	downStop  = "down streams: stopped"
 )
 
-func TestTailReadsOnOverReconnects(t *testing.T) {
+func TestTailContinuesAcrossReconnects(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		f := setupTail(t, streams.Next(), nil)
@@ -146,12 +145,12 @@ func TestTailReadsOnOverReconnects(t *testing.T) {
 		f.drop()
 		f.check(downLost)
 		f.store("3")
-		f.pause()
+		f.awaitReopen()
 		f.check("up", "0:3")
 		f.Reset()
 		f.check(downReset)
 		f.store("4")
-		f.pause()
+		f.awaitReopen()
 		f.check("up", "0:4")
 		f.store("5")
 		f.check("0:5")
@@ -160,13 +159,12 @@ func TestTailReadsOnOverReconnects(t *testing.T) {
 		f.store("6")
 		f.Close()
 		if got := f.all(); len(got) > 0 {
-			t.Errorf("after Close comes %q", got)
+			t.Errorf("events after Close: %q", got)
 		}
 	})
 }
 
-// TestTailStartsAgain: while nothing was handled the start is the given one.
-func TestTailStartsAgain(t *testing.T) {
+func TestTailReopensAtStartUntilItHandlesAnEntry(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		f := setupTail(t, streams.Next(), nil)
@@ -174,14 +172,14 @@ func TestTailStartsAgain(t *testing.T) {
 		f.drop()
 		f.check(downLost)
 		f.store("missed")
-		f.pause()
+		f.awaitReopen()
 		f.check("up")
 		f.store("1")
 		f.check("0:1")
 		f.drop()
 		f.check(downLost)
 		f.store("2")
-		f.pause()
+		f.awaitReopen()
 		f.check("up", "0:2")
 	})
 }
@@ -197,18 +195,17 @@ func TestTailKeepsTrying(t *testing.T) {
 		f.m.Drop()
 		f.check(downLost)
 		for range 20 {
-			f.pause()
+			f.awaitReopen()
 		}
 		f.m.Refuse(false)
-		f.reproduce()
+		f.reopenProducer()
 		f.store("2")
-		f.clock.AdvanceUntil(t, longestPause, "the tail to read on", func() bool { return len(f.all()) >= 2 })
+		f.clock.AdvanceUntil(t, maxBackoff, "the tail to continue", func() bool { return len(f.all()) >= 2 })
 		f.check("up", "0:2")
 	})
 }
 
-// TestTailResetWhileDown: a reset that was meant for a lost connection does
-// not hit the next one.
+// A reset while the tail is down does not drop the next connection.
 func TestTailResetWhileDown(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -217,7 +214,7 @@ func TestTailResetWhileDown(t *testing.T) {
 		f.drop()
 		f.check(downLost)
 		f.Reset()
-		f.pause()
+		f.awaitReopen()
 		f.store("1")
 		f.check("up", "0:1")
 		f.store("2")
@@ -240,12 +237,12 @@ func TestTailClosesWhileHandling(t *testing.T) {
 		closed := make(chan struct{})
 		go func() {
 			f.Close()
-			f.note("closed")
+			f.record("closed")
 			close(closed)
 		}()
 		close(release)
 		<-closed
-		// The second entry may have been handed on before Close was called.
+		// The tail may have handled the second entry before Close was called.
 		got := f.all()
 		if got[0] != "handled" || got[len(got)-1] != "closed" || got[len(got)-2] != downStop {
 			t.Errorf("events %q", got)
@@ -253,9 +250,8 @@ func TestTailClosesWhileHandling(t *testing.T) {
 	})
 }
 
-// TestTailLeavesHungDriverBehind: what a consumer still hands over that was
-// given up is dropped, and read again by the next one.
-func TestTailLeavesHungDriverBehind(t *testing.T) {
+// The tail discards the entries of an abandoned consumer, and the next consumer reads them again.
+func TestTailAbandonsHungDriver(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		f := setupTail(t, streams.First(), nil)
@@ -269,7 +265,7 @@ func TestTailLeavesHungDriverBehind(t *testing.T) {
 		f.clock.AdvanceUntil(t, time.Minute, "two more attempts", func() bool { return f.opens.Load() == opens+2 })
 		f.m.Hang(false)
 		f.store("2")
-		f.clock.AdvanceUntil(t, time.Minute, "the tail to read on", func() bool { return len(f.all()) >= 2 })
+		f.clock.AdvanceUntil(t, time.Minute, "the tail to continue", func() bool { return len(f.all()) >= 2 })
 		f.check("up", "0:2")
 	})
 }
@@ -298,8 +294,8 @@ func TestTailClosesOnHungDriver(t *testing.T) {
 	})
 }
 
-// repeating is a driver whose consumers hand on everything from the first
-// entry, whatever was asked for, from goroutines that Close does not end.
+// repeating is a driver whose consumers deliver any entries that the test chooses, also after
+// Close.
 type repeating struct {
 	streams.Driver
 	mu      sync.Mutex
@@ -322,7 +318,7 @@ func (r *repeating) OpenConsumer(_ context.Context, _ int, _ streams.Start, hand
 	return &deadConsumer{make(chan struct{})}, nil
 }
 
-func (r *repeating) hand(consumer int, offsets ...uint64) {
+func (r *repeating) deliver(consumer int, offsets ...uint64) {
 	r.mu.Lock()
 	handle := r.handles[consumer]
 	r.mu.Unlock()
@@ -331,9 +327,8 @@ func (r *repeating) hand(consumer int, offsets ...uint64) {
 	}
 }
 
-// TestTailHandsOnOnce: repeated entries, and those of a consumer that does not
-// know that it is closed, are dropped.
-func TestTailHandsOnOnce(t *testing.T) {
+// The tail drops repeated entries, and those from a closed consumer.
+func TestTailHandlesEachEntryOnce(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		r := &repeating{fail: errors.New("not yet")}
@@ -345,30 +340,30 @@ func TestTailHandsOnOnce(t *testing.T) {
 		r.mu.Lock()
 		r.fail = nil
 		r.mu.Unlock()
-		f.pause()
+		f.awaitReopen()
 		f.check("up")
-		r.hand(0, 0, 0, 1, 3, 2, 3)
+		r.deliver(0, 0, 0, 1, 3, 2, 3)
 		f.check("0:0", "0:1", "0:3")
 		f.Reset()
 		f.check(downReset)
-		r.hand(0, 4)
-		f.pause()
+		r.deliver(0, 4)
+		f.awaitReopen()
 		f.check("up")
-		r.hand(0, 5)
-		r.hand(1, 0, 3, 4, 6)
+		r.deliver(0, 5)
+		r.deliver(1, 0, 3, 4, 6)
 		f.check("0:4", "0:6")
 		f.Close()
 		f.check(downStop)
-		r.hand(1, 7)
-		r.hand(0, 8)
+		r.deliver(1, 7)
+		r.deliver(0, 8)
 		if got := f.all(); len(got) > 0 {
-			t.Errorf("after Close comes %q", got)
+			t.Errorf("events after Close: %q", got)
 		}
 	})
 }
 
-// A log that has lost its end gives the offsets out again. The tail must not
-// pass over what comes there (delivery rule C2).
+// A log that has lost its end reuses offsets. The tail must not skip the new entries there
+// (delivery rule C2).
 func TestTailSeesARewrittenEntry(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -412,11 +407,11 @@ func TestTailSeesARewrittenEntry(t *testing.T) {
 		handled("0:1", "0:2", "0:3")
 		m.Drop()
 		store("4")
-		handled("0:1", "0:2", "0:3", "0:4") // the same log: each once
+		handled("0:1", "0:2", "0:3", "0:4") // an unchanged log: each entry once
 
 		m.Lose(0, 2)
 		store("x", "y", "z")
-		clock.AdvanceUntil(t, time.Second, "the discovery", func() bool { return len(rewritten) == 1 })
+		clock.AdvanceUntil(t, time.Second, "the call of Rewritten", func() bool { return len(rewritten) == 1 })
 		tail.Rewind(streams.From(m.Entries(0)[2].Offset))
 		handled("0:1", "0:2", "0:3", "0:4", "0:x", "0:y", "0:z")
 	})
@@ -441,13 +436,13 @@ func TestTailIsResetWhileItChecksRetention(t *testing.T) {
 		f.check(downLost)
 		f.store("2")
 		f.m.Trim(0, f.m.Entries(0)[1].Offset)
-		f.pause()
+		f.awaitReopen()
 		f.check("up")
 		synctest.Wait()
 		f.Reset()
 		f.check(downReset)
 		time.Sleep(2 * time.Second)
-		f.pause()
+		f.awaitReopen()
 		time.Sleep(2 * time.Second)
 		f.check("up", "0:2")
 	})

@@ -7,34 +7,33 @@ import (
 	"time"
 )
 
-// MaxEnvelopeBytes is the size of an envelope at most. A broker frame holds
-// 1 MiB, and the entry and the frame have heads of their own.
+// MaxEnvelopeBytes is the maximum size of an envelope. A broker frame holds 1 MiB, including the
+// headers of the frame and the entry.
 const MaxEnvelopeBytes = 1<<20 - 16<<10
 
 var (
-	// ErrFull is returned by [Writer.Append] when MaxPendingBytes are waiting
-	// or unconfirmed.
+	// ErrFull is returned by [Writer.Append] when the pending and unconfirmed envelopes reach
+	// MaxPendingBytes.
 	ErrFull = errors.New("streams: the publish queue is full")
-	// ErrUnavailable is returned by [Writer.Append] when the log has not been
-	// reachable for longer than Timeout.
+	// ErrUnavailable is returned by [Writer.Append] when the log has been unreachable for longer
+	// than Timeout.
 	ErrUnavailable = errors.New("streams: the log cannot be reached")
 	// ErrTooLarge is returned by [Writer.Append] for an envelope of more than
 	// MaxEnvelopeBytes, or above the limit of a [Limited] driver.
 	ErrTooLarge = errors.New("streams: an envelope is too large for the log")
-	// ErrEmpty is returned by [Writer.Append] for an envelope of no bytes,
-	// which could not be read again.
+	// ErrEmpty is returned by [Writer.Append] for an empty envelope, which readers would skip.
 	ErrEmpty = errors.New("streams: an envelope is empty")
 )
 
-// Outcome is what became of an appended envelope (delivery rule P4).
+// Outcome is the result of appending an envelope (delivery rule P4).
 type Outcome uint8
 
 const (
-	// Stored: the log has confirmed it.
+	// Stored means that the log has confirmed the envelope.
 	Stored Outcome = iota + 1
-	// NotStored: it is surely not stored and will not be.
+	// NotStored means that the envelope is not stored and never will be.
 	NotStored
-	// Unknown: it may be stored, or become so later.
+	// Unknown means that the envelope may be stored, now or later.
 	Unknown
 )
 
@@ -55,23 +54,21 @@ func (o Outcome) String() string {
 type WriterOptions[T any] struct {
 	Driver    Driver
 	Partition int
-	// Name is the producer's name: random, never used before, the same for
-	// the writer's whole life (delivery rule P1).
+	// Name is the producer name for the writer's whole life. It must be random and never used
+	// before (delivery rule P1).
 	Name string
-	// Logger gets lost and regained connections. Default: none.
+	// Logger logs connection changes. The default discards them.
 	Logger *slog.Logger
 	// Clock defaults to [RealClock].
 	Clock Clock
 
-	// MaxPendingBytes bounds what waits and what is unconfirmed, together;
-	// when it is reached, Append returns [ErrFull]. Each envelope counts some
-	// 70 bytes more than its own. Default 32 MiB.
+	// MaxPendingBytes bounds the pending and unconfirmed envelopes together. At the bound, Append
+	// returns [ErrFull]. Each envelope counts about 70 bytes more than its size. Default 32 MiB.
 	MaxPendingBytes int
-	// Timeout is how long an appended envelope may be without an outcome, how
-	// long the log may be away before Append refuses, and how long an entry
-	// may be unconfirmed before its connection is taken for dead. Default 5 s.
+	// Timeout sets three limits: the wait for an envelope's outcome, the outage after which Append
+	// fails at once, and the wait for a confirm before the writer reconnects. Default 5 s.
 	Timeout time.Duration
-	// MaxUnconfirmed is how many entries may be on their way. Default 4.
+	// MaxUnconfirmed is the maximum number of entries in flight. Default 4.
 	MaxUnconfirmed int
 	// Pace is the longest time that an entry waits after the one before it, to
 	// gather envelopes. The wait shrinks to zero under light load. A full entry
@@ -80,44 +77,38 @@ type WriterOptions[T any] struct {
 	// PaceEnvelopes is the number of envelopes in an entry from which the next
 	// entry waits for the whole of Pace. 1 fixes the pace. Default 20.
 	PaceEnvelopes int
-	// Linger is how long the first entry after a pause of twice Pace waits, so that what else
-	// its envelopes have set off, above all their live delivery, does not have
-	// to share the cores with a broker that has just been woken. On two cores a
-	// message is at its receiver 80 µs earlier for it. Default none.
+	// Linger delays the first entry after a pause of twice Pace. The live delivery of its envelopes
+	// then does not compete for the cores with a broker that has just woken up. On two cores, a
+	// message reaches its receiver 80 µs earlier. Default 0.
 	Linger time.Duration
-	// Lingers, if set, says for which items that is worth while: an entry that has
-	// none of them is sent at once, also after a pause. It is called under the
-	// writer's lock and must not call the writer. Nil: for all.
+	// Lingers selects the items that benefit from Linger; nil selects all. An entry without such an
+	// item is sent at once. Lingers runs under the writer's lock and must not call the writer.
 	Lingers func(*T) bool
 
-	// Settled is told the outcome of each item, in the order of appending as
-	// far as the outcome is the same, from one goroutine at a time. items is
-	// valid during the call only. It must not block and not call Flush or
-	// Close; it may call Append and Remove.
+	// Settled receives the outcome of each item, from one goroutine at a time. Items with the same
+	// outcome arrive in the order of Append. items is valid only during the call. Settled must not
+	// block or call Flush or Close; it may call Append and Remove.
 	//
-	// Items that were told Unknown are told Stored if their entry is
-	// confirmed later. Nothing else is told twice.
+	// An item that was reported as Unknown is reported again as Stored if its entry is confirmed
+	// later. No other item is reported twice.
 	Settled func(items []T, outcome Outcome)
-	// Follows reports whether later must not be stored after failed was not,
-	// because order is promised between them (delivery rule P4: same sender
-	// and address). It is called under the writer's lock and must not call the
-	// writer. Nil: order is promised to nobody.
+	// Follows reports whether later must fail when failed does, to keep their order (delivery rule
+	// P4: same sender and address). It runs under the writer's lock and must not call the writer.
+	// If it is nil, items fail independently.
 	Follows func(failed, later *T) bool
-	// Voided, if set, is asked before an entry is sent, also again, under the
-	// writer's lock. It returns nil, or who tells which items may not be stored
-	// any more: their envelopes are replaced by empty ones (delivery rules L2,
-	// P5), and Settled is told Unknown. It must not call the writer.
+	// Voided, if set, is called before each send or resend of an entry. It returns nil, or a
+	// function that selects the items that must not be stored any more (delivery rules L2, P5). The
+	// writer empties their envelopes and reports them as Unknown. Voided runs under the writer's
+	// lock and must not call the writer.
 	Voided func() func(item *T) bool
-	// FollowsKey, if set, returns equal numbers for items of which one follows
-	// the other. It spares Follows the comparison of all with all when much
-	// fails at once.
+	// FollowsKey, if set, returns the same key for any two items for which Follows can be true. It
+	// avoids a quadratic number of comparisons when many items fail at once.
 	FollowsKey func(*T) uint64
 }
 
-// Writer stores envelopes in one partition. It forms entries of what waits,
-// keeps them until they are confirmed, and connects and resends by itself
-// (delivery rules P1, P2, P4, P5). Each envelope comes with an item, which is
-// what the caller wants to be reminded of when its outcome is known.
+// Writer stores envelopes in one partition. It batches them into entries, keeps each entry until it
+// is confirmed, and reconnects and resends by itself (delivery rules P1, P2, P4, P5). The caller
+// attaches an item to each envelope, and gets it back with the outcome.
 //
 // All methods are safe for concurrent use. A Writer must be closed.
 type Writer[T any] struct {
@@ -128,34 +119,33 @@ type Writer[T any] struct {
 	// settling serialises the calls of Settled. It is taken before mu.
 	settling sync.Mutex
 
-	mu        sync.Mutex
-	pending   []*batch[T] // formed by Append, no id yet; bounded by MaxPendingBytes
-	suffix    []*batch[T] // have an id, not confirmed, ids rising; at most MaxUnconfirmed
-	free      []*batch[T] // recycled; at most maxFree
-	bytes     int         // size of pending, suffix and what is being settled
-	appended  uint64      // items, ever
-	lastID    uint64      // last publishing id given
-	storedID  uint64      // last publishing id confirmed
-	session   *session    // nil while there is no connection
-	downSince time.Time
-	trouble   error // why there is no session, while there is none
-	wantItem  bool  // the sender sleeps until there is something to send
-	wantRoom  bool  // the sender sleeps until an entry is confirmed
-	armed     bool  // the janitor's timer runs
-	telling   bool  // Settled is being called for batches that are in no list
-	waiters   []waiter
-	closing   bool
-	fatal     error
+	mu          sync.Mutex
+	pending     []*batch[T] // batches without an id; bounded by MaxPendingBytes
+	unconfirmed []*batch[T] // sent batches, by ascending id; at most MaxUnconfirmed
+	free        []*batch[T] // recycled; at most maxFree
+	bytes       int         // the size of pending, unconfirmed and settled
+	appended    uint64      // the number of items since the start
+	lastID      uint64      // the last assigned publishing id
+	storedID    uint64      // the last confirmed publishing id
+	conn        *writerConn // nil while disconnected
+	downSince   time.Time
+	downReason  error // why conn is nil
+	wantItem    bool  // the flusher waits for an Append
+	wantRoom    bool  // the flusher waits for a confirm
+	armed       bool  // the janitor's timer is running
+	reporting   bool  // Settled is running for items that are in neither list
+	waiters     []waiter
+	closing     bool
+	fatal       error
 
 	janitor Timer
-	stop    chan struct{} // closed: stop working
+	stop    chan struct{} // closed to stop the goroutines
 	tasks   sync.WaitGroup
-	closed  chan struct{} // closed: Close is done
-	settled []*batch[T]   // scratch, under settling
+	closed  chan struct{} // closed when Close has finished
+	settled []*batch[T]   // scratch space for confirmed; guarded by settling
 }
 
-// maxFree bounds the recycled batches; idleFree is how many of them a writer
-// keeps that has nothing to do.
+// maxFree bounds the recycled batches. An idle writer keeps only idleFree of them.
 const (
 	maxFree  = 32
 	idleFree = 4
@@ -189,26 +179,26 @@ func NewWriter[T any](o WriterOptions[T]) *Writer[T] {
 	}
 	o.Logger = o.Logger.With("partition", o.Partition)
 	w := &Writer[T]{
-		o:         o,
-		guard:     guard{clock: o.Clock},
-		tick:      max(o.Timeout/10, time.Millisecond),
-		downSince: o.Clock.Now(),
-		trouble:   errConnecting,
-		stop:      make(chan struct{}),
-		closed:    make(chan struct{}),
+		o:          o,
+		guard:      guard{clock: o.Clock},
+		tick:       max(o.Timeout/10, time.Millisecond),
+		downSince:  o.Clock.Now(),
+		downReason: errConnecting,
+		stop:       make(chan struct{}),
+		closed:     make(chan struct{}),
 	}
 	w.janitor = o.Clock.NewTimer(w.tick)
 	w.armed = true
 	w.tasks.Go(w.run)
-	w.tasks.Go(w.sweepOnTime)
+	w.tasks.Go(w.runJanitor)
 	return w
 }
 
-// Append copies the envelope and returns; Settled is told later what became of
-// it. Envelopes are stored in the order of Append. It does no I/O and waits
-// for nobody. After an error the envelope is not stored and Settled is not
-// told: [ErrFull], [ErrUnavailable], [ErrTooLarge], [ErrEmpty], [ErrClosed],
-// or what [Writer.Err] returns.
+// Append copies the envelope into a pending batch. It does no I/O and does not block. Envelopes are
+// stored in the order of Append, and Settled later receives the item with its outcome.
+//
+// After an error, the envelope is not stored and Settled is not called. The errors are [ErrFull],
+// [ErrUnavailable], [ErrTooLarge], [ErrEmpty], [ErrClosed] and that of [Writer.Err].
 func (w *Writer[T]) Append(envelope []byte, item T) error {
 	if len(envelope) == 0 {
 		return ErrEmpty
@@ -216,10 +206,10 @@ func (w *Writer[T]) Append(envelope []byte, item T) error {
 	if len(envelope) > min(MaxEnvelopeBytes, entryLimit(w.o.Driver)-entryHead) {
 		return ErrTooLarge
 	}
-	sum := checksum(envelope) // before the lock: it is the larger part of the work
+	sum := checksum(envelope) // most of the work, so it runs outside the lock
 
 	w.mu.Lock()
-	if err := w.refusal(); err != nil {
+	if err := w.appendError(); err != nil {
 		w.mu.Unlock()
 		return err
 	}
@@ -227,7 +217,7 @@ func (w *Writer[T]) Append(envelope []byte, item T) error {
 		w.mu.Unlock()
 		return ErrFull
 	}
-	b := w.growing(len(envelope))
+	b := w.batchFor(len(envelope))
 	before := b.size()
 	b.add(envelope, sum, item)
 	w.bytes += b.size() - before
@@ -236,8 +226,8 @@ func (w *Writer[T]) Append(envelope []byte, item T) error {
 		w.armed = true
 		w.janitor.Reset(w.tick)
 	}
-	s := w.session
-	filled := len(w.pending) == 2 && len(b.items) == 1 // the one before need not wait for the pace
+	s := w.conn
+	filled := len(w.pending) == 2 && len(b.items) == 1 // the previous batch need not wait for the pace
 	wake := (w.wantItem || filled) && s != nil
 	w.wantItem = w.wantItem && !wake
 	w.mu.Unlock()
@@ -248,21 +238,21 @@ func (w *Writer[T]) Append(envelope []byte, item T) error {
 	return nil
 }
 
-func (w *Writer[T]) refusal() error {
+func (w *Writer[T]) appendError() error {
 	switch {
 	case w.fatal != nil:
 		return w.fatal
 	case w.closing:
 		return ErrClosed
-	case w.session == nil && w.o.Clock.Now().Sub(w.downSince) > w.o.Timeout:
+	case w.conn == nil && w.o.Clock.Now().Sub(w.downSince) > w.o.Timeout:
 		return ErrUnavailable
 	}
 	return nil
 }
 
-// growing returns the pending batch that an envelope of so many bytes goes to.
-func (w *Writer[T]) growing(envelope int) *batch[T] {
-	if n := len(w.pending); n > 0 && w.pending[n-1].takes(envelope, entryLimit(w.o.Driver)) {
+// batchFor returns a pending batch with room for an envelope of the given size.
+func (w *Writer[T]) batchFor(envelope int) *batch[T] {
+	if n := len(w.pending); n > 0 && w.pending[n-1].hasRoom(envelope, entryLimit(w.o.Driver)) {
 		return w.pending[n-1]
 	}
 	var b *batch[T]
@@ -280,7 +270,8 @@ func (w *Writer[T]) growing(envelope int) *batch[T] {
 	return b
 }
 
-// recycle puts a batch that is in no list any more aside for the next one.
+// recycle releases a batch's bytes and keeps its buffers for reuse. The batch must be in neither
+// list.
 func (w *Writer[T]) recycle(b *batch[T]) {
 	w.bytes -= b.size()
 	if b.shared || len(w.free) >= maxFree || cap(b.data) > 2*MaxEntryBytes {
@@ -291,17 +282,16 @@ func (w *Writer[T]) recycle(b *batch[T]) {
 	w.free = append(w.free, b)
 }
 
-// Remove drops the items that match and returns those that were pending, in
-// the order of appending: they are surely not stored, and Settled is not told.
+// Remove drops the matching pending items, and returns them in the order of Append. They are not
+// stored, and Settled does not receive them.
 //
-// Matching items of entries already formed are stored if the entry's first
-// copy is; before a resend their envelopes are replaced by empty ones
-// (delivery rule P5). Settled is told of them: Stored, or Unknown after such a
-// resend. match is called under the writer's lock and must not call it.
+// Matching items that were already sent are stored if the first copy of their entry is. Before a
+// resend, the writer empties their envelopes (delivery rule P5). Settled receives them as Stored,
+// or as Unknown after a resend. match runs under the writer's lock and must not call the writer.
 func (w *Writer[T]) Remove(match func(*T) bool) (dropped []T) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	for _, b := range w.suffix {
+	for _, b := range w.unconfirmed {
 		for i := range b.items {
 			if match(&b.items[i]) {
 				b.set(i, removed)
@@ -319,7 +309,7 @@ func (w *Writer[T]) Remove(match func(*T) bool) (dropped []T) {
 	return dropped
 }
 
-// dropPending takes the pending items that choose selects out of their batches.
+// dropPending removes the pending items that choose selects.
 func (w *Writer[T]) dropPending(choose func(*T) bool) {
 	kept := w.pending[:0]
 	for _, b := range w.pending {
@@ -340,22 +330,21 @@ func (w *Writer[T]) dropPending(choose func(*T) bool) {
 func (w *Writer[T]) Connected() bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	return w.session != nil
+	return w.conn != nil
 }
 
-// Err returns the error that ended the writer for good, like [ErrNameUsed], or
-// nil. A lost connection is no such error.
+// Err returns the error that ended the writer permanently, such as [ErrNameUsed], or nil. A lost
+// connection does not end a writer.
 func (w *Writer[T]) Err() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.fatal
 }
 
-// Reset closes the producer and opens it anew; what is unconfirmed is sent
-// again. Without a connection it does nothing: the writer is connecting
-// already.
+// Reset makes the writer reconnect and resend its unconfirmed entries. It does nothing while the
+// writer is disconnected.
 func (w *Writer[T]) Reset() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.session.drop()
+	w.conn.drop()
 }

@@ -68,7 +68,7 @@ type benchItem struct {
 	seq     uint64
 }
 
-// appendAll appends, and waits where a sender would be told to wait.
+// appendAll appends an envelope, and retries while the writer is full.
 func appendAll(tb testing.TB, w *streams.Writer[benchItem], envelope []byte, item benchItem) {
 	for {
 		err := w.Append(envelope, item)
@@ -91,7 +91,7 @@ func benchWriter(b *testing.B, d streams.Driver, parallel bool) {
 	})
 	envelope := make([]byte, 256)
 	session := new(int)
-	for range 50_000 { // to the steady state
+	for range 50_000 { // reach the steady state
 		appendAll(b, w, envelope, benchItem{session, 0})
 	}
 	if err := w.Flush(context.Background()); err != nil {
@@ -124,7 +124,6 @@ func BenchmarkWriter(b *testing.B) { benchWriter(b, nullDriver{}, false) }
 
 func BenchmarkWriterParallel(b *testing.B) { benchWriter(b, nullDriver{}, true) }
 
-// TestWriterAllocatesNothing holds what the benchmark shows.
 func TestWriterAllocatesNothing(t *testing.T) {
 	w := streams.NewWriter(streams.WriterOptions[benchItem]{Driver: nullDriver{}, Name: "bench"})
 	envelope := make([]byte, 256)

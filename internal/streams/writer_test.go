@@ -19,14 +19,13 @@ func TestWriterStores(t *testing.T) {
 		f := setup(t, nil).connected()
 		f.append("a1")
 		f.flush()
-		f.checkTold("a1 stored")
+		f.checkOutcomes("a1 stored")
 		f.checkLog("0:a1")
 	})
 }
 
-// TestWriterForms: what waits while the pace is kept goes in one entry, what
-// comes after a pause goes at once.
-func TestWriterForms(t *testing.T) {
+// Envelopes that arrive during the pace share one entry. An envelope after a pause is sent at once.
+func TestWriterBatchesDuringThePace(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		f := setup(t, nil).connected()
@@ -39,7 +38,7 @@ func TestWriterForms(t *testing.T) {
 		f.clock.Advance(time.Millisecond)
 		f.append("d2")
 		if n := len(f.recorder.all()); n != 1 {
-			t.Fatalf("%d entries went within 1 ms", n)
+			t.Fatalf("%d entries were sent within 1 ms", n)
 		}
 		f.clock.AwaitTimer(t, time.Millisecond)
 		f.clock.Advance(time.Millisecond)
@@ -50,14 +49,13 @@ func TestWriterForms(t *testing.T) {
 		f.checkLog("0:a1", "0:a2 1:b2 2:c2 3:d2", "0:a3")
 		for i, after := range []time.Duration{0, 2 * time.Millisecond, time.Second + 2*time.Millisecond} {
 			if got := f.recorder.all()[i].at.Sub(begin); got != after {
-				t.Errorf("entry %d went after %v, want %v", i+1, got, after)
+				t.Errorf("entry %d was sent after %v, want %v", i+1, got, after)
 			}
 		}
 	})
 }
 
-// TestFullEntryDoesNotWait: an entry that becomes full while it waits for the
-// pace goes at once; the one behind it waits.
+// An entry that fills up during the pace is sent at once. The next one waits.
 func TestFullEntryDoesNotWait(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -71,16 +69,15 @@ func TestFullEntryDoesNotWait(t *testing.T) {
 		}
 		synctest.Wait()
 		if n := len(f.recorder.all()); n != 2 {
-			t.Errorf("%d entries went while the clock stood, want 2", n)
+			t.Errorf("%d entries were sent while the clock stood still, want 2", n)
 		}
 		f.clock.Advance(2 * time.Millisecond)
 		f.flush()
 	})
 }
 
-// TestWriterLingers: the first envelope after a pause waits a moment, and what
-// comes meanwhile goes with it. The moment is real time, and only its lower
-// bound is looked at.
+// The first envelope after a pause waits for Linger, and later ones join its entry. Linger passes
+// in real time, so the test checks only a lower bound.
 func TestWriterLingers(t *testing.T) {
 	t.Parallel()
 	const linger = 200 * time.Millisecond
@@ -94,16 +91,15 @@ func TestWriterLingers(t *testing.T) {
 		f.checkLog("0:a1 1:b1")
 	})
 	if waited := time.Since(begin); waited < linger {
-		t.Errorf("the first entry went after %v", waited)
+		t.Errorf("the first entry was sent after %v", waited)
 	}
 }
 
-// TestWriterBoundsEntries: by count, and by bytes unless it is a single
-// envelope.
+// An entry is bounded in envelopes, and in bytes unless it holds a single envelope.
 func TestWriterBoundsEntries(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		f := setupAway(t, nil)
+		f := setupUnavailable(t, nil)
 		const small = 2500
 		for range small {
 			f.append("s")
@@ -111,7 +107,7 @@ func TestWriterBoundsEntries(t *testing.T) {
 		half, large := "h"+strings.Repeat("x", streams.MaxEntryBytes/2-20), "l"+strings.Repeat("x", streams.MaxEnvelopeBytes-1)
 		f.append(half, half, half, large, half, "end")
 		f.m.Refuse(false)
-		f.letIn()
+		f.awaitConnection()
 		f.flush()
 		count := 0
 		for _, e := range f.m.Entries(0) {
@@ -125,7 +121,7 @@ func TestWriterBoundsEntries(t *testing.T) {
 			t.Errorf("%d envelopes are stored, want %d", count, small+6)
 		}
 		if n := len(f.m.Entries(0)); n > 7 {
-			t.Errorf("they are stored in %d entries, 7 will do", n)
+			t.Errorf("they are stored in %d entries, want at most 7", n)
 		}
 	})
 }
@@ -143,20 +139,19 @@ func TestWriterBoundsUnconfirmed(t *testing.T) {
 		f.m.HoldConfirms(false)
 		f.flush()
 		f.checkLog("0:a1", "0:a2", "0:a3", "0:a4", "0:a5 1:a6")
-		f.checkTold("a1 a2 a3 a4 a5 a6 stored")
-		if f.recorder.most != 4 {
-			t.Errorf("%d entries were unconfirmed at a time, want 4", f.recorder.most)
+		f.checkOutcomes("a1 a2 a3 a4 a5 a6 stored")
+		if f.recorder.peak != 4 {
+			t.Errorf("%d entries were unconfirmed at a time, want 4", f.recorder.peak)
 		}
 	})
 }
 
-// After a reconnect the whole unconfirmed suffix
-// goes again, in order, under the same ids, byte for byte.
-// Delivery rule P2.
+// After a reconnect the writer resends all unconfirmed entries in order, with the same ids and
+// bytes. Delivery rule P2.
 func TestResendsSuffix(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		for _, lost := range []bool{false, true} { // the first copies, or their confirms
+		for _, lost := range []bool{false, true} { // lose the confirms, or the first copies
 			f := setup(t, nil).connected()
 			f.entry(1, "a1")
 			f.flush()
@@ -164,12 +159,12 @@ func TestResendsSuffix(t *testing.T) {
 				f.m.Stall(true)
 			}
 			f.m.HoldConfirms(true)
-			f.whole(2, "a2", "b2", "c2")
+			f.sendWhole(2, "a2", "b2", "c2")
 			f.entry(3, "a3")
 			f.append("b4")
 			f.m.Drop()
 			f.m.Stall(false)
-			f.comeBack()
+			f.awaitReconnect()
 			f.awaitSends(5)
 			f.m.HoldConfirms(false)
 			f.flush()
@@ -185,7 +180,7 @@ func TestResendsSuffix(t *testing.T) {
 				t.Error("the resent entries differ")
 			}
 			f.checkLog("0:a1", "0:a2 1:b2 2:c2", "0:a3", "0:b4")
-			f.checkTold("a1 a2 b2 c2 a3 b4 stored")
+			f.checkOutcomes("a1 a2 b2 c2 a3 b4 stored")
 		}
 	})
 }
@@ -202,8 +197,7 @@ func equal[T comparable](a, b []T) bool {
 	return true
 }
 
-// Somebody else stores under our name while we are away.
-// Delivery rule P1.
+// Another producer uses the writer's name while the writer is disconnected. Delivery rule P1.
 func TestProducerNameIsUsedByAnother(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -230,17 +224,15 @@ func TestProducerNameIsUsedByAnother(t *testing.T) {
 			t.Fatal(err)
 		}
 		eventually(t, "the other's entry", func() bool { return len(f.m.Entries(0)) == 3 })
-		f.clock.AdvanceUntil(t, longestPause, "the end", func() bool { return f.Err() != nil })
+		f.clock.AdvanceUntil(t, maxBackoff, "the end", func() bool { return f.Err() != nil })
 		f.flush()
-		f.checkTold("a1 stored, a2 unknown, a3 not stored")
+		f.checkOutcomes("a1 stored, a2 unknown, a3 not stored")
 		checkError(t, "Err", f.Err(), streams.ErrNameUsed)
 		checkError(t, "Append", f.Append([]byte("a4"), "a4"), streams.ErrNameUsed)
 	})
 }
 
-// Pending envelopes are dropped, those in formed entries
-// replaced before a resend.
-// Delivery rule P5.
+// Remove drops pending envelopes, and empties sent ones before a resend. Delivery rule P5.
 func TestRemoveDropsPendingEnvelopes(t *testing.T) {
 	t.Parallel()
 	ofA := func(s *send) bool { return (*s)[0] == 'a' }
@@ -251,7 +243,7 @@ func TestRemoveDropsPendingEnvelopes(t *testing.T) {
 		f.entry(1, "x1")
 		f.flush()
 		f.m.Stall(true)
-		f.whole(2, "a1", "b1", "a2")
+		f.sendWhole(2, "a1", "b1", "a2")
 		f.m.Refuse(true)
 		f.m.Drop()
 		eventually(t, "the loss of the connection", func() bool { return !f.Connected() })
@@ -261,10 +253,10 @@ func TestRemoveDropsPendingEnvelopes(t *testing.T) {
 		}
 		f.m.Stall(false)
 		f.m.Refuse(false)
-		f.letIn()
+		f.awaitConnection()
 		f.flush()
 		f.checkLog("0:x1", "1:b1", "0:b2")
-		f.checkTold("x1 stored, a1 a2 unknown, b1 b2 stored")
+		f.checkOutcomes("x1 stored, a1 a2 unknown, b1 b2 stored")
 		if n := len(f.Remove(ofA)); n != 0 {
 			t.Errorf("%d were removed when nothing was left", n)
 		}
@@ -275,7 +267,7 @@ func TestRemoveDropsPendingEnvelopes(t *testing.T) {
 		f.entry(1, "x1")
 		f.flush()
 		f.m.HoldConfirms(true)
-		f.whole(2, "a1", "b1", "c1")
+		f.sendWhole(2, "a1", "b1", "c1")
 		eventually(t, "the first copy", func() bool { return len(f.m.Entries(0)) == 2 })
 		f.Remove(ofA)
 		f.reconnect()
@@ -288,9 +280,9 @@ func TestRemoveDropsPendingEnvelopes(t *testing.T) {
 			t.Error("the first resend has the old envelope, or the second differs from it")
 		}
 		f.checkLog("0:x1", "0:a1 1:b1 2:c1")
-		f.checkTold("x1 stored, a1 unknown, b1 c1 stored")
+		f.checkOutcomes("x1 stored, a1 unknown, b1 c1 stored")
 	})
-	t.Run("found out before an entry is sent", func(t *testing.T) {
+	t.Run("voided before the first send", func(t *testing.T) {
 		t.Parallel()
 		var lost atomic.Bool
 		f := setup(t, func(o *streams.WriterOptions[send]) {
@@ -304,10 +296,10 @@ func TestRemoveDropsPendingEnvelopes(t *testing.T) {
 		f.entry(1, "a1")
 		f.flush()
 		lost.Store(true)
-		f.whole(2, "a2", "b1", "a3")
+		f.sendWhole(2, "a2", "b1", "a3")
 		f.flush()
 		f.checkLog("0:a1", "1:b1")
-		f.checkTold("a1 stored, a2 a3 unknown, b1 stored")
+		f.checkOutcomes("a1 stored, a2 a3 unknown, b1 stored")
 	})
 	t.Run("without a resend", func(t *testing.T) {
 		t.Parallel()
@@ -318,11 +310,11 @@ func TestRemoveDropsPendingEnvelopes(t *testing.T) {
 		f.m.HoldConfirms(false)
 		f.flush()
 		f.checkLog("0:a1")
-		f.checkTold("a1 stored")
+		f.checkOutcomes("a1 stored")
 	})
-	t.Run("all that a flush waits for", func(t *testing.T) {
+	t.Run("releases a waiting flush", func(t *testing.T) {
 		t.Parallel()
-		f := setupAway(t, nil)
+		f := setupUnavailable(t, nil)
 		f.append("a1", "a2")
 		flushed := make(chan struct{})
 		go func() {
@@ -355,7 +347,7 @@ func TestWriterFull(t *testing.T) {
 			f.append(large)
 			f.flush()
 		}
-		if n := len(f.tellings()); n != 103 {
+		if n := len(f.outcomes()); n != 103 {
 			t.Errorf("%d outcomes, want 103", n)
 		}
 		checkError(t, "an empty envelope", f.Append(nil, "x"), streams.ErrEmpty)
@@ -363,7 +355,7 @@ func TestWriterFull(t *testing.T) {
 	})
 }
 
-// TestWriterSettledCallsBack: Settled may append and remove.
+// Settled may call Append and Remove.
 func TestWriterSettledCallsBack(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -386,9 +378,9 @@ func TestWriterSettledCallsBack(t *testing.T) {
 		close(ready)
 		f.connected()
 		f.append("a1")
-		eventually(t, "a1", func() bool { return len(f.tellings()) > 0 })
-		f.clock.AdvanceUntil(t, 2*time.Millisecond, "b1", func() bool { return len(f.tellings()) == 2 })
-		f.checkTold("a1 b1 stored")
+		eventually(t, "a1", func() bool { return len(f.outcomes()) > 0 })
+		f.clock.AdvanceUntil(t, 2*time.Millisecond, "b1", func() bool { return len(f.outcomes()) == 2 })
+		f.checkOutcomes("a1 b1 stored")
 	})
 }
 
@@ -400,19 +392,18 @@ func TestWriterFlush(t *testing.T) {
 		f.entry(1, "a1")
 		over, cancel := context.WithCancel(context.Background())
 		cancel()
-		checkError(t, "a flush whose context is over", f.Flush(over), context.Canceled)
+		checkError(t, "a flush with a cancelled context", f.Flush(over), context.Canceled)
 		flushed := make(chan error, 1)
 		go func() { flushed <- f.Flush(context.Background()) }()
 		f.m.HoldConfirms(false)
 		if err := <-flushed; err != nil {
 			t.Error(err)
 		}
-		f.checkTold("a1 stored")
+		f.checkOutcomes("a1 stored")
 	})
 }
 
-// TestWriterCloses: what could not be stored in time is told what is known of
-// it.
+// Close reports the items that it could not store in time.
 func TestWriterCloses(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -437,7 +428,7 @@ func TestWriterCloses(t *testing.T) {
 		if err := f.Close(context.Background()); err != nil {
 			t.Errorf("closing again: %v", err)
 		}
-		f.checkTold("a1 unknown, a2 c1 not stored")
+		f.checkOutcomes("a1 unknown, a2 c1 not stored")
 		checkError(t, "appending", f.Append([]byte("x"), "x"), streams.ErrClosed)
 		f.flush()
 		f.Reset()
@@ -445,8 +436,8 @@ func TestWriterCloses(t *testing.T) {
 			t.Errorf("a closed writer is connected or removes %d", n)
 		}
 		f.m.HoldConfirms(false)
-		if got := f.tellings(); len(got) > 0 {
-			t.Errorf("after Close %q was told", got)
+		if got := f.outcomes(); len(got) > 0 {
+			t.Errorf("%q was reported after Close", got)
 		}
 	})
 }

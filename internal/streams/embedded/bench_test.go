@@ -11,8 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/embedded"
 )
 
-// BenchmarkAppend stores entries with four in flight on each partition, while
-// a consumer reads along, and reports how long confirms took.
+// BenchmarkAppend stores entries with four in flight on each partition, while a consumer reads
+// them. It reports the latency of confirms.
 func BenchmarkAppend(b *testing.B) {
 	for _, size := range []int{300, 10 << 10, 100_000, 256 << 10} {
 		for _, partitions := range []int{1, 4} {

@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
-// The suite counts goroutines, so that nothing may run beside it.
+// The suite checks for leaked goroutines, so this test must not be parallel.
 func TestConformance(t *testing.T) {
 	streamstest.Run(t, streamstest.Harness{
 		New: func(t *testing.T, partitions int) streamstest.Log {
@@ -28,7 +28,7 @@ func TestConformance(t *testing.T) {
 	})
 }
 
-// logIn is a log whose drivers share one file, as those of one process do.
+// logIn returns a log whose drivers share one file, like those of one process.
 func logIn(t *testing.T, path string, partitions int) streamstest.Log {
 	t.Helper()
 	file, err := sqlitefile.Open(path)

@@ -10,20 +10,20 @@ import (
 )
 
 const (
-	// batchEntries and batchBytes bound what a consumer reads at once. The
-	// bytes may be passed by the last entry.
+	// batchEntries and batchBytes bound one read of a consumer. The last entry may exceed
+	// batchBytes.
 	batchEntries = 64
 	batchBytes   = 1 << 20
 )
 
-// consumer reads a partition upwards.
+// consumer implements [streams.Consumer].
 type consumer struct {
 	d      *Driver
 	part   *partition
 	handle func(streams.Entry)
 	ctx    context.Context
 	stop   context.CancelFunc
-	wake   chan struct{} // buffered: something was committed
+	wake   chan struct{} // capacity 1: signals a commit
 	done   chan struct{}
 }
 
@@ -52,19 +52,19 @@ func (d *Driver) consume(p *partition, from streams.Start, handle func(streams.E
 	return c, nil
 }
 
-// runSince is run from a time on. end is the offset behind the last entry.
+// runSince is run for a start by time. end is the offset after the last entry.
 func (c *consumer) runSince(since time.Time, end uint64) {
 	position, err := c.part.since(c.ctx, since, end)
 	if err != nil {
-		c.leave()
+		c.unregister()
 		close(c.done)
 		return
 	}
 	c.run(position)
 }
 
-// since returns the offset of the first entry below end that was stored at a
-// time or later, or end. Times rise with offsets, but for steps of the clock.
+// since returns the offset of the first entry below end that was stored at t or later, or end. The
+// binary search assumes that times rise with offsets, which only a clock step breaks.
 func (p *partition) since(ctx context.Context, t time.Time, end uint64) (uint64, error) {
 	low, high := uint64(0), end
 	for low < high {
@@ -92,13 +92,13 @@ func (c *consumer) signal() {
 	}
 }
 
-// run hands on the entries from an offset on. An error of the file ends it.
+// run passes the entries from an offset on to the handler. A read error ends the consumer.
 func (c *consumer) run(position uint64) {
 	defer close(c.done)
-	defer c.leave()
+	defer c.unregister()
 	batch := make([]streams.Entry, 0, batchEntries)
 	for began, next := false, position; c.ctx.Err() == nil; {
-		var end uint64 // everything below it is in batch, trimmed, or handled
+		var end uint64 // every entry below it is in batch, trimmed or handled
 		var err error
 		batch, end, err = c.next(position, batch[:0])
 		if err != nil {
@@ -126,8 +126,8 @@ func (c *consumer) run(position uint64) {
 	}
 }
 
-// next returns committed entries from position on, and the position behind
-// them; position itself if nothing is committed there yet.
+// next returns committed entries from position on, and the offset after them. It returns position
+// itself if nothing is committed there yet.
 func (c *consumer) next(position uint64, batch []streams.Entry) ([]streams.Entry, uint64, error) {
 	c.part.mu.Lock()
 	committed := c.part.next
@@ -162,15 +162,14 @@ func (p *partition) read(ctx context.Context, position, end uint64, batch []stre
 			return batch, uint64(offset) + 1, nil
 		}
 	}
-	// No more below end: what is missing was trimmed.
+	// There are no more entries below end. Missing offsets were trimmed.
 	return batch, end, rows.Err()
 }
 
-// first returns the first entry that is left; without one, the offset that the
-// next will have.
+// first returns the oldest entry, or the next offset if the partition is empty.
 func (p *partition) first(ctx context.Context) (streams.Entry, error) {
 	p.mu.Lock()
-	next := p.next // before the rows: what comes after it is no loss
+	next := p.next // read before the query, so that a later append does not look trimmed
 	p.mu.Unlock()
 	var offset int64
 	data := []byte{}
@@ -184,7 +183,7 @@ func (p *partition) first(ctx context.Context) (streams.Entry, error) {
 	return streams.Entry{Offset: uint64(offset), Data: data}, nil
 }
 
-func (c *consumer) leave() {
+func (c *consumer) unregister() {
 	c.stop()
 	c.part.mu.Lock()
 	defer c.part.mu.Unlock()

@@ -1,12 +1,11 @@
-// Package embedded keeps the log in the SQLite file of a gateway that runs
-// without a broker: it is a [streams.Driver] on [sqlitefile.File].
+// Package embedded is a [streams.Driver] that stores the log in a [sqlitefile.File], for a gateway
+// without a broker.
 //
-// An entry is one row. What waits on a partition is stored by one job, jobs of
-// all partitions and of the store share a transaction and its sync, and ids
-// are confirmed after that. Consumers take new entries from memory, older ones
-// from the file, and are woken by the commit.
+// Each entry is one row. Send queues the entry at its partition, and one job of the file's writer
+// inserts all queued entries. The jobs of all partitions and of the store share a transaction and
+// its sync. After the commit, the driver confirms the ids and wakes the consumers. They read recent
+// entries from memory, and older ones from the file.
 //
-// The tables are the driver's own; migrations of the store do not touch them.
-// The driver does not look into entries, does not reconnect, and cannot be
-// shared by two processes; the file's lock sees to that.
+// The driver owns its tables, and the store's migrations do not touch them. The file's lock
+// prevents two processes from sharing a log.
 package embedded

@@ -15,7 +15,7 @@ import (
 
 const (
 	maxPartitions = 256
-	// maxName is the length of a producer's name, the same as the broker's.
+	// maxName is the maximum length of a producer name, as in RabbitMQ.
 	maxName = 255
 )
 
@@ -27,26 +27,24 @@ var (
 
 // Options configure a [Driver].
 type Options struct {
-	// Partitions is their number, 1 to 256. It is fixed when the log is born.
+	// Partitions is the number of partitions, 1 to 256. It is fixed when the log is created.
 	Partitions int
-	// Extra is how many partitions come behind those. They are not addressed by
-	// the placement, and may be added to a log that was born without them.
+	// Extra is the number of further partitions, which the placement does not use. They can be
+	// added to an existing log.
 	Extra int
-	// MaxAge is how long entries are kept. 0: without end.
+	// MaxAge is how long entries are kept; 0 is no limit.
 	MaxAge time.Duration
-	// MaxBytes is how much is kept of each partition, in bytes of entries; the
-	// newest entry always is. 0: without bound.
+	// MaxBytes bounds the entries of each partition; 0 is no limit. It never removes the newest
+	// entry.
 	MaxBytes int64
-	// TrimInterval is the time between two looks for what retention no longer
-	// keeps. Default 1 s.
+	// TrimInterval is how often the driver applies retention. Default 1 s.
 	TrimInterval time.Duration
 	// Clock defaults to [streams.RealClock].
 	Clock streams.Clock
 }
 
-// Driver is a [streams.Driver] on a SQLite file. Drivers on one file share its
-// log and see each other's entries; each looks after retention by its own
-// options.
+// Driver is a [streams.Driver] on a SQLite file. Drivers on one file share its log, and each
+// applies its own retention options.
 type Driver struct {
 	file       *sqlitefile.File
 	o          Options
@@ -55,15 +53,14 @@ type Driver struct {
 	stop    context.CancelFunc // ends the trimmer
 	trimmer sync.WaitGroup
 
-	closed    atomic.Bool // looked at under a partition's lock
+	closed    atomic.Bool // checked under a partition's lock before registering there
 	closeOnce sync.Once
 }
 
 var _ streams.Driver = (*Driver)(nil)
 
-// Open opens the log of file, and creates it if there is none. A log of
-// another format or number of partitions is a [FormatError]. The file stays
-// the caller's and is closed after the driver.
+// Open opens the log in file, and creates it if necessary. It returns a [FormatError] for a log
+// with another format or number of partitions. The caller closes the file after the driver.
 func Open(file *sqlitefile.File, o Options) (*Driver, error) {
 	if o.Extra < 0 || o.Extra > maxPartitions {
 		return nil, fmt.Errorf("embedded: the number of extra partitions is %d, not 0 to %d", o.Extra, maxPartitions)
@@ -105,13 +102,13 @@ func Open(file *sqlitefile.File, o Options) (*Driver, error) {
 		return nil, fmt.Errorf("embedded: open the log: %w", err)
 	}
 	if o.MaxAge > 0 || o.MaxBytes > 0 {
-		d.trimmer.Go(func() { d.trimOnTime(ctx) })
+		d.trimmer.Go(func() { d.runTrimmer(ctx) })
 	}
 	return d, nil
 }
 
-// partitionsOf returns the state of the log, which the first driver on the
-// file makes. No append can run meanwhile.
+// partitionsOf returns the partitions that all drivers on the file share, and creates them for the
+// first driver. It runs in a write transaction, which excludes appends.
 func partitionsOf(tx *sqlitefile.Tx, file *sqlitefile.File, count int) ([]*partition, error) {
 	shared, err := file.Shared("log", func() (any, error) {
 		partitions := make([]*partition, count)
@@ -132,10 +129,8 @@ func partitionsOf(tx *sqlitefile.Tx, file *sqlitefile.File, count int) ([]*parti
 // Partitions implements [streams.Driver].
 func (d *Driver) Partitions() int { return len(d.partitions) }
 
-// OpenProducer implements [streams.Driver]. Besides what the interface says:
-// confirmed runs in the goroutine that writes the file, it must not close its
-// producer, and only calls Send if it is known not to block. Ids are between 1
-// and 2^63-1.
+// OpenProducer implements [streams.Driver]. confirmed runs on the file's writer goroutine. It must
+// not close its producer, and may call Send only if that cannot block. Ids range from 1 to 2^63-1.
 func (d *Driver) OpenProducer(ctx context.Context, partition int, name string, confirmed func(id uint64)) (streams.Producer, error) {
 	if partition < 0 || partition >= len(d.partitions) {
 		return nil, errPartition
@@ -172,20 +167,20 @@ func (d *Driver) First(ctx context.Context, partition int) (streams.Entry, error
 	return d.partitions[partition].first(ctx)
 }
 
-// Close implements [streams.Driver]. Entries that were sent and not confirmed
-// are stored or not. It waits for the handles that run.
+// Close implements [streams.Driver]. It waits for running handlers. Unconfirmed entries may or may
+// not be stored.
 func (d *Driver) Close() error {
 	d.closeOnce.Do(func() {
 		d.closed.Store(true)
 		d.stop()
 		for _, p := range d.partitions {
-			p.leave(d)
+			p.detach(d)
 		}
 		d.trimmer.Wait()
 	})
 	return nil
 }
 
-// toRow converts what is unsigned outside and signed in a row; values above
-// the range of a row are out of the range of all rows.
+// toRow converts an offset or id to SQLite's signed integer. It clamps larger values, which no row
+// has.
 func toRow(v uint64) int64 { return int64(min(v, math.MaxInt64)) }

@@ -47,8 +47,7 @@ func TestOptions(t *testing.T) {
 	}
 }
 
-// A log that was born without further partitions gets them, and keeps what it
-// has.
+// An existing log gains extra partitions and keeps its entries.
 func TestExtraPartitions(t *testing.T) {
 	t.Parallel()
 	b := setup(t, embedded.Options{Partitions: 2})
@@ -118,7 +117,7 @@ func TestAppendAndRead(t *testing.T) {
 	expect(t, live, 0, "a", "", "c")
 	expect(t, beyond, 2, "c")
 	next, _ := b.consumer(0, streams.Next())
-	other := b.producer(1, "p") // the same name is another one elsewhere
+	other := b.producer(1, "p") // producer names are per partition
 	other.append(1, "other")
 	p.append(10, "d")
 	expect(t, live, 3, "d")
@@ -146,7 +145,7 @@ func TestAppendAndRead(t *testing.T) {
 
 // Delivery rule P2: an id that is not above the last one is confirmed and not
 // stored.
-func TestRepeats(t *testing.T) {
+func TestDuplicateIDsAreNotStored(t *testing.T) {
 	t.Parallel()
 	b := setup(t, embedded.Options{})
 	entries, _ := b.consumer(0, streams.First())
@@ -174,7 +173,7 @@ func TestRepeats(t *testing.T) {
 	expect(t, entries, 4, "f")
 }
 
-// A producer's bytes are its user's again once it is closed, confirmed or not.
+// The caller may reuse an entry's bytes after Close, even without a confirm.
 func TestBytesAreCopied(t *testing.T) {
 	t.Parallel()
 	b := setup(t, embedded.Options{})
@@ -224,7 +223,7 @@ func TestCloseDriver(t *testing.T) {
 	}
 }
 
-// Drivers on one file are one log; closing one leaves the other alone.
+// Drivers on one file share the log. Closing one does not affect the other.
 func TestTwoDrivers(t *testing.T) {
 	t.Parallel()
 	b := setup(t, embedded.Options{})
@@ -251,8 +250,7 @@ func TestTwoDrivers(t *testing.T) {
 	expect(t, mine, 0, "a", "b")
 }
 
-// When the file goes, producers end and say so.
-func TestFileIsGone(t *testing.T) {
+func TestClosedFileEndsProducers(t *testing.T) {
 	t.Parallel()
 	b := setup(t, embedded.Options{})
 	p := b.producer(0, "p")
@@ -266,9 +264,8 @@ func TestFileIsGone(t *testing.T) {
 	<-p.Done()
 }
 
-// A failed commit ends the producers that took part, and nothing that they
-// had sent behind the failed entry is stored: it would make the log take the
-// resend for a repeat.
+// A failed commit ends its producers and drops their later entries. Otherwise the log would discard
+// the resend as a duplicate.
 func TestFailedAppend(t *testing.T) {
 	t.Parallel()
 	b := setup(t, embedded.Options{})
@@ -294,7 +291,7 @@ func TestFailedAppend(t *testing.T) {
 	if err := p.Send(3, []byte("c")); !errors.Is(err, streams.ErrClosed) {
 		t.Errorf("got %v", err)
 	}
-	other.append(1, "x") // another partition is not touched
+	other.append(1, "x") // another partition is not affected
 	exec("drop trigger refuse")
 	p = b.producer(0, "p")
 	if id := p.LastID(); id != 1 {
@@ -304,7 +301,7 @@ func TestFailedAppend(t *testing.T) {
 	expect(t, entries, 0, "a", "b", "c")
 }
 
-// More than a batch, more bytes than are read at once or kept in memory.
+// The log exceeds one read and the cache, in entries and in bytes.
 func TestLongLog(t *testing.T) {
 	t.Parallel()
 	b := setup(t, embedded.Options{})
@@ -346,15 +343,15 @@ func TestLongLog(t *testing.T) {
 	check(again, 0)
 }
 
-// A process that is killed while it appends has stored all that it confirmed,
-// byte for byte, once, in order; its name and offsets go on from there.
+// After a kill during appends, every confirmed entry is stored once, unchanged and in order. The
+// producer's ids and the offsets continue from there.
 func TestKilledProcess(t *testing.T) {
 	t.Parallel()
 	path := t.TempDir() + "/gateway.db"
 	last := uint64(0)
 	for round := range 3 {
 		confirmed := runUntilKilled(t, path, 100+50*round)
-		b := &bench{t: t, path: path}
+		b := &fixture{t: t, path: path}
 		b.open(embedded.Options{})
 		p := b.producer(1, "child")
 		if p.LastID() < confirmed || p.LastID() > confirmed+8 {
@@ -377,8 +374,7 @@ func TestKilledProcess(t *testing.T) {
 	}
 }
 
-// runUntilKilled returns the last id that a child confirmed before it was
-// killed, after n confirms or some more.
+// runUntilKilled kills a child after at least n confirms, and returns its last confirmed id.
 func runUntilKilled(t *testing.T, path string, n int) (last uint64) {
 	t.Helper()
 	cmd := exec.Command(os.Args[0])

@@ -14,8 +14,8 @@ import (
 	"go.uber.org/goleak"
 )
 
-// childEnv names the file that a child process of a test appends to until it
-// is killed; with feedEnv it does what the conformance suite asks for.
+// childEnv makes the test binary a child that appends to the named file until it is killed. With
+// feedEnv, the child runs [streamstest.Feed].
 const (
 	childEnv = "EMBEDDED_TEST_CHILD"
 	feedEnv  = "EMBEDDED_TEST_FEED"
@@ -32,7 +32,7 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
-// child is a process that stores until it is killed, one way or the other.
+// child stores entries until the process is killed.
 func child(path string) error {
 	f, err := sqlitefile.Open(path)
 	if err != nil {
@@ -45,19 +45,18 @@ func child(path string) error {
 	if os.Getenv(feedEnv) != "" {
 		return streamstest.Feed(d, os.Stdout)
 	}
-	return append8(d)
+	return appendForever(d)
 }
 
-// payload is what the entry of an id holds.
+// payload returns the data of the entry with this id.
 func payload(id uint64) []byte {
 	data := make([]byte, 1000+id%5000)
 	copy(data, fmt.Sprintf("entry %d ", id))
 	return data
 }
 
-// append8 appends as fast as it can, with eight entries unconfirmed, and
-// prints each id that is confirmed.
-func append8(d *embedded.Driver) error {
+// appendForever keeps eight entries in flight, and prints each confirmed id.
+func appendForever(d *embedded.Driver) error {
 	confirmed := make(chan uint64, 64)
 	p, err := d.OpenProducer(context.Background(), 1, "child", func(id uint64) { confirmed <- id })
 	if err != nil {
@@ -77,36 +76,38 @@ func append8(d *embedded.Driver) error {
 	}
 }
 
-type bench struct {
+type fixture struct {
 	t    testing.TB
 	path string
 	file *sqlitefile.File
 	d    *embedded.Driver
 }
 
-func setup(t testing.TB, o embedded.Options) *bench {
+func setup(t testing.TB, o embedded.Options) *fixture {
 	t.Helper()
-	b := &bench{t: t, path: t.TempDir() + "/gateway.db"}
+	b := &fixture{t: t, path: t.TempDir() + "/gateway.db"}
 	b.open(o)
 	t.Cleanup(b.close)
 	return b
 }
 
-func (b *bench) open(o embedded.Options) {
+func (b *fixture) open(o embedded.Options) {
 	b.t.Helper()
 	if o.Partitions == 0 {
 		o.Partitions = 2
 	}
 	var err error
-	if b.file, err = sqlitefile.Open(b.path); err != nil {
+	b.file, err = sqlitefile.Open(b.path)
+	if err != nil {
 		b.t.Fatal(err)
 	}
-	if b.d, err = embedded.Open(b.file, o); err != nil {
+	b.d, err = embedded.Open(b.file, o)
+	if err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-func (b *bench) close() {
+func (b *fixture) close() {
 	b.t.Helper()
 	if err := b.d.Close(); err != nil {
 		b.t.Error(err)
@@ -116,20 +117,20 @@ func (b *bench) close() {
 	}
 }
 
-func (b *bench) reopen(o embedded.Options) {
+func (b *fixture) reopen(o embedded.Options) {
 	b.t.Helper()
 	b.close()
 	b.open(o)
 }
 
-// producer is a producer whose confirms can be waited for.
+// producer passes its confirms to a channel.
 type producer struct {
 	streams.Producer
 	t         testing.TB
 	confirmed chan uint64
 }
 
-func (b *bench) producer(partition int, name string) *producer {
+func (b *fixture) producer(partition int, name string) *producer {
 	b.t.Helper()
 	p := &producer{t: b.t, confirmed: make(chan uint64, 10_000)}
 	var err error
@@ -155,8 +156,8 @@ func (p *producer) append(first uint64, entries ...string) {
 	}
 }
 
-// consumer opens a consumer whose entries come through the channel.
-func (b *bench) consumer(partition int, from streams.Start) (<-chan streams.Entry, streams.Consumer) {
+// consumer opens a consumer that passes its entries to the returned channel.
+func (b *fixture) consumer(partition int, from streams.Start) (<-chan streams.Entry, streams.Consumer) {
 	b.t.Helper()
 	entries := make(chan streams.Entry, 10_000)
 	c, err := b.d.OpenConsumer(context.Background(), partition, from, func(e streams.Entry) { entries <- e })
@@ -166,7 +167,7 @@ func (b *bench) consumer(partition int, from streams.Start) (<-chan streams.Entr
 	return entries, c
 }
 
-// expect wants the next entries to have these offsets, and texts if given.
+// expect checks that the next entries have these texts, at consecutive offsets from first.
 func expect(t testing.TB, entries <-chan streams.Entry, first uint64, texts ...string) {
 	t.Helper()
 	for i, want := range texts {

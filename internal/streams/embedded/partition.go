@@ -9,18 +9,18 @@ import (
 )
 
 const (
-	// maxPending and maxPendingBytes bound what waits for the writer on a
-	// partition; a Send past one of them blocks until a commit has begun.
+	// maxPending and maxPendingBytes bound a partition's queued entries. At either bound, Send
+	// blocks until the next write job starts.
 	maxPending      = 256
 	maxPendingBytes = 16 << 20
 )
 
-// item is an entry on its way into the file.
+// item is an entry that is queued for the file.
 type item struct {
 	from *producer
 	id   uint64
 	at   int64  // when it was sent, in Unix milliseconds
-	data []byte // a copy: its sender may go away before it is written
+	data []byte // a copy, because the sender may reuse its buffer after Close
 }
 
 // partition is the state of one partition in memory, shared by all drivers on
@@ -28,29 +28,29 @@ type item struct {
 type partition struct {
 	file *sqlitefile.File
 	n    int
-	sql  texts
-	room sync.Cond // there is room in pending, or a producer ended
+	sql  partitionSQL
+	room sync.Cond // signalled when pending has room, or a producer ends
 
 	mu        sync.Mutex
 	pending   []item // bounded by maxPending, maxPendingBytes
-	bytes     int    // of pending
-	queued    bool   // a job that will take pending is in the file's queue
-	next      uint64 // the offset behind the last committed entry
+	bytes     int    // the size of pending
+	queued    bool   // a job that will take pending is queued at the file
+	next      uint64 // the offset after the last committed entry
 	recent    recent // the last committed entries
 	producers map[*producer]struct{}
 	consumers map[*consumer]struct{}
 
-	// Of the job that runs, in the writer's goroutine: there is at most one,
-	// because the next is submitted when this has begun.
+	// Only the file's writer goroutine uses the remaining fields. It finishes one job of this
+	// partition before it starts the next.
 	taken  []item
-	stored []streams.Entry // those of taken that were no repeats
-	after  uint64          // next, once committed
+	stored []streams.Entry // the entries of taken that are not duplicates
+	after  uint64          // the value of next after the commit
 	cursor cursor
 }
 
 func newPartition(file *sqlitefile.File, n int) *partition {
 	p := &partition{
-		file: file, n: n, sql: textsOf(n),
+		file: file, n: n, sql: sqlFor(n),
 		producers: map[*producer]struct{}{},
 		consumers: map[*consumer]struct{}{},
 	}
@@ -58,7 +58,8 @@ func newPartition(file *sqlitefile.File, n int) *partition {
 	return p
 }
 
-// append puts an entry on its way. It blocks while too much is.
+// append queues an entry, and submits a write job unless one is queued. It blocks while the queue
+// is full.
 func (p *partition) append(it item) error {
 	p.mu.Lock()
 	for !it.from.gone && p.full(len(it.data)) {
@@ -77,18 +78,18 @@ func (p *partition) append(it item) error {
 		return nil
 	}
 	if err := p.file.Submit(p.write, p.written); err != nil {
-		p.fail() // nothing of pending will be written
+		p.fail() // no job will write the pending entries
 		return streams.ErrClosed
 	}
 	return nil
 }
 
-// full reports whether so many bytes have to wait. One entry is always let in.
+// full reports whether an entry of this size must wait. An empty queue accepts any entry.
 func (p *partition) full(bytes int) bool {
 	return len(p.pending) >= maxPending || len(p.pending) > 0 && p.bytes+bytes > maxPendingBytes
 }
 
-// write stores all that is pending. It runs in the writer's goroutine.
+// write stores all pending entries. It runs on the file's writer goroutine.
 func (p *partition) write(tx *sqlitefile.Tx) error {
 	p.mu.Lock()
 	p.taken, p.pending = p.pending, p.taken[:0]
@@ -107,8 +108,8 @@ func (p *partition) write(tx *sqlitefile.Tx) error {
 	return err
 }
 
-// insert stores the taken entries. One whose id is not above the last id of its producer is
-// a repeat, and is skipped (delivery rule P2).
+// insert stores the taken entries. It skips duplicates, whose id is not above their producer's last
+// id (delivery rule P2).
 func (p *partition) insert(tx *sqlitefile.Tx) error {
 	c := &p.cursor
 	if !c.known() || c.lags() {
@@ -137,7 +138,7 @@ func (p *partition) insert(tx *sqlitefile.Tx) error {
 	return nil
 }
 
-// written is told the outcome of write, before the next write.
+// written receives the result of write's transaction, before the next write.
 func (p *partition) written(err error) {
 	if err != nil {
 		p.cursor = cursor{}
@@ -152,7 +153,7 @@ func (p *partition) written(err error) {
 	clear(p.stored)
 }
 
-// publish lets consumers have what was committed.
+// publish makes the committed entries visible to consumers.
 func (p *partition) publish() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -168,9 +169,9 @@ func (p *partition) publish() {
 	}
 }
 
-// failProducers ends the producers of entries that were not stored. What they
-// have pending is dropped: stored behind a gap, it would make the log take a
-// resend of the gap for a repeat.
+// failProducers ends the producers of entries that were not stored, and drops their pending
+// entries. Storing those would raise the last id, and the log would discard the resend of the
+// failed entries as duplicates.
 func (p *partition) failProducers(items []item) {
 	p.mu.Lock()
 	failed := map[*producer]struct{}{}
@@ -196,7 +197,7 @@ func (p *partition) failProducers(items []item) {
 	}
 }
 
-// fail ends all producers: the file takes no jobs any more.
+// fail ends the producers with pending entries, because the file accepts no more jobs.
 func (p *partition) fail() {
 	p.mu.Lock()
 	items := p.pending
@@ -205,15 +206,15 @@ func (p *partition) fail() {
 	p.failProducers(items)
 }
 
-// forget takes a producer out; its Sends fail from now on. mu is held.
+// forget unregisters a producer, so that its Send fails. The caller holds p.mu.
 func (p *partition) forget(f *producer) {
 	f.gone = true
 	delete(p.producers, f)
 	p.room.Broadcast()
 }
 
-// leave ends the producers and consumers of a driver that was closed.
-func (p *partition) leave(d *Driver) {
+// detach ends the producers and consumers of a closed driver.
+func (p *partition) detach(d *Driver) {
 	p.mu.Lock()
 	var producers []*producer
 	for f := range p.producers {

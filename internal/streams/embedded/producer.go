@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// producer is a name under which entries are appended to a partition.
+// producer implements [streams.Producer].
 type producer struct {
 	d         *Driver
 	part      *partition
@@ -20,15 +20,14 @@ type producer struct {
 	confirmed func(id uint64)
 	done      chan struct{}
 
-	gone bool // under part.mu: takes no more entries
+	gone bool // accepts no more entries; guarded by part.mu
 
 	mu       sync.Mutex // held while confirmed runs
-	finished bool       // done is closed, no more confirms
+	finished bool       // done is closed, and no more confirms follow
 }
 
-// open registers the producer and reads its last id. That is a job of the
-// writer, so that it comes after the entries that an earlier producer of this
-// name has handed over.
+// open registers the producer and reads its last id. The read is a write job, so that it follows
+// the queued entries of an earlier producer with this name.
 func (p *producer) open(ctx context.Context) error {
 	p.part.mu.Lock()
 	if p.d.closed.Load() {
@@ -61,7 +60,7 @@ func (p *producer) Send(id uint64, entry []byte) error {
 	}
 	data := bytes.Clone(entry)
 	if data == nil {
-		data = []byte{} // nil would be no blob
+		data = []byte{} // nil would be stored as NULL
 	}
 	return p.part.append(item{from: p, id: id, at: p.d.o.Clock.Now().UnixMilli(), data: data})
 }
@@ -69,8 +68,7 @@ func (p *producer) Send(id uint64, entry []byte) error {
 // Done implements [streams.Producer].
 func (p *producer) Done() <-chan struct{} { return p.done }
 
-// Close implements [streams.Producer]. Entries not yet confirmed are stored or
-// not.
+// Close implements [streams.Producer]. Unconfirmed entries may or may not be stored.
 func (p *producer) Close() error {
 	p.part.mu.Lock()
 	p.part.forget(p)
@@ -87,7 +85,7 @@ func (p *producer) confirm(id uint64) {
 	}
 }
 
-// finish waits for a confirm that runs, and lets no more through.
+// finish waits for a running confirm, and suppresses further ones.
 func (p *producer) finish() {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -3,14 +3,14 @@ package embedded
 import "github.com/aether-gateway/gateway/internal/streams"
 
 const (
-	// recentEntries and recentBytes bound the entries of a partition that are
-	// kept in memory for the consumers at its end; the oldest go first.
+	// recentEntries and recentBytes bound the entries that a partition caches for the consumers at
+	// its end. The oldest are evicted first.
 	recentEntries = 256
 	recentBytes   = 2 << 20
 )
 
-// recent is a ring of the last committed entries, whose offsets follow on each
-// other. The zero value is empty.
+// recent is a ring of the last committed entries, with consecutive offsets. The zero value is
+// empty.
 type recent struct {
 	ring  [recentEntries]streams.Entry
 	first int // index of the oldest
@@ -35,7 +35,7 @@ func (r *recent) evict() {
 	r.n--
 }
 
-// evictBelow drops what retention has dropped.
+// evictBelow drops the entries that retention has removed.
 func (r *recent) evictBelow(offset uint64) {
 	for r.n > 0 && r.ring[r.first].Offset < offset {
 		r.evict()

@@ -9,14 +9,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/sqlitefile"
 )
 
-// trimEntries and trimBytes bound what one job deletes, so that appends never
-// wait long for it.
+// trimEntries and trimBytes bound the deletions of one job, so that appends never wait long.
 const (
 	trimEntries = 64
 	trimBytes   = 8 << 20
 )
 
-func (d *Driver) trimOnTime(ctx context.Context) {
+func (d *Driver) runTrimmer(ctx context.Context) {
 	timer := d.o.Clock.NewTimer(d.o.TrimInterval)
 	defer timer.Stop()
 	for {
@@ -25,17 +24,15 @@ func (d *Driver) trimOnTime(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		// An error of the file shows in every append; a full disk is the very
-		// time to try again.
+		// Appends report file errors too. Keep trying, above all on a full disk.
 		_ = d.Trim(ctx)
 		timer.Reset(d.o.TrimInterval)
 	}
 }
 
-// Trim deletes what retention does not keep: from the oldest entry on, those
-// older than MaxAge and those above MaxBytes. The driver does so by itself
-// every TrimInterval. Consumers that are behind go on at the first entry that
-// is left; offsets are not given again. The file then returns its free space.
+// Trim deletes the oldest entries while they exceed MaxAge or MaxBytes, and then shrinks the file.
+// The driver calls it every TrimInterval. A consumer that is behind continues at the oldest
+// remaining entry. Offsets are never reused.
 func (d *Driver) Trim(ctx context.Context) error {
 	for _, p := range d.partitions {
 		for more := true; more; {
@@ -51,10 +48,10 @@ func (d *Driver) Trim(ctx context.Context) error {
 	return nil
 }
 
-// excess tells what of a partition retention no longer keeps.
+// excess describes the entries of a partition that retention must remove.
 type excess struct {
-	storedBefore int64 // entries stored before are too old; 0: none is
-	bytes        int64 // so many have to go, at least
+	storedBefore int64 // older entries have expired; Unix milliseconds, or 0
+	bytes        int64 // the least number of bytes to delete
 }
 
 func (d *Driver) excess(bytes int64) excess {
@@ -107,7 +104,7 @@ func (p *partition) trim(ctx context.Context, excessOf func(bytes int64) excess)
 	return more, nil
 }
 
-// needsTrim looks without the writer whether there is anything to do.
+// needsTrim checks for excess entries without occupying the file's writer.
 func (p *partition) needsTrim(ctx context.Context, excessOf func(bytes int64) excess) (bool, error) {
 	var bytes, oldest int64
 	db := p.file.Read()
@@ -125,8 +122,8 @@ func (p *partition) needsTrim(ctx context.Context, excessOf func(bytes int64) ex
 	return oldest < e.storedBefore || e.bytes > 0, nil
 }
 
-// trimEnd returns the offset below which entries are to be deleted now and how
-// many bytes that frees, -1 if there are none.
+// trimEnd returns the offset below which this job deletes entries, and the bytes that it frees.
+// freed is -1 if there is nothing to delete.
 func (p *partition) trimEnd(tx *sqlitefile.Tx, next int64, e excess) (end, freed int64, err error) {
 	rows, err := tx.Query(p.sql.trimmable, trimEntries)
 	if err != nil {
@@ -149,8 +146,8 @@ func (p *partition) trimEnd(tx *sqlitefile.Tx, next int64, e excess) (end, freed
 	return end, freed, rows.Err()
 }
 
-// expireNames forgets the producers whose last entry is gone, unless they are
-// open: with the entries, the need to recognise their repeats has gone.
+// expireNames deletes the closed producers whose last entry was trimmed. The log has nothing left
+// that their entries could duplicate.
 func (p *partition) expireNames(tx *sqlitefile.Tx, first int64) error {
 	rows, err := tx.Query(selectIdle, p.n, first)
 	if err != nil {

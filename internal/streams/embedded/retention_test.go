@@ -11,46 +11,46 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/embedded"
 )
 
-// handClock is moved by hand. Its timers fire when fire is called.
-type handClock struct {
+// manualClock moves only in advance. The test fires its timers by sending on timer.
+type manualClock struct {
 	mu    sync.Mutex
 	now   time.Time
 	timer chan time.Time
 }
 
-func newHandClock() *handClock {
-	return &handClock{now: time.UnixMilli(1_700_000_000_000), timer: make(chan time.Time)}
+func newManualClock() *manualClock {
+	return &manualClock{now: time.UnixMilli(1_700_000_000_000), timer: make(chan time.Time)}
 }
 
-func (c *handClock) Now() time.Time {
+func (c *manualClock) Now() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.now
 }
 
-func (c *handClock) advance(d time.Duration) {
+func (c *manualClock) advance(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.now = c.now.Add(d)
 }
 
-func (c *handClock) NewTimer(time.Duration) streams.Timer { return handTimer{c.timer} }
+func (c *manualClock) NewTimer(time.Duration) streams.Timer { return manualTimer{c.timer} }
 
-type handTimer struct{ c chan time.Time }
+type manualTimer struct{ c chan time.Time }
 
-func (t handTimer) C() <-chan time.Time { return t.c }
-func (handTimer) Reset(time.Duration)   {}
-func (handTimer) ResetAt(time.Time)     {}
-func (handTimer) Stop()                 {}
+func (t manualTimer) C() <-chan time.Time { return t.c }
+func (manualTimer) Reset(time.Duration)   {}
+func (manualTimer) ResetAt(time.Time)     {}
+func (manualTimer) Stop()                 {}
 
-func trim(t *testing.T, b *bench) {
+func trim(t *testing.T, b *fixture) {
 	t.Helper()
 	if err := b.d.Trim(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 }
 
-func wantFirst(t *testing.T, b *bench, offset uint64) {
+func wantFirst(t *testing.T, b *fixture, offset uint64) {
 	t.Helper()
 	if e, err := b.d.First(context.Background(), 0); err != nil || e.Offset != offset {
 		t.Errorf("the first entry is %d, %v, want %d", e.Offset, err, offset)
@@ -59,7 +59,7 @@ func wantFirst(t *testing.T, b *bench, offset uint64) {
 
 func TestTrimByAge(t *testing.T) {
 	t.Parallel()
-	clock := newHandClock()
+	clock := newManualClock()
 	o := embedded.Options{MaxAge: time.Hour, Clock: clock}
 	b := setup(t, o)
 	p := b.producer(0, "p")
@@ -74,7 +74,7 @@ func TestTrimByAge(t *testing.T) {
 	expect(t, below, 2, "c")
 	wantFirst(t, b, 2)
 
-	// All gone: offsets go on, also after a restart.
+	// Offsets continue after all entries are trimmed, also across a restart.
 	clock.advance(time.Hour)
 	trim(t, b)
 	b.reopen(o)
@@ -92,8 +92,8 @@ func TestTrimByBytes(t *testing.T) {
 	b := setup(t, embedded.Options{MaxBytes: 10_000})
 	p := b.producer(0, "p")
 	other := b.producer(1, "p")
-	other.append(1, strings.Repeat("o", 6_000)) // each partition counts for itself
-	for id := range uint64(300) {               // more than one job deletes
+	other.append(1, strings.Repeat("o", 6_000)) // the limit is per partition
+	for id := range uint64(300) {               // more than one job can delete
 		p.append(id+1, strings.Repeat("x", 1000))
 	}
 	trim(t, b)
@@ -106,7 +106,7 @@ func TestTrimByBytes(t *testing.T) {
 	if e := <-kept; e.Offset != 0 {
 		t.Errorf("other partition: first is %d", e.Offset)
 	}
-	// One that is larger than the bound stays until there is a newer one.
+	// An entry above the limit stays until a newer one exists.
 	p.append(301, strings.Repeat("y", 20_000))
 	trim(t, b)
 	last, _ := b.consumer(0, streams.First())
@@ -119,7 +119,7 @@ func TestTrimByBytes(t *testing.T) {
 	expect(t, after, 301, "z")
 }
 
-// A consumer that is far behind goes on with what is left.
+// A consumer that is far behind continues with the remaining entries.
 func TestTrimUnderAConsumer(t *testing.T) {
 	t.Parallel()
 	b := setup(t, embedded.Options{MaxBytes: 5_000_000})
@@ -153,14 +153,14 @@ func TestTrimUnderAConsumer(t *testing.T) {
 		count++
 	}
 	if count < 500 || count > 600 {
-		t.Errorf("%d entries were handed on", count)
+		t.Errorf("%d entries were handled", count)
 	}
 }
 
-// Names are forgotten with their last entry, but not while they are open.
+// A producer name expires with its last entry, unless the producer is open.
 func TestNamesExpire(t *testing.T) {
 	t.Parallel()
-	clock := newHandClock()
+	clock := newManualClock()
 	b := setup(t, embedded.Options{MaxAge: time.Hour, Clock: clock})
 	old, open, recent := b.producer(0, "old"), b.producer(0, "open"), b.producer(0, "recent")
 	old.append(7, "a")
@@ -178,15 +178,15 @@ func TestNamesExpire(t *testing.T) {
 	}
 }
 
-func TestTrimOnTime(t *testing.T) {
+func TestTrimRunsPeriodically(t *testing.T) {
 	t.Parallel()
-	clock := newHandClock()
+	clock := newManualClock()
 	b := setup(t, embedded.Options{MaxAge: time.Hour, Clock: clock})
 	p := b.producer(0, "p")
 	p.append(1, "a")
 	clock.advance(2 * time.Hour)
 	p.append(2, "b")
-	// The second firing is taken when the first trim is done.
+	// The second send returns when the first trim has finished.
 	clock.timer <- clock.Now()
 	clock.timer <- clock.Now()
 	first, _ := b.consumer(0, streams.First())

@@ -12,13 +12,12 @@ import (
 // totals never lag.
 const format = 2
 
-// FormatError says that the file's log was not written by a driver like this
-// one, or not with this number of partitions, which is fixed when a log is
-// born (addresses would move to other partitions than their messages).
+// FormatError reports that the file's log has an unknown format or another number of partitions.
+// The number is fixed, because a change would separate addresses from their messages.
 type FormatError struct {
 	// What is "format" or "number of partitions".
 	What string
-	// Have is the file's value, Want the one asked for.
+	// Have is the file's value, and Want the requested one.
 	Have, Want int
 }
 
@@ -26,9 +25,8 @@ func (e *FormatError) Error() string {
 	return fmt.Sprintf("embedded: the log has %s %d, not %d", e.What, e.Have, e.Want)
 }
 
-// create makes the tables of a new log and checks those of an existing one.
-// Each partition has a table of its own, so that appends are always at the
-// right edge of a tree.
+// create creates the tables of a new log, or checks and upgrades those of an existing one. Each
+// partition has its own table, so that an append always goes to the right edge of a B-tree.
 func create(tx *sqlitefile.Tx, partitions int) error {
 	if _, err := tx.Exec(`create table if not exists log_meta (
 		format integer not null, partitions integer not null) strict`); err != nil {
@@ -69,7 +67,7 @@ func upgrade(tx *sqlitefile.Tx) error {
 }
 
 func createNew(tx *sqlitefile.Tx, partitions int) error {
-	// next_offset outlives the entries: an offset is never given twice.
+	// next_offset outlives the entries, so that an offset is never reused.
 	statements := []string{
 		`create table log_partition (
 			partition integer primary key, next_offset integer not null, bytes integer not null) strict`,
@@ -90,7 +88,7 @@ func createNew(tx *sqlitefile.Tx, partitions int) error {
 	return err
 }
 
-// createPartitions makes those from and below to that are not there.
+// createPartitions creates the missing partitions in the range [from, to).
 func createPartitions(tx *sqlitefile.Tx, from, to int) error {
 	for n := from; n < to; n++ {
 		if _, err := tx.Exec(fmt.Sprintf(`create table if not exists log_entry_%d (
@@ -106,7 +104,7 @@ func createPartitions(tx *sqlitefile.Tx, from, to int) error {
 	return nil
 }
 
-// The texts that are the same for all partitions.
+// The statements that all partitions share.
 const (
 	updatePartition = "update log_partition set next_offset = $2, bytes = $3 where partition = $1"
 	selectLastID    = "select last_id from log_producer where partition = $1 and name = $2"
@@ -114,17 +112,17 @@ const (
 	deleteProducer  = "delete from log_producer where partition = $1 and name = $2"
 )
 
-// texts are those of one partition's entries.
-type texts struct {
+// partitionSQL holds the statements for one partition's table.
+type partitionSQL struct {
 	insert, read, at, first, oldest, trimmable, trim string
 	// totals returns the offset up to which the stored totals cover the entries, and the
 	// true next offset and size.
 	totals, updateProducers string
 }
 
-func textsOf(partition int) texts {
+func sqlFor(partition int) partitionSQL {
 	table := fmt.Sprintf("log_entry_%d", partition)
-	return texts{
+	return partitionSQL{
 		insert: "insert into " + table + " (entry_offset, stored_at, data, producer, producer_id) values ($1, $2, $3, $4, $5)",
 		totals: "select p.next_offset, coalesce(max(e.entry_offset) + 1, p.next_offset), p.bytes + coalesce(sum(length(e.data)), 0)" +
 			" from log_partition p left join " + table + " e on e.entry_offset >= p.next_offset where p.partition = $1",

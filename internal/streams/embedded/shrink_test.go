@@ -10,7 +10,7 @@ import (
 
 func TestRetentionShrinksTheFile(t *testing.T) {
 	t.Parallel()
-	clock := newHandClock()
+	clock := newManualClock()
 	b := setup(t, embedded.Options{Partitions: 1, MaxAge: time.Hour, Clock: clock})
 	p := b.producer(0, "p")
 	for id := range uint64(12) {

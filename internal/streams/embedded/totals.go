@@ -43,7 +43,7 @@ func (p *partition) updateTotals(tx *sqlitefile.Tx) (next, bytes int64, err erro
 	return next, bytes, err
 }
 
-// refresh updates the totals, and sets the cursor behind them.
+// refresh updates the totals, and resets the cursor to their end.
 func (p *partition) refresh(tx *sqlitefile.Tx) error {
 	next, _, err := p.updateTotals(tx)
 	if err == nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams/embedded"
 )
 
-func (b *bench) exec(statements ...string) {
+func (b *fixture) exec(statements ...string) {
 	b.t.Helper()
 	err := b.file.Write(context.Background(), func(tx *sqlitefile.Tx) error {
 		for _, s := range statements {

@@ -12,65 +12,61 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// maxCalls bounds the calls into the library that run at once, those included
-// that hang and whose caller has left. When all are taken, callers wait until
-// their context ends.
+// maxCalls bounds the concurrent calls into the client library, including abandoned ones. At the
+// bound, callers wait until their context ends.
 const maxCalls = 64
 
-// strayLimit is how long a call whose caller has left counts. The library waits
-// for ever for an answer of a connection that ended at a certain moment of the
-// login; that costs some memory and nothing else, and must not use up the calls
-// in the course of many restarts of a broker. A call that goes round and round
-// counts for ever.
-const strayLimit = time.Minute
+// abandonedCallTTL is how long an abandoned call counts towards maxCalls. The library waits forever
+// if a connection ends at a certain point of the login. That costs only memory, and must not
+// exhaust the calls over many broker restarts. A call that loops on the wrong node counts until it
+// returns.
+const abandonedCallTTL = time.Minute
 
-// maxMismatches is how often a call may be answered by another node than the
-// one that was dialled, as behind a load balancer, before its caller leaves.
+// maxMismatches is how often a call may reach a node other than the one it wants, as behind a load
+// balancer, before its caller abandons it.
 const maxMismatches = 5
 
-// calling is one call into the library.
-type calling struct {
+// libraryCall is the state of one call into the library.
+type libraryCall struct {
 	mismatches atomic.Int32
-	wrong      chan string // holds one: too many mismatches, and what they were
+	tooMany    chan string // capacity 1: describes the mismatch that reached maxMismatches
 }
 
-// underway finds the call that a message of the library's log belongs to, by
-// the number of its goroutine: the library takes no context and its endless
-// loop around a wrong node tells of itself in the log only.
-var underway sync.Map // goroutine number (string) → *calling
+// activeCalls maps a message in the library's log to its call, by goroutine id. The library takes
+// no context, and only its log reveals its endless redialling of the wrong node.
+var activeCalls sync.Map // goroutine id (string) → *libraryCall
 
-// goroutine returns the number of the calling goroutine.
-func goroutine() string {
+// goroutineID returns the id of the calling goroutine.
+func goroutineID() string {
 	var buf [64]byte
 	head := bytes.TrimPrefix(buf[:runtime.Stack(buf[:], false)], []byte("goroutine "))
-	number, _, _ := bytes.Cut(head, []byte(" "))
-	return string(number)
+	id, _, _ := bytes.Cut(head, []byte(" "))
+	return string(id)
 }
 
-// mismatched is told that another node has answered the current goroutine's
-// call. Those after the last allowed one are slowed down by the library itself.
-func mismatched(text string) {
-	v, ok := underway.Load(goroutine())
+// recordMismatch counts that the current goroutine's call has reached the wrong node. The library
+// itself slows down the attempts after maxMismatches.
+func recordMismatch(text string) {
+	v, ok := activeCalls.Load(goroutineID())
 	if !ok {
 		return
 	}
-	c := v.(*calling)
+	c := v.(*libraryCall)
 	if c.mismatches.Add(1) == maxMismatches {
-		c.wrong <- text
+		c.tooMany <- text
 	}
 }
 
-// result is what a call returned.
+// result holds the return values of a call.
 type result[T any] struct {
 	value T
 	err   error
 }
 
-// call runs f, which may call the library, in a goroutine and waits for it until
-// ctx ends or the driver closes. A value that comes too late goes to discard. A
-// panic becomes an error: the library has type assertions that fail when a
-// connection ends at the wrong moment. op is for the error of a call that does
-// not end.
+// call runs f, which may call the library, in a goroutine. It waits until f returns, ctx ends or
+// the driver closes, and passes a late result to discard. It turns a panic into an error, because
+// the library's type assertions fail when a connection ends at the wrong moment. op names the
+// operation in the error for an abandoned call.
 func call[T any](ctx context.Context, d *Driver, op string, f func() (T, error), discard func(T)) (T, error) {
 	var none T
 	host := d.endpoints[d.first.Load()].address()
@@ -90,28 +86,28 @@ func call[T any](ctx context.Context, d *Driver, op string, f func() (T, error),
 		return none, streams.ErrClosed
 	}
 
-	c := &calling{wrong: make(chan string, 1)}
-	ended := make(chan result[T]) // unbuffered: taken by the caller, or late
-	left := make(chan struct{})
+	c := &libraryCall{tooMany: make(chan string, 1)}
+	ended := make(chan result[T]) // unbuffered, so a result is either received or discarded
+	abandoned := make(chan struct{})
 	release := sync.OnceFunc(func() { <-d.calls })
 	go func() {
 		defer d.finish()
 		defer release()
-		number := goroutine()
-		underway.Store(number, c)
-		defer underway.Delete(number)
+		id := goroutineID()
+		activeCalls.Store(id, c)
+		defer activeCalls.Delete(id)
 		r := protect(f)
 		select {
 		case ended <- r:
-		case <-left:
+		case <-abandoned:
 			if r.err == nil && discard != nil {
 				discard(r.value)
 			}
 		}
 	}()
-	leave := func(err error) (T, error) {
-		close(left)
-		time.AfterFunc(strayLimit, func() {
+	abandon := func(err error) (T, error) {
+		close(abandoned)
+		time.AfterFunc(abandonedCallTTL, func() {
 			if c.mismatches.Load() < maxMismatches {
 				release()
 			}
@@ -121,26 +117,24 @@ func call[T any](ctx context.Context, d *Driver, op string, f func() (T, error),
 	select {
 	case r := <-ended:
 		return r.value, r.err
-	case text := <-c.wrong:
-		return leave(hung(ErrAdvertisedHost, fmt.Errorf("%s", text)))
+	case text := <-c.tooMany:
+		return abandon(hung(ErrAdvertisedHost, fmt.Errorf("%s", text)))
 	case <-ctx.Done():
-		return leave(hung(ErrUnreachable, context.Cause(ctx)))
+		return abandon(hung(ErrUnreachable, context.Cause(ctx)))
 	case <-d.ctx.Done():
-		return leave(streams.ErrClosed)
+		return abandon(streams.ErrClosed)
 	}
 }
 
-// retryPause is between two attempts to open something on a stream that is
-// about to come.
+// retryPause is the delay between the attempts of callWithRetry.
 const retryPause = 100 * time.Millisecond
 
-// patiently does what call does until it succeeds, as long as the error is one
-// that passes by itself: after its start a broker accepts connections before
-// its streams have leaders, and forgets to answer questions about them.
-func patiently[T any](ctx context.Context, d *Driver, op string, f func() (T, error), discard func(T)) (T, error) {
+// callWithRetry repeats call while the stream is not ready. A starting broker accepts connections
+// before its streams have leaders, and leaves some requests about them unanswered.
+func callWithRetry[T any](ctx context.Context, d *Driver, op string, f func() (T, error), discard func(T)) (T, error) {
 	for {
 		value, err := call(ctx, d, op, f, discard)
-		if err == nil || !passing(err) || ctx.Err() != nil {
+		if err == nil || !notReady(err) || ctx.Err() != nil {
 			return value, err
 		}
 		timer := time.NewTimer(retryPause)

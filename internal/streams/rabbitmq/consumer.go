@@ -15,42 +15,41 @@ import (
 )
 
 const (
-	// credits is how many chunks the broker sends ahead of the handler; a chunk
-	// holds what was stored together, at most about a frame.
+	// credits is the number of chunks that the broker sends ahead of the handler. A chunk holds
+	// entries that were stored together, up to about one frame.
 	credits = 10
-	// consumerName is only used to ask a question on a consumer's connection;
-	// no position is ever stored under it.
+	// consumerName serves only for QueryOffset, which probes a consumer's connection. The driver
+	// stores no offset under it.
 	consumerName = "aether"
-	// emptyWait is how long a log that shows no last entry is taken for slow
-	// rather than empty.
+	// emptyWait is how long peek waits for an entry before the log counts as empty.
 	emptyWait = 250 * time.Millisecond
-	// standStill is how long a consumer may show nothing of what others of this
-	// driver have read.
-	standStill = 4 * time.Second
+	// firstEntryTimeout is how long a new consumer may receive nothing although another consumer of
+	// this driver has read its start offset.
+	firstEntryTimeout = 4 * time.Second
 )
 
 // consumer is a [streams.Consumer].
 type consumer struct {
-	d      *Driver
-	part   *partition
-	era    uint64
-	env    *environment
-	lib    *stream.Consumer
-	closes stream.ChannelClose
-	handle func(streams.Entry)
+	d          *Driver
+	part       *partition
+	generation uint64
+	env        *environment
+	lib        *stream.Consumer
+	closes     stream.ChannelClose
+	handle     func(streams.Entry)
 
-	done     chan struct{} // closed when no handle runs any more
-	stop     chan struct{} // closed when the end has begun
+	done     chan struct{} // closed when the handler has stopped
+	stop     chan struct{} // closed to make run release the connection
 	once     sync.Once
 	released chan struct{}
 
-	from  uint64      // the first offset that is wanted; 0 if that was not said
-	began atomic.Bool // an entry has come
+	from  uint64      // the requested start offset, or 0
+	began atomic.Bool // an entry has arrived
 
-	active context.Context // ends when nothing more is handed on
-	quiet  context.CancelFunc
-	gate   sync.Mutex // held while handle runs
-	next   uint64     // under gate: the lowest offset to hand on
+	active     context.Context // cancelled to stop the calls of handle
+	deactivate context.CancelFunc
+	gate       sync.Mutex // held while handle runs
+	next       uint64     // the lowest offset to pass to handle; guarded by gate
 }
 
 // OpenConsumer implements [streams.Driver]. Its errors are of type [Error]
@@ -60,8 +59,8 @@ func (d *Driver) OpenConsumer(ctx context.Context, n int, from streams.Start, ha
 	if err != nil {
 		return nil, err
 	}
-	c, err := patiently(ctx, d, "open consumer on stream "+part.name, func() (*consumer, error) {
-		return anywhere(ctx, d, func(env *environment) (*consumer, error) {
+	c, err := callWithRetry(ctx, d, "open consumer on stream "+part.name, func() (*consumer, error) {
+		return onAnyEndpoint(ctx, d, func(env *environment) (*consumer, error) {
 			return d.consumerOn(env, part, from, handle)
 		})
 	}, func(c *consumer) {
@@ -76,9 +75,9 @@ func (d *Driver) OpenConsumer(ctx context.Context, n int, from streams.Start, ha
 		go c.env.release()
 		return nil, streams.ErrClosed
 	}
-	c.era = part.join()
+	c.generation = part.addConsumer()
 	go c.run()
-	if !d.keep(c) {
+	if !d.track(c) {
 		c.abandon()
 		c.Close()
 		return nil, streams.ErrClosed
@@ -87,10 +86,10 @@ func (d *Driver) OpenConsumer(ctx context.Context, n int, from streams.Start, ha
 	return c, nil
 }
 
-// consumerOn opens a consumer. Its gate is locked until it is known that the
-// caller has not left.
+// consumerOn opens a consumer and returns it with its gate locked. OpenConsumer unlocks it, so an
+// abandoned consumer never calls handle.
 func (d *Driver) consumerOn(env *environment, part *partition, from streams.Start, handle func(streams.Entry)) (*consumer, error) {
-	begin, look, err := begins(env, part, from)
+	begin, probe, err := startSpec(env, part, from)
 	if err != nil {
 		return nil, err
 	}
@@ -100,35 +99,34 @@ func (d *Driver) consumerOn(env *environment, part *partition, from streams.Star
 		stop:     make(chan struct{}),
 		released: make(chan struct{}),
 	}
-	c.active, c.quiet = context.WithCancel(context.Background())
+	c.active, c.deactivate = context.WithCancel(context.Background())
 	c.from, _ = from.Offset()
 	c.next = c.from
 	c.gate.Lock()
-	c.lib, c.closes, err = subscribe(env, part, consumerOptions(begin).SetInitialCredits(credits), c.take)
+	c.lib, c.closes, err = subscribe(env, part, consumerOptions(begin).SetInitialCredits(credits), c.onMessage)
 	if err != nil {
 		c.abandon()
 		return nil, err
 	}
-	if look != nil { // now: a connection ends with the last one on it
-		_ = look.Close()
+	if probe != nil { // only now, because a connection closes with its last consumer
+		_ = probe.Close()
 	}
 	return c, nil
 }
 
-// subscribe starts reading. Entries go to handle from then on.
+// subscribe opens a library consumer that passes entries to handle.
 func subscribe(env *environment, part *partition, o *stream.ConsumerOptions, handle stream.MessagesHandler) (*stream.Consumer, stream.ChannelClose, error) {
 	op, host := "open consumer on stream "+part.name, env.endpoint.address()
 	lib, err := env.NewConsumer(part.name, handle, o)
 	if err != nil {
 		env.dropDataConnections()
-		return nil, nil, explain(op, host, err)
+		return nil, nil, wrapError(op, host, err)
 	}
 	closes := lib.NotifyClose()
-	// A question on the consumer's own connection, after NotifyClose: had the
-	// connection ended before that, its end would not have been told. The
-	// answer also comes after a chunk that was there already.
+	// NotifyClose misses a connection that has already ended, so probe the consumer's own
+	// connection after it. The response also follows any chunk that was ready.
 	if _, err := lib.QueryOffset(); err != nil && !errors.Is(err, stream.OffsetNotFoundError) {
-		return nil, nil, explain(op, host, err)
+		return nil, nil, wrapError(op, host, err)
 	}
 	return lib, closes, nil
 }
@@ -138,25 +136,22 @@ func consumerOptions(begin stream.OffsetSpecification) *stream.ConsumerOptions {
 		SetConsumerName(consumerName).
 		SetClientProvidedName("aether-consumer").
 		SetManualCommit().
-		SetCRCCheck(true). // the library reads zeros on after a cut connection; this finds them out
+		SetCRCCheck(true). // the library reads zeros after a broken connection, and the CRC detects them
 		SetOffset(begin)
 }
 
-// begins says where the broker is to start for a Start.
+// startSpec converts a Start to the offset specification for the broker.
 //
-// An offset beyond the log's end is a trap: the broker starts at the end, the
-// library drops what is below the offset, and for a chunk that it drops as a
-// whole it gives the broker no credit, so that ten of them stop the consumer
-// for ever. So such an offset must not reach the library: reading begins at the
-// end, and the driver drops what is below. In a cluster the consumer may read
-// another replica than the one that knows the end, and that one may lag: a
-// consumer that shows nothing, although there is something, is ended (run), and
-// whoever opened it opens another.
+// The library must never get an offset beyond the log's end. The broker would start at the end, and
+// the library would drop the entries below the offset. It returns no credit for a chunk that it
+// drops entirely, so ten such chunks would stall the consumer forever. startSpec therefore starts
+// at the end, and the driver drops the lower entries itself. In a cluster, the consumer may read a
+// replica that lags behind the one that reported the end. [consumer.run] closes a consumer that
+// stalls for this reason, and its caller reopens it.
 //
-// Whoever had to look where the end is did so on the connection that the next
-// consumer of env gets as well: a login costs the broker more than all the rest.
-// look is what is to be closed when there is that consumer, or nil.
-func begins(env *environment, part *partition, from streams.Start) (begin stream.OffsetSpecification, look *stream.Consumer, err error) {
+// probe is the consumer that found the end, or nil. The next consumer of env shares its connection,
+// which saves an expensive login. The caller closes probe after opening that consumer.
+func startSpec(env *environment, part *partition, from streams.Start) (begin stream.OffsetSpecification, probe *stream.Consumer, err error) {
 	if since, ok := from.Time(); ok {
 		return begin.Timestamp(since.UnixMilli()), nil, nil
 	}
@@ -169,19 +164,19 @@ func begins(env *environment, part *partition, from streams.Start) (begin stream
 	case offset <= math.MaxInt64 && part.reaches(offset):
 		return begin.Offset(int64(offset)), nil, nil
 	}
-	// After the last entry, or less if entries are being stored just now, or 0
-	// if there is none.
-	end, look, err := peek(env, part, begin.Last(), emptyWait, func(cc stream.ConsumerContext, _ *amqp.Message) uint64 {
-		// The first entry of the last chunk.
+	// end is the offset after the last entry, or less during concurrent appends. It is 0 for an
+	// empty log.
+	end, probe, err := peek(env, part, begin.Last(), emptyWait, func(cc stream.ConsumerContext, _ *amqp.Message) uint64 {
+		// The callback gets the first entry of the last chunk.
 		return uint64(cc.Consumer.GetOffset()) + uint64(cc.GetEntriesCount())
 	})
 	switch {
 	case err != nil:
 		return begin, nil, err
 	case end == 0:
-		return begin.First(), look, nil
+		return begin.First(), probe, nil
 	}
-	return begin.Offset(int64(min(offset, end))), look, nil
+	return begin.Offset(int64(min(offset, end))), probe, nil
 }
 
 // First implements [streams.Driver].
@@ -190,8 +185,8 @@ func (d *Driver) First(ctx context.Context, n int) (streams.Entry, error) {
 	if err != nil {
 		return streams.Entry{}, err
 	}
-	return patiently(ctx, d, "find the first entry of stream "+part.name, func() (streams.Entry, error) {
-		return anywhere(ctx, d, func(env *environment) (streams.Entry, error) {
+	return callWithRetry(ctx, d, "find the first entry of stream "+part.name, func() (streams.Entry, error) {
+		return onAnyEndpoint(ctx, d, func(env *environment) (streams.Entry, error) {
 			first, _, err := peek(env, part, stream.OffsetSpecification{}.First(), emptyWait, entryOf)
 			if err == nil {
 				env.release()
@@ -205,14 +200,14 @@ func entryOf(cc stream.ConsumerContext, m *amqp.Message) streams.Entry {
 	return streams.Entry{Offset: uint64(cc.Consumer.GetOffset()), Data: m.GetData()}
 }
 
-// peek reads a single entry and returns what look makes of it, or zero if none
-// comes within wait. Its consumer gets one chunk and no more.
-func peek[T any](env *environment, part *partition, begin stream.OffsetSpecification, wait time.Duration, look func(stream.ConsumerContext, *amqp.Message) T) (value T, c *stream.Consumer, err error) {
-	found := make(chan T, 1) // only the first is of interest
+// peek reads one entry and returns the result of extract, or the zero value if no entry arrives
+// within wait. Its consumer receives only one chunk.
+func peek[T any](env *environment, part *partition, begin stream.OffsetSpecification, wait time.Duration, extract func(stream.ConsumerContext, *amqp.Message) T) (value T, c *stream.Consumer, err error) {
+	found := make(chan T, 1) // keeps only the first entry
 	o := consumerOptions(begin).SetInitialCredits(1).SetCreditStrategy(stream.ManualCreditStrategy)
 	c, _, err = subscribe(env, part, o, func(cc stream.ConsumerContext, m *amqp.Message) {
 		select {
-		case found <- look(cc, m):
+		case found <- extract(cc, m):
 		default:
 		}
 	})
@@ -228,8 +223,8 @@ func peek[T any](env *environment, part *partition, begin stream.OffsetSpecifica
 	return value, c, nil
 }
 
-// take is called by the library for each entry.
-func (c *consumer) take(cc stream.ConsumerContext, m *amqp.Message) {
+// onMessage receives each entry from the library.
+func (c *consumer) onMessage(cc stream.ConsumerContext, m *amqp.Message) {
 	c.gate.Lock()
 	defer c.gate.Unlock()
 	if c.active.Err() != nil {
@@ -241,7 +236,7 @@ func (c *consumer) take(cc stream.ConsumerContext, m *amqp.Message) {
 	}
 	if offset > c.next && !c.connected(cc.Consumer) {
 		c.part.lost()
-		c.quiet()
+		c.deactivate()
 		c.end()
 		return
 	}
@@ -250,7 +245,7 @@ func (c *consumer) take(cc stream.ConsumerContext, m *amqp.Message) {
 		e.Unused = offset - c.next
 	}
 	c.next = offset + 1
-	c.part.saw(c.era, offset)
+	c.part.observe(c.generation, offset)
 	c.handle(e)
 }
 
@@ -262,45 +257,46 @@ func (c *consumer) connected(lib *stream.Consumer) bool {
 	return err == nil || errors.Is(err, stream.OffsetNotFoundError)
 }
 
-// abandon gives up a consumer whose gate is still locked: nothing is handed on.
+// abandon disables a consumer whose gate is still locked, so that it never calls handle.
 func (c *consumer) abandon() {
-	c.quiet()
+	c.deactivate()
 	c.gate.Unlock()
 }
 
-// silence returns when no handle runs and none will.
-func (c *consumer) silence() {
-	c.quiet()
+// stopHandler waits for a running handle, and prevents further calls.
+func (c *consumer) stopHandler() {
+	c.deactivate()
 	c.gate.Lock()
 	//lint:ignore SA2001 waits for a running handle
 	c.gate.Unlock()
 }
 
-// run waits for the end and releases the library's part.
+// run waits until the consumer is closed, loses its connection or stalls. It then releases the
+// library's resources.
 func (c *consumer) run() {
 	defer c.d.finish()
 	defer close(c.released)
-	look := time.NewTicker(standStill)
-	defer look.Stop()
-	for going := true; going; {
+	check := time.NewTicker(firstEntryTimeout)
+	defer check.Stop()
+	for running := true; running; {
 		select {
 		case <-c.stop:
-			going = false
+			running = false
 		case event := <-c.closes:
 			c.part.lost()
-			c.d.log.Warn("a consumer has lost its connection", "stream", c.part.name, "reason", event.Reason)
-			c.silence()
+			c.d.log.Warn("consumer lost its connection", "stream", c.part.name, "reason", event.Reason)
+			c.stopHandler()
 			c.end()
-			going = false
-		case <-look.C:
+			running = false
+		case <-check.C:
 			switch {
 			case c.began.Load():
-				look.Stop()
+				check.Stop()
 			case c.from > 0 && c.part.reaches(c.from+1):
 				c.d.log.Warn("consumer stalled, possibly on a lagging replica; closing it", "stream", c.part.name, "offset", c.from)
-				c.silence()
+				c.stopHandler()
 				c.end()
-				going = false
+				running = false
 			}
 		}
 	}
@@ -311,7 +307,7 @@ func (c *consumer) end() {
 	c.once.Do(func() {
 		close(c.stop)
 		close(c.done)
-		c.part.leave()
+		c.part.removeConsumer()
 		c.d.forget(c)
 	})
 }
@@ -319,10 +315,10 @@ func (c *consumer) end() {
 // Done implements [streams.Consumer].
 func (c *consumer) Done() <-chan struct{} { return c.done }
 
-// Close implements [streams.Consumer]. It waits for a running handle; beyond
-// that it returns within a second, also when the broker hangs.
+// Close implements [streams.Consumer]. It waits for a running handle, and then returns within a
+// second, even if the broker hangs.
 func (c *consumer) Close() error {
-	c.silence()
+	c.stopHandler()
 	c.end()
 	waitFor(c.released, closeLimit)
 	return nil

@@ -81,9 +81,9 @@ func TestBehindWhatIsKnown(t *testing.T) {
 		t.Fatal(err)
 	}
 	part.mu.Lock()
-	era := part.era
+	generation := part.generation
 	part.mu.Unlock()
-	part.saw(era, 200)
+	part.observe(generation, 200)
 	c, _ := openConsumer(t, d, streams.From(100))
 	store(t, d, 30)
 	waitClosed(t, c.Done(), limit, "the end of a consumer that stands still")

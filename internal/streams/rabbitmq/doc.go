@@ -1,51 +1,46 @@
-// Package rabbitmq is the streams driver for RabbitMQ Streams, 3.10 and newer.
-// It sits below package streams, which forms entries, reconnects and resends;
-// a partition is one stream, an entry one AMQP 1.0 message with one data section.
+// Package rabbitmq is the [streams.Driver] for RabbitMQ Streams 3.10 and newer. A partition is one
+// stream, and an entry is one AMQP 1.0 message with one data section. Package streams builds the
+// entries, reconnects and resends.
 //
 // # Connections
 //
-// Each producer and each consumer has connections of its own, because the
-// broker's cost of a connection grows with the entities on it, and because one
-// that hangs must not hold up another: one for the data and one on which the
-// client library looks up where the stream lives. Nothing is pooled and nothing
-// reconnects: what has lost its connection closes its Done channel. A login is
-// the dearest thing that one can ask of the broker: an opening takes three, with
-// the one that sees whether the broker is there, and few openings run at a time.
+// Each producer and consumer has its own two connections: one for data, and one on which the client
+// library locates the stream. Nothing is pooled, because a hanging connection must not delay
+// others, and the broker's cost per connection grows with the entities on it. A producer or
+// consumer that loses its connection closes its Done channel.
 //
-// With one URL every connection goes to exactly that address, whatever the
-// broker advertises, so that a container's mapped port, a proxy or a load
-// balancer in front of a cluster works. With several URLs they are the nodes of
-// one cluster: producers go to the stream's leader and consumers to a replica,
-// under the names that the nodes advertise; these must be reachable
-// (stream.advertised_host, stream.advertised_port), and Open checks that of the
-// leaders. One URL that names one node of a cluster, and not a balancer, does
-// not work: the streams that live on other nodes cannot be opened.
+// A login is the broker's most expensive operation. Opening a producer or consumer takes three,
+// including the check that the broker is reachable, so [onAnyEndpoint] limits how many open at once.
+//
+// With one URL, every connection goes to that address, whatever the broker advertises. This suits a
+// container's mapped port, a proxy, or a load balancer in front of a cluster. It does not suit a
+// single node of a cluster, because the streams on other nodes cannot be opened.
+//
+// Several URLs are the nodes of one cluster. Producers connect to the stream's leader and consumers
+// to a replica, at the addresses that the nodes advertise (stream.advertised_host and
+// stream.advertised_port). [Open] checks that the leaders are reachable there.
 //
 // # Faults
 //
-// A broker that has died is seen at once, one that hangs or is cut off within
-// seconds, by heartbeats; a producer whose entries stay unconfirmed ends too.
-// The client library has calls that know no deadline. Each runs in a goroutine
-// of its own, and its caller leaves when its context ends; a late result is
-// closed. How many can hang at once is bounded.
+// The driver detects a dead broker at once, and a hanging or unreachable one within seconds, by
+// heartbeats. A producer also ends if its entries stay unconfirmed. Some calls of the library have
+// no deadline, so [call] runs each in a goroutine and abandons it when the context ends. It closes
+// a late result, and bounds the number of hanging calls.
 //
-// One thing cannot be mended from outside the library: when a connection ends
-// between two messages of its login, within a millisecond or so, the goroutine
-// that logs in waits for ever. It holds some 30 KB and nothing of the driver's.
-// When the broker goes away in such a moment of an opening, the library may also
-// go on dialling until it is back.
+// One leak cannot be fixed outside the library. If a connection ends between two messages of its
+// login, a window of about a millisecond, the goroutine that logs in waits forever. It holds about
+// 30 KB and none of the driver's resources. If the broker goes down at such a moment, the library
+// may also keep dialling until the broker is back.
 //
 // # Streams
 //
-// Open declares the streams with the retention of its options. A stream that
-// exists with other arguments is used as it is, with an error in the log that
-// gives the policy command: the stream protocol cannot change retention.
-// Stored data is never deleted here.
+// Open declares the streams with the configured retention. The stream protocol cannot change the
+// retention of an existing stream, so Open uses the stream as it is and logs the policy command that
+// would. The driver never deletes stored data.
 //
-// # What it does not do
+// # Unused features
 //
-// It keeps no positions at the broker, uses no single active consumer, no
-// filter, no sub-entry batching and no compression, reads no statistics (they
-// hang on 3.10), and does not resend: an id that the broker refuses ends the
-// producer, and its user opens another one and resends in order.
+// The driver stores no offsets at the broker. It does not use single active consumers, filters,
+// sub-entry batching, compression, or statistics, which hang on 3.10. It does not resend: a
+// rejected entry ends the producer, and the writer opens a new one and resends in order.
 package rabbitmq

@@ -15,38 +15,36 @@ import (
 )
 
 const (
-	// rpcTimeout bounds one question to the broker; one that gets no answer is
-	// asked again on a new connection. RabbitMQ 4 says no to a user or a virtual
-	// host only after three seconds of silence: less than that, and a typing
-	// error looks like a broker that is not there.
+	// rpcTimeout bounds one request to the broker. RabbitMQ 4 rejects a user or virtual host only
+	// after three seconds. With a shorter timeout, a mistyped credential would look like an
+	// unreachable broker.
 	rpcTimeout = 3500 * time.Millisecond
-	heartbeat  = 2 * time.Second // a broker that hangs is noticed after two to three of them
-	stallLimit = 5 * time.Second // entries without any confirm for so long end their producer
+	heartbeat  = 2 * time.Second // a hanging broker is detected after two or three intervals
+	stallLimit = 5 * time.Second // a producer ends after this long without a confirm
 
-	// openLimit bounds one attempt of Open: there are calls of the library that
-	// would wait for ever. What an attempt has declared is there for the next.
+	// openLimit bounds one attempt of Open, because some library calls never return. The next
+	// attempt finds the streams that were already declared.
 	openLimit = 15 * time.Second
 
-	// How long a Close waits for the library: a producer's or consumer's below
-	// the second after which package streams leaves a driver's call behind.
+	// These bound how long Close waits for the library. closeLimit, for a producer or consumer, is
+	// below the second after which package streams abandons a call.
 	closeLimit       = 800 * time.Millisecond
 	driverCloseLimit = 2 * time.Second
 )
 
-// Options say where the broker is and how streams are declared.
+// Options locate the broker and configure its streams.
 type Options struct {
-	// URLs are rabbitmq-stream://user:password@host:port/vhost, or with the
-	// scheme rabbitmq-stream+tls. One: every connection goes there. Several:
-	// the nodes of one cluster, dialled by the addresses that they advertise.
-	// Without user and password it is guest, without a port 5552, or 5551 for TLS.
+	// URLs have the form rabbitmq-stream://user:password@host:port/vhost, or the scheme
+	// rabbitmq-stream+tls. With one URL, every connection goes to it. Several URLs are the nodes of
+	// one cluster, which the driver dials at their advertised addresses. The default user is guest,
+	// and the default port 5552, or 5551 for TLS.
 	URLs []string
 	// Streams is the name of each partition's stream.
 	Streams []string
 
-	// Retention, applied when a stream is declared: whole segments are removed
-	// that are older than MaxAge (7 days by default) or in excess of MaxBytes
-	// (20 GB by default). SegmentBytes is 16 MiB by default: a new leader reads
-	// the last segment through before it serves.
+	// Retention applies when a stream is declared. The broker removes whole segments that exceed
+	// MaxAge (default 7 days) or MaxBytes (default 20 GB). SegmentBytes defaults to only 16 MiB,
+	// because a new leader reads the last segment before it serves.
 	MaxAge       time.Duration
 	MaxBytes     int64
 	SegmentBytes int64
@@ -58,8 +56,8 @@ type Options struct {
 	TLS *tls.Config
 	// Logger is slog.Default if nil.
 	Logger *slog.Logger
-	// Waiting, if not nil, is told instead of the log of each attempt of Open
-	// that has failed and is made again.
+	// OnRetry, if set, receives the error of each attempt that Open will retry. Open then does not
+	// log it.
 	Waiting func(error)
 }
 
@@ -83,7 +81,7 @@ type Driver struct {
 	cancel context.CancelFunc
 	calls  chan struct{} // see maxCalls
 	logins chan struct{} // see maxLogins
-	first  atomic.Uint32 // index of the endpoint to try first: the last that answered
+	first  atomic.Uint32 // index of the endpoint to try first, usually the last that answered
 	frame  atomic.Int64  // the broker's frame size
 	// restarted is set when a producer has failed: the broker may have come back with another frame size.
 	restarted atomic.Bool
@@ -91,8 +89,8 @@ type Driver struct {
 	mu     sync.Mutex
 	closed bool
 	open   map[io.Closer]struct{} // producers and consumers
-	tasks  int                    // goroutines that run or close library objects
-	idle   chan struct{}          // closed when closed and no task is left
+	tasks  int                    // goroutines that use or close library objects
+	idle   chan struct{}          // closed when the driver is closed and tasks is 0
 }
 
 var (
@@ -100,9 +98,8 @@ var (
 	_ streams.Limited = (*Driver)(nil)
 )
 
-// Open connects to the broker and declares the streams that do not exist yet.
-// It tries again until ctx ends, except after an error that trying again does
-// not mend ([ErrAuthentication], [ErrAccess], [ErrTLS], [ErrConfig]).
+// Open connects to the broker and declares the missing streams. It retries until ctx ends, except
+// after a permanent error: [ErrAuthentication], [ErrAccess], [ErrTLS] or [ErrConfig].
 func Open(ctx context.Context, opts Options) (*Driver, error) {
 	d, err := newDriver(opts)
 	if err != nil {
@@ -119,8 +116,8 @@ func Open(ctx context.Context, opts Options) (*Driver, error) {
 		if err == nil {
 			return d, nil
 		}
-		if refused := d.untrusted(ctx); refused != nil {
-			err = refused
+		if tlsErr := d.checkTLS(ctx); tlsErr != nil {
+			err = tlsErr
 		}
 		if permanent(err) {
 			d.Close()
@@ -178,7 +175,8 @@ func newDriver(opts Options) (*Driver, error) {
 		d.log = slog.Default()
 	}
 	var err error
-	if d.endpoints, err = parseEndpoints(opts.URLs); err != nil {
+	d.endpoints, err = parseEndpoints(opts.URLs)
+	if err != nil {
 		return nil, err
 	}
 	if d.endpoints[0].tls {
@@ -212,7 +210,7 @@ func (d *Driver) partition(n int) (*partition, error) {
 	return d.parts[n], nil
 }
 
-// begin announces a goroutine to Close. It fails when the driver is closed.
+// begin registers a goroutine that Close waits for. It reports false if the driver is closed.
 func (d *Driver) begin() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -223,7 +221,7 @@ func (d *Driver) begin() bool {
 	return true
 }
 
-// finish is the end of a goroutine that began.
+// finish ends a registration by begin.
 func (d *Driver) finish() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -233,8 +231,8 @@ func (d *Driver) finish() {
 	}
 }
 
-// keep registers what Close has to close. It fails when the driver is closed.
-func (d *Driver) keep(c io.Closer) bool {
+// track registers a producer or consumer for Close. It reports false if the driver is closed.
+func (d *Driver) track(c io.Closer) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.closed {
@@ -250,9 +248,8 @@ func (d *Driver) forget(c io.Closer) {
 	delete(d.open, c)
 }
 
-// Close implements [streams.Driver]. It returns within about three seconds, also
-// when the broker hangs; connections that do not end by then are left to end
-// when the broker or the network does.
+// Close implements [streams.Driver]. It returns within about three seconds, even if the broker
+// hangs. Remaining connections stay until the broker or the network ends them.
 func (d *Driver) Close() error {
 	d.mu.Lock()
 	if d.closed {
@@ -279,7 +276,7 @@ func (d *Driver) Close() error {
 	return nil
 }
 
-// waitFor waits for a channel to be closed, at most so long.
+// waitFor waits until done is closed or limit has passed.
 func waitFor(done <-chan struct{}, limit time.Duration) {
 	timer := time.NewTimer(limit)
 	defer timer.Stop()

@@ -20,7 +20,7 @@ const (
 	portTLS   = "5551"
 )
 
-// endpoint is one address of a broker with what is needed to log in.
+// endpoint is a broker's address with its credentials.
 type endpoint struct {
 	host     string // without brackets
 	port     string
@@ -30,8 +30,8 @@ type endpoint struct {
 	tls      bool
 }
 
-// CheckURLs returns an [ErrConfig] for URLs that Open would refuse, without
-// connecting. It does not quote them.
+// CheckURLs returns an [ErrConfig] for URLs that Open would reject. It does not connect, and the
+// error does not quote the URLs.
 func CheckURLs(urls []string) error {
 	_, err := parseEndpoints(urls)
 	return err
@@ -114,9 +114,9 @@ func (e endpoint) at(host, port string) endpoint {
 	return e
 }
 
-// broker returns the library's form. The library pastes these fields into a URL
-// and parses it: they must be escaped, or a password with an @ in it becomes
-// part of the host, and of an error text. It unescapes the virtual host twice.
+// broker converts the endpoint for the library. The library pastes the fields into a URL and parses
+// it, so they must be escaped. Otherwise a password with an @ would become part of the host, and of
+// an error text. The library unescapes the virtual host twice.
 func (e endpoint) broker() *stream.Broker {
 	b := &stream.Broker{
 		Scheme:   scheme,
@@ -141,14 +141,13 @@ func (e endpoint) urlHost() string {
 
 // resolver makes the library dial this address whatever the broker advertises.
 func (e endpoint) resolver() stream.AddressResolver {
-	port, _ := strconv.Atoi(e.port) // was checked by parseEndpoint
+	port, _ := strconv.Atoi(e.port) // parseEndpoint has checked it
 	return stream.AddressResolver{Host: e.urlHost(), Port: port}
 }
 
-// tlsConfig returns what a connection to any of the endpoints' cluster needs.
-// The library dials nodes whose names are only learnt from the broker and does
-// not set the server's name. So the certificate is verified here, in full, and
-// must be for one of the configured hosts.
+// tlsConfig returns the TLS configuration for all nodes of the endpoints' cluster. The library
+// dials nodes whose names it learns from the broker, and sets no server name. The configuration
+// therefore verifies the certificate itself, against the configured hosts.
 func tlsConfig(base *tls.Config, endpoints []endpoint) *tls.Config {
 	c := &tls.Config{MinVersion: tls.VersionTLS12}
 	if base != nil {

@@ -11,26 +11,25 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// environment is the library's Environment for one endpoint, with what its
-// errors need.
+// environment is the library's Environment, with its endpoint for error messages.
 type environment struct {
 	*stream.Environment
 	endpoint endpoint
 }
 
-// connect logs in at one endpoint and leaves again: the library's Environment
-// connects anew when it is used, and then it tries for ever. So it is only used
-// just after it was made, when the broker is known to be there.
+// connect checks the login at one endpoint and returns an environment for it. The environment
+// reconnects on each use and retries forever. The caller must therefore use it at once, while the
+// broker is known to be reachable.
 func (d *Driver) connect(e endpoint) (*environment, error) {
 	o := stream.NewEnvironmentOptions()
 	o.ConnectionParameters = []*stream.Broker{e.broker()}
-	o.SetReadBuffer(0).SetWriteBuffer(0) // the kernel's; the library's own are 300 msg/s on loopback
+	o.SetReadBuffer(0).SetWriteBuffer(0) // the kernel's sizes; the library's defaults allow 300 msg/s on loopback
 	o.SetRequestedMaxFrameSize(frameMax)
 	o.SetRPCTimeout(rpcTimeout)
 	o.SetMeterProvider(noop.NewMeterProvider())
 	o.SetRequestedHeartbeat(3 * heartbeat)
 	o.SetMaxProducersPerClient(1)
-	o.SetMaxConsumersPerClient(2) // a consumer, and before it one that has looked where the log ends
+	o.SetMaxConsumersPerClient(2) // a consumer, and the probe from startSpec
 	if d.tls != nil {
 		o.SetTLSConfig(d.tlsFor(e))
 	}
@@ -39,15 +38,14 @@ func (d *Driver) connect(e endpoint) (*environment, error) {
 	}
 	env, err := stream.NewEnvironment(o)
 	if err != nil {
-		return nil, explain("log in", e.address(), err)
+		return nil, wrapError("log in", e.address(), err)
 	}
-	// NewEnvironment refuses less than three seconds; connections that are
-	// made from now on take it.
+	// NewEnvironment rejects a heartbeat below three seconds, but later connections accept it.
 	o.SetRequestedHeartbeat(heartbeat)
 	return &environment{Environment: env, endpoint: e}, nil
 }
 
-// release closes what was opened with the environment, and its connections.
+// release closes the environment with its producers, consumers and connections.
 func (e *environment) release() {
 	if e == nil || e.Environment == nil {
 		return
@@ -55,17 +53,16 @@ func (e *environment) release() {
 	_ = protect(func() (struct{}, error) { return struct{}{}, e.Close() }).err
 }
 
-// maxLogins bounds the openings that are underway at a time.
+// maxLogins bounds the concurrent calls of onAnyEndpoint.
 const maxLogins = 4
 
-// anywhere runs f on the first endpoint that lets the driver in, beginning with
-// the one that answered last.
+// onAnyEndpoint runs f on one endpoint after another until it succeeds. It starts with the endpoint
+// that answered last. If f succeeds, f owns the environment.
 //
-// At most maxLogins run at a time, for the broker's sake: logging in is by far
-// the most that it does for an opening, and when all openings of a gateway come
-// at once, as after its restart, each would be as slow as all of them together,
-// none would be in time, and the next attempt would meet the same.
-func anywhere[T any](ctx context.Context, d *Driver, f func(*environment) (T, error)) (T, error) {
+// At most maxLogins calls run at a time, because a login is the broker's main cost in opening a
+// producer or consumer. After a restart a gateway opens all of them at once. Without the bound they
+// would all time out together, on every attempt.
+func onAnyEndpoint[T any](ctx context.Context, d *Driver, f func(*environment) (T, error)) (T, error) {
 	var none T
 	var failed error
 	select {
@@ -75,24 +72,24 @@ func anywhere[T any](ctx context.Context, d *Driver, f func(*environment) (T, er
 	case <-d.ctx.Done():
 		return none, streams.ErrClosed
 	}
-	// Whose caller has left hangs, perhaps for ever, and holds up nobody.
-	leave := sync.OnceFunc(func() { <-d.logins })
-	defer leave()
-	defer context.AfterFunc(ctx, leave)()
-	order, sound := d.suspects.order(int(d.first.Load()), len(d.endpoints))
+	// An abandoned call may hang forever, so it frees its slot when ctx ends.
+	freeSlot := sync.OnceFunc(func() { <-d.logins })
+	defer freeSlot()
+	defer context.AfterFunc(ctx, freeSlot)()
+	order, healthy := d.suspects.order(int(d.first.Load()), len(d.endpoints))
 	answered := false
 	for i, n := range order {
-		if i >= sound && answered {
+		if i >= healthy && answered {
 			break
 		}
-		// An endpoint that swallows connections, as of a machine that is off,
-		// takes all of the caller's time: the next attempt begins elsewhere.
-		elsewhere := context.AfterFunc(ctx, func() {
+		// An endpoint that drops packets, such as a machine that is off, uses up the caller's time.
+		// The next attempt must then start at another endpoint.
+		stopRotation := context.AfterFunc(ctx, func() {
 			d.first.CompareAndSwap(uint32(n), uint32((n+1)%len(d.endpoints)))
 		})
 		env, err := d.connect(d.endpoints[n])
-		elsewhere()
-		d.suspects.note(n, err)
+		stopRotation()
+		d.suspects.record(n, err)
 		if err == nil {
 			answered = true
 			d.first.Store(uint32(n))
@@ -112,11 +109,11 @@ func anywhere[T any](ctx context.Context, d *Driver, f func(*environment) (T, er
 	return none, failed
 }
 
-// Ping checks that a broker lets the driver in. It makes a connection of its
-// own, a few milliseconds of the broker's time, and ends with ctx.
+// Ping checks that the driver can log in to a broker. It opens its own connection, which costs the
+// broker a few milliseconds.
 func (d *Driver) Ping(ctx context.Context) error {
 	_, err := call(ctx, d, "ping", func() (struct{}, error) {
-		return anywhere(ctx, d, func(env *environment) (struct{}, error) {
+		return onAnyEndpoint(ctx, d, func(env *environment) (struct{}, error) {
 			env.release()
 			return struct{}{}, nil
 		})
@@ -124,16 +121,15 @@ func (d *Driver) Ping(ctx context.Context) error {
 	return err
 }
 
-// leaderTries is how often Open asks a leader's advertised address before it
-// says that it cannot be reached.
+// leaderTries is the number of attempts that Open makes at a leader's advertised address.
 const leaderTries = 3
 
-// declare creates the streams. In a cluster it also looks whether their leaders
-// can be reached at the addresses they advertise.
+// declare creates the streams. In a cluster it also checks that their leaders are reachable at
+// their advertised addresses.
 func (d *Driver) declare(ctx context.Context) error {
 	const op = "declare streams"
 	leaders, err := call(ctx, d, op, func() ([]endpoint, error) {
-		return anywhere(ctx, d, func(env *environment) ([]endpoint, error) {
+		return onAnyEndpoint(ctx, d, func(env *environment) ([]endpoint, error) {
 			leaders, err := d.declareOn(ctx, env)
 			if err == nil {
 				env.release()
@@ -155,14 +151,15 @@ func (d *Driver) declare(ctx context.Context) error {
 				err = nil
 				continue
 			}
-			err = advertised(err)
+			err = asAdvertisedHostError(err)
 		}
 	}
 	return err
 }
 
-// advertised names the setting when an advertised address does not answer.
-func advertised(err error) error {
+// asAdvertisedHostError changes the kind of an [ErrUnreachable] to [ErrAdvertisedHost], whose hint
+// names the setting.
+func asAdvertisedHostError(err error) error {
 	var e *Error
 	if errors.As(err, &e) && errors.Is(e.Kind, ErrUnreachable) {
 		return &Error{Op: e.Op, Host: e.Host, Kind: ErrAdvertisedHost, Err: e.Err}
@@ -203,11 +200,11 @@ func (d *Driver) declareOn(ctx context.Context, env *environment) ([]endpoint, e
 	return leaders, nil
 }
 
-// leader asks where the stream's leader is.
+// leader returns the endpoint of a stream's leader.
 func (d *Driver) leader(env *environment, p *partition) (endpoint, error) {
 	meta, err := env.StreamMetaData(p.name)
 	if err != nil {
-		return endpoint{}, explain("find the leader of stream "+p.name, env.endpoint.address(), err)
+		return endpoint{}, wrapError("find the leader of stream "+p.name, env.endpoint.address(), err)
 	}
 	return env.endpoint.at(meta.Leader.Host, meta.Leader.Port), nil
 }

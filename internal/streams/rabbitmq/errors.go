@@ -12,42 +12,40 @@ import (
 
 // The kinds of an [Error]; test for them with errors.Is.
 var (
-	// ErrUnreachable: nothing answers there, or it does not speak the stream
-	// protocol. Trying again can help.
+	// ErrUnreachable means that no server with the stream protocol answers. A retry can help.
 	ErrUnreachable = errors.New("the broker cannot be reached")
-	// ErrAdvertisedHost: the broker answers, but the address under which it
-	// (or the stream's leader) advertises itself does not.
+	// ErrAdvertisedHost means that the broker answers, but its advertised address or that of the
+	// stream's leader does not.
 	ErrAdvertisedHost = errors.New("the broker's advertised address cannot be reached")
-	// ErrAuthentication: user or password is wrong. Trying again is no use.
+	// ErrAuthentication means that the user or password is wrong. It is permanent.
 	ErrAuthentication = errors.New("the broker rejected the user or password")
-	// ErrAccess: the user may not use the virtual host or the stream. Trying
-	// again is no use.
+	// ErrAccess means that the user may not use the virtual host or the stream. It is permanent.
 	ErrAccess = errors.New("the broker denied access")
-	// ErrTLS: the broker does not speak TLS there, shows a certificate that is
-	// not trusted, or rejects the client's. Trying again is no use.
+	// ErrTLS means that the port has no TLS, the broker's certificate is not trusted, or the broker
+	// rejects the client's. It is permanent.
 	ErrTLS = errors.New("the broker cannot be trusted")
-	// ErrAlarm: the broker accepts no producer, because it is short of disk space or memory.
+	// ErrAlarm means that the broker accepts no producer, because it is short of disk space or
+	// memory.
 	ErrAlarm = errors.New("the broker has a disk or memory alarm")
-	// ErrStream: the stream does not exist or has no leader now.
+	// ErrStream means that the stream does not exist or has no leader now.
 	ErrStream = errors.New("the stream is not available")
-	// ErrBroker: anything else that the broker or the client library reports.
+	// ErrBroker is any other error of the broker or the client library.
 	ErrBroker = errors.New("the broker failed")
-	// ErrTooLarge: an entry is larger than [MaxEntry].
+	// ErrTooLarge means that an entry exceeds [Driver.EntryLimit].
 	ErrTooLarge = errors.New("rabbitmq: entry too large")
-	// ErrConfig: the options cannot be used.
+	// ErrConfig means that the options are invalid.
 	ErrConfig = errors.New("rabbitmq: bad configuration")
 )
 
-// Error is a failure of something that was asked of a broker. It never holds
-// credentials.
+// Error is a failed operation on a broker. It never contains credentials.
 type Error struct {
-	Op   string // what was tried
+	Op   string // the operation
 	Host string // host:port
 	Kind error  // one of the Err variables
 	Err  error  // the cause
 }
 
-// hints tell what to look at; they are for people who set up a broker.
+// hints tell an operator what to check for each kind of error.
 var hints = map[error]string{
 	ErrUnreachable: "check host and port (5552 by default, 5551 for TLS) and that the plugin rabbitmq_stream is enabled",
 	ErrAdvertisedHost: "set stream.advertised_host and stream.advertised_port on each node to an address that this machine can reach, or give the " +
@@ -66,35 +64,34 @@ func (e *Error) Error() string {
 	return s
 }
 
-// Unwrap returns kind and cause.
+// Unwrap returns the kind and the cause.
 func (e *Error) Unwrap() []error { return []error{e.Kind, e.Err} }
 
-// Passes reports whether an error is a broker's, and may go away by itself.
+// Retryable reports whether err is an [Error] that a retry can resolve.
 func Passes(err error) bool {
 	_, ours := errors.AsType[*Error](err)
 	return ours && !permanent(err)
 }
 
-// permanent reports whether trying again is no use.
+// permanent reports whether a retry is useless.
 func permanent(err error) bool {
 	return errors.Is(err, ErrAuthentication) || errors.Is(err, ErrAccess) || errors.Is(err, ErrTLS) || errors.Is(err, ErrConfig)
 }
 
-// passing reports whether an error is one of a broker that has just started, or
-// of a stream whose leader is being elected.
-func passing(err error) bool {
+// notReady reports whether an error comes from a starting broker, or from a stream that is electing
+// its leader.
+func notReady(err error) bool {
 	return errors.Is(err, stream.LeaderNotReady) ||
 		errors.Is(err, stream.StreamNotAvailable) ||
 		errors.Is(err, stream.StreamMetadataFailure) ||
 		errors.Is(err, errNoAnswer)
 }
 
-// errNoAnswer is behind an error of the library that says that the broker did
-// not answer a question; the library's own has no type.
+// errNoAnswer marks the library's timeout errors, which have no type.
 var errNoAnswer = errors.New("no response")
 
-// explain makes an [Error] of what the library returned.
-func explain(op, host string, err error) error {
+// wrapError converts an error of the library to an [Error].
+func wrapError(op, host string, err error) error {
 	if err == nil {
 		return nil
 	}
@@ -138,8 +135,8 @@ func kindOf(err error, host string) error {
 	return ErrBroker
 }
 
-// sameHost compares a dialled address with the configured one; names that
-// cannot be compared count as the same.
+// sameHost compares a dialled address with the configured one. It reports true if they cannot be
+// compared.
 func sameHost(addr, host string) bool {
 	ah, ap, err := net.SplitHostPort(addr)
 	if err != nil {

@@ -20,14 +20,14 @@ const (
 	keyTune             = 0x14
 )
 
-// maxGreeting bounds a frame that the broker sends during a login.
-const maxGreeting = 64 << 10
+// maxLoginFrame bounds a frame that the broker sends during a login.
+const maxLoginFrame = 64 << 10
 
-var errGreeting = errors.New("unexpected response during the login")
+var errLoginResponse = errors.New("unexpected response during the login")
 
-// greet begins a login without the client library, which hides why TLS fails and which frame size
-// the broker allows. It returns that size, at most frameMax.
-func (d *Driver) greet(ctx context.Context, e endpoint) (frame int, err error) {
+// probeLogin begins a login without the client library, which hides why TLS fails and which frame
+// size the broker allows. It returns that size, at most frameMax.
+func (d *Driver) probeLogin(ctx context.Context, e endpoint) (frame int, err error) {
 	ctx, cancel := context.WithTimeout(ctx, rpcTimeout)
 	defer cancel()
 	conn, err := new(net.Dialer).DialContext(ctx, "tcp", e.address())
@@ -66,8 +66,8 @@ func readFrame(r io.Reader) (key uint16, body []byte, err error) {
 	if err := binary.Read(r, binary.BigEndian, &size); err != nil {
 		return 0, nil, err
 	}
-	if size < 4 || size > maxGreeting {
-		return 0, nil, errGreeting
+	if size < 4 || size > maxLoginFrame {
+		return 0, nil, errLoginResponse
 	}
 	frame := make([]byte, size)
 	if _, err := io.ReadFull(r, frame); err != nil {
@@ -82,7 +82,7 @@ func readTune(r io.Reader) (frame int, err error) {
 		return 0, err
 	}
 	if key != keyTune || len(body) < 4 {
-		return 0, errGreeting
+		return 0, errLoginResponse
 	}
 	if size := binary.BigEndian.Uint32(body); size > 0 && size < frameMax { // 0: no limit
 		return int(size), nil
@@ -96,7 +96,7 @@ func (d *Driver) measureFrame(ctx context.Context) (err error) {
 	for i := range d.endpoints {
 		e := d.endpoints[(first+i)%len(d.endpoints)]
 		var frame int
-		if frame, err = d.greet(ctx, e); err != nil {
+		if frame, err = d.probeLogin(ctx, e); err != nil {
 			err = &Error{Op: "read the frame size", Host: e.address(), Kind: ErrUnreachable, Err: err}
 			continue
 		}
@@ -108,15 +108,14 @@ func (d *Driver) measureFrame(ctx context.Context) (err error) {
 	return err
 }
 
-// untrusted returns an [ErrTLS] if an endpoint speaks no TLS, shows a certificate that is not
-// trusted, or rejects the client's; and nil for everything else. The library says of all these that
-// a broker does not answer.
-func (d *Driver) untrusted(ctx context.Context) error {
+// checkTLS returns an [ErrTLS] if the TLS handshake with any endpoint is rejected, and otherwise
+// nil. The library reports such failures as an unreachable broker.
+func (d *Driver) checkTLS(ctx context.Context) error {
 	if d.tls == nil {
 		return nil
 	}
 	for _, e := range d.endpoints {
-		if _, err := d.greet(ctx, e); isTLS(err) {
+		if _, err := d.probeLogin(ctx, e); isTLS(err) {
 			return &Error{Op: "log in", Host: e.address(), Kind: ErrTLS, Err: err}
 		}
 	}
@@ -133,8 +132,8 @@ func (d *Driver) tlsFor(e endpoint) *tls.Config {
 	return config
 }
 
-// isTLS reports whether a handshake failed because of what the peer is, and not
-// because it has gone.
+// isTLS reports whether a handshake failed because of a protocol or certificate problem, as opposed
+// to a lost connection.
 func isTLS(err error) bool {
 	var (
 		record      tls.RecordHeaderError

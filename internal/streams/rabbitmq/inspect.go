@@ -13,7 +13,7 @@ type Facts struct {
 	Missing int
 	// PolicyCommand applies the configured retention. It is empty if the streams were declared with it.
 	PolicyCommand string
-	// Unwritable says why a producer cannot be opened, such as [ErrAlarm].
+	// Unwritable is the reason why a producer cannot be opened, such as [ErrAlarm].
 	Unwritable error
 }
 
@@ -24,13 +24,13 @@ func Inspect(ctx context.Context, opts Options) (Facts, error) {
 		return Facts{}, err
 	}
 	defer d.Close()
-	if err := d.untrusted(ctx); err != nil {
+	if err := d.checkTLS(ctx); err != nil {
 		return Facts{}, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, openLimit)
 	defer cancel()
 	f, err := call(ctx, d, "inspect streams", func() (Facts, error) {
-		return anywhere(ctx, d, func(env *environment) (Facts, error) {
+		return onAnyEndpoint(ctx, d, func(env *environment) (Facts, error) {
 			f, err := d.inspectOn(env)
 			if err == nil {
 				env.release()
@@ -55,7 +55,7 @@ func (d *Driver) inspectOn(env *environment) (f Facts, err error) {
 	for _, p := range d.parts {
 		exists, err := env.StreamExists(p.name)
 		if err != nil {
-			return f, explain("find stream "+p.name, env.endpoint.address(), err)
+			return f, wrapError("find stream "+p.name, env.endpoint.address(), err)
 		}
 		if !exists {
 			f.Missing++

@@ -10,34 +10,33 @@ import (
 	"github.com/rabbitmq/rabbitmq-stream-go-client/pkg/logs"
 )
 
-// libraryLog is where the client library's own messages go. The library has one
-// logger for the whole process, so the driver opened last decides.
+// libraryLog receives the client library's messages. The library has one logger per process, so the
+// driver that was opened last sets it.
 var libraryLog atomic.Pointer[slog.Logger]
 
 func init() {
-	// Before any goroutine of the library runs: its logger is not guarded.
-	logs.SetLogger(bridge{})
+	// The library's logger has no lock, so set it before any of its goroutines run.
+	logs.SetLogger(logAdapter{})
 }
 
-// bridge hands the library's messages to slog, all of them for debugging: what
-// it calls an error is often an answer that the driver handles, it warns of
-// heartbeats that are merely late, and what matters the driver logs itself.
-type bridge struct{}
+// logAdapter passes the library's messages to slog at debug level. The library's errors are often
+// responses that the driver handles, and its warnings are about late heartbeats. The driver logs
+// the important events itself.
+type logAdapter struct{}
 
-func (bridge) Error(message string, v ...any) { say(message, v) }
-func (bridge) Warn(message string, v ...any)  { say(message, v) }
-func (bridge) Info(message string, v ...any)  { say(message, v) }
+func (logAdapter) Error(message string, v ...any) { logDebug(message, v) }
+func (logAdapter) Warn(message string, v ...any)  { logDebug(message, v) }
+func (logAdapter) Info(message string, v ...any)  { logDebug(message, v) }
 
-// Debug drops its message, as some are sent per confirm, but for one: it is all
-// that tells of the library's endless loop around a node that answers under
-// another name than it was dialled by.
-func (bridge) Debug(message string, v ...any) {
+// Debug discards its messages, because some occur for each confirm. It inspects one: the only sign
+// that the library is redialling, without end, a node that advertises another name.
+func (logAdapter) Debug(message string, v ...any) {
 	if len(v) >= 3 && strings.HasPrefix(message, "connectionProperties host ") {
-		mismatched(fmt.Sprintf("the node there advertises itself as %v, but the stream is at %v:%v", v[0], v[1], v[2]))
+		recordMismatch(fmt.Sprintf("the node there advertises itself as %v, but the stream is at %v:%v", v[0], v[1], v[2]))
 	}
 }
 
-func say(message string, v []any) {
+func logDebug(message string, v []any) {
 	l := libraryLog.Load()
 	if l == nil || !l.Enabled(context.Background(), slog.LevelDebug) {
 		return

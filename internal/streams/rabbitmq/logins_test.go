@@ -186,7 +186,7 @@ func TestDeadEndpointIsSpared(t *testing.T) {
 		Streams: newStreams(1),
 	})
 	asked := func() (list []string) {
-		_, _ = anywhere(testContext(t), d, func(env *environment) (struct{}, error) {
+		_, _ = onAnyEndpoint(testContext(t), d, func(env *environment) (struct{}, error) {
 			list = append(list, env.endpoint.address())
 			return struct{}{}, errors.New("no leader yet")
 		})

@@ -63,7 +63,7 @@ func testContext(t testing.TB) context.Context {
 func settle(t testing.TB) {
 	t.Helper()
 	calls := make(map[any]any)
-	underway.Range(func(number, v any) bool {
+	activeCalls.Range(func(number, v any) bool {
 		calls[number] = v
 		return true
 	})
@@ -73,7 +73,7 @@ func settle(t testing.TB) {
 	timeout := time.After(3 * limit)
 	for {
 		for number, v := range calls {
-			if now, ok := underway.Load(number); !ok || now != v || waitsForEver(number) {
+			if now, ok := activeCalls.Load(number); !ok || now != v || waitsForEver(number) {
 				delete(calls, number)
 			}
 		}

@@ -19,8 +19,8 @@ const (
 	MaxEntry = frameMax - frameHeader - entryHeader - dataHeader
 )
 
-// outgoing is an entry on its way to the broker, encoded already: the library's
-// own message type allocates some ten times for the same bytes.
+// outgoing is an entry that is already encoded for the broker. The library's own message type
+// allocates about ten times per entry.
 type outgoing struct {
 	id      int64
 	encoded []byte
@@ -38,7 +38,7 @@ func newOutgoing(id uint64, data []byte) *outgoing {
 		b = append(b, 0xb0) // vbin32
 		b = binary.BigEndian.AppendUint32(b, uint32(len(data)))
 	}
-	// Appending makes room that is not cleared before, unlike make.
+	// Unlike make, append does not zero the memory that it is about to fill.
 	return &outgoing{id: int64(id), encoded: append(b[:len(b):len(b)], data...)}
 }
 
@@ -50,7 +50,7 @@ func (m *outgoing) SetPublishingId(id int64) { m.id = id }
 func (m *outgoing) GetPublishingId() int64   { return m.id }
 func (m *outgoing) HasPublishingId() bool    { return true }
 
-// The library asks for none of these.
+// The library calls none of these methods.
 func (m *outgoing) GetData() [][]byte                             { return nil }
 func (m *outgoing) GetMessageProperties() *amqp.MessageProperties { return nil }
 func (m *outgoing) GetMessageAnnotations() amqp.Annotations       { return nil }

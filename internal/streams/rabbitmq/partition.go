@@ -4,37 +4,38 @@ import "sync"
 
 // partition is one stream. It is safe for concurrent use.
 //
-// It remembers how far the log is known to reach, while consumers are open that
-// would notice the loss of the broker: after it the log may be shorter, or
-// another one. An era is a time without such a loss; what was read in an older
-// one proves nothing.
+// It caches how far the log is known to reach. The cache is valid only while a consumer is open
+// that would notice a lost broker, because the log may be shorter or recreated afterwards. A lost
+// connection, or the close of the last consumer, starts a new generation. Reads from an older
+// generation are ignored.
 type partition struct {
 	name string
 
-	mu        sync.Mutex
-	consumers int
-	era       uint64
-	end       uint64 // the log has had entries with offsets up to just below this
+	mu         sync.Mutex
+	consumers  int
+	generation uint64
+	end        uint64 // the offset after the highest one that was read
 }
 
-// join counts a consumer in and returns the era.
-func (p *partition) join() uint64 {
+// addConsumer counts a new consumer, and returns the generation.
+func (p *partition) addConsumer() uint64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.consumers++
-	return p.era
+	return p.generation
 }
 
-// leave counts it out.
-func (p *partition) leave() {
+// removeConsumer reverses addConsumer.
+func (p *partition) removeConsumer() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if p.consumers--; p.consumers == 0 {
+	p.consumers--
+	if p.consumers == 0 {
 		p.forget()
 	}
 }
 
-// lost begins a new era: somebody's connection was lost.
+// lost starts a new generation, because a connection was lost.
 func (p *partition) lost() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -42,20 +43,20 @@ func (p *partition) lost() {
 }
 
 func (p *partition) forget() {
-	p.era++
+	p.generation++
 	p.end = 0
 }
 
-// saw records that a consumer of this era has read an entry with this offset.
-func (p *partition) saw(era, offset uint64) {
+// observe records that a consumer of the given generation has read an offset.
+func (p *partition) observe(generation, offset uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if era == p.era && offset >= p.end {
+	if generation == p.generation && offset >= p.end {
 		p.end = offset + 1
 	}
 }
 
-// reaches reports whether the log is known to have entries up to just below offset.
+// reaches reports whether the log is known to extend to the entry before offset.
 func (p *partition) reaches(offset uint64) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()

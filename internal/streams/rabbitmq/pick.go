@@ -17,12 +17,12 @@ func (d *Driver) Pick(ctx context.Context, n int, offset uint64, visit streams.P
 		return err
 	}
 	op := "read an entry of stream " + part.name
-	p, err := call(ctx, d, op, func() (*picking, error) {
-		return anywhere(ctx, d, func(env *environment) (*picking, error) {
-			p := &picking{part: part, env: env}
+	p, err := call(ctx, d, op, func() (*picker, error) {
+		return onAnyEndpoint(ctx, d, func(env *environment) (*picker, error) {
+			p := &picker{part: part, env: env}
 			return p, p.read(offset)
 		})
-	}, (*picking).release)
+	}, (*picker).release)
 	if err != nil {
 		return err
 	}
@@ -51,8 +51,8 @@ func (d *Driver) Pick(ctx context.Context, n int, offset uint64, visit streams.P
 	}
 }
 
-// picking is the connection of one call of [Driver.Pick].
-type picking struct {
+// picker is the connection of one call of [Driver.Pick].
+type picker struct {
 	part  *partition
 	entry streams.Entry // the result of the last read
 
@@ -62,7 +62,7 @@ type picking struct {
 }
 
 // read reads the first entry at or after an offset.
-func (p *picking) read(offset uint64) error {
+func (p *picker) read(offset uint64) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.env == nil {
@@ -79,7 +79,7 @@ func (p *picking) read(offset uint64) error {
 	return nil
 }
 
-func (p *picking) release() {
+func (p *picker) release() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.env.release()

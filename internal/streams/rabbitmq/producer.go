@@ -13,9 +13,8 @@ import (
 )
 
 const (
-	// maxInFlight bounds the entries of a producer that are not confirmed; Send
-	// waits when it is reached. It is below libraryQueue: what is not sent yet
-	// must never fill the library's queue, where a sender could not be woken.
+	// maxInFlight bounds a producer's unconfirmed entries; at the bound, Send blocks. It is below
+	// libraryQueue, because nothing could wake a sender that blocks on the library's full queue.
 	maxInFlight  = 256
 	libraryQueue = 500
 )
@@ -33,20 +32,20 @@ type producer struct {
 
 	done     chan struct{}
 	once     sync.Once
-	released chan struct{} // the library's part has ended
+	released chan struct{} // closed when the library's resources are released
 
-	sending sync.Mutex // held while an entry is handed to the library
-	over    bool       // under sending: the library's part is being released
+	sending   sync.Mutex // held while an entry is passed to the library
+	releasing bool       // the library's producer is closing; guarded by sending
 
 	mu       sync.Mutex
 	pending  []sent    // in the order of their ids; bounded by maxInFlight
 	sentID   uint64    // the last id that was sent
 	progress time.Time // the last confirm, or the first Send after a pause
 	watch    *time.Timer
-	room     chan struct{} // signals that pending has shrunk; holds one signal
+	room     chan struct{} // capacity 1: signals that pending has shrunk
 
 	gate  sync.Mutex // held while confirmed runs
-	quiet bool       // under gate: Close was called
+	muted bool       // Close was called; guarded by gate
 }
 
 type sent struct {
@@ -64,15 +63,15 @@ func (d *Driver) OpenProducer(ctx context.Context, n int, name string, confirmed
 	if name == "" || len(name) > 255 {
 		return nil, fmt.Errorf("rabbitmq: a producer's name has 1 to 255 bytes, not %d", len(name))
 	}
-	p, err := patiently(ctx, d, "open producer on stream "+part.name, func() (*producer, error) {
-		return anywhere(ctx, d, func(env *environment) (*producer, error) {
+	p, err := callWithRetry(ctx, d, "open producer on stream "+part.name, func() (*producer, error) {
+		return onAnyEndpoint(ctx, d, func(env *environment) (*producer, error) {
 			return d.producerOn(env, part, name)
 		})
 	}, func(p *producer) { p.env.release() })
 	if err != nil {
 		return nil, err
 	}
-	// A failure leaves the old size, and the producer is of use with that too.
+	// If the measurement fails, the producer works with the old frame size.
 	if d.restarted.Swap(false) && d.measureFrame(ctx) != nil {
 		d.restarted.Store(true)
 	}
@@ -82,15 +81,15 @@ func (d *Driver) OpenProducer(ctx context.Context, n int, name string, confirmed
 		return nil, streams.ErrClosed
 	}
 	go p.run()
-	if !d.keep(p) {
+	if !d.track(p) {
 		p.Close()
 		return nil, streams.ErrClosed
 	}
 	return p, nil
 }
 
-// producerOn opens a producer. In a cluster it does so by the leader's address,
-// so that an address that cannot be reached is told by its name.
+// producerOn opens a producer. In a cluster it connects to the leader first, so that an error names
+// the unreachable address.
 func (d *Driver) producerOn(env *environment, part *partition, name string) (*producer, error) {
 	if len(d.endpoints) > 1 {
 		leader, err := d.leader(env, part)
@@ -98,13 +97,13 @@ func (d *Driver) producerOn(env *environment, part *partition, name string) (*pr
 			return nil, err
 		}
 		if leader.address() != env.endpoint.address() {
-			there, err := d.connect(leader)
+			leaderEnv, err := d.connect(leader)
 			if err != nil {
-				return nil, advertised(err)
+				return nil, asAdvertisedHostError(err)
 			}
-			p, err := d.producerAt(there, part, name)
+			p, err := d.producerAt(leaderEnv, part, name)
 			if err != nil {
-				there.release()
+				leaderEnv.release()
 				return nil, err
 			}
 			env.release()
@@ -121,32 +120,32 @@ func (d *Driver) producerAt(env *environment, part *partition, name string) (*pr
 		SetQueueSize(libraryQueue).
 		SetBatchSize(libraryQueue). // also the size of its queue
 		SetSubEntrySize(1).
-		// The library forgets an entry after this time, and then its confirm;
-		// the driver watches by itself.
+		// After this timeout the library forgets an entry and ignores its confirm. checkProgress
+		// detects missing confirms instead.
 		SetConfirmationTimeOut(24 * time.Hour)
 	op, host := "open producer on stream "+part.name, env.endpoint.address()
 	lib, err := env.NewProducer(part.name, o)
 	if err != nil {
 		env.dropDataConnections()
-		if errors.Is(err, stream.PreconditionFailed) { // all that the broker says about an alarm
+		if errors.Is(err, stream.PreconditionFailed) { // the broker's only sign of an alarm
 			return nil, &Error{Op: op, Host: host, Kind: ErrAlarm, Err: err}
 		}
-		return nil, explain(op, host, err)
+		return nil, wrapError(op, host, err)
 	}
 	p := &producer{
 		d: d, part: part, env: env, lib: lib,
-		// In this order: the second is guarded by a lock, and so publishes the first.
+		// Keep this order: NotifyClose takes a lock, which publishes the first channel.
 		confirms: lib.NotifyPublishConfirmation(),
 		closes:   lib.NotifyClose(),
 		done:     make(chan struct{}),
 		released: make(chan struct{}),
 		room:     make(chan struct{}, 1),
 	}
-	// Asked on the producer's own connection, after NotifyClose: had the
-	// connection ended before that, its end would not have been told.
+	// NotifyClose misses a connection that has already ended. This request on the producer's own
+	// connection detects that case.
 	last, err := lib.GetLastPublishingId()
 	if err != nil {
-		return nil, explain(op, host, err)
+		return nil, wrapError(op, host, err)
 	}
 	p.lastID = uint64(max(last, 0))
 	return p, nil
@@ -158,35 +157,34 @@ func (p *producer) LastID() uint64 { return p.lastID }
 // Done implements [streams.Producer].
 func (p *producer) Done() <-chan struct{} { return p.done }
 
-// Send implements [streams.Producer]. An entry above [Driver.EntryLimit] is refused with
-// [ErrTooLarge] and changes nothing.
+// Send implements [streams.Producer]. It rejects an entry above [Driver.EntryLimit] with
+// [ErrTooLarge], and the producer stays usable.
 func (p *producer) Send(id uint64, entry []byte) error {
 	if limit := p.d.EntryLimit(); len(entry) > limit {
 		return fmt.Errorf("%w: %d bytes, at most %d", ErrTooLarge, len(entry), limit)
 	}
-	if err := p.enter(id); err != nil {
+	if err := p.addPending(id); err != nil {
 		return err
 	}
-	if err := p.handOver(id, entry); err != nil {
+	if err := p.sendToLibrary(id, entry); err != nil {
 		p.fail(err)
 		return streams.ErrClosed
 	}
 	return nil
 }
 
-func (p *producer) handOver(id uint64, entry []byte) error {
+func (p *producer) sendToLibrary(id uint64, entry []byte) error {
 	p.sending.Lock()
 	defer p.sending.Unlock()
-	if p.over {
+	if p.releasing {
 		return streams.ErrClosed
 	}
-	// The library's queue is also closed some time after a lost connection:
-	// sending panics.
+	// The library closes its queue some time after a lost connection, and Send then panics.
 	return protect(func() (struct{}, error) { return struct{}{}, p.lib.Send(newOutgoing(id, entry)) }).err
 }
 
-// enter puts an id on the pending list, when there is room.
-func (p *producer) enter(id uint64) error {
+// addPending waits for room, and adds an id to the pending list.
+func (p *producer) addPending(id uint64) error {
 	for {
 		select {
 		case <-p.done:
@@ -218,14 +216,13 @@ func (p *producer) enter(id uint64) error {
 	}
 }
 
-// checkProgress ends a producer whose entries are not confirmed. The library's
-// heartbeat does not see a peer that has stopped reading: it hangs in its own
-// write.
+// checkProgress ends a producer whose entries are not confirmed. The library's heartbeat cannot
+// detect a peer that has stopped reading, because it blocks in its own write.
 func (p *producer) checkProgress() {
 	p.mu.Lock()
 	idle := time.Since(p.progress)
 	switch {
-	case p.watch == nil: // ended
+	case p.watch == nil: // the producer has ended
 	case len(p.pending) == 0:
 		p.watch = nil
 	case idle < p.d.stall:
@@ -239,8 +236,8 @@ func (p *producer) checkProgress() {
 	p.mu.Unlock()
 }
 
-// run takes the library's notices until it has told the last one: it blocks the
-// connection's reader on a confirm that nobody takes.
+// run receives the library's events until the library closes the channel of confirms. An unreceived
+// confirm would block the connection's reader.
 func (p *producer) run() {
 	defer p.d.finish()
 	defer close(p.released)
@@ -254,7 +251,7 @@ func (p *producer) run() {
 				p.fail(errors.New("the stream client has closed the producer"))
 				continue
 			}
-			p.take(statuses)
+			p.onConfirms(statuses)
 		case event, ok := <-closes:
 			closes = nil
 			if ok {
@@ -265,7 +262,7 @@ func (p *producer) run() {
 			go func() {
 				defer close(closed)
 				p.sending.Lock()
-				p.over = true // the library does not stand a Send while it closes
+				p.releasing = true // the library's Send is not safe during its Close
 				p.sending.Unlock()
 				p.env.release()
 			}()
@@ -274,19 +271,18 @@ func (p *producer) run() {
 	<-closed
 }
 
-// take marks what the broker has stored and hands on, in rising order, the ids
-// with nothing unconfirmed below them (delivery rule P2). The broker lists them
-// in any order.
-func (p *producer) take(statuses []*stream.ConfirmationStatus) {
+// onConfirms records the broker's confirms, which arrive in any order. It passes on the confirmed
+// prefix of the pending ids, in ascending order (delivery rule P2).
+func (p *producer) onConfirms(statuses []*stream.ConfirmationStatus) {
 	p.mu.Lock()
-	var refused error
+	var rejected error
 	for _, s := range statuses {
 		id := uint64(s.GetPublishingId())
 		if !s.IsConfirmed() {
-			refused = fmt.Errorf("entry %d: %w", id, s.GetError())
+			rejected = fmt.Errorf("entry %d: %w", id, s.GetError())
 			continue
 		}
-		for i := range p.pending { // a few
+		for i := range p.pending { // the list is short
 			if p.pending[i].id == id {
 				p.pending[i].stored = true
 				break
@@ -313,28 +309,28 @@ func (p *producer) take(statuses []*stream.ConfirmationStatus) {
 		}
 		p.gate.Lock()
 		for _, id := range ids[:n] {
-			if p.quiet {
+			if p.muted {
 				break
 			}
 			p.confirmed(id)
 		}
 		p.gate.Unlock()
 	}
-	if refused != nil {
-		p.fail(refused)
+	if rejected != nil {
+		p.fail(rejected)
 	}
 }
 
-// fail ends the producer because something went wrong.
+// fail ends the producer after an error.
 func (p *producer) fail(reason error) {
 	if p.end() {
 		p.part.lost()
 		p.d.restarted.Store(true)
-		p.d.log.Warn("a producer has ended", "stream", p.part.name, "reason", reason)
+		p.d.log.Warn("producer failed", "stream", p.part.name, "reason", reason)
 	}
 }
 
-// end closes done, once, and has run release the library's part.
+// end closes done once, which makes run release the library's resources.
 func (p *producer) end() (first bool) {
 	p.once.Do(func() {
 		first = true
@@ -350,11 +346,11 @@ func (p *producer) end() (first bool) {
 	return first
 }
 
-// Close implements [streams.Producer]. It returns within a second, also
-// when the broker hangs. It must not be called from confirmed.
+// Close implements [streams.Producer]. It returns within a second, even if the broker hangs. The
+// confirmed callback must not call it.
 func (p *producer) Close() error {
 	p.gate.Lock()
-	p.quiet = true
+	p.muted = true
 	p.gate.Unlock()
 	p.end()
 	waitFor(p.released, closeLimit)

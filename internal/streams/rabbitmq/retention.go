@@ -22,7 +22,7 @@ func (d *Driver) declareStream(env *environment, name string) (other bool, err e
 			return true, nil
 		}
 	}
-	return false, explain("declare stream "+name, env.endpoint.address(), err)
+	return false, wrapError("declare stream "+name, env.endpoint.address(), err)
 }
 
 // policyCommand returns the shell command that gives the streams the configured retention. The

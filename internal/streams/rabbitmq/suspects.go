@@ -5,21 +5,19 @@ import (
 	"time"
 )
 
-// suspectFor is how long an endpoint at which a login has failed is asked only if
-// no other one lets the driver in.
+// suspectFor is how long after a failed login an endpoint is used only as a last resort.
 const suspectFor = 10 * time.Second
 
-// suspects are the endpoints at which a login has failed lately. A dead node behind
-// a proxy costs a whole time-out, and one of the few places for logins; openings
-// that wait for the living ones to elect a leader must not queue up there. The zero
-// value is ready, and safe for concurrent use.
+// suspects are the endpoints with a recent failed login. A dead node behind a proxy occupies one of
+// the few login slots for a whole timeout. Calls that wait for the live nodes to elect a leader
+// must not queue up behind it. The zero value is ready to use, and safe for concurrent use.
 type suspects struct {
 	mu    sync.Mutex
 	until map[int]time.Time // by the endpoint's index
 }
 
-// note records how a login went.
-func (s *suspects) note(endpoint int, err error) {
+// record records the result of a login.
+func (s *suspects) record(endpoint int, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err == nil {
@@ -32,9 +30,9 @@ func (s *suspects) note(endpoint int, err error) {
 	s.until[endpoint] = time.Now().Add(suspectFor)
 }
 
-// order returns the indexes of count endpoints, round from first, the suspects last;
-// sound is how many come before those.
-func (s *suspects) order(first, count int) (order []int, sound int) {
+// order returns the indexes of count endpoints in rotation from first, with the suspects last.
+// healthy is the number of the others.
+func (s *suspects) order(first, count int) (order []int, healthy int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var last []int

@@ -8,16 +8,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// Clock is a [streams.Clock] that stands still until it is moved on. It is
-// safe for concurrent use.
+// Clock is a [streams.Clock] that moves only when the test advances it. It is safe for concurrent
+// use.
 type Clock struct {
 	mu     sync.Mutex
 	now    time.Time
-	timers map[*timer]struct{} // those that run
-	set    chan struct{}       // closed and replaced when one is set
+	timers map[*timer]struct{} // the running timers
+	set    chan struct{}       // closed and replaced when a timer is set
 }
 
-// NewClock returns a clock that stands at some moment.
+// NewClock returns a clock that is set to an arbitrary time.
 func NewClock() *Clock {
 	return &Clock{
 		now:    time.Date(2030, 1, 2, 3, 4, 5, 0, time.UTC),
@@ -26,21 +26,21 @@ func NewClock() *Clock {
 	}
 }
 
-// Now returns the time that the clock shows.
+// Now returns the clock's time.
 func (c *Clock) Now() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.now
 }
 
-// NewTimer returns a timer that fires when the clock has been moved on by d.
+// NewTimer returns a timer that fires when the clock has advanced by d.
 func (c *Clock) NewTimer(d time.Duration) streams.Timer {
 	t := &timer{clock: c, c: make(chan time.Time, 1)}
 	t.Reset(d)
 	return t
 }
 
-// Advance moves the clock on and fires what is due.
+// Advance moves the clock forward and fires the due timers.
 func (c *Clock) Advance(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -50,11 +50,10 @@ func (c *Clock) Advance(d time.Duration) {
 	}
 }
 
-// AwaitTimer waits until somebody waits for a timer that is due within d. It
-// fails the test if nobody does.
+// AwaitTimer waits until a timer is due within d. It fails the test after hangGuard.
 func (c *Clock) AwaitTimer(t testing.TB, d time.Duration) {
 	t.Helper()
-	giveUp := time.After(patience)
+	expired := time.After(hangGuard)
 	for {
 		c.mu.Lock()
 		set := c.set
@@ -68,34 +67,34 @@ func (c *Clock) AwaitTimer(t testing.TB, d time.Duration) {
 		c.mu.Unlock()
 		select {
 		case <-set:
-		case <-giveUp:
-			t.Fatalf("nobody waits for a timer within %v", d)
+		case <-expired:
+			t.Fatalf("no timer is due within %v", d)
 		}
 	}
 }
 
-// AdvanceUntil moves the clock on, again and again, to the next timer that is
-// due within d, until cond holds. It fails the test if that does not happen.
-// In a bubble of testing/synctest it takes a step only when all others wait.
+// AdvanceUntil repeatedly advances to the next timer that is due within d, until cond holds. It
+// fails the test after hangGuard. In a synctest bubble, it advances only when all other goroutines
+// are blocked.
 func (c *Clock) AdvanceUntil(t testing.TB, d time.Duration, what string, cond func() bool) {
 	t.Helper()
-	// A moment for those who work without a clock, before time goes on.
+	// Let other goroutines run before each step.
 	ticker := time.NewTicker(time.Millisecond)
 	defer ticker.Stop()
-	giveUp := time.After(patience)
+	expired := time.After(hangGuard)
 	for !cond() {
 		select {
 		case <-ticker.C:
 			if !cond() {
 				c.step(d)
 			}
-		case <-giveUp:
-			t.Fatalf("waited in vain for %s", what)
+		case <-expired:
+			t.Fatalf("timed out waiting for %s", what)
 		}
 	}
 }
 
-// step moves the clock on to the next timer that is due within d.
+// step advances to the next timer that is due within d.
 func (c *Clock) step(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

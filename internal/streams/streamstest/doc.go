@@ -1,10 +1,8 @@
-// Package streamstest shows that a log driver keeps the promises of package
-// streams.
+// Package streamstest checks that a log driver meets the contract of package streams.
 //
-// [Run] is the conformance suite that every driver passes; a driver's tests
-// give it a [Harness]. [Memory] is a driver without any durability, whose
-// faults can be switched, for the tests of what stands on top of a log;
-// [Clock] is a clock that a test moves on by hand.
+// [Run] is the conformance suite, and a driver's tests provide its [Harness]. [Memory] is an
+// in-memory broker with switchable faults, for tests of code that uses a log. [Clock] is a manual
+// clock.
 //
-// It is for tests only.
+// Only tests may import the package.
 package streamstest

@@ -14,11 +14,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// driverCases try the driver alone: what it stores and confirms.
+// driverCases test how a driver stores and confirms entries.
 var driverCases = []testCase{
 	{"StoresInOrder", storesInOrder},
 	{"ConfirmsRise", confirmsRise},
-	{"PartitionsAreApart", partitionsAreApart},
+	{"PartitionsAreSeparate", partitionsAreSeparate},
 	{"ManyProducers", manyProducers},
 	{"LowerIDIsConfirmedAndNotStored", lowerID},
 	{"LastID", lastID},
@@ -26,8 +26,8 @@ var driverCases = []testCase{
 	{"LargeEntries", largeEntries},
 	{"ProducerCloses", producerCloses},
 	{"DriverCloses", driverCloses},
-	{"RefusesNonsense", refusesNonsense},
-	{"LeavesNothingBehind", leavesNothingBehind},
+	{"RejectsBadArguments", rejectsBadArguments},
+	{"LeaksNoGoroutines", leaksNoGoroutines},
 }
 
 func storesInOrder(t *testing.T, h Harness) {
@@ -36,10 +36,10 @@ func storesInOrder(t *testing.T, h Harness) {
 	r := read(t, d, 0, streams.First())
 	fill(t, d, 0, count)
 	live := r.entries.awaitLen(t, "entries", count)
-	checkTexts(t, "reading along", live, numbers(1, count))
-	checkTexts(t, "reading later", readAll(t, d, 0), numbers(1, count))
+	checkTexts(t, "live consumer", live, numbers(1, count))
+	checkTexts(t, "later consumer", readAll(t, d, 0), numbers(1, count))
 	if want := entryOf("1"); string(live[0].Data) != string(want) {
-		t.Errorf("an entry comes back as %x, was %x", live[0].Data, want)
+		t.Errorf("an entry was read as %x, want %x", live[0].Data, want)
 	}
 }
 
@@ -47,21 +47,21 @@ func confirmsRise(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	p := produce(t, d, 0, newName())
 	var want []uint64
-	for id := uint64(3); id < 1500; id += 1 + id%3 { // ids rise and need not be dense
+	for id := uint64(3); id < 1500; id += 1 + id%3 { // ids may have gaps
 		p.send(id, fmt.Sprint(id))
 		want = append(want, id)
 	}
 	if got := p.confirmed.awaitLen(t, "confirms", len(want)); !slices.Equal(got, want) {
-		t.Errorf("confirms come as %d, want %d", got, want)
+		t.Errorf("confirms %d, want %d", got, want)
 	}
 }
 
-func partitionsAreApart(t *testing.T, h Harness) {
+func partitionsAreSeparate(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 3))
 	if n := d.Partitions(); n != 3 {
 		t.Fatalf("the driver has %d partitions, want 3", n)
 	}
-	name := newName() // a producer's ids are counted for each partition
+	name := newName() // a producer's ids are per partition
 	for i := range 3 {
 		p := produce(t, d, i, name)
 		p.send(1, fmt.Sprintf("of %d", i))
@@ -95,7 +95,7 @@ func manyProducers(t *testing.T, h Harness) {
 			t.Fatalf("entry %q: %v", text(e), err)
 		}
 		if next[i]++; n != next[i] {
-			t.Fatalf("of producer %d comes %d, want %d", i, n, next[i])
+			t.Fatalf("producer %d: got entry %d, want %d", i, n, next[i])
 		}
 	}
 	if len(all) != producers*count {
@@ -118,7 +118,7 @@ func lowerID(t *testing.T, h Harness) {
 		p.send(id, fmt.Sprint("again ", id))
 	}
 	if got, want := p.confirmed.awaitLen(t, "confirms", 3), []uint64{3, 5, 6}; !slices.Equal(got, want) {
-		t.Errorf("confirms come as %d, want %d", got, want)
+		t.Errorf("confirms %d, want %d", got, want)
 	}
 	checkTexts(t, "the log", readAll(t, d, 0), []string{"1", "2", "4", "5", "again 6"})
 }
@@ -144,12 +144,12 @@ func lastID(t *testing.T, h Harness) {
 	}
 	_ = d.Close()
 	if id := produce(t, open(t, log), 0, name).LastID(); id != 7 {
-		t.Errorf("to another driver the last id is %d, want 7", id)
+		t.Errorf("another driver sees the last id %d, want 7", id)
 	}
 }
 
-// resendsSuffix closes a producer in mid-flow, again and again, and resends
-// what it has not seen confirmed (delivery rule P2).
+// resendsSuffix repeatedly closes a producer with entries in flight, and resends the unconfirmed
+// ones (delivery rule P2).
 func resendsSuffix(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	const count, rounds = 1200, 6
@@ -158,7 +158,7 @@ func resendsSuffix(t *testing.T, h Harness) {
 	for round := 1; round <= rounds; round++ {
 		p := produce(t, d, 0, name)
 		if last := p.LastID(); last >= next+count {
-			t.Fatalf("the last id is %d, given were less than %d", last, next+count)
+			t.Fatalf("the last id is %d, want less than %d", last, next+count)
 		}
 		upTo := uint64(round * count / rounds)
 		for id := next; id <= upTo; id++ {
@@ -189,8 +189,8 @@ func largeEntries(t *testing.T, h Harness) {
 		p.send(uint64(i+1), s)
 	}
 	p.confirmed.awaitLen(t, "confirms", len(want))
-	checkTexts(t, "reading along", r.entries.awaitLen(t, "entries", len(want)), want)
-	checkTexts(t, "reading later", readAll(t, d, 0), want)
+	checkTexts(t, "live consumer", r.entries.awaitLen(t, "entries", len(want)), want)
+	checkTexts(t, "later consumer", readAll(t, d, 0), want)
 }
 
 func producerCloses(t *testing.T, h Harness) {
@@ -231,10 +231,10 @@ func driverCloses(t *testing.T, h Harness) {
 	if err := p.Send(1, entryOf("1")); !errors.Is(err, streams.ErrClosed) {
 		t.Errorf("sending after the driver was closed: %v, want %v", err, streams.ErrClosed)
 	}
-	if _, err := d.OpenProducer(within(t), 0, newName(), func(uint64) {}); err == nil {
+	if _, err := d.OpenProducer(boundedContext(t), 0, newName(), func(uint64) {}); err == nil {
 		t.Error("a closed driver opens a producer")
 	}
-	if _, err := d.OpenConsumer(within(t), 0, streams.First(), func(streams.Entry) {}); err == nil {
+	if _, err := d.OpenConsumer(boundedContext(t), 0, streams.First(), func(streams.Entry) {}); err == nil {
 		t.Error("a closed driver opens a consumer")
 	}
 	for what, err := range map[string]error{"producer": p.Close(), "consumer": r.Close(), "driver": d.Close()} {
@@ -244,18 +244,18 @@ func driverCloses(t *testing.T, h Harness) {
 	}
 }
 
-func refusesNonsense(t *testing.T, h Harness) {
+func rejectsBadArguments(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 2))
-	over, cancel := context.WithCancel(context.Background())
+	cancelled, cancel := context.WithCancel(context.Background())
 	cancel()
 	for _, c := range []struct {
 		what      string
 		ctx       context.Context
 		partition int
 	}{
-		{"a partition below 0", within(t), -1},
-		{"a partition too many", within(t), 2},
-		{"a context that is over", over, 0},
+		{"a negative partition", boundedContext(t), -1},
+		{"a partition beyond the last", boundedContext(t), 2},
+		{"a cancelled context", cancelled, 0},
 	} {
 		if p, err := d.OpenProducer(c.ctx, c.partition, newName(), func(uint64) {}); err == nil {
 			_ = p.Close()
@@ -268,9 +268,9 @@ func refusesNonsense(t *testing.T, h Harness) {
 	}
 }
 
-// leavesNothingBehind opens and closes in mid-flow and looks for goroutines
-// that stay.
-func leavesNothingBehind(t *testing.T, h Harness) {
+// leaksNoGoroutines closes consumers, a producer and the driver under load, and checks for leaked
+// goroutines.
+func leaksNoGoroutines(t *testing.T, h Harness) {
 	log := h.New(t, 1)
 	before := goleak.IgnoreCurrent()
 	d := log.Open(t)
@@ -300,11 +300,11 @@ func leavesNothingBehind(t *testing.T, h Harness) {
 	if err := d.Close(); err != nil {
 		t.Errorf("closing a driver: %v", err)
 	}
-	// A connection that the broker has not answered, as happens to one of a
-	// hundred, lasts until the broker gives it up after some 10 s.
+	// RabbitMQ fails to answer about one connection in a hundred, and closes it only after about 10
+	// s.
 	var err error
-	for deadline := time.Now().Add(patience); time.Now().Before(deadline); {
-		if err = goleak.Find(before); err == nil { // tries for a while
+	for deadline := time.Now().Add(hangGuard); time.Now().Before(deadline); {
+		if err = goleak.Find(before); err == nil { // retries briefly by itself
 			return
 		}
 	}

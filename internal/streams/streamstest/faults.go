@@ -14,8 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// runFaults runs the cases that hit the broker, as far as the driver has such
-// faults.
+// runFaults runs the cases for each broker fault that the harness supports.
 func runFaults(t *testing.T, h Harness) {
 	has := h.faultsOf(t)
 	for _, fault := range []struct {
@@ -64,7 +63,7 @@ func runFaults(t *testing.T, h Harness) {
 			log := h.New(t, 2)
 			f := startFlow(t, log, flowOptions{partitions: 2, senders: 10, size: 200, timeout: 2 * time.Second})
 			f.awaitStored(1000)
-			during(t, log, f.awaitTrouble)
+			during(t, log, f.awaitFailure)
 			f.awaitRecovery(h.Recovery)
 			f.finish()
 		})
@@ -89,7 +88,7 @@ func runFaults(t *testing.T, h Harness) {
 	}
 }
 
-// faultsOf asks for the faults by a log that is not used further.
+// faultsOf opens a throwaway log to learn which faults the harness supports.
 func (h Harness) faultsOf(t *testing.T) Faults {
 	var has Faults
 	t.Run("Opens", func(t *testing.T) {
@@ -100,8 +99,7 @@ func (h Harness) faultsOf(t *testing.T) Faults {
 	return has
 }
 
-// callsEnd: nothing hangs for longer than its context while the broker is not
-// there.
+// callsEnd checks that no call outlasts its context while the broker is unavailable.
 func callsEnd(t *testing.T, d streams.Driver, p streams.Producer, r streams.Consumer, silent bool) {
 	t.Helper()
 	ends := func(what string, call func(ctx context.Context)) {
@@ -118,13 +116,13 @@ func callsEnd(t *testing.T, d streams.Driver, p streams.Producer, r streams.Cons
 	ends("opening a producer", func(ctx context.Context) {
 		if opened, err := d.OpenProducer(ctx, 0, newName(), func(uint64) {}); err == nil {
 			_ = opened.Close()
-			t.Error("a producer opens while the broker is away")
+			t.Error("a producer opens while the broker is unavailable")
 		}
 	})
 	ends("opening a consumer", func(ctx context.Context) {
 		if opened, err := d.OpenConsumer(ctx, 0, streams.First(), func(streams.Entry) {}); err == nil {
 			_ = opened.Close()
-			t.Error("a consumer opens while the broker is away")
+			t.Error("a consumer opens while the broker is unavailable")
 		}
 	})
 	if !silent {
@@ -144,9 +142,9 @@ func callsEnd(t *testing.T, d streams.Driver, p streams.Producer, r streams.Cons
 // feedName is the producer name of [Feed].
 const feedName = "feed"
 
-// Feed is what the child process of [Harness.KillProcess] does: it stores
-// numbered entries in partition 0 and writes the number of each confirmed one
-// to out, on a line, until it is killed or something fails.
+// Feed is the body of the child process of [Harness.KillProcess]. It stores numbered entries in
+// partition 0, and writes each confirmed number to out as a line. It runs until the process is
+// killed or an error occurs.
 func Feed(d streams.Driver, out io.Writer) error {
 	confirmed := make(chan uint64, 64)
 	slots := make(chan struct{}, cap(confirmed)) // so that confirmed never blocks
@@ -175,9 +173,8 @@ func Feed(d streams.Driver, out io.Writer) error {
 	}
 }
 
-// RunFeeder starts cmd, a process that runs [Feed] on its standard output,
-// kills it when it has reported at least so many entries, and returns the
-// highest number that it had reported.
+// RunFeeder starts cmd, which must run [Feed] on its standard output. It kills the process after
+// atLeast confirms, and returns the highest confirmed number.
 func RunFeeder(t *testing.T, cmd *exec.Cmd, atLeast int) (confirmed uint64) {
 	t.Helper()
 	out, err := cmd.StdoutPipe()
@@ -187,11 +184,11 @@ func RunFeeder(t *testing.T, cmd *exec.Cmd, atLeast int) (confirmed uint64) {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	hangs := time.AfterFunc(patience, func() { _ = cmd.Process.Kill() })
+	hangs := time.AfterFunc(hangGuard, func() { _ = cmd.Process.Kill() })
 	defer hangs.Stop()
 	lines := bufio.NewScanner(out)
 	count := 0
-	for lines.Scan() { // past the kill, to the last whole line
+	for lines.Scan() { // continues after the kill, up to the last line
 		id, err := strconv.ParseUint(lines.Text(), 10, 64)
 		if err != nil {
 			continue
@@ -208,8 +205,8 @@ func RunFeeder(t *testing.T, cmd *exec.Cmd, atLeast int) (confirmed uint64) {
 	return confirmed
 }
 
-// processKilled: what a killed process has seen confirmed is there, once, and
-// its name goes on where it was.
+// processKilled checks that the entries confirmed to a killed process are stored once, and that its
+// producer's ids continue.
 func processKilled(t *testing.T, h Harness) {
 	confirmed, log := h.KillProcess(t, 1000)
 	d := open(t, log)
@@ -222,12 +219,12 @@ func processKilled(t *testing.T, h Harness) {
 	p := produce(t, d, 0, feedName)
 	last := p.LastID()
 	if last != uint64(len(stored)) {
-		t.Errorf("the last id is %d, stored are %d", last, len(stored))
+		t.Errorf("the last id is %d, but %d entries are stored", last, len(stored))
 	}
 	p.send(last, "again")
 	p.send(last+1, fmt.Sprint(last+1))
 	p.awaitConfirmed(last + 1)
-	checkTexts(t, "the log after going on", withoutNames(readAll(t, d, 0)), numbers(1, int(last)+1))
+	checkTexts(t, "the log after further sends", withoutNames(readAll(t, d, 0)), numbers(1, int(last)+1))
 }
 
 func withoutNames(entries []streams.Entry) (list []streams.Entry) {

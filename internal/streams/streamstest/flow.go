@@ -13,13 +13,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// item is one send of a flow: the n-th of a sender, from 1.
+// item identifies a sender's n-th send, counted from 1.
 type item struct{ sender, n int }
 
-// flow is traffic through Writers and Tails: each sender sends numbered
-// envelopes to an address of its own, and all that is settled and read is
-// noted. It is how the promises of the whole are checked, with and without
-// faults.
+// flow is traffic through Writers and Tails. Each sender sends numbered envelopes to its own
+// address. The flow records all outcomes and reads, so that finish can check the delivery rules,
+// with or without faults.
 type flow struct {
 	t         *testing.T
 	log       Log
@@ -31,30 +30,30 @@ type flow struct {
 	stop      chan struct{}
 	tasks     sync.WaitGroup
 
-	mu      sync.Mutex
-	changed chan struct{}
-	told    map[item]streams.Outcome
-	stored  int
-	failed  int // told NotStored or Unknown, or refused
-	sent    []int
-	reads   map[item]int
-	read    int
-	lastOf  []int               // by sender: the last number read
-	entries [][]streams.Entry   // by partition
-	faults  map[string]struct{} // what is wrong, each once
+	mu         sync.Mutex
+	changed    chan struct{}
+	reported   map[item]streams.Outcome
+	stored     int
+	failed     int // NotStored, Unknown or rejected by Append
+	sent       []int
+	reads      map[item]int
+	read       int
+	lastOf     []int               // by sender: the last number read
+	entries    [][]streams.Entry   // by partition
+	violations map[string]struct{} // the distinct violations found
 }
 
 type flowOptions struct {
 	partitions, senders int
-	// each bounds what a sender sends; 0 is without end.
+	// each is the number of sends per sender; 0 is no limit.
 	each int
-	// size is that of an envelope, about.
+	// size is the approximate size of an envelope.
 	size int
-	// timeout is the writers'. Default 10 s.
+	// timeout is the writers' Timeout. Default 10 s.
 	timeout time.Duration
 }
 
-// window is how many sends of one sender may be without outcome.
+// window bounds a sender's sends without an outcome.
 const window = 20
 
 func startFlow(t *testing.T, log Log, o flowOptions) *flow {
@@ -64,16 +63,16 @@ func startFlow(t *testing.T, log Log, o flowOptions) *flow {
 	}
 	f := &flow{
 		t: t, log: log, o: o,
-		placement: streams.Placement{Partitions: o.partitions},
-		driver:    open(t, log),
-		stop:      make(chan struct{}),
-		changed:   make(chan struct{}),
-		told:      make(map[item]streams.Outcome),
-		sent:      make([]int, o.senders),
-		reads:     make(map[item]int),
-		lastOf:    make([]int, o.senders),
-		entries:   make([][]streams.Entry, o.partitions),
-		faults:    make(map[string]struct{}),
+		placement:  streams.Placement{Partitions: o.partitions},
+		driver:     open(t, log),
+		stop:       make(chan struct{}),
+		changed:    make(chan struct{}),
+		reported:   make(map[item]streams.Outcome),
+		sent:       make([]int, o.senders),
+		reads:      make(map[item]int),
+		lastOf:     make([]int, o.senders),
+		entries:    make([][]streams.Entry, o.partitions),
+		violations: make(map[string]struct{}),
 	}
 	name := newName()
 	for i := range o.partitions {
@@ -95,7 +94,7 @@ func startFlow(t *testing.T, log Log, o flowOptions) *flow {
 	return f
 }
 
-// address is what a sender sends to; nobody else does.
+// address returns the address that only this sender uses.
 func (f *flow) address(sender int) string { return fmt.Sprintf("ag::flow::%d", sender) }
 
 func (f *flow) partition(sender int) int { return f.placement.Of(f.address(sender)) }
@@ -117,14 +116,14 @@ func (f *flow) send(sender int) {
 			if err == nil {
 				break
 			}
-			// Refused is surely not stored: the same send is tried again.
+			// A rejected envelope is not stored, so it is safe to retry.
 			if !errors.Is(err, streams.ErrFull) && !errors.Is(err, streams.ErrUnavailable) {
-				f.wrong("append: %v", err)
+				f.violation("append: %v", err)
 				return
 			}
 			f.mu.Lock()
 			f.failed++
-			f.announce()
+			f.notify()
 			f.mu.Unlock()
 			select {
 			case <-time.After(5 * time.Millisecond):
@@ -135,10 +134,10 @@ func (f *flow) send(sender int) {
 	}
 }
 
-// settledOf returns up to which number all sends of a sender have an outcome.
+// settledOf returns the number up to which all of a sender's sends have an outcome.
 func (f *flow) settledOf(sender int) int {
 	n := max(f.sent[sender]-window-1, 0)
-	for f.told[item{sender, n + 1}] != 0 {
+	for f.reported[item{sender, n + 1}] != 0 {
 		n++
 	}
 	return n
@@ -148,25 +147,25 @@ func (f *flow) settle(items []item, outcome streams.Outcome) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for _, i := range items {
-		before := f.told[i]
+		before := f.reported[i]
 		if before != 0 && !(before == streams.Unknown && outcome == streams.Stored) {
-			f.wrongly("send %v was told %v, then %v", i, before, outcome)
+			f.violationLocked("send %v was reported as %v, then as %v", i, before, outcome)
 		}
-		f.told[i] = outcome
+		f.reported[i] = outcome
 		if outcome == streams.Stored {
 			f.stored++
 		} else {
 			f.failed++
 		}
 	}
-	f.announce()
+	f.notify()
 }
 
 func (f *flow) handle(partition int, e streams.Entry) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if list := f.entries[partition]; len(list) > 0 && list[len(list)-1].Offset >= e.Offset {
-		f.wrongly("offset %d is handed on after %d", e.Offset, list[len(list)-1].Offset)
+		f.violationLocked("offset %d was handled after %d", e.Offset, list[len(list)-1].Offset)
 	}
 	f.entries[partition] = append(f.entries[partition], e)
 	it := streams.Open(e.Data)
@@ -174,30 +173,30 @@ func (f *flow) handle(partition int, e streams.Entry) {
 		var i item
 		var address string
 		if isName(string(it.Bytes())) {
-			continue // of readAll
+			continue // the end marker of readAll
 		}
 		if _, err := fmt.Sscan(string(it.Bytes()), &address, &i.sender, &i.n); err != nil {
-			f.wrongly("envelope %.60q: %v", it.Bytes(), err)
+			f.violationLocked("envelope %.60q: %v", it.Bytes(), err)
 			continue
 		}
-		if f.reads[i]++; f.reads[i] > 1 {
-			f.wrongly("send %v was read %d times", i, f.reads[i])
+		f.reads[i]++
+		if f.reads[i] > 1 {
+			f.violationLocked("send %v was read %d times", i, f.reads[i])
 			continue
 		}
 		f.read++
 		if i.n <= f.lastOf[i.sender] {
-			f.wrongly("of sender %d, %d was read after %d", i.sender, i.n, f.lastOf[i.sender])
+			f.violationLocked("sender %d: %d was read after %d", i.sender, i.n, f.lastOf[i.sender])
 		}
 		f.lastOf[i.sender] = i.n
 	}
 	if it.Damaged() || it.Skipped() > 0 {
-		f.wrongly("the entry at %d is damaged", e.Offset)
+		f.violationLocked("the entry at %d is damaged", e.Offset)
 	}
-	f.announce()
+	f.notify()
 }
 
-// watch does what a tail cannot know by itself: when what is stored does not
-// come, it resets the tails.
+// watch resets the tails when stored entries do not arrive. A tail cannot detect that itself.
 func (f *flow) watch() {
 	ticker := time.NewTicker(500 * time.Millisecond)
 	defer ticker.Stop()
@@ -226,29 +225,28 @@ func (f *flow) watch() {
 	}
 }
 
-func (f *flow) announce() {
+func (f *flow) notify() {
 	close(f.changed)
 	f.changed = make(chan struct{})
 }
 
-func (f *flow) wrong(format string, args ...any) {
+func (f *flow) violation(format string, args ...any) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.wrongly(format, args...)
+	f.violationLocked(format, args...)
 }
 
-// wrongly notes a fault; mu is held.
-func (f *flow) wrongly(format string, args ...any) {
-	if len(f.faults) < 20 {
-		f.faults[fmt.Sprintf(format, args...)] = struct{}{}
+// violationLocked records a violation. The caller holds f.mu.
+func (f *flow) violationLocked(format string, args ...any) {
+	if len(f.violations) < 20 {
+		f.violations[fmt.Sprintf(format, args...)] = struct{}{}
 	}
 }
 
-// waitFor waits until cond, which is called with the lock held, or until the
-// flow ends; it reports which.
+// waitFor waits until cond holds, and reports false if the flow ends first. cond runs under f.mu.
 func (f *flow) waitFor(cond func() bool) bool { return f.wait(cond, nil) }
 
-func (f *flow) wait(cond func() bool, giveUp <-chan time.Time) bool {
+func (f *flow) wait(cond func() bool, expired <-chan time.Time) bool {
 	for {
 		f.mu.Lock()
 		ok, changed := cond(), f.changed
@@ -260,45 +258,43 @@ func (f *flow) wait(cond func() bool, giveUp <-chan time.Time) bool {
 		case <-changed:
 		case <-f.stop:
 			return false
-		case <-giveUp:
+		case <-expired:
 			return false
 		}
 	}
 }
 
-// await waits until cond and fails the test when that takes longer than limit.
+// await waits until cond holds, and fails the test after limit.
 func (f *flow) await(what string, limit time.Duration, cond func() bool) {
 	f.t.Helper()
 	if !f.wait(cond, time.After(limit)) {
 		f.mu.Lock()
 		defer f.mu.Unlock()
-		f.t.Fatalf("waited %v in vain for %s: stored %d, failed %d, read %d, wrong %v",
-			limit, what, f.stored, f.failed, f.read, f.faults)
+		f.t.Fatalf("timed out after %v waiting for %s: stored %d, failed %d, read %d, violations %v",
+			limit, what, f.stored, f.failed, f.read, f.violations)
 	}
 }
 
 func (f *flow) awaitStored(n int) {
 	f.t.Helper()
-	f.await(fmt.Sprintf("%d stored sends", n), patience, func() bool { return f.stored >= n })
+	f.await(fmt.Sprintf("%d stored sends", n), hangGuard, func() bool { return f.stored >= n })
 }
 
 func (f *flow) awaitRead(n int) {
 	f.t.Helper()
-	f.await(fmt.Sprintf("%d read sends", n), patience, func() bool { return f.read >= n })
+	f.await(fmt.Sprintf("%d read sends", n), hangGuard, func() bool { return f.read >= n })
 }
 
-// awaitTrouble waits until somebody has been told that something failed after
-// the call.
-func (f *flow) awaitTrouble() {
+// awaitFailure waits until another send fails.
+func (f *flow) awaitFailure() {
 	f.t.Helper()
 	f.mu.Lock()
 	failed := f.failed
 	f.mu.Unlock()
-	f.await("somebody to notice", patience, func() bool { return f.failed > failed })
+	f.await("a send to fail", hangGuard, func() bool { return f.failed > failed })
 }
 
-// awaitRecovery waits until every sender has had a send stored, and read, that
-// it made after the call.
+// awaitRecovery waits until every sender has a new send stored and read.
 func (f *flow) awaitRecovery(expected time.Duration) {
 	f.t.Helper()
 	f.mu.Lock()
@@ -306,9 +302,9 @@ func (f *flow) awaitRecovery(expected time.Duration) {
 	f.mu.Unlock()
 	begin := time.Now()
 	for sender, n := range before {
-		f.await(fmt.Sprintf("sender %d to go on", sender), expected+testtier.HangGuard, func() bool {
+		f.await(fmt.Sprintf("sender %d to recover", sender), expected+testtier.HangGuard, func() bool {
 			for i := f.sent[sender]; i > n; i-- {
-				if it := (item{sender, i}); f.told[it] == streams.Stored && f.reads[it] > 0 {
+				if it := (item{sender, i}); f.reported[it] == streams.Stored && f.reads[it] > 0 {
 					return true
 				}
 			}
@@ -318,28 +314,28 @@ func (f *flow) awaitRecovery(expected time.Duration) {
 	testtier.Measure(f.t, "the recovery", time.Since(begin), expected)
 }
 
-// finish ends the senders, closes the writers and checks the promises: what is
-// Stored is read exactly once, what is NotStored never, what is Unknown at
-// most once, by the tails and by a fresh reader; and in each sender's order.
+// finish stops the senders, closes the writers and checks the results. A Stored send is read
+// exactly once, an Unknown one at most once, and a NotStored one never. Each sender's order holds,
+// and a new consumer reads the same entries as the tails.
 func (f *flow) finish() {
 	f.t.Helper()
 	f.stopSending()
 	for _, w := range f.writers {
-		if err := w.Close(within(f.t)); err != nil {
+		if err := w.Close(boundedContext(f.t)); err != nil {
 			f.t.Errorf("closing a writer: %v", err)
 		}
 	}
 	f.mu.Lock()
 	for sender, n := range f.sent {
-		// The last one may have been refused.
+		// Append may have rejected the last send.
 		for i := 1; i < n; i++ {
-			if f.told[item{sender, i}] == 0 {
-				f.wrongly("send %v has no outcome", item{sender, i})
+			if f.reported[item{sender, i}] == 0 {
+				f.violationLocked("send %v has no outcome", item{sender, i})
 			}
 		}
 	}
 	f.mu.Unlock()
-	fresh := f.readAfresh()
+	fresh := f.readWithNewDriver()
 	for _, tail := range f.tails {
 		tail.Close()
 	}
@@ -347,18 +343,18 @@ func (f *flow) finish() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	counts := map[streams.Outcome]int{}
-	for i, outcome := range f.told {
+	for i, outcome := range f.reported {
 		counts[outcome]++
 		switch reads := f.reads[i]; {
 		case outcome == streams.Stored && reads != 1:
-			f.wrongly("send %v is stored and was read %d times", i, reads)
+			f.violationLocked("send %v is stored and was read %d times", i, reads)
 		case outcome == streams.NotStored && reads > 0:
-			f.wrongly("send %v is not stored and was read", i)
+			f.violationLocked("send %v is not stored and was read", i)
 		}
 	}
 	for i := range f.reads {
-		if f.told[i] == 0 {
-			f.wrongly("send %v was read and has no outcome", i)
+		if f.reported[i] == 0 {
+			f.violationLocked("send %v was read and has no outcome", i)
 		}
 	}
 	for p, list := range fresh {
@@ -368,24 +364,23 @@ func (f *flow) finish() {
 		}
 		for _, e := range list {
 			if tailed[e.Offset] != string(e.Data) {
-				f.wrongly("the entry at %d of partition %d was not handed on by the tail, or is another one now", e.Offset, p)
+				f.violationLocked("the tail missed the entry at %d of partition %d, or the entry has changed", e.Offset, p)
 			}
 		}
 	}
-	for what := range f.faults {
+	for what := range f.violations {
 		f.t.Error(what)
 	}
 	f.t.Logf("outcomes: %v, read %d", counts, f.read)
 }
 
-// readAfresh reads all partitions with another driver and waits until the
-// tails have come as far.
-func (f *flow) readAfresh() [][]streams.Entry {
+// readWithNewDriver reads all partitions, and waits until the tails have caught up.
+func (f *flow) readWithNewDriver() [][]streams.Entry {
 	f.t.Helper()
 	d := open(f.t, f.log)
 	defer func() { _ = d.Close() }()
 	fresh := make([][]streams.Entry, f.o.partitions)
-	giveUp := time.After(patience)
+	expired := time.After(hangGuard)
 	for i, tail := range f.tails {
 		fresh[i] = readAll(f.t, d, i)
 		for n := len(fresh[i]); n > 0; {
@@ -399,8 +394,8 @@ func (f *flow) readAfresh() [][]streams.Entry {
 			case <-changed:
 			case <-time.After(2 * time.Second):
 				tail.Reset() // as in watch
-			case <-giveUp:
-				f.t.Fatalf("the tail of partition %d does not get to the end", i)
+			case <-expired:
+				f.t.Fatalf("the tail of partition %d does not reach the end", i)
 			}
 		}
 	}
@@ -416,13 +411,13 @@ func (f *flow) stopSending() {
 	f.tasks.Wait()
 }
 
-// end stops what a failed case has left.
+// end cleans up, also after a failed case.
 func (f *flow) end() {
 	f.stopSending()
-	over, cancel := context.WithCancel(context.Background())
+	cancelled, cancel := context.WithCancel(context.Background())
 	cancel()
 	for _, w := range f.writers {
-		_ = w.Close(over)
+		_ = w.Close(cancelled)
 	}
 	for _, tail := range f.tails {
 		tail.Close()

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// flowCases try Writers and Tails on the driver, without faults of the broker.
+// flowCases test Writers and Tails on the driver, without broker faults.
 var flowCases = []testCase{
 	{"OrderPerAddress", orderPerAddress},
 	{"ManyAddressesInOneStream", manyAddresses},
@@ -49,7 +49,7 @@ func writerResets(t *testing.T, h Harness) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.failed > 0 {
-		t.Errorf("%d sends failed although the log was there", f.failed)
+		t.Errorf("%d sends failed although the log was available", f.failed)
 	}
 }
 
@@ -70,12 +70,12 @@ func nothingLost(t *testing.T, h Harness) {
 	var want []string
 	for round := range 3 {
 		d := open(t, log)
-		var told sync.Map
+		var reported sync.Map
 		w := streams.NewWriter(streams.WriterOptions[string]{
 			Driver: d, Name: newName(),
 			Settled: func(items []string, outcome streams.Outcome) {
 				for _, i := range items {
-					told.Store(i, outcome)
+					reported.Store(i, outcome)
 				}
 			},
 		})
@@ -88,15 +88,15 @@ func nothingLost(t *testing.T, h Harness) {
 			sent = append(sent, s)
 		}
 		if round < 2 {
-			if err := w.Flush(within(t)); err != nil {
+			if err := w.Flush(boundedContext(t)); err != nil {
 				t.Fatal(err)
 			}
 		}
-		_ = w.Close(within(t))
+		_ = w.Close(boundedContext(t))
 		_ = d.Close()
 		for _, s := range sent {
-			if outcome, _ := told.Load(s); outcome != streams.Stored {
-				t.Fatalf("%s is told %v", s, outcome)
+			if outcome, _ := reported.Load(s); outcome != streams.Stored {
+				t.Fatalf("%s was reported as %v", s, outcome)
 			}
 		}
 		want = append(want, sent...)
@@ -110,8 +110,8 @@ func nothingLost(t *testing.T, h Harness) {
 	}
 }
 
-// nameUsed: whoever comes with a name that the log knows would have entries
-// confirmed and dropped (delivery rule P1).
+// nameUsed checks that a writer fails if the log knows its name. The log would confirm and discard
+// its entries (delivery rule P1).
 func nameUsed(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	name := newName()
@@ -120,7 +120,7 @@ func nameUsed(t *testing.T, h Harness) {
 	p.awaitConfirmed(1)
 	_ = p.Close()
 
-	var outcomes notebook[streams.Outcome]
+	var outcomes syncList[streams.Outcome]
 	w := streams.NewWriter(streams.WriterOptions[int]{
 		Driver: d, Name: name,
 		Settled: func(items []int, outcome streams.Outcome) {
@@ -129,18 +129,18 @@ func nameUsed(t *testing.T, h Harness) {
 			}
 		},
 	})
-	defer func() { _ = w.Close(within(t)) }()
+	defer func() { _ = w.Close(boundedContext(t)) }()
 	early := w.Append([]byte("of the second"), 1) == nil
-	if err := w.Flush(within(t)); err != nil {
+	if err := w.Flush(boundedContext(t)); err != nil {
 		t.Fatal(err)
 	}
 	if early {
 		if got := outcomes.awaitLen(t, "outcomes", 1); got[0] != streams.NotStored {
-			t.Errorf("a send under a used name is told %v", got[0])
+			t.Errorf("a send under a used name was reported as %v", got[0])
 		}
 	}
 	for w.Err() == nil {
-		if err := w.Flush(within(t)); err != nil {
+		if err := w.Flush(boundedContext(t)); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -155,7 +155,7 @@ func nameUsed(t *testing.T, h Harness) {
 func largeEnvelopes(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	sizes := []int{10, 1_000_000, 20, streams.MaxEnvelopeBytes, 200 << 10, 200 << 10, 30}
-	var got notebook[int]
+	var got syncList[int]
 	tail := streams.NewTail(streams.TailOptions{Driver: d, Start: streams.First(), Handle: func(e streams.Entry) {
 		it := streams.Open(e.Data)
 		for it.Next() {
@@ -175,17 +175,17 @@ func largeEnvelopes(t *testing.T, h Harness) {
 	if err := w.Append(make([]byte, streams.MaxEnvelopeBytes+1), 0); !errors.Is(err, streams.ErrTooLarge) {
 		t.Errorf("an envelope too large: %v, want %v", err, streams.ErrTooLarge)
 	}
-	if err := w.Close(within(t)); err != nil {
+	if err := w.Close(boundedContext(t)); err != nil {
 		t.Fatal(err)
 	}
 	if list := got.awaitLen(t, "envelopes", len(sizes)); fmt.Sprint(list) != fmt.Sprint(sizes) {
-		t.Errorf("sizes come as %v, want %v", list, sizes)
+		t.Errorf("sizes %v, want %v", list, sizes)
 	}
 }
 
 func flushAndClose(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
-	var stored notebook[int]
+	var stored syncList[int]
 	w := streams.NewWriter(streams.WriterOptions[int]{
 		Driver: d, Name: newName(),
 		Settled: func(items []int, outcome streams.Outcome) {
@@ -197,7 +197,7 @@ func flushAndClose(t *testing.T, h Harness) {
 			}
 		},
 	})
-	if err := w.Flush(within(t)); err != nil {
+	if err := w.Flush(boundedContext(t)); err != nil {
 		t.Errorf("flushing nothing: %v", err)
 	}
 	n := 0
@@ -208,7 +208,7 @@ func flushAndClose(t *testing.T, h Harness) {
 				t.Fatal(err)
 			}
 		}
-		if err := w.Flush(within(t)); err != nil {
+		if err := w.Flush(boundedContext(t)); err != nil {
 			t.Fatal(err)
 		}
 		list := stored.all()
@@ -227,7 +227,7 @@ func flushAndClose(t *testing.T, h Harness) {
 			t.Fatal(err)
 		}
 	}
-	if err := w.Close(within(t)); err != nil {
+	if err := w.Close(boundedContext(t)); err != nil {
 		t.Errorf("closing: %v", err)
 	}
 	if got := len(stored.all()); got != n {
@@ -245,7 +245,7 @@ func tailBeginsAtTheEnd(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	fill(t, d, 0, 25)
 	up := make(chan struct{})
-	var got notebook[streams.Entry]
+	var got syncList[streams.Entry]
 	var once sync.Once
 	tail := streams.NewTail(streams.TailOptions{
 		Driver: d, Start: streams.Next(), Handle: got.add,
@@ -262,15 +262,15 @@ func tailBeginsAtTheEnd(t *testing.T, h Harness) {
 	tail.Close()
 	fill(t, d, 0, 10)
 	if n := len(got.all()); n != 40 {
-		t.Errorf("%d entries were handed on after Close had returned", n-40)
+		t.Errorf("%d entries were handled after Close had returned", n-40)
 	}
 }
 
-// slowTail: one tail stands still, the writer and another tail go on.
+// slowTail checks that a blocked tail delays neither the writer nor another tail.
 func slowTail(t *testing.T, h Harness) {
 	log := h.New(t, 1)
 	handling, release := make(chan struct{}), make(chan struct{})
-	var slow notebook[streams.Entry]
+	var slow syncList[streams.Entry]
 	first := true
 	tail := streams.NewTail(streams.TailOptions{Driver: open(t, log), Start: streams.First(), Handle: func(e streams.Entry) {
 		if first {

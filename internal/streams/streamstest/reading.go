@@ -11,18 +11,18 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// readCases try where and how a consumer reads.
+// readCases test a consumer's start and delivery.
 var readCases = []testCase{
 	{"ReadsFirst", readsFirst},
 	{"ReadsNext", readsNext},
 	{"ReadsFrom", readsFrom},
 	{"ReadsFromPastTheEnd", readsFromPastTheEnd},
-	{"ReadsTheEmpty", readsTheEmpty},
+	{"ReadsAnEmptyLog", readsEmptyLog},
 	{"ReadsSince", readsSince},
 	{"PicksEntries", picksEntries},
-	{"KnowsItsFirst", knowsFirst},
+	{"ReturnsFirstEntry", returnsFirst},
 	{"ResumesInsideAnEntry", resumesInside},
-	{"SlowHandlerHurtsNobodyElse", slowHandler},
+	{"SlowHandlerDelaysOnlyItself", slowHandler},
 	{"ConsumerClosesWhileHandling", closesWhileHandling},
 	{"SeesAnotherDriversEntries", anotherDriver},
 }
@@ -97,8 +97,8 @@ func picksEntries(t *testing.T, h Harness) {
 	}
 }
 
-// readsFromPastTheEnd: brokers are known to deliver nothing, or to pass over
-// what is stored next, when a reader asks for more than there is.
+// readsFromPastTheEnd starts beyond the last entry. Brokers are known to deliver nothing then, or
+// to skip the next entries.
 func readsFromPastTheEnd(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	const count = 20
@@ -117,7 +117,7 @@ func readsFromPastTheEnd(t *testing.T, h Harness) {
 	for i, r := range readers {
 		first := slices.IndexFunc(all, func(e streams.Entry) bool { return e.Offset >= starts[i] })
 		want := texts(all[first:])
-		// Entries that readAll stores to find the end come by as well.
+		// The consumers also receive the markers of readAll.
 		got := r.entries.awaitLen(t, fmt.Sprintf("entries from %d, past the end", starts[i]), len(want))
 		numbered := slices.DeleteFunc(texts(got), isName)
 		if want := slices.DeleteFunc(want, isName); !slices.Equal(numbered, want) {
@@ -125,14 +125,14 @@ func readsFromPastTheEnd(t *testing.T, h Harness) {
 		}
 		for _, e := range got {
 			if e.Offset < starts[i] {
-				t.Errorf("from %d comes an entry at %d", starts[i], e.Offset)
+				t.Errorf("a consumer from %d got an entry at %d", starts[i], e.Offset)
 			}
 		}
 		checkRising(t, "past the end", got)
 	}
 }
 
-func readsTheEmpty(t *testing.T, h Harness) {
+func readsEmptyLog(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	var readers []*reader
 	for _, from := range []streams.Start{streams.First(), streams.Next(), streams.From(0)} {
@@ -144,7 +144,7 @@ func readsTheEmpty(t *testing.T, h Harness) {
 	}
 }
 
-// readsSince: from before the log, from between two entries, from after all.
+// readsSince starts before the first entry, between two entries, and after the last.
 func readsSince(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	fill(t, d, 0, 30)
@@ -153,16 +153,16 @@ func readsSince(t *testing.T, h Harness) {
 	<-time.After(50 * time.Millisecond)
 	fill(t, d, 0, 30)
 	for _, c := range []struct {
-		since  time.Time
-		passed int
+		since   time.Time
+		skipped int
 	}{{between.Add(-time.Hour), 0}, {between, 30}, {between.Add(time.Hour), -1}} {
 		var want []string
-		if c.passed >= 0 {
-			want = texts(readAll(t, d, 0)[c.passed:])
+		if c.skipped >= 0 {
+			want = texts(readAll(t, d, 0)[c.skipped:])
 		}
 		r := read(t, d, 0, streams.Since(c.since))
 		fill(t, d, 0, 5)
-		// Entries that readAll stores to find the end come by as well.
+		// The consumer also receives the markers of readAll.
 		want = slices.DeleteFunc(append(want, numbers(1, 5)...), isName)
 		var got []string
 		r.entries.await(t, "entries since then", func(list []streams.Entry) bool {
@@ -176,16 +176,15 @@ func readsSince(t *testing.T, h Harness) {
 	}
 }
 
-// knowsFirst asks for the first entry while nothing is removed. What it is
-// afterwards, each driver's own tests show.
-func knowsFirst(t *testing.T, h Harness) {
+// returnsFirst tests First without retention. Each driver's own tests cover retention.
+func returnsFirst(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 2))
-	if e, err := d.First(within(t), 0); err != nil || e.Data != nil {
-		t.Errorf("of an empty log: %v, %v", e, err)
+	if e, err := d.First(boundedContext(t), 0); err != nil || e.Data != nil {
+		t.Errorf("First of an empty log: %v, %v", e, err)
 	}
 	for range 2 {
 		fill(t, d, 0, 200)
-		e, err := d.First(within(t), 0)
+		e, err := d.First(boundedContext(t), 0)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -193,22 +192,21 @@ func knowsFirst(t *testing.T, h Harness) {
 			t.Errorf("the first is %d %q, want %d %q", e.Offset, text(e), all[0].Offset, text(all[0]))
 		}
 	}
-	if e, err := d.First(within(t), 1); err != nil || e.Data != nil {
-		t.Errorf("of another partition: %v, %v", e, err)
+	if e, err := d.First(boundedContext(t), 1); err != nil || e.Data != nil {
+		t.Errorf("First of another partition: %v, %v", e, err)
 	}
 	for _, n := range []int{-1, 2} {
-		if _, err := d.First(within(t), n); err == nil {
+		if _, err := d.First(boundedContext(t), n); err == nil {
 			t.Errorf("partition %d has a first entry", n)
 		}
 	}
 	_ = d.Close()
-	if _, err := d.First(within(t), 0); err == nil {
-		t.Error("a closed driver knows the first entry")
+	if _, err := d.First(boundedContext(t), 0); err == nil {
+		t.Error("First succeeds on a closed driver")
 	}
 }
 
-// resumesInside reads on after every position of a few entries (delivery rule
-// C1).
+// resumesInside resumes after every position of a few entries (delivery rule C1).
 func resumesInside(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	p := produce(t, d, 0, newName())
@@ -222,31 +220,31 @@ func resumesInside(t *testing.T, h Harness) {
 	}
 	p.confirmed.awaitLen(t, "confirms", len(sizes))
 
-	type place struct {
+	type located struct {
 		at   streams.Position
 		text string
 	}
-	places := func(entries []streams.Entry, after *streams.Position) (list []place) {
+	locate := func(entries []streams.Entry, after *streams.Position) (list []located) {
 		for _, e := range entries {
 			it := streams.Open(e.Data)
 			for it.Next() {
 				at := streams.At(e.Offset, it.Index())
 				if after == nil || at > *after {
-					list = append(list, place{at, string(it.Bytes())})
+					list = append(list, located{at, string(it.Bytes())})
 				}
 			}
 		}
 		return list
 	}
-	all := places(readAll(t, d, 0), nil)
+	all := locate(readAll(t, d, 0), nil)
 	if len(all) != 10 {
 		t.Fatalf("%d envelopes are stored, want 10", len(all))
 	}
 	for i, done := range all[:len(all)-1] {
 		r := read(t, d, 0, streams.From(done.at.Offset()))
 		want := all[i+1:]
-		r.entries.await(t, "the rest", func(list []streams.Entry) bool { return len(places(list, &done.at)) >= len(want) })
-		if got := places(r.entries.all(), &done.at)[:len(want)]; !slices.Equal(got, want) {
+		r.entries.await(t, "the rest", func(list []streams.Entry) bool { return len(locate(list, &done.at)) >= len(want) })
+		if got := locate(r.entries.all(), &done.at)[:len(want)]; !slices.Equal(got, want) {
 			t.Errorf("after %v: got %v, want %v", done.at, got, want)
 		}
 		_ = r.Close()
@@ -259,7 +257,7 @@ func slowHandler(t *testing.T, h Harness) {
 	defer close(release)
 	slow := new(reader)
 	first := true
-	c, err := d.OpenConsumer(within(t), 0, streams.First(), func(e streams.Entry) {
+	c, err := d.OpenConsumer(boundedContext(t), 0, streams.First(), func(e streams.Entry) {
 		if first {
 			first = false
 			close(blocked)
@@ -285,13 +283,13 @@ func slowHandler(t *testing.T, h Harness) {
 	checkTexts(t, "the slow handler", slow.entries.awaitLen(t, "entries", count), numbers(1, count))
 }
 
-// closesWhileHandling: Close waits for the handler that runs.
+// closesWhileHandling checks that Close waits for a running handler.
 func closesWhileHandling(t *testing.T, h Harness) {
 	d := open(t, h.New(t, 1))
 	fill(t, d, 0, 100)
 	handling, release := make(chan struct{}), make(chan struct{})
-	var handled notebook[uint64]
-	c, err := d.OpenConsumer(within(t), 0, streams.First(), func(e streams.Entry) {
+	var handled syncList[uint64]
+	c, err := d.OpenConsumer(boundedContext(t), 0, streams.First(), func(e streams.Entry) {
 		if len(handled.all()) == 0 {
 			close(handling)
 			<-release

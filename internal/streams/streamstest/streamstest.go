@@ -7,45 +7,39 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// patience is how long a case waits for what must come. It bounds a failing
-// test and says nothing about speed.
-const patience = 60 * time.Second
+// hangGuard bounds each wait, so that a failing case ends. It does not check speed.
+const hangGuard = 60 * time.Second
 
-// Harness is what a driver's tests give to [Run].
+// Harness connects a driver to [Run].
 type Harness struct {
-	// New returns a log with so many empty partitions that no other case
-	// uses. What it starts is ended by t.Cleanup.
+	// New returns an empty log with the given number of partitions, for one case. It registers its
+	// cleanup with t.
 	New func(t *testing.T, partitions int) Log
 
-	// KillProcess, for drivers that store in the process itself, starts a
-	// child process that runs [Feed] on a log, and hands it to [RunFeeder],
-	// which kills it; it returns RunFeeder's result and the log. Nil: storing
-	// does not depend on the process.
+	// KillProcess is for drivers that store inside the process, and is nil for others. It passes a
+	// child process that runs [Feed] to [RunFeeder], and returns RunFeeder's result and the child's
+	// log.
 	KillProcess func(t *testing.T, atLeast int) (confirmed uint64, log Log)
 
-	// Recovery is how long after the end of a fault storing and reading may
-	// take to go on. Default 30 s.
+	// Recovery is the time in which writing and reading should resume after a fault. Default 30 s.
 	Recovery time.Duration
 }
 
-// Log is the log of one case.
+// Broker is the storage under the log of one case.
 type Log struct {
-	// Open returns a new driver on the log each time; the second one sees
-	// what the first has stored. The suite closes it.
+	// Open returns a new driver on the same log each time. The suite closes it.
 	Open func(t *testing.T) streams.Driver
 	Faults
 }
 
-// Faults are what can be done to the broker of a log. A nil function says that
-// the driver cannot have that fault; the cases that need it are not run.
+// Faults inject failures into a broker. The suite skips the cases for a nil function.
 type Faults struct {
-	// Kill ends the broker without warning. Restart starts it on the same
-	// data and returns when it can be used.
+	// Kill ends the broker abruptly. Restart starts it on the same data, and returns when it is
+	// ready.
 	Kill, Restart func(t *testing.T)
-	// Stop halts the broker with its connections open; Cont lets it go on.
+	// Stop suspends the broker with its connections open, and Cont resumes it.
 	Stop, Cont func(t *testing.T)
-	// Blackhole swallows all that goes to and comes from the broker, of old
-	// and new connections, without closing them.
+	// Blackhole discards all traffic of old and new connections, without closing them.
 	Blackhole func(t *testing.T, on bool)
 }
 
@@ -54,8 +48,8 @@ type testCase struct {
 	run  func(t *testing.T, h Harness)
 }
 
-// Run runs the suite. Cases run one after the other: faults hit whoever uses
-// the broker.
+// Run runs the suite. The cases run sequentially, because a fault affects all clients of the
+// broker.
 func Run(t *testing.T, h Harness) {
 	if h.Recovery == 0 {
 		h.Recovery = 30 * time.Second

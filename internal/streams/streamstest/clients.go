@@ -24,10 +24,10 @@ func newName() string {
 
 func isName(s string) bool { return strings.HasPrefix(s, namePrefix) }
 
-// within returns a context that ends with patience, or with the test.
-func within(t *testing.T) context.Context {
+// boundedContext returns a context that ends after hangGuard or with the test.
+func boundedContext(t *testing.T) context.Context {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), hangGuard)
 	t.Cleanup(cancel)
 	return ctx
 }
@@ -39,24 +39,24 @@ func open(t *testing.T, log Log) streams.Driver {
 	return d
 }
 
-// await waits for done and fails the test if it does not come.
+// await waits for done, and fails the test after hangGuard.
 func await(t *testing.T, done <-chan struct{}, what string) {
 	t.Helper()
 	select {
 	case <-done:
-	case <-time.After(patience):
-		t.Fatalf("waited in vain for %s", what)
+	case <-time.After(hangGuard):
+		t.Fatalf("timed out waiting for %s", what)
 	}
 }
 
-// notebook is a list that many write to and one waits for.
-type notebook[T any] struct {
+// syncList is a list that goroutines append to and a test waits on.
+type syncList[T any] struct {
 	mu      sync.Mutex
 	list    []T
 	changed chan struct{}
 }
 
-func (n *notebook[T]) add(x T) {
+func (n *syncList[T]) add(x T) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.list = append(n.list, x)
@@ -66,17 +66,16 @@ func (n *notebook[T]) add(x T) {
 	}
 }
 
-func (n *notebook[T]) all() []T {
+func (n *syncList[T]) all() []T {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return slices.Clone(n.list)
 }
 
-// await waits until the list satisfies enough, which is called with the lock
-// held, and returns it.
-func (n *notebook[T]) await(t *testing.T, what string, enough func([]T) bool) []T {
+// await returns the list once it satisfies enough, which runs under the lock.
+func (n *syncList[T]) await(t *testing.T, what string, enough func([]T) bool) []T {
 	t.Helper()
-	giveUp := time.After(patience)
+	expired := time.After(hangGuard)
 	for {
 		n.mu.Lock()
 		if enough(n.list) {
@@ -90,28 +89,28 @@ func (n *notebook[T]) await(t *testing.T, what string, enough func([]T) bool) []
 		n.mu.Unlock()
 		select {
 		case <-changed:
-		case <-giveUp:
-			t.Fatalf("waited in vain for %s; have %d", what, have)
+		case <-expired:
+			t.Fatalf("timed out waiting for %s; have %d", what, have)
 		}
 	}
 }
 
-func (n *notebook[T]) awaitLen(t *testing.T, what string, count int) []T {
+func (n *syncList[T]) awaitLen(t *testing.T, what string, count int) []T {
 	t.Helper()
 	return n.await(t, fmt.Sprintf("%d %s", count, what), func(list []T) bool { return len(list) >= count })
 }
 
-// producer is an open producer that notes its confirms.
+// producer is an open producer that records its confirms.
 type producer struct {
 	streams.Producer
 	t         *testing.T
-	confirmed notebook[uint64]
+	confirmed syncList[uint64]
 }
 
 func produce(t *testing.T, d streams.Driver, partition int, name string) *producer {
 	t.Helper()
 	p := &producer{t: t}
-	opened, err := d.OpenProducer(within(t), partition, name, p.confirmed.add)
+	opened, err := d.OpenProducer(boundedContext(t), partition, name, p.confirmed.add)
 	if err != nil {
 		t.Fatalf("opening a producer: %v", err)
 	}
@@ -147,16 +146,16 @@ func fill(t *testing.T, d streams.Driver, partition, count int) {
 	}
 }
 
-// reader is an open consumer that notes what it gets.
+// reader is an open consumer that records its entries.
 type reader struct {
 	streams.Consumer
-	entries notebook[streams.Entry]
+	entries syncList[streams.Entry]
 }
 
 func read(t *testing.T, d streams.Driver, partition int, from streams.Start) *reader {
 	t.Helper()
 	r := new(reader)
-	opened, err := d.OpenConsumer(within(t), partition, from, r.entries.add)
+	opened, err := d.OpenConsumer(boundedContext(t), partition, from, r.entries.add)
 	if err != nil {
 		t.Fatalf("opening a consumer: %v", err)
 	}
@@ -165,8 +164,8 @@ func read(t *testing.T, d streams.Driver, partition int, from streams.Start) *re
 	return r
 }
 
-// readAll reads a partition from its first entry until an entry of its own,
-// which it stores, comes by.
+// readAll returns the entries of a partition. To find the end, it stores a marker entry and reads
+// up to it.
 func readAll(t *testing.T, d streams.Driver, partition int) []streams.Entry {
 	t.Helper()
 	end := newName()
