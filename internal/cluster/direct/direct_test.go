@@ -112,7 +112,7 @@ func TestAnExpiredOfferIsRejected(t *testing.T) {
 	a.offers["b"] = pending{o.Secret, time.Now().Add(-a.lifetime)}
 	a.mu.Unlock()
 	if _, err := dial(t.Context(), o); err == nil {
-		t.Error("it connected")
+		t.Error("an expired offer was accepted")
 	}
 }
 

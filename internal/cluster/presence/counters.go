@@ -7,71 +7,66 @@ import (
 	"time"
 )
 
-// Measures is how many things are counted under one key: what they are is the
-// caller's, for example messages and bytes.
+// Measures is the number of quantities under one key. The caller defines them, for example as
+// messages and bytes.
 const Measures = 2
 
-// Bounds of what is counted.
+// The limits of the counters.
 const (
-	// MaxCounterKey is the most bytes that a key may have.
+	// MaxCounterKey is the maximum length of a key, in bytes.
 	MaxCounterKey = 64
-	// CounterFresh is how long what a gateway said it wants counts; after that
-	// it wants nothing, until it says so again.
+	// DemandTTL is how long a gateway's reported demand counts. After that it is 0.
 	CounterFresh = 3 * time.Second
-	// CounterKept is how long a gateway counts as one that has the key open
-	// since it last said so.
+	// CounterTTL is how long after its last report a gateway counts as a user of a key.
 	CounterKept = 30 * time.Second
 )
 
-// ErrCounters says that nothing could be exchanged now. What was told may have
-// been counted or not; the next exchange of the same Usage makes it right.
+// ErrCounters reports a failed exchange. The report may or may not have been counted; the next
+// exchange of the same Usage counts it exactly once.
 var ErrCounters = errors.New("presence: counters are not available")
 
-// Measure is one of the things that are counted under a key.
+// Measure is the token bucket for one quantity under a key.
 type Measure struct {
-	// Rate is how much of it is allowed per second to all gateways together,
-	// Burst how much may be saved up. A rate of 0 is not counted.
+	// Rate is the limit per second for all gateways together, and Burst the bucket's capacity. A
+	// rate of 0 is no limit.
 	Rate, Burst float64
-	// Used is what this gateway has used since it began to count, Told what of
-	// that an exchange has told that was answered. Both only rise.
+	// Used is this gateway's total usage, and Reported the part of it that a successful exchange
+	// has covered. Both only rise.
 	Used, Told float64
-	// Wanted is how much of it per second this gateway would use now.
+	// Wanted is this gateway's current demand per second.
 	Wanted float64
 
-	// Left is the answer: what all gateways together have left, Burst at most.
-	// It is negative if they have used more than was there; the debt is never
-	// larger than Burst.
+	// Left is set by Exchange to the tokens that all gateways have left, from -Burst to Burst. A
+	// negative value is a debt.
 	Left float64
 }
 
-// Usage is what a gateway tells of one key, and the answer.
+// Usage is a gateway's report on one key, and the response to it.
 type Usage struct {
-	// Key names what is limited, at most [MaxCounterKey] bytes.
+	// Key names the limit, in at most [MaxCounterKey] bytes.
 	Key      string
 	Measures [Measures]Measure
-	// Holders is how many sessions of this gateway use the key.
+	// Holders is the number of this gateway's sessions that use the key.
 	Holders int
-	// Leaving says that this gateway uses the key no longer.
+	// Leaving reports that this gateway no longer uses the key.
 	Leaving bool
 
-	// Others is the answer: the other gateways that have the key open.
+	// Others is set by Exchange to the other gateways that use the key.
 	Others []OtherUsage
 }
 
-// OtherUsage is what another gateway has last told of a key.
+// OtherUsage is another gateway's last report on a key.
 type OtherUsage struct {
 	Wanted  [Measures]float64
 	Holders int
 }
 
-// Counters keep what gateways use of limits that hold for all of them: for
-// each key a bucket that fills with time, and who uses it. Implementations are
-// safe for concurrent use; the exchanges of one gateway about one key must
-// follow each other.
+// Counters hold the token buckets that gateways share, and record which gateways use each.
+// Implementations are safe for concurrent use, but one gateway's exchanges of one key must not
+// overlap.
 type Counters interface {
-	// Exchange tells and asks about several keys in few round trips, and fills
-	// in the answers. With an error, which wraps [ErrCounters] or [ErrInvalid],
-	// no answer counts.
+	// Exchange reports several keys in few round trips, and fills in the responses. After an error,
+	// which wraps [ErrCounters] or [ErrInvalid], no response is valid.
 	Exchange(ctx context.Context, usages []*Usage) error
 }
 

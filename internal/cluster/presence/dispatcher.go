@@ -2,13 +2,12 @@ package presence
 
 import "sync"
 
-// Dispatcher hands notices to their listeners, one after the other. Its
-// goroutine lives only while notices wait. The zero value is ready. It is a
-// part of the implementations.
+// Dispatcher passes notices to their listeners, one at a time, for the implementations of
+// [Notices]. Its goroutine runs only while notices are queued. The zero value is ready to use.
 type Dispatcher struct {
 	mu        sync.Mutex
 	listeners map[string]*listener
-	// queue is bounded: past maxQueued notices are dropped and counted.
+	// queue holds at most maxQueued notices. Further ones are dropped and counted.
 	queue   []Notice
 	running bool
 	closed  bool
@@ -20,7 +19,7 @@ const maxQueued = 4096
 
 type listener struct{ f func(Notice) }
 
-// Listen is [Notices].Listen.
+// Listen implements [Notices].
 func (d *Dispatcher) Listen(kind string, f func(Notice)) (stop func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -78,14 +77,14 @@ func (d *Dispatcher) run() {
 	}
 }
 
-// Dropped returns how many notices found no room.
+// Dropped returns the number of notices that were dropped because the queue was full.
 func (d *Dispatcher) Dropped() uint64 {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.dropped
 }
 
-// Close drops the queued notices and returns when no listener is running.
+// Close drops the queued notices and waits for a running listener.
 func (d *Dispatcher) Close() {
 	d.mu.Lock()
 	d.closed, d.queue, d.listeners = true, nil, nil

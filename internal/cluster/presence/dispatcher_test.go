@@ -16,7 +16,7 @@ func TestDispatcher(t *testing.T) {
 	got := make(chan string, 10)
 	stop := d.Listen("k", func(n Notice) { got <- "old " + string(n.Payload) })
 	d.Listen("k", func(n Notice) { got <- string(n.Payload) })
-	stop() // of the one that was replaced
+	stop() // must not remove the replacement
 	for i := range 5 {
 		d.Put(Notice{Kind: "k", Payload: fmt.Append(nil, i)})
 	}
@@ -32,8 +32,7 @@ func TestDispatcher(t *testing.T) {
 	}
 }
 
-// TestDispatcherIsBounded: a listener that does not return costs later notices,
-// not memory.
+// A blocked listener makes the dispatcher drop notices, not grow.
 func TestDispatcherIsBounded(t *testing.T) {
 	t.Parallel()
 	var d Dispatcher

@@ -1,10 +1,15 @@
-// Package presence says who is connected, on which gateway, and who may act
-// under a name: a lease per identity, so that one session at a time speaks and
-// listens under it (delivery rules L1 to L5), and a directory of all of them
-// (C7).
+// Package presence tracks which identities are connected, and on which gateway. It ensures that
+// only one session at a time acts under an identity (delivery rules L1 to L5).
 //
-// It knows names and numbers only. What a lease entitles to is decided by the
-// session that holds it; what a watermark or a notice means, by who wrote it.
-// Two packages implement it: presence/local within one process, presence/redis
-// for gateways that share a Redis.
+// A session takes a [Lease] on its names with [Registry.Claim]. The lease's epoch is a fencing
+// token, which the store checks. A gateway renews all its leases with one heartbeat. If the
+// heartbeats fail, its [Fence] trips and the leases are lost, before other gateways may take them.
+// A client that reconnects names its old session in the claim. The old session's [Handler] then
+// stops it and hands over its watermark.
+//
+// The [Directory] caches the holders of all names (C7). [Notices] carry small messages between
+// gateways, and [Counters] hold their shared rate limits.
+//
+// Names, watermarks and notices are opaque to the package. Package local implements it for one
+// process, and package redis for gateways that share a Redis.
 package presence

@@ -6,35 +6,32 @@ import (
 	"time"
 )
 
-// Fence tells whether a gateway may still act under leases that it renewed a
-// while ago (delivery rule L2). It falls once and for good: a gateway that
-// recovers raises a new fence, and leases of the old one stay lost, however
-// soon a stopped process finds its way back to the network.
+// Fence decides whether a gateway may still act under its leases (delivery rule L2). It trips when
+// the last confirmed renewal is too old, and stays tripped. A gateway that recovers creates a new
+// fence. The old fence's leases thus stay lost, however soon a suspended process reaches the
+// network again.
 //
-// All methods may be called concurrently, and on a nil Fence, which never
-// falls.
+// The methods are safe for concurrent use. Age, Fenced and Done accept a nil Fence, which never
+// trips.
 type Fence struct {
 	now   func() time.Time
 	limit time.Duration
 
 	renewed atomic.Pointer[time.Time] // when the last confirmed renewal was sent
-	fallen  atomic.Bool
-	mu      sync.Mutex // serialises Renew and the fall
+	tripped atomic.Bool
+	mu      sync.Mutex // serialises Renew and tripping
 	done    chan struct{}
 }
 
-// NewFence returns a fence that falls when limit has passed since renewed, the
-// time at which a renewal was sent that has been confirmed since. now is
-// [time.Now] but in tests.
+// NewFence returns a fence that trips limit after renewed, the time at which the last confirmed
+// renewal was sent. now is [time.Now] except in tests.
 func NewFence(now func() time.Time, limit time.Duration, renewed time.Time) *Fence {
 	f := &Fence{now: now, limit: limit, done: make(chan struct{})}
 	f.renewed.Store(&renewed)
 	return f
 }
 
-// Age returns the time since the last renewal that was confirmed, by the
-// larger of the monotonic and the wall clock: the one does not see a suspended
-// machine, the other may be set back.
+// Age returns the time since the last confirmed renewal was sent; see [Elapsed].
 func (f *Fence) Age() time.Duration {
 	if f == nil {
 		return 0
@@ -42,18 +39,19 @@ func (f *Fence) Age() time.Duration {
 	return Elapsed(*f.renewed.Load(), f.now())
 }
 
-// Elapsed returns the time from earlier to later by the larger of the two
-// clocks, never less than 0.
+// Elapsed returns the time from earlier to later, at least 0. It takes the larger result of the
+// monotonic and the wall clock: the first stops while the machine is suspended, and the second can
+// be set back.
 func Elapsed(earlier, later time.Time) time.Duration {
 	return max(0, later.Sub(earlier), later.Round(0).Sub(earlier.Round(0)))
 }
 
-// Fenced reports whether the fence has fallen.
+// Fenced reports whether the fence has tripped.
 func (f *Fence) Fenced() bool {
 	if f == nil {
 		return false
 	}
-	if f.fallen.Load() {
+	if f.tripped.Load() {
 		return true
 	}
 	if f.Age() < f.limit {
@@ -64,17 +62,17 @@ func (f *Fence) Fenced() bool {
 	return f.check()
 }
 
-// check lets the fence fall if it is time. The mutex is held.
+// check trips the fence if the renewal is too old. The caller holds f.mu.
 func (f *Fence) check() bool {
-	if !f.fallen.Load() && f.Age() >= f.limit {
-		f.fallen.Store(true)
+	if !f.tripped.Load() && f.Age() >= f.limit {
+		f.tripped.Store(true)
 		close(f.done)
 	}
-	return f.fallen.Load()
+	return f.tripped.Load()
 }
 
-// Renew tells of a confirmed renewal that was sent at sent. It returns false
-// if the confirmation came too late: the fence has fallen.
+// Renew records a confirmed renewal that was sent at the given time. It reports false if the fence
+// has already tripped.
 func (f *Fence) Renew(sent time.Time) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -85,18 +83,17 @@ func (f *Fence) Renew(sent time.Time) bool {
 	return !f.check()
 }
 
-// Fall lets the fence fall now.
+// Trip trips the fence now.
 func (f *Fence) Fall() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if !f.fallen.Load() {
-		f.fallen.Store(true)
+	if !f.tripped.Load() {
+		f.tripped.Store(true)
 		close(f.done)
 	}
 }
 
-// Done is closed once a check has found that the fence has fallen. Its gateway checks several times
-// per second.
+// Done is closed once a check finds the fence tripped. The gateway checks several times per second.
 func (f *Fence) Done() <-chan struct{} {
 	if f == nil {
 		return nil
@@ -104,20 +101,20 @@ func (f *Fence) Done() <-chan struct{} {
 	return f.done
 }
 
-// Hold is one lease's part in a [Fence].
+// Hold is the validity of one lease, which ends with Drop or when its [Fence] trips.
 type Hold struct {
 	fence *Fence
 	lost  atomic.Bool
 }
 
-// NewHold returns a hold that is lost with the fence, or by Drop.
+// NewHold returns a valid hold under f, which may be nil.
 func NewHold(f *Fence) *Hold { return &Hold{fence: f} }
 
-// Lost reports whether the lease has no effect any more.
+// Lost reports whether the lease is no longer valid.
 func (h *Hold) Lost() bool { return h.lost.Load() || h.fence.Fenced() }
 
-// Drop makes the lease lost.
+// Drop marks the lease as lost.
 func (h *Hold) Drop() { h.lost.Store(true) }
 
-// Fence returns the fence behind the hold, which may be nil.
+// Fence returns the hold's fence, which may be nil.
 func (h *Hold) Fence() *Fence { return h.fence }

@@ -7,8 +7,7 @@ import (
 	"time"
 )
 
-// clock is a wall clock alone, or a real time with its monotonic reading moved
-// by add.
+// clock returns the time that the test sets, with or without a monotonic reading.
 type clock struct {
 	at atomic.Pointer[time.Time]
 }
@@ -17,9 +16,9 @@ func (c *clock) set(t time.Time) { c.at.Store(&t) }
 func (c *clock) now() time.Time  { return *c.at.Load() }
 
 // Delivery rule L2.
-func TestFenceFallsWithoutHeartbeats(t *testing.T) {
+func TestFenceTripsWithoutHeartbeats(t *testing.T) {
 	t.Parallel()
-	start := time.Now() // with both readings
+	start := time.Now() // has a wall and a monotonic reading
 	c := &clock{}
 	c.set(start)
 	f := NewFence(c.now, FenceAfter, start)
@@ -28,7 +27,7 @@ func TestFenceFallsWithoutHeartbeats(t *testing.T) {
 		t.Fatalf("fenced after %v", f.Age())
 	}
 	if !f.Renew(start.Add(time.Second)) {
-		t.Fatal("a renewal in time was refused")
+		t.Fatal("a timely renewal was rejected")
 	}
 	c.set(start.Add(FenceAfter))
 	if f.Fenced() {
@@ -40,34 +39,31 @@ func TestFenceFallsWithoutHeartbeats(t *testing.T) {
 	default:
 	}
 	c.set(start.Add(FenceAfter + time.Second))
-	// The confirmation of a renewal that was sent in time comes too late.
+	// The renewal was sent in time, but its confirmation is too late.
 	if f.Renew(start.Add(4 * time.Second)) {
-		t.Fatal("renewed after the fall")
+		t.Fatal("renewed after the fence tripped")
 	}
 	<-f.Done()
 	c.set(start)
 	if !f.Fenced() {
-		t.Fatal("the fence has risen again")
+		t.Fatal("the tripped fence is valid again")
 	}
 	f.Fall()
 }
 
-// The monotonic clock stood still, the wall clock did
-// not.
-// Delivery rule L2.
+// The monotonic clock stood still, but the wall clock did not. Delivery rule L2.
 func TestSuspendedMachine(t *testing.T) {
 	t.Parallel()
 	start := time.Now()
 	c := &clock{}
-	c.set(start.Round(0).Add(10 * time.Second)) // the wall clock alone
+	c.set(start.Round(0).Add(10 * time.Second)) // no monotonic reading
 	f := NewFence(c.now, FenceAfter, start)
 	if !f.Fenced() {
 		t.Fatal("not fenced")
 	}
 }
 
-// The monotonic clock counts.
-// Delivery rule L2.
+// The monotonic clock decides. Delivery rule L2.
 func TestWallClockSetBack(t *testing.T) {
 	t.Parallel()
 	wall := time.Unix(1_800_000_000, 0)
@@ -87,7 +83,7 @@ func TestNoFence(t *testing.T) {
 	t.Parallel()
 	var f *Fence
 	if f.Fenced() || f.Age() != 0 || f.Done() != nil {
-		t.Fatal("a nil fence has fallen")
+		t.Fatal("a nil fence has tripped")
 	}
 	if (Lease{}).Lost() {
 		t.Fatal("a lease without a hold is lost")
@@ -102,8 +98,8 @@ func TestNoFence(t *testing.T) {
 	}
 }
 
-// TestFenceFallsOnce: many ask at the moment of the fall.
-func TestFenceFallsOnce(t *testing.T) {
+// Many goroutines check and renew the fence while it trips.
+func TestFenceTripsOnce(t *testing.T) {
 	t.Parallel()
 	for range 100 {
 		start := time.Unix(0, 0)

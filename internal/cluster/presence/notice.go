@@ -5,19 +5,19 @@ import (
 	"strings"
 )
 
-// Notice is what one gateway tells another.
+// Notice is a message from one gateway to another.
 type Notice struct {
 	// From is the sender's [Instance].ID.
 	From string
-	// Kind says who listens.
+	// Kind selects the listener.
 	Kind string
 	// Payload must not be changed.
 	Payload []byte
 }
 
-// KindGone is a notice that a gateway gets from its own presence: From is a
-// gateway that lives no longer, Payload its configured name. It follows the end
-// of that gateway's leases by at most [Beat] and what the network takes.
+// KindGone is the kind of a notice that a gateway's own presence generates when another gateway has
+// died. From is that gateway's id, and Payload its configured name. The notice follows the expiry
+// of its leases by at most [Beat] plus the network latency.
 const KindGone = "presence.gone"
 
 // reserved is the prefix of the kinds that callers may not send.
@@ -34,21 +34,17 @@ func CheckNotice(kind string, payload []byte) error {
 	return nil
 }
 
-// Notices are small messages between gateways. They are lossy by nature: one
-// may be lost while connections break, or when a listener is slow; a gateway
-// that is not there gets none, and none is repeated. Those of one sender arrive
-// in the order in which they were sent. What must not be lost is sent again
-// until it is answered, or can be read elsewhere. Implementations are safe for
-// concurrent use.
+// Notices carry small messages between gateways, at most once. A notice can be lost when a
+// connection breaks, the listener is slow, or the receiver is down. The notices of one sender
+// arrive in order. A caller that needs reliability resends until it gets a response, or keeps the
+// data elsewhere. Implementations are safe for concurrent use.
 type Notices interface {
-	// Send sends to the gateway with that id, which may be the own one, or to
-	// all others if to is empty. It does not wait: nil says that the notice
-	// was taken. A full queue is [ErrOverflow], what [CheckNotice] refuses
-	// [ErrInvalid].
+	// Send queues a notice for the gateway with that id, which may be this one, or for all others
+	// if to is empty. It does not block. It returns [ErrOverflow] if the queue is full, and the
+	// errors of [CheckNotice].
 	Send(to, kind string, payload []byte) error
-	// Listen calls f for each notice of a kind until stop is called, after
-	// which no call begins. Calls come from one goroutine, so f must return
-	// soon; what piles up meanwhile beyond a bound is dropped. One listener
-	// per kind: a second one replaces the first.
+	// Listen calls f for each notice of a kind, until stop is called. All listeners share one
+	// goroutine, so f must return quickly; notices beyond a bounded queue are dropped. A second
+	// listener for a kind replaces the first.
 	Listen(kind string, f func(Notice)) (stop func())
 }

@@ -1,7 +1,7 @@
 // Package rpc carries requests and responses between gateways, over the notices of package
 // presence. Notices may be lost, so a caller resends its request until it has the response.
 //
-// [Peers] carries small requests of many kinds, one notice each. [Relay] carries large or slow
+// [Peers] carries small requests of many kinds, one notice each. [Bulk] carries large or slow
 // requests of one kind, in parts. Each has its own notice format and its own bounds, so that a
 // flood of one cannot starve the other. The package does not interpret payloads.
 package rpc

@@ -131,7 +131,7 @@ func TestPeersBoundTheirStateAndFailAfterClose(t *testing.T) {
 	a.mu.Unlock()
 	a.Close()
 	if _, err := a.Call(t.Context(), "b", "greet", nil); !errors.Is(err, presence.ErrClosed) {
-		t.Errorf("after the end: %v", err)
+		t.Errorf("after Close: %v", err)
 	}
 }
 
@@ -140,10 +140,10 @@ func FuzzDecode(f *testing.F) {
 	f.Add(encodeResponse(1, statusTooLarge, nil))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if id, kind, q, ok := decodeRequest(b); ok && !bytes.Equal(encodeRequest(id, kind, q), b) {
-			t.Errorf("a request %x is not what it was", b)
+			t.Errorf("the request %x does not survive a round trip", b)
 		}
 		if id, s, payload, ok := decodeResponse(b); ok && !bytes.Equal(encodeResponse(id, s, payload), b) {
-			t.Errorf("a response %x is not what it was", b)
+			t.Errorf("the response %x does not survive a round trip", b)
 		}
 	})
 }

@@ -19,9 +19,9 @@ var relayProtocol = protocol{
 	firstResend: 300 * time.Millisecond, maxResend: 2 * time.Second,
 }
 
-// Relay makes and serves requests that are too large or too slow for [Peers]. Its handler may
-// run twice for one request, and must be idempotent. A Relay is safe for concurrent use, and must
-// be closed.
+// Bulk makes and serves requests that are too large or too slow for [Peers]. Its handler may run
+// twice for one request, and must be idempotent. A Bulk is safe for concurrent use, and must be
+// closed.
 type Relay struct {
 	endpoint
 	handler   Handler
@@ -31,7 +31,7 @@ type Relay struct {
 	serving   int
 }
 
-// NewRelay returns a relay over a network that may not have started yet. log may be nil.
+// NewBulk returns a Bulk on a network that may not have started yet. log may be nil.
 func NewRelay(net Network, h Handler, log *slog.Logger) *Relay {
 	r := &Relay{handler: h, held: map[requestKey]*heldRequest{}}
 	r.start(relayProtocol, net, log, r.onRequest, r.onResponse)

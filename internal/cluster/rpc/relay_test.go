@@ -29,7 +29,7 @@ func noise(size int) []byte {
 	return b
 }
 
-func TestRelayCarriesEverySizeDespiteLoss(t *testing.T) {
+func TestBulkCarriesEverySizeDespiteLoss(t *testing.T) {
 	t.Parallel()
 	for _, lossy := range []bool{false, true} {
 		t.Run(fmt.Sprintf("lossy=%v", lossy), func(t *testing.T) {
@@ -49,7 +49,7 @@ func TestRelayCarriesEverySizeDespiteLoss(t *testing.T) {
 						t.Fatalf("%d bytes: %v", size, err)
 					}
 					if response, err = a.Call(t.Context(), "a", request); err != nil || len(response) != size {
-						t.Fatalf("oneself, %d bytes: %v", size, err)
+						t.Fatalf("a call to itself, %d bytes: %v", size, err)
 					}
 				}
 				if a.heldBytes != 0 || len(a.calls) != 0 || a.callBytes != 0 {
@@ -60,7 +60,7 @@ func TestRelayCarriesEverySizeDespiteLoss(t *testing.T) {
 	}
 }
 
-func TestRelayPollsForASlowResponseWithoutResending(t *testing.T) {
+func TestBulkPollsForASlowResponseWithoutResending(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{}
@@ -91,7 +91,7 @@ func TestRelayPollsForASlowResponseWithoutResending(t *testing.T) {
 	})
 }
 
-func TestRelayReportsImpossibleCalls(t *testing.T) {
+func TestBulkReportsImpossibleCalls(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{}
@@ -113,7 +113,7 @@ func TestRelayReportsImpossibleCalls(t *testing.T) {
 	})
 }
 
-func TestRelayBoundsIncompleteRequests(t *testing.T) {
+func TestBulkBoundsIncompleteRequests(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{}
@@ -133,7 +133,7 @@ func TestRelayBoundsIncompleteRequests(t *testing.T) {
 	})
 }
 
-func TestBusyRelayKeepsNothingOfDroppedRequests(t *testing.T) {
+func TestBusyBulkKeepsNothingOfDroppedRequests(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{}
@@ -160,7 +160,7 @@ func TestBusyRelayKeepsNothingOfDroppedRequests(t *testing.T) {
 		r.mu.Lock()
 		defer r.mu.Unlock()
 		if h := r.held[requestKey{"a", maxServing}]; h == nil || !h.done {
-			t.Error("it is not answered later")
+			t.Error("the resent request was not served")
 		}
 	})
 }

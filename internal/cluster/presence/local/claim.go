@@ -14,8 +14,8 @@ func (l *Leases) Acquire(ctx context.Context, sessionID string, names ...string)
 	return g.Lease, err
 }
 
-// attempts is how often a claim follows a name that moves on meanwhile.
-const attempts = 3
+// maxAttempts bounds how often a claim starts over because its name has changed holders.
+const maxAttempts = 3
 
 // Claim implements [presence.Registry].
 func (l *Leases) Claim(ctx context.Context, c presence.Claim) (presence.Grant, error) {
@@ -24,7 +24,7 @@ func (l *Leases) Claim(ctx context.Context, c presence.Claim) (presence.Grant, e
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	for range attempts {
+	for range maxAttempts {
 		if l.closed {
 			return presence.Grant{}, presence.ErrClosed
 		}
@@ -33,22 +33,22 @@ func (l *Leases) Claim(ctx context.Context, c presence.Claim) (presence.Grant, e
 		}
 		old := l.holder(c.Names[0])
 		if old == nil || old.lease.Names[0] != c.Names[0] || !old.accepts(c.Resume) {
-			return l.fresh(c)
+			return l.claimNew(c)
 		}
-		if rec := l.obstacle(c.Names, old); rec != nil {
+		if rec := l.firstConflict(c.Names, old); rec != nil {
 			return presence.Grant{}, &presence.HeldError{SessionID: rec.lease.SessionID}
 		}
 		l.yield(ctx, old)
 		if err := ctx.Err(); err != nil {
-			l.settle(old)
+			l.dropIfReleased(old)
 			return presence.Grant{}, &presence.UnavailableError{Reason: err.Error()}
 		}
 		if l.sessions[old.lease.SessionID] == old {
-			if rec := l.obstacle(c.Names, old); rec != nil {
-				l.settle(old)
+			if rec := l.firstConflict(c.Names, old); rec != nil {
+				l.dropIfReleased(old)
 				return presence.Grant{}, &presence.HeldError{SessionID: rec.lease.SessionID}
 			}
-			return l.take(c, old), nil
+			return l.takeOver(c, old), nil
 		}
 	}
 	return presence.Grant{}, presence.ErrHeld
@@ -58,7 +58,7 @@ func (r *record) accepts(id string) bool {
 	return r.lease.SessionID == id || slices.Contains(r.preds, id)
 }
 
-func (l *Leases) obstacle(names []string, except *record) *record {
+func (l *Leases) firstConflict(names []string, except *record) *record {
 	for _, name := range names {
 		if rec := l.conflict(name, except); rec != nil {
 			return rec
@@ -67,13 +67,13 @@ func (l *Leases) obstacle(names []string, except *record) *record {
 	return nil
 }
 
-func (l *Leases) fresh(c presence.Claim) (presence.Grant, error) {
-	if rec := l.obstacle(c.Names, nil); rec != nil {
+func (l *Leases) claimNew(c presence.Claim) (presence.Grant, error) {
+	if rec := l.firstConflict(c.Names, nil); rec != nil {
 		return presence.Grant{}, &presence.HeldError{SessionID: rec.lease.SessionID}
 	}
 	rec := l.add(c)
 	g := presence.Grant{Lease: rec.lease}
-	if gone, ok := l.remembered(c.Resume); ok && gone.holding.Names[0] == c.Names[0] {
+	if gone, ok := l.findEnded(c.Resume); ok && gone.holding.Names[0] == c.Names[0] {
 		delete(l.gone, c.Resume)
 		rec.watermark, rec.preds = gone.watermark, []string{c.Resume}
 		l.aliases[c.Resume] = rec
@@ -82,7 +82,7 @@ func (l *Leases) fresh(c presence.Claim) (presence.Grant, error) {
 	return g, nil
 }
 
-// add makes the record of a lease that nothing stands against.
+// add creates the record for a claim that has no conflicts.
 func (l *Leases) add(c presence.Claim) *record {
 	// Unix milliseconds, so that a new process never issues an epoch below
 	// one that an earlier process left in the store (delivery rule L1).
@@ -92,14 +92,14 @@ func (l *Leases) add(c presence.Claim) *record {
 	}}
 	l.sessions[c.SessionID] = rec
 	for _, name := range rec.lease.Names {
-		set, key := l.place(name)
+		set, key := l.nameMap(name)
 		set[key] = rec
 	}
 	return rec
 }
 
-// yield asks the session to stop. The mutex is not held meanwhile, and the
-// record may have been taken by another when it returns.
+// yield asks a session to stop. It releases l.mu meanwhile, so another claim may have taken the
+// record when it returns.
 func (l *Leases) yield(ctx context.Context, old *record) {
 	if l.handler == nil {
 		return
@@ -117,22 +117,21 @@ func (l *Leases) yield(ctx context.Context, old *record) {
 	}
 }
 
-// settle drops a record that was released while it was to be taken over, which
-// has not happened.
-func (l *Leases) settle(rec *record) {
+// dropIfReleased drops a released record, unless a takeover is still waiting for it.
+func (l *Leases) dropIfReleased(rec *record) {
 	if rec.released && rec.yielding == 0 && l.sessions[rec.lease.SessionID] == rec {
 		l.drop(rec)
 	}
 }
 
-func (l *Leases) take(c presence.Claim, old *record) presence.Grant {
+func (l *Leases) takeOver(c presence.Claim, old *record) presence.Grant {
 	l.unlink(old)
 	rec := l.add(c)
 	rec.watermark = old.watermark
 	rec.preds = append(old.preds, old.lease.SessionID)
 	rec.preds = rec.preds[max(0, len(rec.preds)-maxPreds):]
 	if !slices.Contains(rec.preds, c.Resume) {
-		rec.preds[0] = c.Resume // the client knows no later one
+		rec.preds[0] = c.Resume // keep the only id that the client is known to have
 	}
 	for _, id := range rec.preds {
 		l.aliases[id] = rec
@@ -202,7 +201,7 @@ func (l *Leases) Release(_ context.Context, lease presence.Lease) error {
 	}
 	rec.lease.Hold.Drop()
 	rec.released = true
-	l.settle(rec)
+	l.dropIfReleased(rec)
 	return nil
 }
 
@@ -217,13 +216,13 @@ func (l *Leases) Find(_ context.Context, sessionID string) (presence.Holding, er
 	if rec != nil {
 		return presence.Holding{SessionID: rec.lease.SessionID, Names: rec.lease.Names, Epoch: rec.lease.Epoch}, nil
 	}
-	if gone, ok := l.remembered(sessionID); ok {
+	if gone, ok := l.findEnded(sessionID); ok {
 		return gone.holding, nil
 	}
 	return presence.Holding{}, presence.ErrNotFound
 }
 
-func (l *Leases) remembered(id string) (departed, bool) {
+func (l *Leases) findEnded(id string) (endedSession, bool) {
 	gone, ok := l.gone[id]
 	return gone, ok && l.now().Before(gone.until)
 }

@@ -8,8 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// Counters are [presence.Counters] in memory, for the gateways of one process. It forgets a key
-// when no gateway has it open and its bucket is full again.
+// Counters are [presence.Counters] in memory, for the gateways of one process. Only [Counters.Len]
+// drops unused keys.
 type Counters struct {
 	now func() time.Time
 
@@ -18,21 +18,20 @@ type Counters struct {
 }
 
 type counter struct {
-	at      time.Time
-	left    [presence.Measures]float64
-	tellers map[string]*teller // by gateway
-	last    presence.Usage     // whose rates count
+	at        time.Time
+	left      [presence.Measures]float64
+	reporters map[string]*reporter // by gateway
+	last      presence.Usage       // the last report, for its rates
 }
 
-type teller struct {
+type reporter struct {
 	at      time.Time
 	used    [presence.Measures]float64
 	wanted  [presence.Measures]float64
 	holders int
 }
 
-// NewCounters returns counters on which nothing was used. now is their clock;
-// nil is [time.Now].
+// NewCounters returns empty counters. now is their clock; nil is [time.Now].
 func NewCounters(now func() time.Time) *Counters {
 	if now == nil {
 		now = time.Now
@@ -40,7 +39,7 @@ func NewCounters(now func() time.Time) *Counters {
 	return &Counters{now: now, keys: map[string]*counter{}}
 }
 
-// Of returns the counters as the gateway with that id sees them.
+// Of returns the counters for the gateway with that id.
 func (c *Counters) Of(gateway string) presence.Counters { return &countersOf{c, gateway} }
 
 type countersOf struct {
@@ -69,15 +68,15 @@ func (o *countersOf) Exchange(ctx context.Context, usages []*presence.Usage) err
 	return nil
 }
 
-// Len returns how many keys are kept, after those are forgotten that need not
-// be.
+// Len drops the keys that no gateway uses and whose buckets are full, and returns the number of the
+// others.
 func (c *Counters) Len() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := c.now()
 	for key, k := range c.keys {
 		k.forget(now)
-		if len(k.tellers) == 0 && k.full(now) {
+		if len(k.reporters) == 0 && k.full(now) {
 			delete(c.keys, key)
 		}
 	}
@@ -87,7 +86,7 @@ func (c *Counters) Len() int {
 func (c *Counters) exchange(id string, u *presence.Usage, now time.Time) {
 	k := c.keys[u.Key]
 	if k == nil {
-		k = &counter{at: now, tellers: map[string]*teller{}}
+		k = &counter{at: now, reporters: map[string]*reporter{}}
 		for i, m := range u.Measures {
 			k.left[i] = m.Burst
 		}
@@ -95,29 +94,29 @@ func (c *Counters) exchange(id string, u *presence.Usage, now time.Time) {
 	}
 	k.last = *u
 	k.forget(now)
-	t := k.tellers[id]
+	t := k.reporters[id]
 	if t == nil {
-		t = &teller{}
-		k.tellers[id] = t
+		t = &reporter{}
+		k.reporters[id] = t
 	}
-	passed := max(0, now.Sub(k.at).Seconds())
+	elapsed := max(0, now.Sub(k.at).Seconds())
 	k.at = now
 	for i := range u.Measures {
 		m := &u.Measures[i]
 		used := m.Used - m.Told
 		if t.used[i] > m.Told && t.used[i] <= m.Used {
-			used = m.Used - t.used[i] // an answer was lost
+			used = m.Used - t.used[i] // the response to the last report was lost
 		}
-		// What was used was used while it filled, so it is taken first.
-		k.left[i] = min(m.Burst, max(-m.Burst, k.left[i]+m.Rate*passed-max(used, 0)))
+		// The usage happened during the refill, so subtract it before capping at the burst.
+		k.left[i] = min(m.Burst, max(-m.Burst, k.left[i]+m.Rate*elapsed-max(used, 0)))
 		t.used[i], t.wanted[i], m.Left = m.Used, m.Wanted, k.left[i]
 	}
 	t.at, t.holders = now, u.Holders
 	if u.Leaving {
-		delete(k.tellers, id)
+		delete(k.reporters, id)
 	}
 	u.Others = u.Others[:0]
-	for other, t := range k.tellers {
+	for other, t := range k.reporters {
 		if other == id {
 			continue
 		}
@@ -130,9 +129,9 @@ func (c *Counters) exchange(id string, u *presence.Usage, now time.Time) {
 }
 
 func (k *counter) forget(now time.Time) {
-	for id, t := range k.tellers {
+	for id, t := range k.reporters {
 		if now.Sub(t.at) > presence.CounterKept {
-			delete(k.tellers, id)
+			delete(k.reporters, id)
 		}
 	}
 }

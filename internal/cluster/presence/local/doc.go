@@ -1,3 +1,2 @@
-// Package local keeps leases in the memory of one process, which is all the
-// gateways that there are.
+// Package local implements presence in memory, for a deployment with a single gateway.
 package local

@@ -10,9 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 )
 
-// TestForgets: a session that has ended is remembered for a while, and not
-// more than maxGone of them.
-func TestForgets(t *testing.T) {
+// Ended sessions are kept for the resume window, and at most maxGone of them.
+func TestEndedSessionsExpire(t *testing.T) {
 	t.Parallel()
 	w := &world{now: time.Unix(1_800_000_000, 0)}
 	l := New(w.Now)
@@ -36,20 +35,20 @@ func TestForgets(t *testing.T) {
 		t.Fatalf("got %v", err)
 	}
 	if g := presencetest.Take(t, l, presence.Claim{SessionID: "late", Names: []string{"agent::y"}, Resume: "one"}); g.Resumed {
-		t.Error("resumed what is forgotten")
+		t.Error("an expired session was resumed")
 	}
 	for i := range maxGone + 10 {
 		end(fmt.Sprint("s", i))
 	}
 	if len(l.gone) > maxGone || len(l.goneIDs) > maxGone {
-		t.Errorf("%d are remembered", len(l.gone))
+		t.Errorf("%d ended sessions are kept", len(l.gone))
 	}
 	if len(l.sessions) != 1 || len(l.held) != 1 || len(l.aliases) != 0 {
 		t.Errorf("left: %d sessions, %d names, %d aliases", len(l.sessions), len(l.held), len(l.aliases))
 	}
 }
 
-// TestWithoutHandler: a session is taken over without its knowledge.
+// Without a handler, a session is taken over without notice.
 func TestWithoutHandler(t *testing.T) {
 	t.Parallel()
 	l := New(nil)

@@ -10,45 +10,44 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// Leases is an in-process [presence.Gateway]. Its size is that of the sessions
-// that are connected, and of those that have ended lately. Leases cannot be
-// lost but to a session that takes over, so there is no fence, and no call
-// fails for want of anything.
+// Leases is an in-process [presence.Gateway]. It keeps a record for each connected or recently
+// ended session. It has no fence, because only a takeover can end a lease against its holder's
+// will.
 type Leases struct {
 	now  func() time.Time
 	self presence.Instance
 
-	inbox presence.Dispatcher // of the notices that this gateway sends itself
+	inbox presence.Dispatcher // notices that the gateway sends to itself
 
 	mu       sync.Mutex
 	handler  presence.Handler
-	sessions map[string]*record  // by session id
-	aliases  map[string]*record  // by a predecessor's id that still counts
-	held     map[string]*record  // by name
-	wild     map[string]*record  // by the text before the star
-	gone     map[string]departed // by session id; at most maxGone
-	goneIDs  []string            // in the order of leaving
+	sessions map[string]*record      // by session id
+	aliases  map[string]*record      // by the ids of predecessors that are still valid
+	held     map[string]*record      // by name
+	wild     map[string]*record      // wildcards, by prefix
+	gone     map[string]endedSession // ended sessions by id; at most maxGone
+	goneIDs  []string                // the keys of gone, oldest first
 	epoch    uint64
 	closed   bool
 }
 
 type record struct {
 	lease     presence.Lease
-	preds     []string // predecessors' ids that still count
+	preds     []string // the ids of predecessors that are still valid
 	watermark []byte
 	exact     bool
 	active    bool
-	yielding  int  // how many sessions wait to take over
-	released  bool // dropped at zero
+	yielding  int  // the number of claims that wait to take over
+	released  bool // the record is dropped when yielding reaches 0
 }
 
-type departed struct {
+type endedSession struct {
 	holding   presence.Holding
 	watermark []byte
 	until     time.Time
 }
 
-// Bounds. Past them the oldest is forgotten.
+// The bounds on ended sessions and on a session's predecessors. The oldest is dropped first.
 const (
 	maxGone  = 1 << 16
 	maxPreds = 8
@@ -56,8 +55,8 @@ const (
 
 var _ presence.Gateway = (*Leases)(nil)
 
-// New returns leases without a holder. now is the clock that epochs follow;
-// nil is [time.Now]. The value may be used without Start.
+// New returns an empty registry, which works without Start. now is the clock for epochs and expiry;
+// nil is [time.Now].
 func New(now func() time.Time) *Leases {
 	if now == nil {
 		now = time.Now
@@ -65,7 +64,7 @@ func New(now func() time.Time) *Leases {
 	return &Leases{
 		now: now, self: presence.Instance{ID: rand.Text(), Name: "local"},
 		sessions: map[string]*record{}, aliases: map[string]*record{},
-		held: map[string]*record{}, wild: map[string]*record{}, gone: map[string]departed{},
+		held: map[string]*record{}, wild: map[string]*record{}, gone: map[string]endedSession{},
 	}
 }
 
@@ -134,7 +133,7 @@ func (l *Leases) Instances() ([]presence.Instance, bool) {
 	return []presence.Instance{l.self}, true
 }
 
-// Send implements [presence.Notices]. There are no others.
+// Send implements [presence.Notices]. It discards notices for other gateways, as there are none.
 func (l *Leases) Send(to, kind string, payload []byte) error {
 	if err := presence.CheckNotice(kind, payload); err != nil {
 		return err
@@ -150,8 +149,8 @@ func (l *Leases) Listen(kind string, f func(presence.Notice)) (stop func()) {
 	return l.inbox.Listen(kind, f)
 }
 
-// holder returns who holds name or a wildcard that covers it. The mutex is
-// held, here and below.
+// holder returns the record that holds name, or a wildcard that covers it. The caller holds l.mu,
+// as for the methods below.
 func (l *Leases) holder(name string) *record {
 	if rec := l.held[name]; rec != nil {
 		return rec
@@ -167,8 +166,7 @@ func (l *Leases) holder(name string) *record {
 	return nil
 }
 
-// conflict returns who stands in the way of name; that is not the one in
-// except.
+// conflict returns a record other than except whose names overlap with name.
 func (l *Leases) conflict(name string, except *record) *record {
 	if rec := l.holder(name); rec != nil && rec != except {
 		return rec
@@ -187,14 +185,14 @@ func (l *Leases) conflict(name string, except *record) *record {
 	return nil
 }
 
-func (l *Leases) place(name string) (map[string]*record, string) {
+func (l *Leases) nameMap(name string) (map[string]*record, string) {
 	if prefix, ok := presence.Wildcard(name); ok {
 		return l.wild, prefix
 	}
 	return l.held, name
 }
 
-// drop forgets a record, and remembers that it was.
+// drop removes a record, and keeps what a resume needs for [presence.ResumeWindow].
 func (l *Leases) drop(rec *record) {
 	l.unlink(rec)
 	lease := rec.lease
@@ -207,7 +205,7 @@ func (l *Leases) drop(rec *record) {
 		delete(l.gone, l.goneIDs[0])
 		l.goneIDs = l.goneIDs[1:]
 	}
-	l.gone[lease.SessionID] = departed{
+	l.gone[lease.SessionID] = endedSession{
 		holding:   presence.Holding{SessionID: lease.SessionID, Names: lease.Names, Epoch: lease.Epoch, Ended: true},
 		watermark: rec.watermark, until: now.Add(presence.Remembered),
 	}
@@ -216,7 +214,7 @@ func (l *Leases) drop(rec *record) {
 
 func (l *Leases) unlink(rec *record) {
 	for _, name := range rec.lease.Names {
-		if set, key := l.place(name); set[key] == rec {
+		if set, key := l.nameMap(name); set[key] == rec {
 			delete(set, key)
 		}
 	}

@@ -16,7 +16,7 @@ type entry struct {
 	expires time.Time         // zero: never
 }
 
-// call runs a command in the forms that the driver and its scripts use. The mutex is held.
+// call runs a command in the forms that the driver and its scripts use. The caller holds s.mu.
 func (s *Server) call(args []string) any {
 	name, args := strings.ToUpper(args[0]), args[1:]
 	switch name {
@@ -51,7 +51,8 @@ func (s *Server) call(args []string) any {
 		e.members = map[string]string{}
 	}
 	reply := command(e.members, args[1:])
-	if s.keys[args[0]] = e; len(e.members) == 0 {
+	s.keys[args[0]] = e
+	if len(e.members) == 0 {
 		delete(s.keys, args[0])
 	}
 	return reply

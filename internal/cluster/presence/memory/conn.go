@@ -121,7 +121,7 @@ func (c *conn) signal() {
 	}
 }
 
-// end closes the connection. The server's mutex is held.
+// end closes the connection. The caller holds the server's mutex.
 func (c *conn) end() {
 	c.ended = true
 	delete(c.gateway.server.conns, c)

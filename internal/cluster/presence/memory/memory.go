@@ -33,8 +33,8 @@ type Server struct {
 	scripts *interpreter
 }
 
-// NewServer returns a server of a deployment that has run for a while, so gateways hand out leases
-// as soon as they have started.
+// NewServer returns a server whose grace period is over, so gateways grant leases as soon as they
+// have started.
 func NewServer() *Server {
 	s := &Server{keys: map[string]*entry{}, conns: map[*conn]struct{}{}}
 	s.scripts = newInterpreter(s.call)
@@ -75,7 +75,8 @@ func (s *Server) Gateway(o redis.Options) (*Gateway, error) {
 		o.ReadBufferSize, o.WriteBufferSize = 4096, 4096
 	}
 	var err error
-	if g.Presence, err = redis.New(o); err != nil {
+	g.Presence, err = redis.New(o)
+	if err != nil {
 		return nil, err
 	}
 	return g, nil
@@ -114,7 +115,7 @@ func (g *Gateway) Restore() {
 	}
 }
 
-// Kill ends the gateway's connections for good, so its leases stay until they expire. The caller
+// Kill ends the gateway's connections permanently, so its leases stay until they expire. The caller
 // still calls Close to stop the goroutines; the server does not notice that.
 func (g *Gateway) Kill() {
 	g.server.mu.Lock()

@@ -13,15 +13,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// CountersWorld is what the suite of counters runs in: two gateways that share
-// them, and the clock by which they fill.
+// CountersWorld is the environment of the counters suite: two gateways with shared counters, and
+// their clock.
 type CountersWorld interface {
 	Counters() (a, b presence.Counters)
 	// Advance moves the clock; both gateways stay alive.
 	Advance(d time.Duration)
 }
 
-// RunCounters runs the suite of counters; each test has a world of its own.
+// RunCounters runs the counters suite. Each test has its own world.
 func RunCounters(t *testing.T, setup func(t *testing.T) CountersWorld) {
 	runCounters(t, inRealTime, setup)
 }
@@ -37,8 +37,8 @@ func runCounters(t *testing.T, in runner, setup func(t *testing.T) CountersWorld
 		test func(t *testing.T, w CountersWorld, a, b presence.Counters)
 	}{
 		{"FillAndSpend", fillAndSpend},
-		{"LostAnswers", lostAnswers},
-		{"BeginAnew", beginAnew},
+		{"LostResponses", lostResponses},
+		{"CountRestarts", countRestarts},
 		{"DebtIsBounded", debtIsBounded},
 		{"Others", otherGateways},
 		{"ManyKeys", manyKeys},
@@ -55,8 +55,7 @@ func runCounters(t *testing.T, in runner, setup func(t *testing.T) CountersWorld
 	}
 }
 
-// counting is one gateway's view of one key: 100 a second of the first measure,
-// 1,000 of the second.
+// counting is one gateway's usage of one key, with rates of 100 and 1,000 per second.
 type counting struct {
 	t *testing.T
 	c presence.Counters
@@ -70,7 +69,7 @@ func count(t *testing.T, c presence.Counters, key string) *counting {
 	return &counting{t, c, u}
 }
 
-// spend uses something and tells it.
+// spend uses n tokens of the first measure and 10n of the second, and reports them.
 func (c *counting) spend(n float64) {
 	c.t.Helper()
 	c.Measures[0].Used += n
@@ -92,7 +91,7 @@ func (c *counting) left(what string, want float64) {
 	c.t.Helper()
 	for i, want := range []float64{want, 10 * want} {
 		if got := c.Measures[i].Left; math.Abs(got-want) > 1e-6 {
-			c.t.Errorf("%s: %v are left of measure %d, want %v", what, got, i, want)
+			c.t.Errorf("%s: %v tokens are left in measure %d, want %v", what, got, i, want)
 		}
 	}
 }
@@ -112,8 +111,8 @@ func fillAndSpend(t *testing.T, w CountersWorld, a, b presence.Counters) {
 	x.spend(0)
 	x.left("full", 200)
 	w.Advance(time.Second)
-	x.spend(250) // used while it filled
-	x.left("more than was there, in a second", 50)
+	x.spend(250) // used during the refill
+	x.left("more than the burst within a second", 50)
 	other := count(t, b, "other")
 	other.spend(1)
 	other.left("another key", 199)
@@ -125,8 +124,8 @@ func fillAndSpend(t *testing.T, w CountersWorld, a, b presence.Counters) {
 	}
 }
 
-// What was told and not answered is told again, and counts once.
-func lostAnswers(t *testing.T, _ CountersWorld, a, _ presence.Counters) {
+// A report whose response was lost is repeated, and counts once.
+func lostResponses(t *testing.T, _ CountersWorld, a, _ presence.Counters) {
 	x := count(t, a, "key")
 	x.spend(10)
 	for i := range x.Measures {
@@ -134,14 +133,14 @@ func lostAnswers(t *testing.T, _ CountersWorld, a, _ presence.Counters) {
 	}
 	x.exchange()
 	x.left("30 used", 170)
-	x.exchange() // the answer before this one did not come
-	x.left("told twice", 170)
+	x.exchange() // as if the last response was lost
+	x.left("reported twice", 170)
 	x.spend(5)
 	x.left("and more", 165)
 }
 
-// A gateway that has forgotten a key begins to count at 0.
-func beginAnew(t *testing.T, _ CountersWorld, a, b presence.Counters) {
+// A gateway that has dropped a key counts from 0 again.
+func countRestarts(t *testing.T, _ CountersWorld, a, b presence.Counters) {
 	count(t, a, "key").spend(100)
 	x := count(t, a, "key")
 	x.spend(30)
@@ -149,8 +148,8 @@ func beginAnew(t *testing.T, _ CountersWorld, a, b presence.Counters) {
 	y := count(t, b, "key")
 	y.Measures[0].Used, y.Measures[0].Told = 1000, 1000
 	y.Measures[1].Used, y.Measures[1].Told = 10_000, 10_000
-	y.spend(20) // of a gateway that is not known here, what it has told elsewhere does not count
-	y.left("known elsewhere", 50)
+	y.spend(20) // usage that an unknown gateway reported earlier does not count
+	y.left("after earlier reports were lost", 50)
 }
 
 func debtIsBounded(t *testing.T, w CountersWorld, a, b presence.Counters) {
@@ -180,7 +179,7 @@ func otherGateways(t *testing.T, w CountersWorld, a, b presence.Counters) {
 	y.exchange()
 	want[0].Wanted = [presence.Measures]float64{}
 	if !slices.Equal(y.Others, want) {
-		t.Errorf("what was wanted long ago: got %+v, want %+v", y.Others, want)
+		t.Errorf("expired demand: got %+v, want %+v", y.Others, want)
 	}
 	x.exchange()
 	x.Leaving = true
@@ -189,13 +188,13 @@ func otherGateways(t *testing.T, w CountersWorld, a, b presence.Counters) {
 	if len(y.Others) != 0 {
 		t.Errorf("the other has left: %+v", y.Others)
 	}
-	y.left("what it used stays used", 180)
+	y.left("the usage of a gateway that has left", 180)
 	x.Leaving = false
 	x.exchange()
 	w.Advance(presence.CounterKept + time.Second)
 	y.exchange()
 	if len(y.Others) != 0 {
-		t.Errorf("the other has said nothing for long: %+v", y.Others)
+		t.Errorf("the other's report has expired: %+v", y.Others)
 	}
 }
 
@@ -225,8 +224,8 @@ func invalidUsages(t *testing.T, _ CountersWorld, a, _ presence.Counters) {
 		"no key":       func(u *presence.Usage) { u.Key = "" },
 		"a long key":   func(u *presence.Usage) { u.Key = strings.Repeat("k", presence.MaxCounterKey+1) },
 		"negative":     func(u *presence.Usage) { u.Measures[0].Used = -1 },
-		"no number":    func(u *presence.Usage) { u.Measures[1].Wanted = math.NaN() },
-		"without end":  func(u *presence.Usage) { u.Measures[1].Rate = math.Inf(1) },
+		"NaN":          func(u *presence.Usage) { u.Measures[1].Wanted = math.NaN() },
+		"infinite":     func(u *presence.Usage) { u.Measures[1].Rate = math.Inf(1) },
 		"out of range": func(u *presence.Usage) { u.Measures[1].Burst = 1e18 },
 	} {
 		x := count(t, a, "key")
@@ -237,5 +236,5 @@ func invalidUsages(t *testing.T, _ CountersWorld, a, _ presence.Counters) {
 	}
 	x := count(t, a, "key")
 	x.exchange()
-	x.left("nothing of it was counted", 200)
+	x.left("after the invalid reports", 200)
 }

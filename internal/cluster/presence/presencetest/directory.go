@@ -20,7 +20,7 @@ func directory(t *testing.T, w World, a, b *Member) {
 			e, ok := g.Lookup(name)
 			id, held2 := g.Holder(name)
 			if ok != held || held2 != held || id != e.SessionID {
-				return false // between two questions something has changed
+				return false // the holder changed between the calls
 			}
 			return certain && held == (session != "") && e.SessionID == session
 		})
@@ -71,7 +71,7 @@ func notices(t *testing.T, _ World, a, b *Member) {
 	defer stop()
 	send := func(to, payload string) {
 		t.Helper()
-		Eventually(t, "the notice is taken", func() bool {
+		Eventually(t, "the notice is queued", func() bool {
 			err := a.Send(to, "test", []byte(payload))
 			if err != nil && !errors.Is(err, presence.ErrOverflow) {
 				t.Fatal(err)
@@ -79,8 +79,8 @@ func notices(t *testing.T, _ World, a, b *Member) {
 			return err == nil
 		})
 	}
-	// Only the first notice that arrives shows that the other side is listening.
-	Eventually(t, "a notice comes", func() bool {
+	// Only a received notice shows that the other gateway has subscribed.
+	Eventually(t, "a notice arrives", func() bool {
 		send(b.Self().ID, "hello")
 		return len(got) > 0
 	})

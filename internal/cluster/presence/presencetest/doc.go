@@ -1,3 +1,3 @@
-// Package presencetest is the suite that every implementation of
-// [presence.Gateway] passes.
+// Package presencetest is the conformance suite for implementations of [presence.Gateway] and
+// [presence.Counters].
 package presencetest

@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// Run runs the suite; each test has a world of its own.
+// Run runs the suite. Each test has its own world.
 func Run(t *testing.T, setup func(t *testing.T) World) { run(t, inRealTime, setup) }
 
 // RunVirtual is [Run] with each test and its world in a bubble of package synctest.
@@ -35,11 +35,11 @@ func run(t *testing.T, in runner, setup func(t *testing.T) World) {
 		{"InvalidClaims", invalidClaims},
 		{"HandOver", handOver},
 		{"RecordedWatermark", recordedWatermark},
-		{"NobodyBetween", nobodyBetween},
-		{"TakerVanishes", takerVanishes},
+		{"TakeoverIsAtomic", takeoverIsAtomic},
+		{"SuccessorVanishes", successorVanishes},
 		{"WrongResume", wrongResume},
 		{"PredecessorUntilConfirmed", predecessorUntilConfirmed},
-		{"ConfirmedGoesOn", confirmedGoesOn},
+		{"ConfirmedSessionKeepsItsLease", confirmedKeepsLease},
 		{"ClaimBeforeFrame", claimBeforeFrame},
 		{"ResumeAfterEnd", resumeAfterEnd},
 		{"ResumeOtherNames", resumeOtherNames},
@@ -66,12 +66,12 @@ func allOrNone(t *testing.T, _ World, a, b *Member) {
 	_, err := b.Acquire(t.Context(), "two", "agent::z", "agent::y")
 	var held *presence.HeldError
 	if !errors.As(err, &held) || held.SessionID != "one" || !errors.Is(err, presence.ErrHeld) {
-		t.Fatalf("got %v, want that one holds it", err)
+		t.Fatalf("got %v, want a HeldError for session one", err)
 	}
 	if strings.Contains(err.Error(), "one") {
-		t.Errorf("%q tells the session id", err)
+		t.Errorf("%q reveals the session id", err)
 	}
-	third := Take(t, b, named("three", "agent::z")).Lease // two has got nothing
+	third := Take(t, b, named("three", "agent::z")).Lease // the failed claim took no name
 	release(t, a, lease)
 	if !lease.Lost() {
 		t.Error("a released lease is not lost")
@@ -98,7 +98,7 @@ func wildcards(t *testing.T, _ World, a, b *Member) {
 	Refused(t, a, named("w6", "event::*"))
 	release(t, b, ws)
 	Refused(t, b, named("w7", "event::*"))
-	Take(t, b, named("both", "mine::*", "mine::x")) // one session, one lease
+	Take(t, b, named("both", "mine::*", "mine::x")) // the names of one lease may overlap
 	Refused(t, a, named("w8", "mine::x"))
 }
 
@@ -149,7 +149,7 @@ func invalidClaims(t *testing.T, _ World, a, _ *Member) {
 	}
 }
 
-// oneWinner: racers over both gateways; peer fault 11.
+// oneWinner races claims for one name on both gateways.
 func oneWinner(t *testing.T, _ World, a, b *Member) {
 	const racers, rounds = 20, 50
 	for round := range rounds {
@@ -189,7 +189,7 @@ func closing(t *testing.T, _ World, a, b *Member) {
 		t.Error("the lease is not lost")
 	}
 	if err := a.LostSession("one"); err != nil {
-		t.Errorf("told at Close: %v", err)
+		t.Errorf("Close reported a lost lease: %v", err)
 	}
 	if _, err := a.Acquire(t.Context(), "two", "agent::y"); !errors.Is(err, presence.ErrClosed) {
 		t.Errorf("got %v, want ErrClosed", err)
@@ -198,7 +198,7 @@ func closing(t *testing.T, _ World, a, b *Member) {
 		t.Errorf("got %v, want ErrClosed", err)
 	}
 	if a.Gateway != b.Gateway {
-		Take(t, b, named("three", "agent::x")) // at once
+		Take(t, b, named("three", "agent::x")) // without waiting for the TTL
 	}
 	if err := a.Close(t.Context()); err != nil {
 		t.Errorf("closed again: %v", err)

@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// handOver: the old session stops and hands over its exact watermark.
+// handOver checks that the old session stops and hands over its exact watermark.
 func handOver(t *testing.T, w World, a, b *Member) {
 	old := Take(t, a, named("one", "agent::x", "agent::y")).Lease
 	if err := a.SaveWatermark(old, []byte("old mark")); err != nil {
@@ -32,25 +32,25 @@ func handOver(t *testing.T, w World, a, b *Member) {
 	}
 	Eventually(t, "the old lease is lost", old.Lost)
 	if err := a.LostSession("one"); err != nil {
-		t.Errorf("a session that handed over was told that it is lost: %v", err)
+		t.Errorf("a session that handed over was reported as lost: %v", err)
 	}
 	if err := a.SaveWatermark(old, []byte("late")); err != nil {
 		t.Fatal(err)
 	}
 	release(t, a, old)
 	w.Advance(3 * time.Second)
-	// The watermark goes with the lease.
+	// The watermark moves with the lease.
 	third := Take(t, a, resuming("two", "three", "agent::x", "agent::y"))
 	if third.Exact || !bytes.Equal(third.Watermark, exact) {
 		t.Fatalf("got %q, exact %v", third.Watermark, third.Exact)
 	}
-	Eventually(t, "two is told", func() bool { return errors.Is(b.LostSession("two"), presence.ErrSuperseded) })
+	Eventually(t, "two is reported as lost", func() bool { return errors.Is(b.LostSession("two"), presence.ErrSuperseded) })
 	if !g.Lease.Lost() {
 		t.Error("the lease of two is not lost")
 	}
 }
 
-// recordedWatermark: without an answer, what was renewed last counts.
+// recordedWatermark checks that the last saved watermark applies if the session does not yield.
 func recordedWatermark(t *testing.T, w World, a, b *Member) {
 	old := Take(t, a, named("one", "agent::x")).Lease
 	for i := range 3 {
@@ -67,15 +67,15 @@ func recordedWatermark(t *testing.T, w World, a, b *Member) {
 	if !g.Resumed || g.Exact || string(g.Watermark) != "mark 2" {
 		t.Fatalf("got %+v with watermark %q", g, g.Watermark)
 	}
-	Eventually(t, "one is told", func() bool { return errors.Is(a.LostSession("one"), presence.ErrSuperseded) })
+	Eventually(t, "one is reported as lost", func() bool { return errors.Is(a.LostSession("one"), presence.ErrSuperseded) })
 	if !old.Lost() {
 		t.Error("the old lease is not lost")
 	}
 }
 
-// nobodyBetween: the session that yields gives its names back, as sessions do
-// at their end, and a third one claims them at that moment.
-func nobodyBetween(t *testing.T, _ World, a, b *Member) {
+// takeoverIsAtomic lets the yielding session release its names, as sessions do when they end. A
+// third session must not get them.
+func takeoverIsAtomic(t *testing.T, _ World, a, b *Member) {
 	old := Take(t, a, named("one", "agent::x")).Lease
 	a.OnYield("one", func(ctx context.Context) ([]byte, bool) {
 		if err := a.Release(ctx, old); err != nil {
@@ -83,7 +83,7 @@ func nobodyBetween(t *testing.T, _ World, a, b *Member) {
 		}
 		for i, g := range []*Member{a, b} {
 			if _, err := g.Claim(ctx, named(fmt.Sprint("thief", i), "agent::x")); !errors.Is(err, presence.ErrHeld) {
-				t.Errorf("a third one: %v, want ErrHeld", err)
+				t.Errorf("a third session: %v, want ErrHeld", err)
 			}
 		}
 		return []byte("mark"), true
@@ -93,8 +93,8 @@ func nobodyBetween(t *testing.T, _ World, a, b *Member) {
 	}
 }
 
-// takerVanishes: a session that has yielded to a vanished successor frees its names.
-func takerVanishes(t *testing.T, w World, a, b *Member) {
+// successorVanishes checks that a session's names become free if its successor gives up.
+func successorVanishes(t *testing.T, w World, a, b *Member) {
 	old := Take(t, a, named("one", "agent::x")).Lease
 	ctx, cancel := context.WithCancel(t.Context())
 	a.OnYield("one", func(context.Context) ([]byte, bool) {
@@ -117,9 +117,9 @@ func wrongResume(t *testing.T, _ World, a, b *Member) {
 		resuming(strings.Repeat("one", 1000), "", "agent::x"),
 		resuming("other", "", "agent::x"),             // holds another name
 		resuming("one", "", "agent::z"),               // holds another name
-		resuming("one", "", "agent::y"),               // not its first
-		resuming("one", "", "agent::x", "agent::z"),   // a name of a third one
-		resuming("other", "", "agent::z", "agent::x"), // a name of a third one
+		resuming("one", "", "agent::y"),               // not the holder's first name
+		resuming("one", "", "agent::x", "agent::z"),   // includes a third session's name
+		resuming("other", "", "agent::z", "agent::x"), // includes a third session's name
 	} {
 		c.SessionID = fmt.Sprint("new", i)
 		Refused(t, b, c)
@@ -128,26 +128,26 @@ func wrongResume(t *testing.T, _ World, a, b *Member) {
 		t.Error("a session was lost")
 	}
 	if asked := a.Asked(); len(asked) > 0 {
-		t.Errorf("%q were asked to stop, in vain", asked)
+		t.Errorf("%q were asked to stop for a rejected claim", asked)
 	}
 }
 
 func predecessorUntilConfirmed(t *testing.T, w World, a, b *Member) {
 	Take(t, a, named("one", "agent::x"))
 	two := Take(t, b, resuming("one", "two", "agent::x")).Lease
-	// The client has not seen the answer, and comes again with what it knows.
+	// The client has missed the response, and retries with the old id.
 	three := Take(t, a, resuming("one", "three", "agent::x")).Lease
-	// One that has seen two's answer.
+	// Another attempt of the client has received the id two.
 	four := Take(t, b, resuming("two", "four", "agent::x")).Lease
 	for _, lease := range []presence.Lease{two, three} {
 		Eventually(t, "lost", lease.Lost)
 	}
-	a.Confirm(three) // late: of no effect
+	a.Confirm(three) // too late to have an effect
 	five := Take(t, a, resuming("one", "five", "agent::x")).Lease
 	Eventually(t, "lost", four.Lost)
 	a.Confirm(five)
 	w.Advance(time.Second)
-	Eventually(t, "the predecessors count no longer", func() bool {
+	Eventually(t, "the predecessors' ids are invalid", func() bool {
 		_, err := b.Find(t.Context(), "one")
 		return errors.Is(err, presence.ErrNotFound)
 	})
@@ -157,25 +157,24 @@ func predecessorUntilConfirmed(t *testing.T, w World, a, b *Member) {
 	Take(t, b, resuming("five", "six", "agent::x"))
 }
 
-// confirmedGoesOn: a predecessor's id comes when the first frame has, and only
-// the holder's gateway knows of it. The holder is not stopped for a claim that
-// is refused.
-func confirmedGoesOn(t *testing.T, w World, a, b *Member) {
+// confirmedKeepsLease claims with a predecessor's id after the first frame, which only the holder's
+// gateway knows of. The claim is rejected, and the holder is not stopped.
+func confirmedKeepsLease(t *testing.T, w World, a, b *Member) {
 	Take(t, a, named("one", "agent::x"))
 	two := Take(t, b, resuming("one", "two", "agent::x")).Lease
 	b.Confirm(two)
 	Refused(t, a, resuming("one", "late", "agent::x"))
 	Refused(t, b, resuming("one", "later", "agent::x"))
 	if slices.Contains(b.Asked(), "two") || two.Lost() {
-		t.Fatal("the holder was stopped in vain")
+		t.Fatal("the holder was stopped for a rejected claim")
 	}
 	w.Advance(time.Second)
 	Refused(t, a, resuming("one", "latest", "agent::x"))
 	Take(t, a, resuming("two", "three", "agent::x"))
 }
 
-// claimBeforeFrame: the first frame comes while the holder stops for a claim
-// with its predecessor's id: the claim was first.
+// claimBeforeFrame lets the first frame arrive while the holder yields to a claim with its
+// predecessor's id. The claim wins, because it came first.
 func claimBeforeFrame(t *testing.T, w World, a, b *Member) {
 	Take(t, a, named("one", "agent::x"))
 	two := Take(t, b, resuming("one", "two", "agent::x")).Lease
@@ -207,7 +206,7 @@ func resumeAfterEnd(t *testing.T, _ World, a, b *Member) {
 	if !g.Resumed || g.Exact || string(g.Watermark) != "mark" {
 		t.Fatalf("got %+v with %q", g, g.Watermark)
 	}
-	// The client has not seen the answer.
+	// The client has missed the response.
 	three := Take(t, a, resuming("one", "three", "ta::w::i::7"))
 	if !three.Resumed {
 		t.Fatal("not resumed")
@@ -240,7 +239,7 @@ func find(t *testing.T, _ World, a, b *Member) {
 	}
 	two := Take(t, b, resuming("one", "two", "agent::x", "agent::y")).Lease
 	if h, err := a.Find(t.Context(), "one"); err != nil || h.SessionID != "two" || h.Epoch != two.Epoch {
-		t.Fatalf("of the predecessor: got %+v, %v", h, err)
+		t.Fatalf("the predecessor's id: got %+v, %v", h, err)
 	}
 	for _, id := range []string{"", "nobody", strings.Repeat("x", 5000)} {
 		if h, err := a.Find(t.Context(), id); !errors.Is(err, presence.ErrNotFound) {
@@ -249,8 +248,8 @@ func find(t *testing.T, _ World, a, b *Member) {
 	}
 }
 
-// oneResumes: many resume the same session at once. However many have
-// succeeded one after the other, one has the name at the end.
+// oneResumes resumes one session many times at once. Several claims may succeed in turn, but only
+// one lease survives.
 func oneResumes(t *testing.T, w World, a, b *Member) {
 	for round := range 5 {
 		name, first := fmt.Sprint("agent::", round), fmt.Sprint("first", round)
@@ -276,7 +275,7 @@ func oneResumes(t *testing.T, w World, a, b *Member) {
 		}
 		wg.Wait()
 		w.Advance(time.Second)
-		Eventually(t, "one is left", func() bool {
+		Eventually(t, "one lease is left", func() bool {
 			left := slices.DeleteFunc(slices.Clone(leases), presence.Lease.Lost)
 			return len(left) == 1
 		})

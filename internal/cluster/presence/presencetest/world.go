@@ -12,11 +12,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// World is what the suite runs in: gateways that share their leases, and the
-// clock that all of them read.
+// World is the suite's environment: gateways with shared leases, and their clock.
 type World interface {
-	// Gateways returns two gateways that have been started and hand out
-	// leases; where only one can be, both are the same.
+	// Gateways returns two started gateways that grant leases. A single-gateway implementation
+	// returns the same one twice.
 	Gateways() (a, b *Member)
 	// Advance moves the clock. Live gateways send the heartbeats that are due.
 	// In a new world, the next heartbeats are due within half of [presence.HandOver].
@@ -30,8 +29,7 @@ type Member struct {
 	*Handler
 }
 
-// Handler is a [presence.Handler] that answers as it is told and keeps what
-// it was told.
+// Handler is a [presence.Handler] with scripted yields. It records its calls.
 type Handler struct {
 	mu     sync.Mutex
 	yields map[string]func(context.Context) ([]byte, bool)
@@ -41,8 +39,7 @@ type Handler struct {
 
 var _ presence.Handler = (*Handler)(nil)
 
-// OnYield says what a session does when it is asked to yield. Without it the
-// session does not hand over.
+// OnYield sets how a session yields. By default it does not hand over.
 func (h *Handler) OnYield(session string, f func(context.Context) ([]byte, bool)) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -65,19 +62,19 @@ func (h *Handler) Yield(ctx context.Context, session string) ([]byte, bool) {
 }
 
 // Lost implements [presence.Handler].
-func (h *Handler) Lost(lease presence.Lease, why error) {
+func (h *Handler) Lost(lease presence.Lease, reason error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.lost == nil {
 		h.lost = map[string]error{}
 	}
 	if before := h.lost[lease.SessionID]; before != nil {
-		why = fmt.Errorf("lost twice: %w, %w", before, why)
+		reason = fmt.Errorf("lost twice: %w, %w", before, reason)
 	}
-	h.lost[lease.SessionID] = why
+	h.lost[lease.SessionID] = reason
 }
 
-// LostSession returns why a session was lost, nil if it was not.
+// LostSession returns the reason why a session was reported lost, or nil.
 func (h *Handler) LostSession(session string) error {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -88,11 +85,11 @@ func (h *Handler) LostSession(session string) error {
 // loss of the lease, from another goroutine.
 func (h *Handler) AwaitLost(t *testing.T, session string) error {
 	t.Helper()
-	Eventually(t, "the loss of "+session, func() bool { return h.LostSession(session) != nil })
+	Eventually(t, "the handler has lost "+session, func() bool { return h.LostSession(session) != nil })
 	return h.LostSession(session)
 }
 
-// Asked returns which sessions were asked to yield.
+// Asked returns the sessions that were asked to yield.
 func (h *Handler) Asked() []string {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -110,12 +107,12 @@ func Eventually(t *testing.T, what string, cond func() bool) {
 		select {
 		case <-tick.C:
 		case <-limit.C:
-			t.Fatalf("waited in vain: %s", what)
+			t.Fatalf("timed out waiting until %s", what)
 		}
 	}
 }
 
-// Take claims and fails the test if that does not succeed.
+// Take makes a claim, and fails the test unless it succeeds.
 func Take(t *testing.T, g presence.Registry, c presence.Claim) presence.Grant {
 	t.Helper()
 	grant, err := g.Claim(t.Context(), c)
@@ -131,7 +128,7 @@ func Take(t *testing.T, g presence.Registry, c presence.Claim) presence.Grant {
 	return grant
 }
 
-// Refused claims and fails the test unless the names are held.
+// WantHeld makes a claim, and fails the test unless it returns [presence.ErrHeld].
 func Refused(t *testing.T, g presence.Registry, c presence.Claim) {
 	t.Helper()
 	grant, err := g.Claim(t.Context(), c)

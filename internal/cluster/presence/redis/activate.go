@@ -18,30 +18,30 @@ func (p *Presence) Activate(ctx context.Context, lease presence.Lease) {
 		return
 	}
 	h.active = true
-	incarnation := h.in
+	incarnation := h.registeredIn
 	p.mu.Unlock()
 	p.activate(ctx, p.client, incarnation, h)
 }
 
-// flushActive marks leases as active in Redis: the first call has failed, or they were registered
+// flushActive marks leases as active in Redis, after Activate has failed or they were registered
 // again.
 func (p *Presence) flushActive(ctx context.Context, incarnation string) {
 	p.mu.RLock()
-	var due []*held
+	var due []*ownLease
 	for _, h := range p.own {
-		if h.active && h.in == incarnation && h.activeIn != incarnation {
+		if h.active && h.registeredIn == incarnation && h.activeIn != incarnation {
 			due = append(due, h)
 		}
 	}
 	p.mu.RUnlock()
 	for part := range slices.Chunk(due, chunk) {
-		if !p.activate(ctx, p.pulse, incarnation, part...) {
+		if !p.activate(ctx, p.beatClient, incarnation, part...) {
 			return
 		}
 	}
 }
 
-func (p *Presence) activate(ctx context.Context, client *goredis.Client, incarnation string, list ...*held) bool {
+func (p *Presence) activate(ctx context.Context, client *goredis.Client, incarnation string, list ...*ownLease) bool {
 	args := make([]any, 0, 2*len(list))
 	for _, h := range list {
 		args = append(args, h.lease.SessionID, decimal(h.lease.Epoch))

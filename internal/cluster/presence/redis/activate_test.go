@@ -7,9 +7,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 )
 
-// That a session has begun reaches Redis with a heartbeat if it
-// could not be told at once, and again when Redis has lost its state.
-// Delivery rule C3.
+// A heartbeat resends an activation that failed, and resends it again after Redis has lost its
+// state. Delivery rule C3.
 func TestActivationIsResent(t *testing.T) {
 	t.Parallel()
 	w := setup(t)

@@ -8,12 +8,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// chunk is how many leases one script call handles, so that no call holds
-// Redis up.
+// chunk bounds the leases in one script call, so that no call blocks Redis for long.
 const chunk = 200
 
-// beats is the goroutine of the heartbeat (delivery rule L2).
-func (p *Presence) beats() {
+// runHeartbeats sends a heartbeat every Beat, and sooner after a failure or on request (delivery
+// rule L2).
+func (p *Presence) runHeartbeats() {
 	wait := time.NewTimer(p.o.Beat)
 	defer wait.Stop()
 	for {
@@ -21,7 +21,7 @@ func (p *Presence) beats() {
 		case <-p.ctx.Done():
 			return
 		case <-wait.C:
-		case <-p.kick:
+		case <-p.beatNow:
 		}
 		began := time.Now()
 		next := p.o.Beat
@@ -32,17 +32,16 @@ func (p *Presence) beats() {
 	}
 }
 
-// hurry asks for a heartbeat now.
-func (p *Presence) hurry() {
+// requestBeat requests a heartbeat now.
+func (p *Presence) requestBeat() {
 	select {
-	case p.kick <- struct{}{}:
+	case p.beatNow <- struct{}{}:
 	default:
 	}
 }
 
-// watch is the goroutine that sees the fence fall, also while a heartbeat
-// hangs.
-func (p *Presence) watch() {
+// watchFence checks the fence on its own goroutine, because a heartbeat may hang.
+func (p *Presence) watchFence() {
 	tick := time.NewTicker(p.o.Beat / 5)
 	defer tick.Stop()
 	for {
@@ -55,7 +54,7 @@ func (p *Presence) watch() {
 	}
 }
 
-// checkFence ends all leases if the fence has fallen.
+// checkFence ends all leases if the fence has tripped.
 func (p *Presence) checkFence() {
 	p.mu.Lock()
 	if p.fence == nil || !p.fence.Fenced() || len(p.own) == 0 {
@@ -65,7 +64,7 @@ func (p *Presence) checkFence() {
 	lost := make([]presence.Lease, 0, len(p.own))
 	for id, h := range p.own {
 		lost = append(lost, h.lease)
-		p.drops[id] = "" // it may still be there when Redis is back
+		p.releases[id] = "" // Redis may still have the lease when it is reachable again
 	}
 	clear(p.own)
 	clear(p.names)
@@ -74,7 +73,7 @@ func (p *Presence) checkFence() {
 	p.stats.Fences++
 	age, h := p.fence.Age(), p.handler
 	p.mu.Unlock()
-	p.log.Error("the gateway could not renew its leases and has fenced itself", "age", age, "sessions", len(lost))
+	p.log.Error("presence: leases could not be renewed in time; the gateway is fenced", "age", age, "sessions", len(lost))
 	for _, lease := range lost {
 		lease.Hold.Drop()
 		if h != nil {
@@ -83,7 +82,7 @@ func (p *Presence) checkFence() {
 	}
 }
 
-// beat sends a heartbeat, and with it everything that is due.
+// beat sends a heartbeat and, if it succeeds, the pending writes.
 func (p *Presence) beat(ctx context.Context) error {
 	err := p.renew(ctx)
 	p.mu.Lock()
@@ -109,6 +108,9 @@ func (p *Presence) beat(ctx context.Context) error {
 	return err
 }
 
+// renew runs the heartbeat script and applies its response. If Redis has a new incarnation or
+// considered this gateway dead, renew registers the leases again before it renews the fence. It
+// then ends the leases that Redis reports as taken, and updates the directory.
 func (p *Presence) renew(ctx context.Context) error {
 	p.mu.RLock()
 	sent, incarnation := p.o.now(), p.incarnation
@@ -130,38 +132,38 @@ func (p *Presence) renew(ctx context.Context) error {
 			return err
 		}
 	}
-	r, err := p.pulsed(ctx, beatScript, incarnation, args...)
+	r, err := p.runOnBeatClient(ctx, beatScript, incarnation, args...)
 	if err != nil {
-		return p.fault(err)
+		return p.wrapError(err)
 	}
-	if r.status == statusDouble {
-		return &doubleError{at: r.text(0)}
+	if r.status == statusDuplicate {
+		return &duplicateInstanceError{at: r.text(0)}
 	}
-	is, known, grace, version := r.text(0), r.number(1) == 1, time.Duration(r.number(2))*time.Millisecond, uint64(r.number(3))
-	flat, lost := r.list(4), r.list(5)
-	if r.status != statusOK || r.bad || len(flat)%2 != 0 {
+	current, known, grace, version := r.text(0), r.number(1) == 1, time.Duration(r.number(2))*time.Millisecond, uint64(r.number(3))
+	peerFields, lost := r.list(4), r.list(5)
+	if r.status != statusOK || r.bad || len(peerFields)%2 != 0 {
 		return errReply
 	}
-	if is != incarnation {
-		if info == "" { // another server may have other users
-			if info, err = p.vet(ctx); err != nil {
+	if current != incarnation {
+		if info == "" { // a new server may have other ACLs
+			if info, err = p.checkServer(ctx); err != nil {
 				return err
 			}
 		}
-		p.changeIncarnation(is)
-		seen = 0 // that list went with the old incarnation
+		p.changeIncarnation(current)
+		seen = 0 // changeIncarnation has cleared lostSeen
 		if info.evicts() {
 			p.log.Warn("presence: Redis may evict leases when its memory is full; set its maxmemory-policy to noeviction", "maxmemory-policy", info.field("maxmemory_policy"))
 		}
 	}
-	p.checkFence() // before anything is renewed that is lost already
-	if err := p.register(ctx, is, known); err != nil {
+	p.checkFence() // so that lost leases are not registered again
+	if err := p.register(ctx, current, known); err != nil {
 		return err
 	}
 
 	p.mu.Lock()
 	if p.fence == nil || !p.fence.Renew(sent) {
-		// Whatever the old fence covered stays lost; new leases get a new one.
+		// The old fence's leases stay lost. New leases get a new fence.
 		for len(p.own) > 0 {
 			p.mu.Unlock()
 			p.checkFence()
@@ -176,38 +178,39 @@ func (p *Presence) renew(ctx context.Context) error {
 	for _, id := range lost {
 		p.lose(id, 0)
 	}
-	peers := make([]presence.Instance, 0, len(flat)/2)
-	for ; len(flat) > 0; flat = flat[2:] {
-		peers = append(peers, presence.Instance{ID: flat[0], Name: flat[1]})
+	peers := make([]presence.Instance, 0, len(peerFields)/2)
+	for ; len(peerFields) > 0; peerFields = peerFields[2:] {
+		peers = append(peers, presence.Instance{ID: peerFields[0], Name: peerFields[1]})
 	}
-	for _, peer := range p.dir.beat(is, version, peers, sent, grace > 0) {
+	for _, peer := range p.dir.beat(current, version, peers, sent, grace > 0) {
 		p.inbox.Put(presence.Notice{From: peer.ID, Kind: presence.KindGone, Payload: []byte(peer.Name)})
 	}
 	return nil
 }
 
-// changeIncarnation starts over with an emptied Redis (delivery rule L1).
-func (p *Presence) changeIncarnation(is string) {
+// changeIncarnation resets the state that referred to the previous incarnation (delivery rule L1).
+func (p *Presence) changeIncarnation(current string) {
 	p.mu.Lock()
 	first := p.incarnation == ""
-	p.incarnation = is
-	clear(p.drops) // nothing is left that could be given back
+	p.incarnation = current
+	clear(p.releases) // Redis has no lease left to release
 	p.lostSeen = nil
 	leases := len(p.own)
 	p.mu.Unlock()
-	p.dir.enter(is)
-	p.wantScan()
+	p.dir.setIncarnation(current)
+	p.requestScan()
 	if !first {
 		p.log.Warn("presence: Redis lost its state; re-registering leases", "leases", leases)
 	}
 }
 
-// register tells Redis the leases that it does not know (delivery rule L1).
+// register sends Redis the leases that it lacks (delivery rule L1). If known is false, Redis
+// considered this gateway dead, and register sends them all.
 func (p *Presence) register(ctx context.Context, incarnation string, known bool) error {
 	p.mu.RLock()
-	var list []*held
+	var list []*ownLease
 	for _, h := range p.own {
-		if h.in != incarnation || !known {
+		if h.registeredIn != incarnation || !known {
 			list = append(list, h)
 		}
 	}
@@ -228,12 +231,12 @@ func (p *Presence) register(ctx context.Context, incarnation string, known bool)
 			}
 		}
 		p.mu.RUnlock()
-		r, err := p.pulsed(ctx, registerScript, incarnation, args...)
+		r, err := p.runOnBeatClient(ctx, registerScript, incarnation, args...)
 		if err != nil {
-			return p.fault(err)
+			return p.wrapError(err)
 		}
 		if r.status != statusOK {
-			return errUnsettled
+			return errIncarnationChanged
 		}
 		lost := r.list(0)
 		if r.bad {
@@ -241,7 +244,7 @@ func (p *Presence) register(ctx context.Context, incarnation string, known bool)
 		}
 		p.mu.Lock()
 		for _, h := range part {
-			h.in, h.activeIn = incarnation, ""
+			h.registeredIn, h.activeIn = incarnation, ""
 		}
 		p.mu.Unlock()
 		for _, id := range lost {
@@ -251,12 +254,12 @@ func (p *Presence) register(ctx context.Context, incarnation string, known bool)
 	return nil
 }
 
-// errUnsettled says that Redis lost its state again, while leases were
-// registered.
-var errUnsettled = errors.New("Redis changed during lease registration")
+// errIncarnationChanged reports that Redis lost its state again during register.
+var errIncarnationChanged = errors.New("Redis changed during lease registration")
 
-// lose ends a lease that another session has, if it is still this gateway's
-// and its epoch is below a later one (0: any).
+// lose ends a lease of this gateway that another session has taken. later is that session's epoch,
+// and the lease stays unless its own is lower. If later is 0, the lease always ends, and a claim in
+// flight for the session fails.
 func (p *Presence) lose(id string, later uint64) {
 	p.mu.Lock()
 	h := p.own[id]
@@ -268,7 +271,7 @@ func (p *Presence) lose(id string, later uint64) {
 		return
 	}
 	p.forget(h)
-	handler, handed := p.handler, h.handed
+	handler, handed := p.handler, h.handedOver
 	p.mu.Unlock()
 	h.lease.Hold.Drop()
 	if !handed && handler != nil {
@@ -276,18 +279,18 @@ func (p *Presence) lose(id string, later uint64) {
 	}
 }
 
-// forget removes a lease from this gateway's. The mutex is held.
-func (p *Presence) forget(h *held) {
+// forget removes a lease from this gateway's maps. The caller holds p.mu.
+func (p *Presence) forget(h *ownLease) {
 	delete(p.own, h.lease.SessionID)
 	delete(p.confirms, h.lease.SessionID)
 	for _, name := range h.lease.Names {
-		if set, key := p.place(name); set[key] == h {
+		if set, key := p.nameMap(name); set[key] == h {
 			delete(set, key)
 		}
 	}
 }
 
-func (p *Presence) place(name string) (map[string]*held, string) {
+func (p *Presence) nameMap(name string) (map[string]*ownLease, string) {
 	if prefix, ok := presence.Wildcard(name); ok {
 		return p.wild, prefix
 	}
@@ -303,23 +306,23 @@ func (p *Presence) flush(ctx context.Context) {
 	for id, h := range p.own {
 		if h.released && !h.yielding(now) {
 			p.forget(h)
-			p.drops[id] = decimal(h.lease.Epoch)
+			p.releases[id] = decimal(h.lease.Epoch)
 		}
 	}
 	p.mu.Unlock()
-	if !p.flushMarks(ctx, incarnation) {
+	if !p.flushWatermarks(ctx, incarnation) {
 		return
 	}
 	p.flushConfirms(ctx, incarnation)
-	p.flushDrops(ctx, incarnation)
+	p.flushReleases(ctx, incarnation)
 	p.flushActive(ctx, incarnation)
 }
 
-func (p *Presence) flushMarks(ctx context.Context, incarnation string) bool {
+func (p *Presence) flushWatermarks(ctx context.Context, incarnation string) bool {
 	p.mu.RLock()
-	var dirty []*held
+	var dirty []*ownLease
 	for _, h := range p.own {
-		if h.dirty && !h.handed {
+		if h.dirty && !h.handedOver {
 			dirty = append(dirty, h)
 		}
 	}
@@ -334,7 +337,7 @@ func (p *Presence) flushMarks(ctx context.Context, incarnation string) bool {
 			h.dirty = false
 		}
 		p.mu.Unlock()
-		if r, err := p.pulsed(ctx, markScript, incarnation, args...); err != nil || r.status != statusOK {
+		if r, err := p.runOnBeatClient(ctx, markScript, incarnation, args...); err != nil || r.status != statusOK {
 			p.mu.Lock()
 			for _, h := range part {
 				h.dirty = true
@@ -346,8 +349,8 @@ func (p *Presence) flushMarks(ctx context.Context, incarnation string) bool {
 	return true
 }
 
-// flushConfirms leaves out sessions that a successor is about to take over: that claim came before
-// their first frame (delivery rule L5).
+// flushConfirms writes the pending confirmations. It skips a session that is yielding, because that
+// claim arrived before its first frame (delivery rule L5).
 func (p *Presence) flushConfirms(ctx context.Context, incarnation string) {
 	now := p.o.now()
 	for {
@@ -368,7 +371,7 @@ func (p *Presence) flushConfirms(ctx context.Context, incarnation string) {
 		if len(args) == 0 {
 			return
 		}
-		if r, err := p.pulsed(ctx, confirmScript, incarnation, args...); err != nil || r.status != statusOK {
+		if r, err := p.runOnBeatClient(ctx, confirmScript, incarnation, args...); err != nil || r.status != statusOK {
 			return
 		}
 		p.mu.Lock()
@@ -381,12 +384,12 @@ func (p *Presence) flushConfirms(ctx context.Context, incarnation string) {
 	}
 }
 
-func (p *Presence) flushDrops(ctx context.Context, incarnation string) {
+func (p *Presence) flushReleases(ctx context.Context, incarnation string) {
 	for {
 		p.mu.RLock()
 		list := map[string]string{}
 		var args []any
-		for id, epoch := range p.drops {
+		for id, epoch := range p.releases {
 			if len(list) == chunk {
 				break
 			}
@@ -397,13 +400,13 @@ func (p *Presence) flushDrops(ctx context.Context, incarnation string) {
 		if len(args) == 0 {
 			return
 		}
-		if r, err := p.pulsed(ctx, releaseScript, incarnation, args...); err != nil || r.status != statusOK {
+		if r, err := p.runOnBeatClient(ctx, releaseScript, incarnation, args...); err != nil || r.status != statusOK {
 			return
 		}
 		p.mu.Lock()
 		for id, epoch := range list {
-			if p.drops[id] == epoch {
-				delete(p.drops, id)
+			if p.releases[id] == epoch {
+				delete(p.releases, id)
 			}
 		}
 		p.mu.Unlock()

@@ -53,7 +53,7 @@ func BenchmarkHeld(b *testing.B) {
 	for i := range rows {
 		rows[i] = change{name: fmt.Sprint("ag::workspace::implementation::", i), session: "s", boot: "b", epoch: 1}
 	}
-	d.scanPiece("i", 0, rows)
+	d.applyPage("i", 0, rows)
 	d.scanEnd("i", 0)
 	b.ReportAllocs()
 	for b.Loop() {

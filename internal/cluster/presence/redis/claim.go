@@ -12,8 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// attempts is how often a claim follows a name that moves on meanwhile.
-const attempts = 3
+// maxAttempts bounds how often a claim starts over because its name has changed holders.
+const maxAttempts = 3
 
 // Acquire implements [presence.Leases].
 func (p *Presence) Acquire(ctx context.Context, sessionID string, names ...string) (presence.Lease, error) {
@@ -21,8 +21,7 @@ func (p *Presence) Acquire(ctx context.Context, sessionID string, names ...strin
 	return g.Lease, err
 }
 
-// attempt is the state under which a claim is made: what it is granted is
-// worth nothing under another.
+// attempt is a claim in flight, with the incarnation and fence at its start.
 type attempt struct {
 	presence.Claim
 	incarnation string
@@ -57,21 +56,21 @@ func (p *Presence) begin(a *attempt) error {
 		return err
 	}
 	if _, pending := p.pending[a.SessionID]; pending || p.own[a.SessionID] != nil {
-		return errUsed
+		return errSessionIDUsed
 	}
 	p.pending[a.SessionID] = false
 	a.incarnation, a.fence = p.incarnation, p.fence
 	return nil
 }
 
-var errUsed = fmt.Errorf("%w: the session id is in use", presence.ErrInvalid)
+var errSessionIDUsed = fmt.Errorf("%w: the session id is in use", presence.ErrInvalid)
 
 func (p *Presence) claim(ctx context.Context, a *attempt) (presence.Grant, error) {
-	for range attempts {
+	for range maxAttempts {
 		args := append([]any{a.SessionID, a.Resume}, a.names...)
 		r, err := p.run(ctx, claimScript, a.incarnation, args...)
 		if err != nil {
-			return presence.Grant{}, p.unknown(ctx, a, err)
+			return presence.Grant{}, p.abandonClaim(ctx, a, err)
 		}
 		if r.status == statusTake {
 			g, again, err := p.takeOver(ctx, a, r)
@@ -81,7 +80,7 @@ func (p *Presence) claim(ctx context.Context, a *attempt) (presence.Grant, error
 			return g, err
 		}
 		if r.status != statusOK {
-			return presence.Grant{}, p.refusal(a, r)
+			return presence.Grant{}, p.statusError(a, r)
 		}
 		g := presence.Grant{Resumed: r.number(1) == 1}
 		if w := r.text(2); w != "" {
@@ -92,16 +91,16 @@ func (p *Presence) claim(ctx context.Context, a *attempt) (presence.Grant, error
 	return presence.Grant{}, presence.ErrHeld
 }
 
-// takeOver takes the lease of a session from which the claim may (delivery
-// rule L4). again says that it had moved on.
+// takeOver asks the holder in r to yield, and then takes its lease (delivery rule L4). again
+// reports that the lease has moved to another session meanwhile.
 func (p *Presence) takeOver(ctx context.Context, a *attempt, r reply) (g presence.Grant, again bool, err error) {
 	old, epoch, boot, alive := r.text(0), uint64(r.number(1)), r.text(2), r.number(3) == 1
 	if err := r.err(); err != nil {
-		return presence.Grant{}, false, p.unknown(ctx, a, err)
+		return presence.Grant{}, false, p.abandonClaim(ctx, a, err)
 	}
 	var handed yielded
 	if alive {
-		handed = p.ask(ctx, boot, old, a.Resume)
+		handed = p.requestYield(ctx, boot, old, a.Resume)
 	}
 	if err := ctx.Err(); err != nil {
 		return presence.Grant{}, false, &presence.UnavailableError{Reason: err.Error()}
@@ -112,13 +111,13 @@ func (p *Presence) takeOver(ctx context.Context, a *attempt, r reply) (g presenc
 	}
 	args := append([]any{a.SessionID, a.Resume, old, decimal(epoch), exact, handed.watermark}, a.names...)
 	if r, err = p.run(ctx, takeScript, a.incarnation, args...); err != nil {
-		return presence.Grant{}, false, p.unknown(ctx, a, err)
+		return presence.Grant{}, false, p.abandonClaim(ctx, a, err)
 	}
 	if r.status == statusMoved {
 		return presence.Grant{}, true, nil
 	}
 	if r.status != statusOK {
-		return presence.Grant{}, false, p.refusal(a, r)
+		return presence.Grant{}, false, p.statusError(a, r)
 	}
 	g = presence.Grant{Resumed: true, Exact: r.number(2) == 1}
 	if w := r.text(1); w != "" || g.Exact {
@@ -131,68 +130,67 @@ func (p *Presence) takeOver(ctx context.Context, a *attempt, r reply) (g presenc
 	return g, false, err
 }
 
-// superseded ends a session of this gateway whose lease has been taken.
+// superseded ends a session of this gateway after a local takeover.
 func (p *Presence) superseded(id string, exact bool) {
 	p.mu.Lock()
 	if h := p.own[id]; h != nil {
-		h.handed = h.handed || exact
+		h.handedOver = h.handedOver || exact
 	}
 	p.mu.Unlock()
 	p.lose(id, 0)
 }
 
-// adopt makes a granted lease this gateway's, unless that is worth nothing any
-// more.
+// adopt records a granted lease. It releases the lease instead if the gateway was fenced or closed,
+// or the lease was taken over, while the claim was in flight.
 func (p *Presence) adopt(a *attempt, epoch uint64, preds []string, g presence.Grant) (presence.Grant, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.closed || p.fence != a.fence || a.fence.Fenced() {
-		p.drops[a.SessionID] = ""
+		p.releases[a.SessionID] = ""
 		return presence.Grant{}, &presence.UnavailableError{Reason: "the gateway was fenced during the request", RetryAfter: p.o.Beat}
 	}
 	if p.pending[a.SessionID] {
-		p.drops[a.SessionID] = ""
+		p.releases[a.SessionID] = ""
 		return presence.Grant{}, presence.ErrHeld // a successor has resumed this session
 	}
 	g.Lease = presence.Lease{SessionID: a.SessionID, Names: a.Names, Epoch: epoch, Hold: presence.NewHold(a.fence)}
 	// If the incarnation has changed meanwhile, the next heartbeat registers
 	// the lease.
-	h := &held{lease: g.Lease, preds: preds, watermark: g.Watermark, in: a.incarnation}
+	h := &ownLease{lease: g.Lease, preds: preds, watermark: g.Watermark, registeredIn: a.incarnation}
 	p.own[a.SessionID] = h
 	for _, name := range a.Names {
-		set, key := p.place(name)
+		set, key := p.nameMap(name)
 		set[key] = h
 	}
 	return g, nil
 }
 
-// unknown handles a call whose outcome is not known: whatever it was, it is
-// undone.
-func (p *Presence) unknown(ctx context.Context, a *attempt, err error) error {
-	fault := p.fault(err)
+// abandonClaim handles a claim with an unknown outcome. It queues a release, which also blocks the
+// session id in case the script runs late.
+func (p *Presence) abandonClaim(ctx context.Context, a *attempt, err error) error {
+	fault := p.wrapError(err)
 	if errors.Is(err, goredis.ErrPoolTimeout) {
-		return &presence.UnavailableError{Reason: "too many concurrent lease requests"} // it was not sent
+		return &presence.UnavailableError{Reason: "too many concurrent lease requests"} // the claim was not sent
 	}
 	p.mu.Lock()
-	p.drops[a.SessionID] = ""
+	p.releases[a.SessionID] = ""
 	if ctx.Err() == nil {
-		p.suspect(fault)
+		p.markDown(fault)
 	}
 	p.mu.Unlock()
 	return &presence.UnavailableError{Reason: fault.Error(), RetryAfter: p.o.Beat}
 }
 
-// suspect stops further calls until a heartbeat has come through. The mutex is
-// held.
-func (p *Presence) suspect(fault error) {
+// markDown rejects further calls until a heartbeat succeeds. The caller holds p.mu.
+func (p *Presence) markDown(fault error) {
 	if p.down == nil {
 		p.down = fault
-		p.hurry()
+		p.requestBeat()
 	}
 }
 
-// refusal turns a status into an error.
-func (p *Presence) refusal(a *attempt, r reply) error {
+// statusError converts a script's status to an error.
+func (p *Presence) statusError(a *attempt, r reply) error {
 	switch r.status {
 	case statusHeld:
 		return &presence.HeldError{SessionID: r.text(0)}
@@ -201,9 +199,9 @@ func (p *Presence) refusal(a *attempt, r reply) error {
 			Reason: "Redis has no state yet; gateways are re-registering their leases", RetryAfter: time.Duration(r.number(0)) * time.Millisecond,
 		}
 	case statusUsed, statusTomb:
-		return errUsed
+		return errSessionIDUsed
 	case statusOther, statusDead:
-		p.hurry()
+		p.requestBeat()
 		return &presence.UnavailableError{Reason: "Redis has lost its state", RetryAfter: p.o.Beat}
 	}
 	return &presence.UnavailableError{Reason: errReply.Error()}
@@ -219,7 +217,7 @@ func (p *Presence) Release(ctx context.Context, lease presence.Lease) error {
 	}
 	h.lease.Hold.Drop()
 	if h.yielding(p.o.now()) {
-		// A successor is about to take it over; no other session may take it first.
+		// A successor is about to take over, so the names must not become free.
 		h.released = true
 		p.mu.Unlock()
 		return nil
@@ -228,7 +226,7 @@ func (p *Presence) Release(ctx context.Context, lease presence.Lease) error {
 	epoch := decimal(lease.Epoch)
 	incarnation, unready := p.incarnation, p.ready()
 	if unready != nil {
-		p.drops[lease.SessionID] = epoch
+		p.releases[lease.SessionID] = epoch
 		p.mu.Unlock()
 		return unready
 	}
@@ -237,21 +235,21 @@ func (p *Presence) Release(ctx context.Context, lease presence.Lease) error {
 
 	var err error
 	if dirty {
-		// The session that resumes the ended session gets its last watermark.
+		// A session that resumes this one needs its last watermark.
 		_, err = p.run(ctx, markScript, incarnation, lease.SessionID, epoch, watermark)
 	}
 	if err == nil {
 		_, err = p.run(ctx, releaseScript, incarnation, lease.SessionID, epoch)
 	}
 	if err == nil {
-		return nil // of another incarnation: then it is gone anyway
+		return nil // under another incarnation, the lease is already gone
 	}
-	fault := p.fault(err)
+	fault := p.wrapError(err)
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.drops[lease.SessionID] = epoch
+	p.releases[lease.SessionID] = epoch
 	if ctx.Err() == nil {
-		p.suspect(fault)
+		p.markDown(fault)
 	}
 	return &presence.UnavailableError{Reason: fault.Error(), RetryAfter: p.o.Beat}
 }
@@ -266,7 +264,7 @@ func (p *Presence) Confirm(lease presence.Lease) {
 	}
 	h.preds = nil
 	p.confirms[lease.SessionID] = lease.Epoch
-	p.hurry()
+	p.requestBeat()
 }
 
 // SaveWatermark implements [presence.Registry].
@@ -276,7 +274,7 @@ func (p *Presence) SaveWatermark(lease presence.Lease, watermark []byte) error {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if h := p.own[lease.SessionID]; h != nil && h.lease.Epoch == lease.Epoch && !h.handed {
+	if h := p.own[lease.SessionID]; h != nil && h.lease.Epoch == lease.Epoch && !h.handedOver {
 		h.watermark, h.dirty = watermark, true
 	}
 	return nil
@@ -295,7 +293,7 @@ func (p *Presence) Find(ctx context.Context, sessionID string) (presence.Holding
 	}
 	r, err := p.run(ctx, findScript, incarnation, sessionID)
 	if err != nil {
-		return presence.Holding{}, &presence.UnavailableError{Reason: p.fault(err).Error(), RetryAfter: p.o.Beat}
+		return presence.Holding{}, &presence.UnavailableError{Reason: p.wrapError(err).Error(), RetryAfter: p.o.Beat}
 	}
 	switch r.status {
 	case statusOK:
@@ -304,7 +302,7 @@ func (p *Presence) Find(ctx context.Context, sessionID string) (presence.Holding
 	case statusNone:
 		return presence.Holding{}, presence.ErrNotFound
 	}
-	return presence.Holding{}, p.refusal(nil, r)
+	return presence.Holding{}, p.statusError(nil, r)
 }
 
 // Holder implements [presence.Leases].
@@ -315,17 +313,17 @@ func (p *Presence) Holder(name string) (string, bool) {
 
 // Held implements [presence.Directory].
 func (p *Presence) Held(name string) (held, certain bool) {
-	if p.mine(name) != nil {
+	if p.ownLeaseOf(name) != nil {
 		return true, true
 	}
 	e, held, certain := p.dir.lookup(name)
-	// What the directory still gives to this gateway it has given back.
+	// An entry of this gateway without an own lease is stale.
 	return held && e.boot != p.self.ID, certain
 }
 
 // Lookup implements [presence.Directory].
 func (p *Presence) Lookup(name string) (presence.Entry, bool) {
-	if h := p.mine(name); h != nil {
+	if h := p.ownLeaseOf(name); h != nil {
 		p.mu.RLock()
 		defer p.mu.RUnlock()
 		return presence.Entry{SessionID: h.lease.SessionID, Instance: p.self.ID, Epoch: h.lease.Epoch, Active: h.active}, true
@@ -337,8 +335,8 @@ func (p *Presence) Lookup(name string) (presence.Entry, bool) {
 	return presence.Entry{SessionID: e.session, Instance: e.boot, Epoch: e.epoch, Active: e.active}, true
 }
 
-// mine returns this gateway's lease that covers name.
-func (p *Presence) mine(name string) *held {
+// ownLeaseOf returns this gateway's lease that covers name, or nil.
+func (p *Presence) ownLeaseOf(name string) *ownLease {
 	p.mu.RLock()
 	defer p.mu.RUnlock()
 	if p.fence.Fenced() {

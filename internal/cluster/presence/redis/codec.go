@@ -5,8 +5,8 @@ import (
 	"strconv"
 )
 
-// Messages on the channels are rows of netstrings ("5:hello"), which scripts
-// can write as well.
+// A channel message is a sequence of length-prefixed fields ("5:hello"), which Lua scripts can
+// write too.
 
 var errNetstring = errors.New("presence: malformed message")
 
@@ -61,10 +61,10 @@ type change struct {
 	active              bool
 }
 
-// rowFields is how many fields a change takes.
+// rowFields is the number of fields in a change.
 const rowFields = 5
 
-// parseChanges parses what a script publishes about the directory.
+// parseChanges parses a message on the directory's channel.
 func parseChanges(message string) (incarnation string, version uint64, changes []change, err error) {
 	list, err := fields(message, -1)
 	if err != nil {

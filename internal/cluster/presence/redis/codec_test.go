@@ -27,7 +27,7 @@ func FuzzFields(f *testing.F) {
 		}
 		if len(list) > 0 {
 			if _, err := fields(s, len(list)-1); err == nil {
-				t.Fatal("one too many is accepted")
+				t.Fatal("an extra field is accepted")
 			}
 		}
 	})

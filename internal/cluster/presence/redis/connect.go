@@ -21,7 +21,7 @@ const (
 	lookupTimeout = 5 * callTimeout
 )
 
-// CheckURL returns why New would refuse a URL. The error does not repeat it.
+// CheckURL returns the error with which New would reject a URL. The error does not quote the URL.
 func CheckURL(url string) error {
 	_, err := parseURL(url)
 	return err
@@ -30,20 +30,20 @@ func CheckURL(url string) error {
 func parseURL(url string) (*goredis.Options, error) {
 	options, err := goredis.ParseURL(url)
 	if err != nil {
-		// The library's error repeats the URL, which may hold a password.
+		// The library's error quotes the URL, which may contain a password.
 		return nil, errors.New("presence: the Redis URL is not valid: it should be redis://[user:password@]host:port[/db]")
 	}
 	return options, nil
 }
 
-// server says how to reach Redis: at one address, or through Sentinels.
+// server holds the settings for reaching Redis: at one address, or through Sentinels.
 type server struct {
 	options   *goredis.Options
 	timeout   time.Duration               // of one call
 	tune      func(*goredis.Options)      // may be nil
-	master    string                      // its name at the Sentinels
+	master    string                      // the master's name at the Sentinels
 	sentinels []*goredis.Options          // empty without Sentinel
-	local     atomic.Pointer[net.TCPAddr] // of the last connection
+	local     atomic.Pointer[net.TCPAddr] // the local address of the last connection
 }
 
 func newServer(o Options) (*server, error) {
@@ -77,8 +77,7 @@ func clientOptions(url string, certificates *tls.Config, timeout time.Duration) 
 		o.TLSConfig.RootCAs, o.TLSConfig.GetClientCertificate = certificates.RootCAs, certificates.GetClientCertificate
 	}
 	o.MinIdleConns = 0
-	// A script that was cut off may have run: it is not for the library to
-	// run it again.
+	// An interrupted script may have run, so the library must not retry it.
 	o.MaxRetries = -1
 	o.DialerRetries = 1
 	o.DialTimeout, o.ReadTimeout, o.WriteTimeout, o.PoolTimeout = timeout, timeout, timeout, timeout

@@ -11,12 +11,10 @@ import (
 
 var _ presence.Counters = (*Presence)(nil)
 
-// countChunk is how many keys one script call handles, so that no call holds
-// Redis up.
+// countChunk bounds the keys in one script call, so that no call blocks Redis for long.
 const countChunk = 100
 
-// Exchange implements [presence.Counters]: one script call for every hundred
-// keys.
+// Exchange implements [presence.Counters]. It makes one script call per countChunk keys.
 func (p *Presence) Exchange(ctx context.Context, usages []*presence.Usage) error {
 	for _, u := range usages {
 		if err := presence.CheckUsage(u); err != nil {
@@ -31,7 +29,7 @@ func (p *Presence) Exchange(ctx context.Context, usages []*presence.Usage) error
 	}
 	for len(usages) > 0 {
 		n := min(len(usages), countChunk)
-		if err := p.countSome(ctx, incarnation, usages[:n]); err != nil {
+		if err := p.exchangeChunk(ctx, incarnation, usages[:n]); err != nil {
 			return fmt.Errorf("%w: %w", presence.ErrCounters, err)
 		}
 		usages = usages[n:]
@@ -39,8 +37,8 @@ func (p *Presence) Exchange(ctx context.Context, usages []*presence.Usage) error
 	return nil
 }
 
-// countSome makes one script call.
-func (p *Presence) countSome(ctx context.Context, incarnation string, usages []*presence.Usage) error {
+// exchangeChunk makes one script call.
+func (p *Presence) exchangeChunk(ctx context.Context, incarnation string, usages []*presence.Usage) error {
 	args := make([]any, 0, 3+13*len(usages))
 	args = append(args, presence.CounterFresh.Milliseconds(), presence.CounterKept.Milliseconds(), len(usages))
 	for _, u := range usages {
@@ -52,9 +50,9 @@ func (p *Presence) countSome(ctx context.Context, incarnation string, usages []*
 	r, err := p.run(ctx, countScript, incarnation, args...)
 	switch {
 	case err != nil:
-		return p.fault(err)
+		return p.wrapError(err)
 	case r.status == statusOther || r.status == statusDead:
-		p.hurry()
+		p.requestBeat()
 		return errNoHeartbeat
 	case r.status != statusOK || len(r.values) != 3*len(usages):
 		return errReply
@@ -81,7 +79,8 @@ func (p *Presence) countSome(ctx context.Context, incarnation string, usages []*
 	return r.err()
 }
 
-// decimal is a number that Redis would have cut to a whole one.
+// decimal returns a float. The script sends it as text, because Redis truncates numbers to
+// integers.
 func (r *reply) decimal(i int) float64 {
 	v, err := strconv.ParseFloat(r.text(i), 64)
 	r.bad = r.bad || err != nil

@@ -19,8 +19,7 @@ func TestCounters(t *testing.T) {
 	})
 }
 
-// A gateway that died has no part any more.
-func TestCountersOfTheDead(t *testing.T) {
+func TestDeadGatewayHasNoShare(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
 	u := presence.Usage{Key: "k", Holders: 7}
@@ -42,11 +41,11 @@ func TestCountersOfTheDead(t *testing.T) {
 		t.Errorf("a dead gateway counts: %+v", u.Others)
 	}
 	if err := m[0].p.Exchange(t.Context(), []*presence.Usage{&u}); !errors.Is(err, presence.ErrCounters) {
-		t.Errorf("a gateway without a heartbeat is answered: %v", err)
+		t.Errorf("an exchange without a heartbeat: %v", err)
 	}
 }
 
-// Redis drops a bucket that no gateway has open once it is full again.
+// Redis drops an unused bucket once it is full again.
 func TestCountersExpire(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)
@@ -56,9 +55,9 @@ func TestCountersExpire(t *testing.T) {
 		t.Fatal(err)
 	}
 	if left, err := w.raw.PTTL(t.Context(), "{aether}:0:c:k").Result(); err != nil || left > 250*time.Millisecond {
-		t.Errorf("it is kept for %v, %v", left, err)
+		t.Errorf("the key's TTL is %v, %v", left, err)
 	}
-	presencetest.Eventually(t, "it goes", func() bool {
+	presencetest.Eventually(t, "the key expires", func() bool {
 		n, err := w.raw.Exists(t.Context(), "{aether}:0:c:k").Result()
 		return err == nil && n == 0
 	})
@@ -67,11 +66,11 @@ func TestCountersExpire(t *testing.T) {
 		t.Fatal(err)
 	}
 	if left, err := w.raw.PTTL(t.Context(), "{aether}:0:c:k").Result(); err != nil || left < presence.CounterKept || left > presence.CounterKept+time.Second {
-		t.Errorf("it is kept for %v, %v", left, err)
+		t.Errorf("the key's TTL is %v, %v", left, err)
 	}
 }
 
-// BenchmarkExchange is one round about a hundred keys of two measures.
+// BenchmarkExchange measures one round of a hundred keys.
 func BenchmarkExchange(b *testing.B) {
 	p := benchGateway(b)
 	var list []*presence.Usage
@@ -88,8 +87,8 @@ func BenchmarkExchange(b *testing.B) {
 	}
 }
 
-// When Redis loses its state nothing is answered until gateways are known again;
-// then what they have told before does not count twice, nor as a debt.
+// After Redis loses its state, exchanges fail until the next heartbeat. Usage that was reported
+// before is not counted again.
 func TestCountersAfterALoss(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)
@@ -104,7 +103,7 @@ func TestCountersAfterALoss(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := exchange(); !errors.Is(err, presence.ErrCounters) {
-		t.Errorf("an emptied Redis answers: %v", err)
+		t.Errorf("an exchange with an emptied Redis: %v", err)
 	}
 	w.Advance(2 * time.Second)
 	u.Measures[0].Used = 1003

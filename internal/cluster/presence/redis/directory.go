@@ -7,37 +7,43 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// directory is the copy of who holds what (delivery rule C7). It is fed by the
-// changes that scripts publish, each with a version, and by scans. It is
-// correct up to a version if it has all changes up to it; the heartbeat says
-// which version there was when it was sent, which turns versions into time.
+// directory is this gateway's cache of all leases (delivery rule C7).
+//
+// Scripts publish each change with a version that rises by one. The directory is complete up to the
+// version applied if it has seen every change up to it. After a missed change, a scan reloads it
+// page by page, while further changes arrive.
+//
+// Each heartbeat returns the current version. Once the directory has applied that version, it is
+// known to be correct as of the time when the heartbeat was sent. Its answers are certain while
+// that time is within [presence.MaxStaleness].
 type directory struct {
 	now func() time.Time
 
 	mu          sync.RWMutex
 	incarnation string
-	names       map[string]entry // wildcards by their prefix, in wild
+	names       map[string]entry // by name; wild has the wildcards, by prefix
 	wild        map[string]entry
 	alive       map[string]presence.Instance
-	heard       map[string]uint64 // instance -> version of its last change
-	asOf        time.Time         // all changes made before are known
-	beatAt      time.Time         // of the heartbeat that said who lives
+	lastChange  map[string]uint64 // the version of each instance's last change
+	asOf        time.Time         // all changes before this time are applied
+	beatAt      time.Time         // when the heartbeat that set alive was sent
 
-	synced  bool   // applied counts
-	applied uint64 // all changes up to this version are known
+	synced  bool   // applied is valid
+	applied uint64 // all changes up to this version are applied
 
-	// While a scan runs. Changes then come in any relation to its pieces, so
-	// names that are freed leave a trace in it.
+	// The state of a running scan. Changes and pages arrive in any order, so a freed name leaves a
+	// tombstone that keeps an older page from restoring it. generation marks the entries that the
+	// scan has seen, and broken is set if a change may be missing.
 	scanning    bool
 	generation  uint32
-	tombs       map[string]uint64
-	first, last uint64 // versions of the changes that came; 0: none
+	tombstones  map[string]uint64
+	first, last uint64 // the versions of the changes received; 0 if none
 	broken      bool
 
-	// Heartbeats whose version has not been reached. If they are too many the
-	// last but one goes, which makes the answer older, never wrong; the first
-	// shows for how long nothing has come.
-	waiting []beatMark
+	// pendingBeats are the heartbeats whose version is not applied yet. At maxPendingBeats, a new
+	// one replaces the last, which can only make asOf older. The first shows how long the directory
+	// has been behind.
+	pendingBeats []beatVersion
 }
 
 type entry struct {
@@ -48,12 +54,12 @@ type entry struct {
 	active        bool
 }
 
-type beatMark struct {
+type beatVersion struct {
 	version uint64
 	at      time.Time
 }
 
-const maxBeatMarks = 16
+const maxPendingBeats = 16
 
 func newDirectory(now func() time.Time) *directory {
 	d := &directory{now: now, alive: map[string]presence.Instance{}}
@@ -61,20 +67,19 @@ func newDirectory(now func() time.Time) *directory {
 	return d
 }
 
-// reset forgets everything: a new incarnation begins. The mutex is held, or
-// not needed yet.
+// reset clears the directory for a new incarnation. The caller holds d.mu, unless d is new.
 func (d *directory) reset(incarnation string) {
 	d.incarnation = incarnation
 	d.names, d.wild = map[string]entry{}, map[string]entry{}
-	d.heard = map[string]uint64{}
+	d.lastChange = map[string]uint64{}
 	d.asOf = time.Time{}
 	d.synced, d.applied = false, 0
-	d.scanning, d.tombs = false, nil
-	d.waiting = nil
+	d.scanning, d.tombstones = false, nil
+	d.pendingBeats = nil
 }
 
-// enter resets the directory if it is of another incarnation.
-func (d *directory) enter(incarnation string) {
+// setIncarnation resets the directory if it belongs to another incarnation.
+func (d *directory) setIncarnation(incarnation string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.incarnation != incarnation {
@@ -82,9 +87,9 @@ func (d *directory) enter(incarnation string) {
 	}
 }
 
-// beat applies the response to a heartbeat that was sent at: the live gateways and the version. It
-// returns the gateways that have died since the last one. It returns none during the grace after a
-// new incarnation, because the others may not have registered yet.
+// beat applies the response to a heartbeat that was sent at the given time: the live gateways and
+// the version. It returns the gateways that have died since the last one. It returns none during
+// the grace period of a new incarnation, because the others may not have registered yet.
 func (d *directory) beat(incarnation string, version uint64, peers []presence.Instance, at time.Time, grace bool) (died []presence.Instance) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -96,12 +101,12 @@ func (d *directory) beat(incarnation string, version uint64, peers []presence.In
 	for _, peer := range peers {
 		d.alive[peer.ID] = peer
 	}
-	for boot, v := range d.heard {
+	for boot, v := range d.lastChange {
 		if v > version {
-			d.alive[boot] = before[boot] // was heard of after that heartbeat
+			d.alive[boot] = before[boot] // it made a change after this heartbeat
 			continue
 		}
-		delete(d.heard, boot)
+		delete(d.lastChange, boot)
 	}
 	for boot, peer := range before {
 		if _, ok := d.alive[boot]; ok {
@@ -114,27 +119,26 @@ func (d *directory) beat(incarnation string, version uint64, peers []presence.In
 		}
 	}
 	d.beatAt = at
-	if len(d.waiting) == maxBeatMarks {
-		d.waiting = d.waiting[:maxBeatMarks-1]
+	if len(d.pendingBeats) == maxPendingBeats {
+		d.pendingBeats = d.pendingBeats[:maxPendingBeats-1]
 	}
-	d.waiting = append(d.waiting, beatMark{version, at})
+	d.pendingBeats = append(d.pendingBeats, beatVersion{version, at})
 	d.advance()
 	return died
 }
 
-// advance turns the version that has been reached into a time.
+// advance moves asOf to the last heartbeat whose version is applied.
 func (d *directory) advance() {
 	if !d.synced {
 		return
 	}
-	for len(d.waiting) > 0 && d.waiting[0].version <= d.applied {
-		d.asOf = d.waiting[0].at
-		d.waiting = d.waiting[1:]
+	for len(d.pendingBeats) > 0 && d.pendingBeats[0].version <= d.applied {
+		d.asOf = d.pendingBeats[0].at
+		d.pendingBeats = d.pendingBeats[1:]
 	}
 }
 
-// unsync says that changes may be missed from now on, until a scan has ended
-// that began later.
+// unsync records that changes may be missed, until a scan that starts later has ended.
 func (d *directory) unsync() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -142,21 +146,21 @@ func (d *directory) unsync() {
 	d.broken = true
 }
 
-// behind reports whether the directory waits for a change that a heartbeat
-// saw that was sent before a time.
+// behind reports whether the directory lacks a version that a heartbeat before the given time
+// returned.
 func (d *directory) behind(before time.Time) bool {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
-	return d.synced && len(d.waiting) > 0 && d.waiting[0].at.Before(before)
+	return d.synced && len(d.pendingBeats) > 0 && d.pendingBeats[0].at.Before(before)
 }
 
-// apply takes a published change. It returns false if one before it is
-// missing: a scan is needed.
+// apply applies a published change. It reports false if an earlier one is missing, so that a scan
+// is needed.
 func (d *directory) apply(incarnation string, version uint64, changes []change) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if incarnation != d.incarnation {
-		return true // the next heartbeat tells which one is right
+		return true // the next heartbeat decides which incarnation is current
 	}
 	if d.scanning {
 		if d.first == 0 {
@@ -166,7 +170,7 @@ func (d *directory) apply(incarnation string, version uint64, changes []change) 
 		}
 		d.last = version
 	} else if d.synced && version <= d.applied {
-		return true // the scan had it
+		return true // the scan has covered it
 	}
 	for _, c := range lastOf(changes) {
 		if c.session == "" {
@@ -177,7 +181,7 @@ func (d *directory) apply(incarnation string, version uint64, changes []change) 
 		if _, ok := d.alive[c.boot]; !ok {
 			d.alive[c.boot] = presence.Instance{ID: c.boot}
 		}
-		d.heard[c.boot] = version
+		d.lastChange[c.boot] = version
 	}
 	if d.scanning || !d.synced {
 		return true
@@ -191,8 +195,8 @@ func (d *directory) apply(incarnation string, version uint64, changes []change) 
 	return true
 }
 
-// lastOf leaves the last change of each name: all changes of a message have one
-// version, and could not be told apart in the copy.
+// lastOf keeps only the last change of each name. The changes in one message share a version, so
+// the directory could not order them.
 func lastOf(changes []change) []change {
 	if len(changes) < 2 {
 		return changes
@@ -210,24 +214,24 @@ func lastOf(changes []change) []change {
 	return kept
 }
 
-func (d *directory) place(name string) (map[string]entry, string) {
+func (d *directory) nameMap(name string) (map[string]entry, string) {
 	if prefix, ok := presence.Wildcard(name); ok {
 		return d.wild, prefix
 	}
 	return d.names, name
 }
 
-// put takes a name's state at a version. scanned says that the running scan has
-// seen the name; a change alone does not, because the end of a name may be told
-// before the scan and come after it.
+// put sets a name's holder, unless the directory has a later version. scanned marks the name as
+// seen by the running scan. A change does not, because it may be older than the scan, with the
+// name's release still on its way.
 func (d *directory) put(c change, version uint64, scanned bool) {
-	set, key := d.place(c.name)
+	set, key := d.nameMap(c.name)
 	old, ok := set[key]
 	if scanned {
 		old.generation = d.generation
 	}
 	switch {
-	case d.tombs[c.name] > version:
+	case d.tombstones[c.name] > version:
 		return
 	case ok && old.version > version:
 		set[key] = old
@@ -235,33 +239,34 @@ func (d *directory) put(c change, version uint64, scanned bool) {
 	}
 	boot := c.boot
 	if known, ok := d.alive[boot]; ok {
-		boot = known.ID // one copy for all entries
+		boot = known.ID // share one string between all entries
 	}
 	set[key] = entry{session: c.session, boot: boot, epoch: c.epoch, version: version, generation: old.generation, active: c.active}
 }
 
 func (d *directory) remove(name string, version uint64) {
-	set, key := d.place(name)
+	set, key := d.nameMap(name)
 	if old, ok := set[key]; !ok || old.version <= version {
 		delete(set, key)
 	}
 	if d.scanning {
-		d.tombs[name] = max(d.tombs[name], version)
+		d.tombstones[name] = max(d.tombstones[name], version)
 	}
 }
 
-// scanBegin must come before the first piece is read, and after the
-// subscription is certain.
+// scanBegin starts a scan. It must precede the first page, and follow the confirmation of the
+// subscription.
 func (d *directory) scanBegin() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.scanning, d.tombs = true, map[string]uint64{}
+	d.scanning, d.tombstones = true, map[string]uint64{}
 	d.generation++
 	d.first, d.last, d.broken = 0, 0, false
 }
 
-// scanPiece takes a piece as it was at version.
-func (d *directory) scanPiece(incarnation string, version uint64, rows []change) bool {
+// applyPage applies a page of a scan, which was read at version. It reports false if the scan was
+// aborted.
+func (d *directory) applyPage(incarnation string, version uint64, rows []change) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if !d.scanning || d.incarnation != incarnation {
@@ -273,15 +278,15 @@ func (d *directory) scanPiece(incarnation string, version uint64, rows []change)
 	return true
 }
 
-// scanEnd ends a scan that began at a version. It returns false if changes are
-// missing all the same.
+// scanEnd ends a scan whose first page had the version began. It removes the older entries that the
+// scan did not see. It reports false if changes are missing.
 func (d *directory) scanEnd(incarnation string, began uint64) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if !d.scanning || d.incarnation != incarnation {
 		return false
 	}
-	d.scanning, d.tombs = false, nil
+	d.scanning, d.tombstones = false, nil
 	if d.broken || d.first > began+1 {
 		d.synced = false
 		return false
@@ -298,41 +303,40 @@ func (d *directory) scanEnd(incarnation string, began uint64) bool {
 	return true
 }
 
-// scanAbort gives a scan up.
+// scanAbort ends a failed scan.
 func (d *directory) scanAbort() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	d.scanning, d.tombs, d.synced = false, nil, false
+	d.scanning, d.tombstones, d.synced = false, nil, false
 }
 
-// lookup returns who holds name, by a gateway that lives; certain as in
-// [presence.Directory].
+// lookup returns the holder of name on a live gateway. certain is as in [presence.Directory].
 func (d *directory) lookup(name string) (e entry, held, certain bool) {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
 	if d.asOf.IsZero() || presence.Elapsed(d.asOf, d.now()) > presence.Staleness {
 		return entry{}, false, false
 	}
-	if e, held = d.names[name]; held && d.lives(e) {
+	if e, held = d.names[name]; held && d.isAlive(e) {
 		return e, true, true
 	}
 	if prefix, ok := presence.Wildcard(name); ok {
 		name = prefix
 	}
 	for prefix := range presence.Prefixes(name) {
-		if e, held = d.wild[prefix]; held && d.lives(e) {
+		if e, held = d.wild[prefix]; held && d.isAlive(e) {
 			return e, true, true
 		}
 	}
 	return entry{}, false, true
 }
 
-func (d *directory) lives(e entry) bool {
+func (d *directory) isAlive(e entry) bool {
 	_, ok := d.alive[e.boot]
 	return ok
 }
 
-// sessionsOf returns the sessions that the directory gives an instance.
+// sessionsOf returns the sessions that the directory lists for an instance.
 func (d *directory) sessionsOf(boot string) map[string]struct{} {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
@@ -356,7 +360,7 @@ func (d *directory) instances() (list []presence.Instance, certain bool) {
 	return list, !d.beatAt.IsZero() && presence.Elapsed(d.beatAt, d.now()) <= presence.Staleness
 }
 
-// size returns how many names there are.
+// size returns the number of names.
 func (d *directory) size() int {
 	d.mu.RLock()
 	defer d.mu.RUnlock()

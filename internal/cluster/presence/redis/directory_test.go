@@ -14,12 +14,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
-// copyOf is a directory with a clock of its own and the peers b and c.
-func copyOf(t *testing.T) (*directory, *time.Time) {
+// testDirectory returns a directory with a manual clock and the peers b and c.
+func testDirectory(t *testing.T) (*directory, *time.Time) {
 	t.Helper()
 	now := time.Unix(1_800_000_000, 0)
 	d := newDirectory(func() time.Time { return now })
-	d.enter("i")
+	d.setIncarnation("i")
 	d.beat("i", 0, []presence.Instance{{ID: "b"}, {ID: "c"}}, now, false)
 	return d, &now
 }
@@ -35,29 +35,27 @@ func (d *directory) wants(t *testing.T, name string, wantHeld, wantCertain bool)
 	}
 }
 
-// Versions become time by heartbeats; what is older than F
-// counts for nothing.
-// Delivery rule C7.
+// Heartbeats date the versions. An answer older than MaxStaleness is uncertain. Delivery rule C7.
 func TestDirectoryCertaintyExpires(t *testing.T) {
 	t.Parallel()
-	d, now := copyOf(t)
-	d.wants(t, "x", false, false) // nothing was read
+	d, now := testDirectory(t)
+	d.wants(t, "x", false, false) // no scan yet
 	d.scanBegin()
-	d.scanPiece("i", 3, []change{put("x", "s")})
+	d.applyPage("i", 3, []change{put("x", "s")})
 	d.wants(t, "x", false, false)
 	if !d.scanEnd("i", 3) {
 		t.Fatal("the scan failed")
 	}
-	d.wants(t, "x", true, true) // by the heartbeat before it
+	d.wants(t, "x", true, true) // as of the heartbeat before the scan
 	peers := []presence.Instance{{ID: "b"}}
 
 	*now = now.Add(presence.Staleness)
-	d.beat("i", 4, peers, *now, false) // version 4 has not come
+	d.beat("i", 4, peers, *now, false) // version 4 has not arrived
 	d.wants(t, "x", true, true)
 	*now = now.Add(1)
 	d.wants(t, "x", false, false)
 	if !d.apply("i", 4, []change{put("y", "s")}) {
-		t.Fatal("a gap where there is none")
+		t.Fatal("a consecutive version was reported as a gap")
 	}
 	d.wants(t, "x", true, true)
 	d.wants(t, "y", true, true)
@@ -65,23 +63,22 @@ func TestDirectoryCertaintyExpires(t *testing.T) {
 	*now = now.Add(time.Second)
 	d.beat("i", 4, nil, *now, false) // b is dead
 	d.wants(t, "x", false, true)
-	d.apply("i", 5, []change{put("z", "s")}) // b is heard of
+	d.apply("i", 5, []change{put("z", "s")}) // a change shows that b is alive
 	d.wants(t, "z", true, true)
-	d.beat("i", 4, nil, *now, false) // that heartbeat was before it
+	d.beat("i", 4, nil, *now, false) // this heartbeat is older than the change
 	d.wants(t, "z", true, true)
 	d.beat("j", 1, peers, *now, true)
 	d.wants(t, "z", false, false)
 }
 
-// A missing change costs certainty, at the latest after F, until a
-// scan has closed the gap.
+// A missed change makes the directory uncertain within MaxStaleness, until a scan closes the gap.
 // Delivery rule C7.
 func TestMissedChangeCostsCertainty(t *testing.T) {
 	t.Parallel()
-	d, now := copyOf(t)
+	d, now := testDirectory(t)
 	peers := []presence.Instance{{ID: "b"}}
 	d.scanBegin()
-	d.scanPiece("i", 3, []change{put("x", "s"), put("y", "s")})
+	d.applyPage("i", 3, []change{put("x", "s"), put("y", "s")})
 	d.scanEnd("i", 3)
 	if d.apply("i", 5, []change{put("z", "s")}) {
 		t.Fatal("the gap was not seen")
@@ -90,14 +87,14 @@ func TestMissedChangeCostsCertainty(t *testing.T) {
 	d.beat("i", 5, peers, *now, false)
 	d.wants(t, "x", false, false)
 	d.scanBegin()
-	d.scanPiece("i", 5, []change{put("y", "s"), put("z", "s")}) // 4 was the end of x
+	d.applyPage("i", 5, []change{put("y", "s"), put("z", "s")}) // version 4 released x
 	d.scanEnd("i", 5)
 	d.wants(t, "x", false, true)
 	d.wants(t, "y", true, true)
 	d.wants(t, "z", true, true)
 
 	d.scanBegin()
-	d.scanPiece("i", 6, nil)
+	d.applyPage("i", 6, nil)
 	d.apply("i", 8, []change{put("w", "s")}) // 7 is missing
 	if d.scanEnd("i", 6) {
 		t.Fatal("the gap during the scan was not seen")
@@ -105,30 +102,29 @@ func TestMissedChangeCostsCertainty(t *testing.T) {
 	d.scanBegin()
 	d.apply("i", 9, []change{put("w", "s")})
 	d.apply("i", 11, []change{put("w", "s")})
-	d.scanPiece("i", 11, nil)
+	d.applyPage("i", 11, nil)
 	if d.scanEnd("i", 11) {
 		t.Fatal("the gap during the scan was not seen")
 	}
-	if d.scanPiece("i", 11, nil) || d.scanEnd("i", 11) {
-		t.Fatal("a scan that has ended goes on")
+	if d.applyPage("i", 11, nil) || d.scanEnd("i", 11) {
+		t.Fatal("an ended scan accepted more calls")
 	}
 }
 
-// Changes are made and told while scans read piece by piece;
-// the copy is the same as the original whenever it is complete.
-// Delivery rule C7.
+// Changes are made and published between the pages of a scan. Once all have arrived, the directory
+// equals the original. Delivery rule C7.
 func TestDirectoryConvergesInAnyOrder(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(300) {
 		r := rand.New(rand.NewPCG(seed, 1))
-		d, _ := copyOf(t)
+		d, _ := testDirectory(t)
 		truth := map[string]string{}
 		version := uint64(0)
 		type message struct {
 			version uint64
 			changes []change
 		}
-		var told []message // published and not received
+		var published []message // published and not received
 		name := func() string { return fmt.Sprintf("n%02d", r.IntN(30)) }
 		mutate := func() {
 			version++
@@ -142,12 +138,12 @@ func TestDirectoryConvergesInAnyOrder(t *testing.T) {
 				}
 				list = append(list, put(n, truth[n]))
 			}
-			told = append(told, message{version, list})
+			published = append(published, message{version, list})
 		}
 		receive := func() {
-			if len(told) > 0 {
-				d.apply("i", told[0].version, told[0].changes)
-				told = told[1:]
+			if len(published) > 0 {
+				d.apply("i", published[0].version, published[0].changes)
+				published = published[1:]
 			}
 		}
 		step := func() {
@@ -162,9 +158,9 @@ func TestDirectoryConvergesInAnyOrder(t *testing.T) {
 			for range r.IntN(20) {
 				step()
 			}
-			if r.IntN(3) == 0 && len(told) > 0 {
-				// The subscription breaks: what is on its way is lost.
-				told = nil
+			if r.IntN(3) == 0 && len(published) > 0 {
+				// The subscription breaks, and loses the messages in flight.
+				published = nil
 				d.scanAbort()
 			}
 			d.scanBegin()
@@ -190,9 +186,9 @@ func TestDirectoryConvergesInAnyOrder(t *testing.T) {
 					began = at
 				}
 				for range r.IntN(3) {
-					step() // on its way to us
+					step() // while the page is in flight
 				}
-				d.scanPiece("i", at, rows)
+				d.applyPage("i", at, rows)
 				if len(piece) < 4 {
 					break
 				}
@@ -204,7 +200,7 @@ func TestDirectoryConvergesInAnyOrder(t *testing.T) {
 			if !d.scanEnd("i", began) {
 				t.Fatalf("seed %d: the scan failed", seed)
 			}
-			for len(told) > 0 {
+			for len(published) > 0 {
 				receive()
 			}
 			if !d.synced || d.applied != version {
@@ -222,14 +218,13 @@ func TestDirectoryConvergesInAnyOrder(t *testing.T) {
 	}
 }
 
-// The connection that listens breaks and hangs; what was
-// missed is seen all the same.
-// Delivery rule C7.
+// The subscription breaks or hangs, and the directory still learns the missed changes. Delivery
+// rule C7.
 func TestDirectoryRecoversAfterAReconnect(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	proxy := faultproxy.New(t, w.server.Addr())
-	a := w.start("a", through(proxy), impatient, func(o *Options) { o.Beat = 100 * time.Millisecond })
+	a := w.start("a", through(proxy), realTimeout, func(o *Options) { o.Beat = 100 * time.Millisecond })
 	b := w.start("b")
 	w.Advance(presence.TTL + time.Second)
 	sees := func(name, session string) {
@@ -258,7 +253,7 @@ func TestDirectoryRecoversAfterAReconnect(t *testing.T) {
 				t.Fatal(err)
 			}
 			presencetest.Take(t, b, claim(fmt.Sprint("y", i), fmt.Sprint("agent::y", i)))
-			presencetest.Eventually(t, "the connection is given up", func() bool {
+			presencetest.Eventually(t, "the heartbeat fails", func() bool {
 				return a.p.beat(t.Context()) != nil
 			})
 			proxy.Blackhole(false)
@@ -269,13 +264,12 @@ func TestDirectoryRecoversAfterAReconnect(t *testing.T) {
 	}
 }
 
-// Many pieces, while names come and go.
-// Delivery rule C7.
+// A scan reads several pages while names are claimed and released. Delivery rule C7.
 func TestLargeScan(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
 	a, b := m[0], m[1]
-	const n = 3*scanPiece + 7
+	const n = 3*scanPageSize + 7
 	for i := range n / 100 {
 		names := make([]string, 100)
 		for k := range names {
@@ -305,7 +299,7 @@ func TestLargeScan(t *testing.T) {
 	c := w.start("late")
 	for range 5 {
 		if !c.p.scan() {
-			// A piece of the first scan and one of this one may meet.
+			// This scan may overlap with the gateway's own first scan.
 			t.Log("a scan was repeated")
 		}
 	}
@@ -334,7 +328,7 @@ func TestForgottenLeases(t *testing.T) {
 	if held, _ := a.Held("agent::x"); held {
 		t.Error("a counts it as held")
 	}
-	a.p.wantScan()
+	a.p.requestScan()
 	presencetest.Eventually(t, "the name is free", func() bool {
 		a.beats(t)
 		_, err := b.Claim(t.Context(), claim(newID(), "agent::x"))
@@ -344,7 +338,7 @@ func TestForgottenLeases(t *testing.T) {
 	_ = w
 }
 
-// TestMissingLeases: keys are deleted behind the gateways' backs.
+// The lease keys are deleted directly in Redis.
 func TestMissingLeases(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
@@ -357,8 +351,8 @@ func TestMissingLeases(t *testing.T) {
 		}
 	}
 	z := presencetest.Take(t, b, claim("three", "agent::y")).Lease
-	a.p.wantScan()
-	presencetest.Eventually(t, "x is there again, and y is lost", func() bool {
+	a.p.requestScan()
+	presencetest.Eventually(t, "x is registered again, and y is lost", func() bool {
 		a.beats(t)
 		h, err := b.Find(t.Context(), "one")
 		return err == nil && h.Epoch == x.Epoch && y.Lost()
@@ -395,7 +389,7 @@ func TestMalformedMessages(t *testing.T) {
 		}
 	}
 	presencetest.Take(t, b, claim("two", "agent::y"))
-	presencetest.Eventually(t, "a sees what came after", func() bool { held, _ := a.Held("agent::y"); return held })
+	presencetest.Eventually(t, "a sees the next change", func() bool { held, _ := a.Held("agent::y"); return held })
 	if x.Lost() {
 		t.Error("lost")
 	}

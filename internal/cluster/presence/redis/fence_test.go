@@ -11,9 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 )
 
-// A process is stopped and goes on ten seconds later; others
-// have taken its lease meanwhile. Whatever it does first, nothing has an effect.
-// Delivery rule L2.
+// A process is suspended past the TTL, and another gateway takes its lease. After it continues,
+// none of its actions has an effect. Delivery rule L2.
 func TestSuspendedGatewayIsFenced(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
@@ -25,18 +24,18 @@ func TestSuspendedGatewayIsFenced(t *testing.T) {
 	}
 	w.Advance(time.Second)
 	a.frozen.Store(true)
-	a.skew.Store(int64(-4 * time.Second)) // its clock stands still, as far as it knows
+	a.skew.Store(int64(-4 * time.Second)) // the suspended process does not see time pass
 	w.Advance(4 * time.Second)
 	presencetest.Refused(t, b, claim("early", "agent::x"))
 	w.Advance(time.Second)
 	taken := presencetest.Take(t, b, claim("three", "agent::x")).Lease
 	if y.Lost() {
-		t.Fatal("the test is wrong: the stopped process has looked at its clock")
+		t.Fatal("test setup: the suspended process has seen the time pass")
 	}
 
 	a.skew.Store(0) // SIGCONT
 	if !x.Lost() || !y.Lost() || !a.Fence().Fenced() {
-		t.Fatal("the first look at a lease does not see that it is lost")
+		t.Fatal("the first check does not find the leases lost")
 	}
 	if err := a.SaveWatermark(y, []byte("after the stop")); err != nil {
 		t.Fatal(err)
@@ -53,7 +52,7 @@ func TestSuspendedGatewayIsFenced(t *testing.T) {
 		t.Errorf("two: %v", err)
 	}
 	if !x.Lost() || !y.Lost() {
-		t.Error("a lease has come back with the network")
+		t.Error("a lost lease is valid again after a heartbeat")
 	}
 	if held, _ := a.Held("agent::y"); held {
 		t.Error("a counts a lost name as held")
@@ -62,7 +61,7 @@ func TestSuspendedGatewayIsFenced(t *testing.T) {
 		t.Error("the new holder has lost the lease")
 	}
 	w.Advance(time.Second)
-	presencetest.Take(t, a, claim("five", "agent::z")) // a is well again
+	presencetest.Take(t, a, claim("five", "agent::z")) // a has recovered
 	g := presencetest.Take(t, b, presence.Claim{SessionID: "six", Names: []string{"agent::y"}, Resume: "two"})
 	if !g.Resumed || string(g.Watermark) != "before the stop" {
 		t.Errorf("got %+v, %q", g, g.Watermark)
@@ -73,10 +72,9 @@ func TestSuspendedGatewayIsFenced(t *testing.T) {
 	presencetest.Refused(t, a, claim("seven", "agent::x"))
 }
 
-// A heartbeat that is confirmed after the fence has fallen does not
-// raise it again for what it covered.
-// Delivery rule L2.
-func TestLateHeartbeatDoesNotRaiseTheFence(t *testing.T) {
+// A heartbeat that is confirmed after the fence has tripped does not revive its leases. Delivery
+// rule L2.
+func TestLateHeartbeatDoesNotReviveLeases(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)
 	a := m[0]
@@ -90,9 +88,8 @@ func TestLateHeartbeatDoesNotRaiseTheFence(t *testing.T) {
 	presencetest.Take(t, a, claim("two", "agent::x"))
 }
 
-// What a crashed gateway held is free five seconds after
-// its last heartbeat, and cleared away.
-// Delivery rule L2.
+// A crashed gateway's names are free five seconds after its last heartbeat, and its keys are
+// deleted. Delivery rule L2.
 func TestLeasesOfADeadGatewayExpire(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 3)
@@ -130,7 +127,7 @@ func TestLeasesOfADeadGatewayExpire(t *testing.T) {
 	if !g.Resumed || string(g.Watermark) != "mark" {
 		t.Errorf("got %+v, %q", g, g.Watermark)
 	}
-	presencetest.Eventually(t, "everything of it is gone", func() bool {
+	presencetest.Eventually(t, "a's leases are deleted", func() bool {
 		w.Advance(time.Second)
 		return b.p.dir.size() == 3 && c.p.dir.size() == 3
 	})
@@ -140,8 +137,7 @@ func TestLeasesOfADeadGatewayExpire(t *testing.T) {
 	}
 }
 
-// With its id a session comes back at once, while its dead
-// gateway still counts as alive.
+// A client resumes at once with its session id, while its dead gateway has not expired yet.
 // Delivery rule L4.
 func TestSessionResumesFromADeadGateway(t *testing.T) {
 	t.Parallel()
@@ -153,7 +149,7 @@ func TestSessionResumesFromADeadGateway(t *testing.T) {
 	}
 	w.Advance(time.Second)
 	a.frozen.Store(true)
-	// It does not listen any more, or hangs.
+	// The gateway hangs, and does not respond.
 	a.OnYield("one", func(ctx context.Context) ([]byte, bool) {
 		<-ctx.Done()
 		return nil, false

@@ -32,7 +32,7 @@ func (p *Presence) Pools(ctx context.Context) ([]presence.OldPool, error) {
 	}
 	addresses, err := p.client.ZRange(ctx, p.base+"tb", 0, -1).Result()
 	if err != nil {
-		return nil, p.fault(err)
+		return nil, p.wrapError(err)
 	}
 	var list []presence.OldPool
 	for _, address := range addresses {
@@ -43,7 +43,7 @@ func (p *Presence) Pools(ctx context.Context) ([]presence.OldPool, error) {
 			return nil
 		})
 		if err != nil {
-			return nil, p.fault(err)
+			return nil, p.wrapError(err)
 		}
 		if len(state.Val()) == 0 {
 			continue
@@ -66,7 +66,8 @@ func parseOldPool(address string, state, open map[string]string) (presence.OldPo
 	}
 	old := presence.OldPool{Address: address, Floor: number(state["floor"]), Open: map[uint64]int{}}
 	if left, found := state["left"]; found {
-		if old.SkipFrom, old.SkipTo = number(left), number(state["back"]); old.SkipTo == oldForever {
+		old.SkipFrom, old.SkipTo = number(left), number(state["back"])
+		if old.SkipTo == oldForever {
 			old.SkipTo = -1
 		}
 	}
@@ -87,7 +88,7 @@ func (p *Presence) DeletePool(ctx context.Context, address string) error {
 		return nil
 	})
 	if err != nil {
-		return p.fault(err)
+		return p.wrapError(err)
 	}
 	return nil
 }

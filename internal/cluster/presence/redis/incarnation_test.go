@@ -24,8 +24,7 @@ func unavailable(t *testing.T, m *member, session string, names ...string) *pres
 	return u
 }
 
-// An empty Redis may be one that has lost everything.
-// Delivery rule L1.
+// An empty Redis may have lost its leases, so the first gateway waits one TTL. Delivery rule L1.
 func TestFirstStart(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -43,7 +42,7 @@ func TestFirstStart(t *testing.T) {
 		t.Error(err)
 	}
 	presencetest.Take(t, a, claim("three", "agent::x"))
-	presencetest.Take(t, w.start("b"), claim("four", "agent::y")) // the second one waits for nothing
+	presencetest.Take(t, w.start("b"), claim("four", "agent::y")) // the second gateway does not wait
 }
 
 // lostStates are the ways in which Redis loses its state.
@@ -68,7 +67,7 @@ func lostStates() map[string]func(w *world) {
 	}
 }
 
-// beats sends heartbeats until one gets through: connections may have broken.
+// beats sends heartbeats until one succeeds, because connections may have broken.
 func (m *member) beats(t *testing.T) {
 	t.Helper()
 	presencetest.Eventually(t, "a heartbeat", func() bool { return m.p.beat(t.Context()) == nil })
@@ -87,8 +86,7 @@ func TestIncarnationChange(t *testing.T) {
 				t.Fatal(err)
 			}
 			lose(w)
-			// The newcomer is the first to see the emptied Redis, and wants
-			// what a still holds.
+			// b is the first to see the emptied Redis, and claims a name that a still holds.
 			presencetest.Eventually(t, "b notices", func() bool {
 				_, err := b.Acquire(t.Context(), "thief", "agent::x")
 				if !errors.Is(err, presence.ErrUnavailable) {
@@ -125,9 +123,7 @@ func TestIncarnationChange(t *testing.T) {
 	}
 }
 
-// An emptied Redis learns the highest epoch from
-// those who register.
-// Delivery rule L1.
+// An emptied Redis learns the highest epoch from the registered leases. Delivery rule L1.
 func TestEpochsAboveTheClock(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)
@@ -149,8 +145,7 @@ func TestEpochsAboveTheClock(t *testing.T) {
 	}
 }
 
-// More leases than one call takes, with predecessors.
-// Delivery rule L1.
+// A gateway registers more leases than fit in one call, including predecessors. Delivery rule L1.
 func TestRegisterMany(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
@@ -177,9 +172,7 @@ func TestRegisterMany(t *testing.T) {
 	presencetest.Take(t, b, presence.Claim{SessionID: "again", Names: []string{"agent::0"}, Resume: "s0"})
 }
 
-// Two gateways register the same name; the one with
-// the older epoch had lost it already.
-// Delivery rule L1.
+// Two gateways register the same name. The one with the older epoch loses it. Delivery rule L1.
 func TestOlderHolderLoses(t *testing.T) {
 	t.Parallel()
 	for _, oldFirst := range []bool{true, false} {
@@ -188,14 +181,14 @@ func TestOlderHolderLoses(t *testing.T) {
 			w, m := settled(t, 2)
 			a, b := m[0], m[1]
 			old := presencetest.Take(t, a, claim("one", "agent::x")).Lease
-			// a knows nothing of the takeover: its messages are held up.
+			// Restore a's lease after the takeover, as if a had missed all notices of it.
 			a.p.mu.Lock()
 			h := a.p.own["one"]
 			a.p.mu.Unlock()
 			now := presencetest.Take(t, b, presence.Claim{SessionID: "two", Names: []string{"agent::x"}, Resume: "one"}).Lease
-			presencetest.Eventually(t, "a is told", old.Lost)
+			presencetest.Eventually(t, "a has lost the lease", old.Lost)
 			a.p.mu.Lock()
-			back := &held{lease: h.lease, in: h.in}
+			back := &ownLease{lease: h.lease, registeredIn: h.registeredIn}
 			back.lease.Hold = presence.NewHold(a.p.fence)
 			a.p.own["one"], a.p.names["agent::x"] = back, back
 			old = back.lease
@@ -212,7 +205,7 @@ func TestOlderHolderLoses(t *testing.T) {
 			if now.Lost() {
 				t.Error("the new one is lost")
 			}
-			presencetest.Eventually(t, "a sees who holds it", func() bool {
+			presencetest.Eventually(t, "a sees the new holder", func() bool {
 				a.beats(t)
 				e, _ := a.Lookup("agent::x")
 				return e.SessionID == "two"
@@ -221,9 +214,8 @@ func TestOlderHolderLoses(t *testing.T) {
 	}
 }
 
-// A heartbeat that acknowledged a lost lease and found Redis emptied cut what it had
-// told off a list that was cleared by then, and the gateway panicked.
-// Delivery rule L1.
+// A heartbeat acknowledges a lost lease and finds Redis emptied. It must not trim the list that the
+// new incarnation has cleared, which would panic. Delivery rule L1.
 func TestEmptiedWhileALossIsAcknowledged(t *testing.T) {
 	t.Parallel()
 	w := setup(t)

@@ -38,14 +38,14 @@ func Inspect(ctx context.Context, o Options) (Facts, error) {
 		Version: info.field("redis_version"), Replica: info.field("role") == "slave", Evicts: info.evicts(),
 		NeedsReplica: info.field("min_slaves_good_slaves") != "",
 	}
-	f.Replicas, _ = strconv.Atoi(info.field("connected_slaves")) // 0 if the server does not say
+	f.Replicas, _ = strconv.Atoi(info.field("connected_slaves")) // 0 if the server omits the field
 	now, err := p.client.Time(ctx).Result()
 	if err != nil {
-		return Facts{}, p.fault(err)
+		return Facts{}, p.wrapError(err)
 	}
 	beats, err := p.client.ZRangeWithScores(ctx, p.base+"boots", 0, -1).Result()
 	if err != nil {
-		return Facts{}, p.fault(err)
+		return Facts{}, p.wrapError(err)
 	}
 	for _, beat := range beats {
 		if now.Sub(time.UnixMilli(int64(beat.Score))) < p.o.TTL {
@@ -55,7 +55,7 @@ func Inspect(ctx context.Context, o Options) (Facts, error) {
 	for _, o := range p.server.sentinels {
 		sentinel := goredis.NewSentinelClient(o)
 		if err := sentinel.CkQuorum(ctx, p.server.master).Err(); err != nil {
-			f.Sentinels = append(f.Sentinels, fmt.Errorf("%s: %w", o.Addr, p.fault(err)))
+			f.Sentinels = append(f.Sentinels, fmt.Errorf("%s: %w", o.Addr, p.wrapError(err)))
 		}
 		_ = sentinel.Close()
 	}

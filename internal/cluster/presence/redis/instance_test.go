@@ -10,14 +10,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 )
 
-// TestInstanceInUse: a second gateway with the same instance id does not start.
+// A second gateway with the same instance id does not start.
 func TestInstanceInUse(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)
 	a := m[0]
 	x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
 	done, stopped := make(chan struct{}), make(chan struct{})
-	go func() { // a's heartbeats go on
+	go func() { // a keeps sending heartbeats
 		defer close(stopped)
 		for {
 			select {
@@ -39,7 +39,7 @@ func TestInstanceInUse(t *testing.T) {
 	}
 	w.Advance(time.Second)
 	if x.Lost() || a.Status() != nil {
-		t.Error("the first one suffers")
+		t.Error("the first gateway is affected")
 	}
 	b := w.start("gw1")
 	presencetest.Take(t, b, claim("two", "agent::y"))
@@ -51,8 +51,7 @@ func TestInstanceInUse(t *testing.T) {
 	})
 }
 
-// TestInstanceAfterCrash: a gateway that starts again after a crash waits until
-// the old one is dead, and takes its name.
+// A gateway that restarts after a crash waits until the old instance expires, and takes its name.
 func TestInstanceAfterCrash(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)
@@ -93,9 +92,9 @@ func TestInstanceAfterCrash(t *testing.T) {
 	_ = a.AwaitLost(t, "one")
 	w.Advance(time.Second)
 	if b.Status() != nil {
-		t.Error("the new one suffers")
+		t.Error("the new gateway is affected")
 	}
-	// When the new one ends, the old one may have its name back.
+	// After the new gateway closes, the old one gets its name back.
 	if err := b.Close(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -103,7 +102,7 @@ func TestInstanceAfterCrash(t *testing.T) {
 	presencetest.Take(t, a, claim("four", "agent::x"))
 }
 
-// TestCloseLeavesNothing: an ordered end needs no time to be noticed.
+// After Close, the gateway's names and instance id are free at once.
 func TestCloseLeavesNothing(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
@@ -115,7 +114,7 @@ func TestCloseLeavesNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	presencetest.Take(t, b, claim("three", "agent::x", "event::ws", "agent::y"))
-	again := w.start("gw0") // does not wait for anything
+	again := w.start("gw0") // does not wait for the TTL
 	presencetest.Take(t, again, claim("four", "agent::z"))
 	keys, err := w.raw.Keys(t.Context(), "*"+a.Self().ID+"*").Result()
 	if err != nil || len(keys) > 0 {

@@ -29,8 +29,7 @@ func (p *Presence) listen() {
 	}
 }
 
-// subscribe serves one connection to its end. It returns true if it was of
-// use.
+// subscribe serves one connection until it fails. It reports whether the subscription succeeded.
 func (p *Presence) subscribe() (served bool) {
 	channels := []string{p.base + "dir", p.channel(""), p.channel(p.self.ID)}
 	ps := p.client.Subscribe(p.ctx) // connects with the first channel
@@ -50,7 +49,7 @@ func (p *Presence) subscribe() (served bool) {
 	pinged := false
 	for subscribed := 0; ; {
 		if p.dir.behind(p.o.now().Add(-2 * p.o.Beat)) {
-			return served // changes do not come through any more
+			return served // changes have stopped arriving
 		}
 		message, err := ps.ReceiveTimeout(p.ctx, 2*p.o.Beat)
 		if err != nil {
@@ -58,7 +57,7 @@ func (p *Presence) subscribe() (served bool) {
 			if !errors.As(err, &late) || !late.Timeout() || pinged || p.ctx.Err() != nil || subscribed < len(channels) {
 				return served
 			}
-			// Silence may be rest or a dead connection.
+			// A silent connection may be idle or dead.
 			pinged = true
 			if err := ps.Ping(p.ctx); err != nil {
 				return served
@@ -70,7 +69,7 @@ func (p *Presence) subscribe() (served bool) {
 		case *goredis.Subscription:
 			if subscribed++; subscribed == len(channels) {
 				served = true
-				p.wantScan()
+				p.requestScan()
 			}
 		case *goredis.Message:
 			if m.Channel == channels[0] {
@@ -82,22 +81,22 @@ func (p *Presence) subscribe() (served bool) {
 	}
 }
 
-// onChanges handles a change of the directory.
+// onChanges applies a change to the directory, and ends own leases whose names have a newer holder.
 func (p *Presence) onChanges(message string) {
 	incarnation, version, changes, err := parseChanges(message)
 	if err != nil {
-		p.wantScan()
+		p.requestScan()
 		return
 	}
 	if !p.dir.apply(incarnation, version, changes) {
-		p.wantScan()
+		p.requestScan()
 	}
 	for _, c := range changes {
 		if c.session == "" {
 			continue
 		}
 		p.mu.RLock()
-		set, key := p.place(c.name)
+		set, key := p.nameMap(c.name)
 		h := set[key]
 		p.mu.RUnlock()
 		if h != nil && h.lease.SessionID != c.session {
@@ -106,17 +105,17 @@ func (p *Presence) onChanges(message string) {
 	}
 }
 
-// wantScan asks for a scan.
-func (p *Presence) wantScan() {
+// requestScan requests a scan of the directory.
+func (p *Presence) requestScan() {
 	select {
 	case p.rescan <- struct{}{}:
 	default:
 	}
 }
 
-// scans is the goroutine that reads the directory in full: at the start, after
-// a gap, and now and then (delivery rule C7).
-func (p *Presence) scans() {
+// runScans reloads the directory: at the start, after a missed change, and every ScanInterval
+// (delivery rule C7).
+func (p *Presence) runScans() {
 	tick := time.NewTicker(p.o.ScanInterval)
 	defer tick.Stop()
 	var again <-chan time.Time
@@ -135,13 +134,13 @@ func (p *Presence) scans() {
 	}
 }
 
-const scanPiece = 500
+const scanPageSize = 500
 
-// scan reads the directory in pieces, in the order of names.
+// scan reads the directory page by page, in name order, and reports whether it succeeded.
 func (p *Presence) scan() bool {
 	p.mu.RLock()
 	incarnation, unready := p.incarnation, p.ready()
-	before := make([]*held, 0, len(p.own))
+	before := make([]*ownLease, 0, len(p.own))
 	for _, h := range p.own {
 		before = append(before, h)
 	}
@@ -152,7 +151,7 @@ func (p *Presence) scan() bool {
 	p.dir.scanBegin()
 	began := int64(-1)
 	for cursor := ""; ; {
-		r, err := p.run(p.ctx, scanScript, incarnation, cursor, scanPiece)
+		r, err := p.run(p.ctx, scanScript, incarnation, cursor, scanPageSize)
 		if err != nil || r.status != statusOK {
 			p.dir.scanAbort()
 			return false
@@ -160,7 +159,7 @@ func (p *Presence) scan() bool {
 		version := r.number(0)
 		cursor = r.text(1)
 		rows, err := parseRows(r.list(2))
-		if err != nil || r.bad || !p.dir.scanPiece(incarnation, uint64(version), rows) {
+		if err != nil || r.bad || !p.dir.applyPage(incarnation, uint64(version), rows) {
 			p.dir.scanAbort()
 			return false
 		}
@@ -182,7 +181,7 @@ func (p *Presence) scan() bool {
 
 // restoreMissing registers again the leases that a scan did not find, because Redis evicted their
 // keys or an operator deleted them. That also detects another session that holds the names now.
-func (p *Presence) restoreMissing(before []*held) {
+func (p *Presence) restoreMissing(before []*ownLease) {
 	missing := 0
 	for _, h := range before {
 		e, _, certain := p.dir.lookup(h.lease.Names[0])
@@ -191,14 +190,14 @@ func (p *Presence) restoreMissing(before []*held) {
 		}
 		p.mu.Lock()
 		if p.own[h.lease.SessionID] == h {
-			h.in = ""
+			h.registeredIn = ""
 			missing++
 		}
 		p.mu.Unlock()
 	}
 	if missing > 0 {
 		p.log.Warn("presence: leases are missing in Redis; re-registering them", "leases", missing)
-		p.hurry()
+		p.requestBeat()
 	}
 }
 
@@ -210,9 +209,9 @@ func (p *Presence) dropForgotten() {
 	defer p.mu.Unlock()
 	for id := range sessions {
 		_, pending := p.pending[id]
-		_, waits := p.drops[id]
+		_, waits := p.releases[id]
 		if p.own[id] == nil && !pending && !waits {
-			p.drops[id] = ""
+			p.releases[id] = ""
 		}
 	}
 }

@@ -14,8 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 )
 
-// TestSameAsLocal: whatever is asked for in whatever order, leases in Redis,
-// over two gateways, are those that one process would have.
+// For random operations, two gateways on Redis behave like the in-process implementation.
 func TestSameAsLocal(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(12) {
@@ -27,21 +26,21 @@ func TestSameAsLocal(t *testing.T) {
 			if err := model.Start(t.Context(), h); err != nil {
 				t.Fatal(err)
 			}
-			same(t, rand.New(rand.NewPCG(seed, 7)), m, model, h)
+			compareWithModel(t, rand.New(rand.NewPCG(seed, 7)), m, model, h)
 		})
 	}
 }
 
 var modelNames = []string{"agent::x", "agent::y", "event::*", "event::a", "event::a::*", "event::a::b", "wf::1"}
 
-func same(t *testing.T, r *rand.Rand, m []*member, model *local.Leases, h *presencetest.Handler) {
+func compareWithModel(t *testing.T, r *rand.Rand, m []*member, model *local.Leases, h *presencetest.Handler) {
 	type pair struct {
 		real, model presence.Lease
 		at          *member
 	}
 	var pairs []pair
 	var ids []string
-	any := func() string {
+	randomID := func() string {
 		if len(ids) == 0 || r.IntN(10) == 0 {
 			return "nobody"
 		}
@@ -61,7 +60,7 @@ func same(t *testing.T, r *rand.Rand, m []*member, model *local.Leases, h *prese
 				c.Names = append(c.Names, modelNames[r.IntN(len(modelNames))])
 			}
 			if op < 3 {
-				c.Resume = any()
+				c.Resume = randomID()
 			}
 			if r.IntN(2) == 0 {
 				answer := func(context.Context) ([]byte, bool) { return []byte("exact " + c.SessionID), true }
@@ -103,7 +102,7 @@ func same(t *testing.T, r *rand.Rand, m []*member, model *local.Leases, h *prese
 			}
 			beats()
 		default:
-			id := any()
+			id := randomID()
 			want, wantErr := model.Find(t.Context(), id)
 			got, err := g.Find(t.Context(), id)
 			if (err == nil) != (wantErr == nil) || got.SessionID != want.SessionID || got.Epoch != want.Epoch || got.Ended != want.Ended || !slices.Equal(got.Names, want.Names) {

@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// control begins the kinds that gateways use among themselves.
-const control = "presence."
+// controlPrefix starts the kinds of the driver's own notices.
+const controlPrefix = "presence."
 
 func (p *Presence) channel(boot string) string {
 	if boot == "" {
@@ -34,13 +34,13 @@ func parseFrame(message string) (from, kind string, payload []byte, err error) {
 	return from, kind, unsafe.Slice(unsafe.StringData(rest), len(rest)), err
 }
 
-// sender sends notices one batch after the other, which keeps their order. Its
-// goroutine lives only while some wait.
+// sender publishes notices in batches, one batch at a time to keep their order. Its goroutine runs
+// only while notices are queued.
 type sender struct {
 	p *Presence
 
 	mu sync.Mutex
-	// queue is bounded by maxOutgoing; more are refused.
+	// queue holds at most maxOutgoing notices. Further ones are rejected.
 	queue   []outgoing
 	running bool
 	closed  bool
@@ -140,13 +140,13 @@ func (s *sender) close() {
 	s.wg.Wait()
 }
 
-// onNotice handles a message of another gateway.
+// onNotice handles a notice from another gateway.
 func (p *Presence) onNotice(message string) {
 	from, kind, payload, err := parseFrame(message)
 	if err != nil || from == p.self.ID {
 		return
 	}
-	if name, ok := strings.CutPrefix(kind, control); ok {
+	if name, ok := strings.CutPrefix(kind, controlPrefix); ok {
 		p.onControl(from, name, payload)
 		return
 	}

@@ -20,8 +20,8 @@ func through(p *faultproxy.Proxy) func(*Options) {
 	return func(o *Options) { o.URL = "redis://" + p.Addr() + "/0" }
 }
 
-// impatient gives a gateway the real limit of a call, for a test in which Redis hangs.
-func impatient(o *Options) { o.CallTimeout = callTimeout }
+// realTimeout gives a gateway the default call timeout, for a test in which Redis hangs.
+func realTimeout(o *Options) { o.CallTimeout = callTimeout }
 
 // While Redis is unavailable, leases continue until they could expire and new ones are rejected at
 // once. Everything recovers automatically.
@@ -39,7 +39,7 @@ func TestOutage(t *testing.T) {
 			t.Parallel()
 			w := setup(t)
 			proxy := faultproxy.New(t, w.server.Addr())
-			a := w.start("a", through(proxy), impatient)
+			a := w.start("a", through(proxy), realTimeout)
 			w.Advance(presence.TTL + time.Second)
 			x := presencetest.Take(t, a, claim("one", "agent::x")).Lease
 			given := presencetest.Take(t, a, claim("given", "agent::given")).Lease
@@ -56,7 +56,7 @@ func TestOutage(t *testing.T) {
 				t.Errorf("release: %v", err)
 			}
 			if held, _ := a.Held("agent::given"); held {
-				t.Error("what was given back is held")
+				t.Error("a released name is held")
 			}
 			if err := a.p.beat(t.Context()); err == nil {
 				t.Fatal("a heartbeat got through")
@@ -89,9 +89,7 @@ func TestOutage(t *testing.T) {
 	}
 }
 
-// An outage that is too long ends the leases, and nothing of them
-// is left behind.
-// Delivery rule L2.
+// A long outage ends the leases, and another gateway can take the names. Delivery rule L2.
 func TestLongOutageEndsTheLeases(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -135,9 +133,9 @@ func TestLongOutageEndsTheLeases(t *testing.T) {
 // A claim that the caller abandoned and that the server runs late must not hold the name.
 func TestAbandonedClaim(t *testing.T) {
 	t.Parallel()
-	w, m := settled(t, 2, impatient)
+	w, m := settled(t, 2, realTimeout)
 	a, b := m[0], m[1]
-	presencetest.Take(t, a, claim("warm", "agent::warm")) // there are connections
+	presencetest.Take(t, a, claim("warm", "agent::warm")) // opens the pooled connections
 	presencetest.Take(t, a, claim("old", "agent::old"))
 	w.server.Stop()
 	var wg sync.WaitGroup
@@ -169,13 +167,12 @@ func TestAbandonedClaim(t *testing.T) {
 	presencetest.Refused(t, b, claim("other", "agent::old"))
 }
 
-// TestNothingPilesUp: with Redis in a black hole, a thousand claims and many
-// heartbeats leave no connections and no goroutines behind.
-func TestNothingPilesUp(t *testing.T) {
+// While Redis is unreachable, hundreds of claims and heartbeats leak no connections or goroutines.
+func TestOutageLeaksNothing(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	proxy := faultproxy.New(t, w.server.Addr())
-	a := w.start("a", through(proxy), impatient)
+	a := w.start("a", through(proxy), realTimeout)
 	w.Advance(presence.TTL + time.Second)
 	proxy.Blackhole(true)
 	for round := range 3 {
@@ -191,17 +188,17 @@ func TestNothingPilesUp(t *testing.T) {
 		a.p.beat(t.Context())
 		a.Send("nobody", "test", nil)
 		a.p.mu.Lock()
-		a.p.down = nil // as if a heartbeat had come through, so that the next ones try
+		a.p.down = nil // as after a successful heartbeat, so the next claims call Redis
 		a.p.mu.Unlock()
 	}
-	if n := a.p.client.PoolStats().TotalConns + a.p.pulse.PoolStats().TotalConns; n > defaultPool+3 {
+	if n := a.p.client.PoolStats().TotalConns + a.p.beatClient.PoolStats().TotalConns; n > defaultPool+3 {
 		t.Errorf("%d connections", n)
 	}
-	// Other tests have theirs, too.
+	// The bounds allow for the goroutines of parallel tests.
 	buf := make([]byte, 8<<20)
 	stacks := string(buf[:runtime.Stack(buf, true)])
 	if n := strings.Count(stacks, "presence/redis.(*Presence).Claim"); n > 100 {
-		t.Errorf("%d goroutines claim", n)
+		t.Errorf("%d goroutines are in Claim", n)
 	}
 	if n := strings.Count(stacks, "go-redis/v9/internal/pool.(*ConnPool)"); n > 200 {
 		t.Errorf("%d goroutines of the client library", n)
@@ -218,7 +215,7 @@ func TestNothingPilesUp(t *testing.T) {
 	}
 }
 
-// TestPasswordsStaySecret: no error, status or log line shows the password.
+// No error or status shows the password.
 func TestPasswordsStaySecret(t *testing.T) {
 	t.Parallel()
 	const password = "hunter2-hunter2"
@@ -251,7 +248,7 @@ func TestPasswordsStaySecret(t *testing.T) {
 	presencetest.Take(t, a, claim("two", "agent::x"))
 }
 
-// TestDatabases: two deployments on one server do not see each other.
+// Two deployments in different databases of one server do not see each other.
 func TestDatabases(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)

@@ -19,20 +19,20 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 )
 
-// childEnv makes the test binary a gateway of its own that holds one lease.
+// childEnv makes the test binary a gateway that holds one lease.
 const childEnv = "PRESENCE_TEST_CHILD"
 
-type teller struct{ presencetest.Handler }
+type printingHandler struct{ presencetest.Handler }
 
-func (*teller) Lost(lease presence.Lease, why error) {
-	fmt.Println("told", lease.SessionID, errors.Is(why, presence.ErrFenced), errors.Is(why, presence.ErrSuperseded))
+func (*printingHandler) Lost(lease presence.Lease, reason error) {
+	fmt.Println("lost", lease.SessionID, errors.Is(reason, presence.ErrFenced), errors.Is(reason, presence.ErrSuperseded))
 }
 
 // child answers each line of its input with whether its lease is lost.
 func child(url string) int {
 	p, err := New(Options{URL: url, Instance: "child"})
 	if err == nil {
-		err = p.Start(context.Background(), &teller{})
+		err = p.Start(context.Background(), &printingHandler{})
 	}
 	var lease presence.Lease
 	for err == nil && lease.Epoch == 0 {
@@ -55,7 +55,7 @@ func child(url string) int {
 	return 0
 }
 
-// realtime returns a gateway with nothing injected.
+// realtime returns a gateway with real clocks and heartbeats.
 func (w *world) realtime(name string) (*Presence, *presencetest.Handler) {
 	w.t.Helper()
 	p, err := New(Options{URL: w.server.URL(), Instance: name})
@@ -74,7 +74,7 @@ func (w *world) realtime(name string) (*Presence, *presencetest.Handler) {
 	return p, h
 }
 
-// skipGrace lets a new Redis hand out leases at once.
+// skipGrace lets a new Redis grant leases at once.
 func (w *world) skipGrace() {
 	w.t.Helper()
 	if err := w.raw.HSet(w.t.Context(), "{aether}:0:inc", "until", 0).Err(); err != nil {
@@ -82,25 +82,22 @@ func (w *world) skipGrace() {
 	}
 }
 
-// A real process is stopped past the TTL. Another gateway
-// gets its lease in time, and the process knows that it has lost it before it
-// does anything else; peer fault 11.
-// Delivery rule L2.
+// A real process is suspended past the TTL, and another gateway gets its lease. When the process
+// continues, its first check finds the lease lost. Delivery rule L2.
 func TestProcessStopped(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	b, _ := w.realtime("b")
 	w.skipGrace()
 
-	// The child dies with the thread that started it, which has to be this
-	// test's own.
+	// The child dies with the thread that started it, so the test keeps that thread.
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	cmd := exec.CommandContext(t.Context(), os.Args[0])
 	cmd.Env = append(os.Environ(), childEnv+"="+w.server.URL())
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
-	var complaints bytes.Buffer
-	cmd.Stderr = &complaints
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -115,7 +112,7 @@ func TestProcessStopped(t *testing.T) {
 	lines := bufio.NewScanner(out)
 	next := func() string {
 		if !lines.Scan() {
-			t.Fatalf("the process has ended: %v\n%s", cmd.Wait(), complaints.String())
+			t.Fatalf("the process has ended: %v\n%s", cmd.Wait(), stderr.String())
 		}
 		return lines.Text()
 	}
@@ -136,15 +133,15 @@ func TestProcessStopped(t *testing.T) {
 		}
 		return err == nil
 	})
-	io.WriteString(in, "b\nc\n") // waits for it
+	io.WriteString(in, "b\nc\n") // the child reads this as soon as it continues
 	if err := cmd.Process.Signal(syscall.SIGCONT); err != nil {
 		t.Fatal(err)
 	}
-	told := false
-	for answers := 0; answers < 2 || !told; {
+	reported := false
+	for answers := 0; answers < 2 || !reported; {
 		switch line := next(); {
-		case strings.HasPrefix(line, "told one"):
-			told = true
+		case strings.HasPrefix(line, "lost one"):
+			reported = true
 		case line == "b true", line == "c true":
 			answers++
 		default:

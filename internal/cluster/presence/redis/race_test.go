@@ -11,16 +11,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
-// Things that happen while others are on their way.
+// These tests interleave events with calls that are in flight.
 
 // An abandoned session gets no lease, however late its claim runs.
-func TestTomb(t *testing.T) {
+func TestAbandonedSessionIDIsBlocked(t *testing.T) {
 	t.Parallel()
 	_, m := settled(t, 2)
 	a, b := m[0], m[1]
 	presencetest.Take(t, a, claim("one", "agent::x"))
 	a.p.mu.Lock()
-	a.p.drops["late"] = ""
+	a.p.releases["late"] = ""
 	a.p.mu.Unlock()
 	a.beats(t)
 	for _, c := range []presence.Claim{claim("late", "agent::y"), {SessionID: "late", Names: []string{"agent::x"}, Resume: "one"}} {
@@ -31,12 +31,11 @@ func TestTomb(t *testing.T) {
 	presencetest.Take(t, b, claim("two", "agent::y"))
 }
 
-// TestLostByHeartbeat: a gateway did not hear that it was taken from; its next
-// heartbeat says so.
+// A gateway misses the notices of a takeover, and learns of it from its next heartbeat.
 func TestLostByHeartbeat(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
-	// It needs a second to listen again.
+	// With this Beat, it takes at least a second to subscribe again.
 	a := w.start("a", func(o *Options) { o.Beat = 20 * time.Second })
 	b := w.start("b")
 	w.Advance(presence.TTL + time.Second)
@@ -51,19 +50,19 @@ func TestLostByHeartbeat(t *testing.T) {
 	}
 	presencetest.Take(t, b, presence.Claim{SessionID: "two", Names: []string{"agent::x"}, Resume: "one"})
 	if x.Lost() {
-		t.Fatal("a has heard of it")
+		t.Fatal("a has received a notice of the takeover")
 	}
 	a.beats(t)
 	if err := a.AwaitLost(t, "one"); !errors.Is(err, presence.ErrSuperseded) || !x.Lost() {
-		t.Errorf("told %v, lost %v", err, x.Lost())
+		t.Errorf("reported %v, lost %v", err, x.Lost())
 	}
 	a.beats(t)
 	if n, err := w.raw.Exists(t.Context(), "{aether}:0:lost:"+a.Self().ID).Result(); err != nil || n != 0 {
-		t.Errorf("it is told again and again: %v, %v", n, err)
+		t.Errorf("the loss was not acknowledged: %v, %v", n, err)
 	}
 }
 
-// TestClearedByMistake: Redis has taken a gateway for dead that is not.
+// Redis considers a live gateway dead, and deletes its leases.
 func TestClearedByMistake(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 2)
@@ -75,7 +74,7 @@ func TestClearedByMistake(t *testing.T) {
 	}
 	b.beats(t)
 	presencetest.Take(t, b, claim("three", "agent::y"))
-	// It cannot have been dead by its own clock, so that is set right.
+	// Without this, the script would take the gap for a clock step and correct it.
 	a.p.mu.Lock()
 	a.p.confirmed = time.Time{}
 	a.p.mu.Unlock()
@@ -86,7 +85,7 @@ func TestClearedByMistake(t *testing.T) {
 	}
 }
 
-// TestFencedMeanwhile: the answer to a claim comes when the fence has fallen.
+// The response to a claim arrives after the fence has tripped.
 func TestFencedMeanwhile(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
@@ -113,15 +112,14 @@ func TestFencedMeanwhile(t *testing.T) {
 	presencetest.Take(t, b, claim("two", "agent::x"))
 }
 
-// TestSupersededMeanwhile: a session is taken over from before its own claim is
-// answered.
+// A session is taken over before its own claim returns.
 func TestSupersededMeanwhile(t *testing.T) {
 	t.Parallel()
 	_, m := settled(t, 2)
 	a, b := m[0], m[1]
 	presencetest.Take(t, b, claim("one", "agent::x"))
 	b.OnYield("one", func(context.Context) ([]byte, bool) { // the claim is in flight
-		a.p.lose("two", 0) // as a heartbeat says
+		a.p.lose("two", 0) // as a heartbeat would report it
 		return nil, false
 	})
 	_, err := a.Claim(t.Context(), presence.Claim{SessionID: "two", Names: []string{"agent::x"}, Resume: "one"})
@@ -132,9 +130,8 @@ func TestSupersededMeanwhile(t *testing.T) {
 	presencetest.Take(t, b, claim("three", "agent::x"))
 }
 
-// TestMarkAfterHandOver: a renewal that was on its way does not overwrite the
-// exact watermark.
-func TestMarkAfterHandOver(t *testing.T) {
+// A renewal in flight does not overwrite the exact watermark.
+func TestLateWatermarkAfterHandOver(t *testing.T) {
 	t.Parallel()
 	_, m := settled(t, 2)
 	a, b := m[0], m[1]
@@ -157,7 +154,7 @@ func TestMarkAfterHandOver(t *testing.T) {
 		}, "LOST"},
 		{func() (reply, error) {
 			return b.p.run(t.Context(), releaseScript, b.p.incarnation, "one", decimal(x.Epoch))
-		}, statusOK}, // of no effect
+		}, statusOK}, // has no effect
 	} {
 		if r, err := call.run(); err != nil || r.status != call.want {
 			t.Fatalf("got %q, %v, want %q", r.status, err, call.want)
@@ -169,9 +166,7 @@ func TestMarkAfterHandOver(t *testing.T) {
 	}
 }
 
-// Changes do not come any more, and the connection
-// looks well.
-// Delivery rule C7.
+// Changes stop arriving on a connection that looks healthy. Delivery rule C7.
 func TestSilentConnection(t *testing.T) {
 	t.Parallel()
 	w := setup(t)

@@ -27,30 +27,29 @@ type Options struct {
 	SentinelURLs []string
 	// TLS may supply RootCAs and GetClientCertificate for rediss://.
 	TLS *tls.Config
-	// Instance is the configured id of this gateway, which no other live one
-	// may have.
+	// Instance is the gateway's configured id. No other live gateway may have it.
 	Instance string
-	// ID is unique to this process, letters and digits; default: drawn.
+	// ID is unique to this process, and consists of letters and digits. The default is random.
 	ID     string
 	Logger *slog.Logger
-	// PoolSize is how many connections there are at most, beside the one that
-	// listens; default 8.
+	// PoolSize is the number of pooled connections, apart from those for the heartbeat and the
+	// subscription; default 8.
 	PoolSize int
 
-	// Beat, FenceAfter and TTL are those of package presence. All gateways
-	// must have the same; only tests change them.
+	// Beat, FenceAfter and TTL default to the constants of package presence. All gateways must
+	// agree on them, and only tests change them.
 	Beat, FenceAfter, TTL time.Duration
 	// CallTimeout bounds one call; default 1 s. Only tests change it.
 	CallTimeout time.Duration
-	// ScanInterval is how often the directory is compared with Redis in full,
-	// beside what changes tell; default one minute.
+	// ScanInterval is how often the directory is reloaded even if no change is missing; default one
+	// minute.
 	ScanInterval time.Duration
 	// Tune, if set, adjusts the options of each client without Sentinels. Package memory uses it to
 	// reach its server.
 	Tune func(*goredis.Options)
 
-	// For tests: the clocks of this gateway and of the server, and beats that
-	// come when they are called for.
+	// For tests: the gateway's clock, the server's clock, and heartbeats only when the test calls
+	// beat.
 	now       func() time.Time
 	serverNow func() int64
 	manual    bool
@@ -59,81 +58,80 @@ type Options struct {
 const (
 	defaultPool = 8
 	defaultScan = time.Minute
-	// callTimeout bounds one call; it is below what fencing leaves.
+	// callTimeout bounds one call. It leaves time for further heartbeats before the fence trips.
 	callTimeout = time.Second
 )
 
 // Presence is a [presence.Gateway] on Redis.
 type Presence struct {
-	o      Options
-	server *server
-	client *goredis.Client
-	pulse  *goredis.Client // of the heartbeat alone
-	base   string          // of all keys and channels
-	self   presence.Instance
-	dir    *directory
-	log    *slog.Logger
+	o          Options
+	server     *server
+	client     *goredis.Client
+	beatClient *goredis.Client // a separate connection for the heartbeat
+	base       string          // the prefix of all keys and channels
+	self       presence.Instance
+	dir        *directory
+	log        *slog.Logger
 
-	inbox presence.Dispatcher // of notices
+	inbox presence.Dispatcher // incoming notices
 	out   sender
 
-	ctx    context.Context // ends with Close
-	cancel context.CancelFunc
-	wg     sync.WaitGroup
-	kick   chan struct{} // wakes the heartbeat; one waits at most
-	rescan chan struct{} // wakes the scan; one waits at most
-	yields chan struct{} // bounds the sessions that are asked to yield at once
+	ctx     context.Context // ends with Close
+	cancel  context.CancelFunc
+	wg      sync.WaitGroup
+	beatNow chan struct{} // capacity 1: requests a heartbeat
+	rescan  chan struct{} // capacity 1: requests a scan
+	yields  chan struct{} // bounds the concurrent yields for other gateways
 
-	mu          sync.RWMutex
-	handler     presence.Handler
-	started     bool
-	closed      bool
-	incarnation string
-	graceUntil  time.Time // leases are not handed out before
-	confirmed   time.Time // when the last confirmed heartbeat was sent; zero: none
-	down        error     // why the last heartbeat failed; nil: it did not
-	fence       *presence.Fence
-	own         map[string]*held // by session id
-	names       map[string]*held // by name
-	wild        map[string]*held // by the text before the star
-	pending     map[string]bool  // sessions whose claim is on its way; true: lost already
-	drops       map[string]string
-	confirms    map[string]uint64
-	lostSeen    []string
-	asked       map[string]chan yielded // by request id
-	stats       Stats
+	mu           sync.RWMutex
+	handler      presence.Handler
+	started      bool
+	closed       bool
+	incarnation  string
+	graceUntil   time.Time // Redis grants no new lease before this time
+	confirmed    time.Time // when the last confirmed heartbeat was sent, or zero
+	down         error     // why Redis counts as unavailable; a successful heartbeat clears it
+	fence        *presence.Fence
+	own          map[string]*ownLease    // by session id
+	names        map[string]*ownLease    // by name
+	wild         map[string]*ownLease    // wildcards, by prefix
+	pending      map[string]bool         // sessions with a claim in flight; true if already taken over
+	releases     map[string]string       // pending releases: the epoch by session id; "" is any, and blocks the id
+	confirms     map[string]uint64       // pending confirmations: the epoch by session id
+	lostSeen     []string                // lost sessions that the next heartbeat acknowledges
+	yieldReplies map[string]chan yielded // by request id
+	stats        Stats
 }
 
-// held is a lease of this gateway. The mutex guards it.
-type held struct {
-	lease     presence.Lease
-	preds     []string
-	watermark []byte
-	dirty     bool   // the watermark is newer than the record's
-	in        string // the incarnation that knows the lease
-	active    bool   // its session has begun
-	activeIn  string // the incarnation that knows that
-	// A session that was asked to yield keeps its names until they are taken
-	// or this time has passed.
+// ownLease is a lease of this gateway. Presence.mu guards it.
+type ownLease struct {
+	lease        presence.Lease
+	preds        []string // the ids of predecessors that are still valid
+	watermark    []byte
+	dirty        bool   // the watermark is not written to Redis yet
+	registeredIn string // the incarnation that has the lease
+	active       bool   // Activate was called
+	activeIn     string // the incarnation that has the activation
+	// A session that was asked to yield keeps its names until they are taken, or until this time.
 	yieldUntil time.Time
-	handed     bool // it has stopped and handed over its watermark
-	released   bool
+	handedOver bool // the session has stopped, and watermark is final
+	released   bool // Release was called during a takeover
 }
 
 // yielding reports whether a successor is about to take the lease over.
-func (h *held) yielding(now time.Time) bool { return now.Before(h.yieldUntil) }
+func (h *ownLease) yielding(now time.Time) bool { return now.Before(h.yieldUntil) }
 
 var _ presence.Gateway = (*Presence)(nil)
 
-func init() { goredis.SetLogger(silent{}) }
+func init() { goredis.SetLogger(discardLogger{}) }
 
-// silent keeps the client library from writing to the standard error output;
-// what matters is in the errors.
-type silent struct{}
+// discardLogger keeps the client library from writing to standard error. Its errors carry the same
+// information.
+type discardLogger struct{}
 
-func (silent) Printf(context.Context, string, ...any) {}
+func (discardLogger) Printf(context.Context, string, ...any) {}
 
-// New returns a presence that has not begun yet. It does not connect.
+// New returns a presence that is not started. It does not connect.
 func New(o Options) (*Presence, error) {
 	server, err := newServer(o)
 	if err != nil {
@@ -154,15 +152,14 @@ func New(o Options) (*Presence, error) {
 	setDefault(&o.ScanInterval, defaultScan, o.ScanInterval <= 0)
 	setDefault(&o.now, time.Now, o.now == nil)
 	p := &Presence{
-		o: o, server: server, client: server.client(o.PoolSize, o.PoolSize+2), pulse: server.client(1, 1), log: o.Logger,
-		// Channels are one for all databases of a server, so they are named
-		// after theirs.
-		base: "{aether}:" + strconv.Itoa(server.options.DB) + ":",
-		self: presence.Instance{ID: o.ID, Name: o.Instance},
-		dir:  newDirectory(o.now),
-		kick: make(chan struct{}, 1), rescan: make(chan struct{}, 1), yields: make(chan struct{}, maxYields),
-		own: map[string]*held{}, names: map[string]*held{}, wild: map[string]*held{}, pending: map[string]bool{},
-		drops: map[string]string{}, confirms: map[string]uint64{}, asked: map[string]chan yielded{},
+		o: o, server: server, client: server.client(o.PoolSize, o.PoolSize+2), beatClient: server.client(1, 1), log: o.Logger,
+		// All databases of a server share its channels, so the prefix includes the database.
+		base:    "{aether}:" + strconv.Itoa(server.options.DB) + ":",
+		self:    presence.Instance{ID: o.ID, Name: o.Instance},
+		dir:     newDirectory(o.now),
+		beatNow: make(chan struct{}, 1), rescan: make(chan struct{}, 1), yields: make(chan struct{}, maxYields),
+		own: map[string]*ownLease{}, names: map[string]*ownLease{}, wild: map[string]*ownLease{}, pending: map[string]bool{},
+		releases: map[string]string{}, confirms: map[string]uint64{}, yieldReplies: map[string]chan yielded{},
 	}
 	p.out.p = p
 	p.ctx, p.cancel = context.WithCancel(context.Background())
@@ -182,39 +179,39 @@ func (p *Presence) serverNow() string {
 	return strconv.FormatInt(p.o.serverNow(), 10)
 }
 
-// Start implements [presence.Gateway]. If Redis cannot be reached it returns
-// nil and goes on trying.
+// Start implements [presence.Gateway]. If Redis is unreachable, it returns nil and keeps trying in
+// the background.
 func (p *Presence) Start(ctx context.Context, h presence.Handler) error {
 	p.mu.Lock()
 	p.handler, p.started = h, true
 	p.mu.Unlock()
-	if err := p.enter(ctx); err != nil {
+	if err := p.firstBeat(ctx); err != nil {
 		return err
 	}
 	p.wg.Go(p.listen)
-	p.wg.Go(p.scans)
+	p.wg.Go(p.runScans)
 	if !p.o.manual {
-		p.wg.Go(p.beats)
-		p.wg.Go(p.watch)
+		p.wg.Go(p.runHeartbeats)
+		p.wg.Go(p.watchFence)
 	}
 	return nil
 }
 
-// enter makes the first heartbeat. One that finds another instance under the
-// same name waits until that has shown that it lives, or is dead: this one may
-// be what was started after its crash.
-func (p *Presence) enter(ctx context.Context) error {
+// firstBeat sends the first heartbeat. Another instance with the same name may be this gateway's
+// crashed predecessor. firstBeat therefore waits until that instance either expires or sends
+// another heartbeat.
+func (p *Presence) firstBeat(ctx context.Context) error {
 	var seen string
 	for {
 		err := p.beat(ctx)
-		var double *doubleError
-		if !errors.As(err, &double) {
+		var duplicate *duplicateInstanceError
+		if !errors.As(err, &duplicate) {
 			return nil
 		}
-		if seen != "" && double.at != seen {
+		if seen != "" && duplicate.at != seen {
 			return presence.ErrInstanceInUse
 		}
-		seen = double.at
+		seen = duplicate.at
 		wait := time.NewTimer(p.o.Beat + p.o.Beat/2)
 		select {
 		case <-wait.C:
@@ -228,12 +225,13 @@ func (p *Presence) enter(ctx context.Context) error {
 	}
 }
 
-// doubleError is [presence.ErrInstanceInUse] with the other's last heartbeat.
-type doubleError struct{ at string }
+// duplicateInstanceError is [presence.ErrInstanceInUse] with the time of the other instance's last
+// heartbeat.
+type duplicateInstanceError struct{ at string }
 
-func (e *doubleError) Error() string { return presence.ErrInstanceInUse.Error() }
+func (e *duplicateInstanceError) Error() string { return presence.ErrInstanceInUse.Error() }
 
-func (e *doubleError) Is(target error) bool { return target == presence.ErrInstanceInUse }
+func (e *duplicateInstanceError) Is(target error) bool { return target == presence.ErrInstanceInUse }
 
 // Status implements [presence.Gateway].
 func (p *Presence) Status() error {
@@ -248,7 +246,7 @@ func (p *Presence) Status() error {
 	return nil
 }
 
-// ready returns why nothing can be asked of Redis. The mutex is held.
+// ready returns the reason why Redis must not be called, or nil. The caller holds p.mu.
 func (p *Presence) ready() error {
 	switch {
 	case p.closed:
@@ -258,9 +256,9 @@ func (p *Presence) ready() error {
 	case errors.Is(p.down, presence.ErrInstanceInUse):
 		return fmt.Errorf("%w: %w", &presence.UnavailableError{Reason: "the instance id is in use"}, presence.ErrInstanceInUse)
 	case p.down != nil:
-		var fault *faultError
+		var fault *redisError
 		return &presence.UnavailableError{
-			Reason: p.down.Error(), RetryAfter: p.o.Beat, Refused: errors.As(p.down, &fault) && fault.refused,
+			Reason: p.down.Error(), RetryAfter: p.o.Beat, Refused: errors.As(p.down, &fault) && fault.permanent,
 		}
 	case p.fence == nil || p.fence.Fenced():
 		return &presence.UnavailableError{Reason: "no recent heartbeat was confirmed", RetryAfter: p.o.Beat}
@@ -268,8 +266,8 @@ func (p *Presence) ready() error {
 	return nil
 }
 
-// Fence implements [presence.Gateway]. It is nil before the first heartbeat
-// was confirmed; there are no leases then.
+// Fence implements [presence.Gateway]. It returns nil until the first heartbeat is confirmed; there
+// are no leases before that.
 func (p *Presence) Fence() *presence.Fence {
 	p.mu.RLock()
 	defer p.mu.RUnlock()
@@ -302,7 +300,7 @@ func (p *Presence) Close(ctx context.Context) error {
 	if down == nil && incarnation != "" {
 		err = p.leave(ctx, incarnation, leases)
 	}
-	return errors.Join(err, p.client.Close(), p.pulse.Close())
+	return errors.Join(err, p.client.Close(), p.beatClient.Close())
 }
 
 // leave removes this instance from Redis, so that other gateways need not wait for its expiry.
@@ -310,12 +308,12 @@ func (p *Presence) leave(ctx context.Context, incarnation string, leases []any) 
 	for len(leases) > 0 {
 		n := min(len(leases), 2*chunk)
 		if _, err := p.run(ctx, releaseScript, incarnation, leases[:n]...); err != nil {
-			return p.fault(err)
+			return p.wrapError(err)
 		}
 		leases = leases[n:]
 	}
 	if _, err := p.run(ctx, leaveScript, incarnation); err != nil {
-		return p.fault(err)
+		return p.wrapError(err)
 	}
 	return nil
 }

@@ -25,8 +25,8 @@ func TestMain(m *testing.M) {
 	os.Exit(testservices.Main(m))
 }
 
-// world is gateways on one Redis. Its clock is theirs and the server's, and
-// heartbeats come when it moves.
+// world is a set of gateways on one Redis. They and the server share its manual clock, and Advance
+// sends their heartbeats.
 type world struct {
 	t      *testing.T
 	server *testservices.RedisServer
@@ -40,8 +40,8 @@ type world struct {
 type member struct {
 	presencetest.Member
 	p *Presence
-	// skew is how far the member's own clock is from the world's; frozen ones
-	// send no heartbeats.
+	// skew is the offset of the member's clock from the world's. A frozen member sends no
+	// heartbeats.
 	skew   atomic.Int64
 	frozen atomic.Bool
 }
@@ -54,7 +54,7 @@ func setup(t *testing.T) *world {
 	return w
 }
 
-// settled returns a world with gateways that hand out leases.
+// settled returns a world with n gateways, after the grace period.
 func settled(t *testing.T, n int, change ...func(*Options)) (*world, []*member) {
 	t.Helper()
 	w := setup(t)

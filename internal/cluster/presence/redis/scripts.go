@@ -10,8 +10,7 @@ import (
 	goredis "github.com/redis/go-redis/v9"
 )
 
-// Everything that is decided about leases is decided by scripts in Redis, one
-// at a time and by one clock, the server's.
+// Scripts make every decision about leases. Redis runs them one at a time, by its own clock.
 var (
 	//go:embed lua/prelude.lua
 	prelude string
@@ -57,27 +56,25 @@ var (
 	countScript    = goredis.NewScript(prelude + countSource)
 )
 
-// Statuses of scripts, beside "OK".
+// The statuses that scripts return.
 const (
-	statusOK     = "OK"
-	statusOther  = "INC"   // another incarnation
-	statusDead   = "DEAD"  // this instance has no heartbeat there
-	statusWait   = "WAIT"  // leases are not handed out yet
-	statusTomb   = "TOMB"  // the session was abandoned
-	statusUsed   = "USED"  // the session has a lease
-	statusHeld   = "HELD"  // another one holds a name
-	statusTake   = "TAKE"  // the holder may be taken over from
-	statusMoved  = "MOVED" // it was another holder meanwhile
-	statusDouble = "DUP"   // another instance has the name
-	statusNone   = "NONE"  // no such session
-	statusNew    = "NEW"   // the caller has not entered the group
-	statusLate   = "LATE"  // a later round has been
+	statusOK        = "OK"
+	statusOther     = "INC"   // Redis has another incarnation
+	statusDead      = "DEAD"  // Redis has no current heartbeat of this instance
+	statusWait      = "WAIT"  // the grace period is not over
+	statusTomb      = "TOMB"  // the session's claim was abandoned
+	statusUsed      = "USED"  // the session already has a lease
+	statusHeld      = "HELD"  // another session holds a name
+	statusTake      = "TAKE"  // the claim may take over from the holder
+	statusMoved     = "MOVED" // the holder has changed meanwhile
+	statusDuplicate = "DUP"   // another instance has the configured name
+	statusNone      = "NONE"  // no such session
 )
 
 var errReply = errors.New("unexpected response from a script")
 
-// reply is what a script returned: a status, and values behind it. A getter
-// for what is not there returns the zero value and sets bad.
+// reply is a script's result: a status and its values. A getter for a missing or mistyped value
+// returns the zero value and sets bad.
 type reply struct {
 	status string
 	values []any
@@ -89,10 +86,10 @@ func (p *Presence) run(ctx context.Context, s *goredis.Script, incarnation strin
 	return p.runOn(ctx, p.client, s, incarnation, args...)
 }
 
-// pulsed runs a script on the heartbeat's own connection, which no crowd of
-// claims keeps waiting.
-func (p *Presence) pulsed(ctx context.Context, s *goredis.Script, incarnation string, args ...any) (reply, error) {
-	return p.runOn(ctx, p.pulse, s, incarnation, args...)
+// runOnBeatClient runs a script on the heartbeat's own connection, which a burst of claims cannot
+// delay.
+func (p *Presence) runOnBeatClient(ctx context.Context, s *goredis.Script, incarnation string, args ...any) (reply, error) {
+	return p.runOn(ctx, p.beatClient, s, incarnation, args...)
 }
 
 func (p *Presence) runOn(ctx context.Context, client *goredis.Client, s *goredis.Script, incarnation string, args ...any) (reply, error) {
@@ -153,7 +150,7 @@ func (r *reply) list(i int) []string {
 	return list
 }
 
-// err reports a reply that was not understood.
+// err returns an error if the reply was malformed.
 func (r *reply) err() error {
 	if r.bad {
 		return fmt.Errorf("%w: %s", errReply, r.status)

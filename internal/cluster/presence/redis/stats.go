@@ -1,15 +1,15 @@
 package redis
 
-// Stats are counts since the start, but for Names and Leases.
+// Stats are counters since the start. Names and Leases are current values.
 type Stats struct {
 	Names          int    // in the directory
 	Leases         int    // of this gateway
-	Fences         uint64 // how often the gateway fenced itself with leases
-	Scans          uint64 // of the directory, in full
-	Beats          uint64 // heartbeats that were confirmed
+	Fences         uint64 // times that the fence tripped while the gateway had leases
+	Scans          uint64 // completed scans of the directory
+	Beats          uint64 // confirmed heartbeats
 	BeatsFailed    uint64
-	NoticesLost    uint64 // not sent, because Redis was away
-	NoticesDropped uint64 // received, and not taken by a slow listener
+	NoticesLost    uint64 // not sent, because Redis was unavailable
+	NoticesDropped uint64 // received, but dropped because a listener was slow
 }
 
 // Stats returns the counts.

@@ -11,20 +11,18 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// Taking over from a session of another gateway (delivery rule L4) is a
-// request and an answer on the channels of the two. Both may be lost: the
-// waiting is bounded, and what counts is decided by the script that takes.
+// A takeover from another gateway (delivery rule L4) is a request and a response on the two
+// gateways' channels. Either may be lost. The wait is therefore bounded, and take.lua makes the
+// decision.
 const (
-	kindYield   = "yield"   // request id, session, the id that it is resumed by
-	kindYielded = "yielded" // request id, whether exact, watermark
+	kindYield   = "yield"   // fields: request id, session, the claim's Resume
+	kindYielded = "yielded" // fields: request id, exact, watermark
 
-	// maxYields bounds how many sessions are asked at once; others are taken
-	// from without being asked.
+	// maxYields bounds the concurrent yields. Further sessions are taken over without yielding.
 	maxYields = 256
-	// answerTime is what the answer may take on its way.
-	answerTime = 50 * time.Millisecond
-	// yieldHold is how long a session that has yielded keeps its names for the
-	// one that asked.
+	// responseMargin is the part of [presence.HandOverTimeout] that is reserved for the response.
+	responseMargin = 50 * time.Millisecond
+	// yieldHold is how long a yielding session's names stay reserved for its successor.
 	yieldHold = 2 * time.Second
 )
 
@@ -35,8 +33,8 @@ type yielded struct {
 
 func newID() string { return strings.ToLower(rand.Text()) }
 
-// ask asks a gateway to stop a session, for at most [presence.HandOver].
-func (p *Presence) ask(ctx context.Context, boot, session, resume string) yielded {
+// requestYield asks a gateway to stop a session, and waits for up to [presence.HandOverTimeout].
+func (p *Presence) requestYield(ctx context.Context, boot, session, resume string) yielded {
 	ctx, cancel := context.WithTimeout(ctx, presence.HandOver)
 	defer cancel()
 	if boot == p.self.ID {
@@ -45,16 +43,16 @@ func (p *Presence) ask(ctx context.Context, boot, session, resume string) yielde
 	id := newID()
 	answer := make(chan yielded, 1)
 	p.mu.Lock()
-	p.asked[id] = answer
+	p.yieldReplies[id] = answer
 	p.mu.Unlock()
 	defer func() {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		delete(p.asked, id)
+		delete(p.yieldReplies, id)
 	}()
-	message := frame(p.self.ID, control+kindYield, appendField(appendField(appendField(nil, id), session), resume))
+	message := frame(p.self.ID, controlPrefix+kindYield, appendField(appendField(appendField(nil, id), session), resume))
 	if n, err := p.client.Publish(ctx, p.channel(boot), message).Result(); err != nil || n == 0 {
-		return yielded{} // it does not listen
+		return yielded{} // the gateway is not subscribed
 	}
 	select {
 	case y := <-answer:
@@ -64,10 +62,9 @@ func (p *Presence) ask(ctx context.Context, boot, session, resume string) yielde
 	}
 }
 
-// yield stops an own session for one that takes over by the id resume. A
-// session whose first frame has come does not stop for its predecessor's id,
-// also while Redis does not know of the frame (delivery rule L5): it is told
-// now, and its script then refuses.
+// yield stops a session of this gateway for a claim with the given Resume. After its first frame, a
+// session does not stop for a predecessor's id (delivery rule L5). Redis may not know of that frame
+// yet, so yield confirms it now, and take.lua then rejects the claim.
 func (p *Presence) yield(ctx context.Context, session, resume string) yielded {
 	p.mu.Lock()
 	h, handler := p.own[session], p.handler
@@ -79,12 +76,12 @@ func (p *Presence) yield(ctx context.Context, session, resume string) yielded {
 		incarnation := p.incarnation
 		p.mu.Unlock()
 		if _, err := p.run(ctx, confirmScript, incarnation, session, decimal(h.lease.Epoch)); err != nil {
-			p.log.Warn("presence: a first frame could not be confirmed", "error", p.fault(err))
+			p.log.Warn("presence: confirming a resumed session failed", "error", p.wrapError(err))
 		}
 		return yielded{}
 	}
 	h.yieldUntil = p.o.now().Add(yieldHold)
-	done := yielded{watermark: h.watermark, exact: h.handed}
+	done := yielded{watermark: h.watermark, exact: h.handedOver}
 	p.mu.Unlock()
 	if done.exact {
 		return done
@@ -98,11 +95,11 @@ func (p *Presence) yield(ctx context.Context, session, resume string) yielded {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	h.handed, h.watermark, h.dirty = true, watermark, false
+	h.handedOver, h.watermark, h.dirty = true, watermark, false
 	return yielded{watermark: watermark, exact: true}
 }
 
-// onControl handles what other gateways ask. It does not block.
+// onControl handles the requests and responses of takeovers. It does not block.
 func (p *Presence) onControl(from, kind string, payload []byte) {
 	switch kind {
 	case kindYield:
@@ -114,7 +111,7 @@ func (p *Presence) onControl(from, kind string, payload []byte) {
 		case p.yields <- struct{}{}:
 			p.wg.Go(func() {
 				defer func() { <-p.yields }()
-				p.answer(from, list[0], list[1], list[2])
+				p.serveYield(from, list[0], list[1], list[2])
 			})
 		default:
 		}
@@ -124,35 +121,35 @@ func (p *Presence) onControl(from, kind string, payload []byte) {
 			return
 		}
 		p.mu.RLock()
-		answer := p.asked[list[0]]
+		answer := p.yieldReplies[list[0]]
 		p.mu.RUnlock()
 		if answer != nil {
 			select {
 			case answer <- yielded{watermark: []byte(list[2]), exact: list[1] == "true"}:
-			default: // answered twice
+			default: // a duplicate response
 			}
 		}
 	}
 }
 
-func (p *Presence) answer(from, id, session, resume string) {
-	limited, cancel := context.WithTimeout(p.ctx, presence.HandOver-answerTime)
+func (p *Presence) serveYield(from, id, session, resume string) {
+	limited, cancel := context.WithTimeout(p.ctx, presence.HandOver-responseMargin)
 	y := p.yield(limited, session, resume)
 	cancel()
 	ctx, cancel := context.WithTimeout(p.ctx, p.server.timeout)
 	defer cancel()
 	if y.exact {
-		p.record(ctx, session, y.watermark)
+		p.storeFinalWatermark(ctx, session, y.watermark)
 	}
 	payload := appendField(appendField(appendField(nil, id), strconv.FormatBool(y.exact)), string(y.watermark))
-	if err := p.client.Publish(ctx, p.channel(from), frame(p.self.ID, control+kindYielded, payload)).Err(); err != nil {
-		p.log.Warn("presence: the watermark of a session that was taken over could not be sent", "error", p.fault(err))
+	if err := p.client.Publish(ctx, p.channel(from), frame(p.self.ID, controlPrefix+kindYielded, payload)).Err(); err != nil {
+		p.log.Warn("presence: sending the watermark for a takeover failed", "error", p.wrapError(err))
 	}
 }
 
-// record writes the exact watermark into the lease, where it is found if the
-// answer is lost.
-func (p *Presence) record(ctx context.Context, session string, watermark []byte) {
+// storeFinalWatermark writes a stopped session's watermark to its lease, in case the response is
+// lost.
+func (p *Presence) storeFinalWatermark(ctx context.Context, session string, watermark []byte) {
 	p.mu.RLock()
 	h, incarnation := p.own[session], p.incarnation
 	p.mu.RUnlock()
@@ -160,6 +157,6 @@ func (p *Presence) record(ctx context.Context, session string, watermark []byte)
 		return
 	}
 	if _, err := p.run(ctx, yieldScript, incarnation, session, decimal(h.lease.Epoch), watermark); err != nil {
-		p.log.Warn("presence: a watermark could not be written", "error", p.fault(err))
+		p.log.Warn("presence: storing the watermark for a takeover failed", "error", p.wrapError(err))
 	}
 }

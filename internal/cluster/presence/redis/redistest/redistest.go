@@ -1,4 +1,4 @@
-// Package redistest has what tests of gateways on Redis share.
+// Package redistest starts Redis servers for tests of gateways.
 package redistest
 
 import (
@@ -11,16 +11,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// aged notes what the first heartbeat of all notes in a Redis that it finds
-// empty, but as of long ago.
+// aged records an incarnation as the first heartbeat would, but with its grace period over.
 const aged = `
 local run = string.match(redis.call('INFO', 'server'), 'run_id:(%x+)')
 redis.call('HSET', KEYS[1], 'id', ARGV[1], 'run', run, 'until', '0')`
 
-// Aged starts a Redis as [testservices.Redis] does that has been a deployment's
-// for a while: gateways serve as soon as they are there. In a new one they first
-// wait for a TTL, in case that others, whom it does not know yet, hold leases;
-// so they do in this one when it was killed and started again.
+// Aged starts a Redis like [testservices.Redis], in which gateways can take leases at once. On an
+// empty Redis they would first wait one TTL for other gateways to register their leases. They also
+// do so on this one after a restart.
 func Aged(tb testing.TB) *testservices.RedisServer {
 	tb.Helper()
 	server := testservices.Redis(tb)

@@ -21,78 +21,75 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// status begins on a URL and returns why leases cannot be had.
+// status starts a gateway on a URL, and returns the reason why it is unavailable.
 func status(t *testing.T, w *world, url string) *presence.UnavailableError {
 	t.Helper()
-	m := w.start("gw", impatient, func(o *Options) { o.URL = url }) // Redis does not answer a TLS handshake
+	m := w.start("gw", realTimeout, func(o *Options) { o.URL = url }) // Redis does not answer a TLS handshake
 	err := m.Status()
-	var away *presence.UnavailableError
-	if !errors.As(err, &away) {
+	var unavailableErr *presence.UnavailableError
+	if !errors.As(err, &unavailableErr) {
 		t.Fatalf("%s: %v", url, err)
 	}
 	if strings.Contains(err.Error(), "pw-hidden") {
 		t.Errorf("the password is shown: %v", err)
 	}
-	return away
+	return unavailableErr
 }
 
-// TestRefused: a gateway that Redis does not let in need not wait.
-func TestRefused(t *testing.T) {
+func TestPermanentErrors(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	addr := w.server.Addr()
-	// The first load of the system's authorities can take longer than a call may.
+	// The first load of the system's CA certificates can exceed the call timeout.
 	if _, err := x509.SystemCertPool(); err != nil {
 		t.Fatal(err)
 	}
-	for name, tt := range map[string]struct{ url, says string }{
+	for name, tt := range map[string]struct{ url, want string }{
 		"a user that does not exist":     {"redis://absent:pw-hidden@" + addr + "/0", "WRONGPASS"},
 		"a database that does not exist": {"redis://" + addr + "/4000", "DB index"},
 		"TLS, which the server lacks":    {"rediss://" + addr + "/0", "does not use TLS"},
-		"an untrusted certificate":       {"rediss://" + secured(t) + "/0", "certificate"},
+		"an untrusted certificate":       {"rediss://" + selfSignedServer(t) + "/0", "certificate"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if away := status(t, w, tt.url); !away.Refused || !strings.Contains(away.Reason, tt.says) {
-				t.Errorf("refused %v, because %q; want %q", away.Refused, away.Reason, tt.says)
+			if unavailableErr := status(t, w, tt.url); !unavailableErr.Refused || !strings.Contains(unavailableErr.Reason, tt.want) {
+				t.Errorf("permanent %v, reason %q; want %q", unavailableErr.Refused, unavailableErr.Reason, tt.want)
 			}
 		})
 	}
 	if err := w.raw.ConfigSet(t.Context(), "requirepass", "pw-right").Err(); err != nil {
 		t.Fatal(err)
 	}
-	for url, says := range map[string]string{
+	for url, want := range map[string]string{
 		"redis://" + addr + "/0":            "NOAUTH",
 		"redis://:pw-hidden@" + addr + "/0": "WRONGPASS",
 		"rediss://" + addr + "/0":           "does not use TLS",
 	} {
-		if away := status(t, w, url); !away.Refused || !strings.Contains(away.Reason, says) {
-			t.Errorf("%s: refused %v, because %q; want %q", url, away.Refused, away.Reason, says)
+		if unavailableErr := status(t, w, url); !unavailableErr.Refused || !strings.Contains(unavailableErr.Reason, want) {
+			t.Errorf("%s: permanent %v, reason %q; want %q", url, unavailableErr.Refused, unavailableErr.Reason, want)
 		}
 	}
 }
 
-// TestNotRefused: what may pass is no refusal.
-func TestNotRefused(t *testing.T) {
+func TestTransientErrors(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	w.server.Kill()
 	for name, url := range map[string]string{
-		"nothing there":           w.server.URL(),
-		"nothing there, with TLS": "rediss://" + w.server.Addr() + "/0",
-		"no such name":            "redis://host.invalid:6379/0",
-		"loading":                 "redis://" + saying(t, "-LOADING Redis is loading the dataset in memory\r\n") + "/0",
-		"a replica":               "redis://" + saying(t, "-READONLY You can't write against a read only replica.\r\n") + "/0",
-		"memory full":             "redis://" + saying(t, "-OOM command not allowed when used memory > 'maxmemory'.\r\n") + "/0",
+		"no server":           w.server.URL(),
+		"no server, with TLS": "rediss://" + w.server.Addr() + "/0",
+		"no such name":        "redis://host.invalid:6379/0",
+		"loading":             "redis://" + replying(t, "-LOADING Redis is loading the dataset in memory\r\n") + "/0",
+		"a replica":           "redis://" + replying(t, "-READONLY You can't write against a read only replica.\r\n") + "/0",
+		"memory full":         "redis://" + replying(t, "-OOM command not allowed when used memory > 'maxmemory'.\r\n") + "/0",
 	} {
-		if away := status(t, w, url); away.Refused {
-			t.Errorf("%s: refused, because %q", name, away.Reason)
+		if unavailableErr := status(t, w, url); unavailableErr.Refused {
+			t.Errorf("%s: permanent, reason %q", name, unavailableErr.Reason)
 		}
 	}
 }
 
-// TestEvictionIsWarnedOf: leases that Redis throws away would be handed out
-// twice.
-func TestEvictionIsWarnedOf(t *testing.T) {
+// An evicted lease could be granted twice.
+func TestEvictionPolicyLogsAWarning(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	begin := func() string {
@@ -101,7 +98,7 @@ func TestEvictionIsWarnedOf(t *testing.T) {
 		return log.String()
 	}
 	if log := begin(); strings.Contains(log, "evict") {
-		t.Errorf("warned without need:\n%s", log)
+		t.Errorf("an unexpected warning:\n%s", log)
 	}
 	w.server.Kill() // the next gateway takes the same name
 	w.server.Start()
@@ -137,8 +134,8 @@ func serving(t *testing.T, l net.Listener, serve func(net.Conn)) string {
 	return l.Addr().String()
 }
 
-// saying answers everything with the same.
-func saying(t *testing.T, answer string) string {
+// replying starts a server that gives every request the same response.
+func replying(t *testing.T, answer string) string {
 	t.Helper()
 	l, err := net.Listen("tcp4", "127.0.0.1:0")
 	if err != nil {
@@ -157,8 +154,8 @@ func saying(t *testing.T, answer string) string {
 	})
 }
 
-// secured speaks TLS with a certificate of its own making.
-func secured(t *testing.T) string {
+// selfSignedServer starts a TLS server with a self-signed certificate.
+func selfSignedServer(t *testing.T) string {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

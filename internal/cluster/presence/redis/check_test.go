@@ -35,9 +35,9 @@ func TestMissingRightsAreNamedAtTheStart(t *testing.T) {
 				presencetest.Take(t, a, claim("one", "agent::x"))
 				return
 			}
-			away, ok := errors.AsType[*presence.UnavailableError](a.Status())
-			if !ok || !away.Refused || !strings.Contains(away.Reason, want) || !strings.Contains(away.Reason, ACL) {
-				t.Errorf("status %v; want a refusal with %q and the rules", a.Status(), want)
+			unavailableErr, ok := errors.AsType[*presence.UnavailableError](a.Status())
+			if !ok || !unavailableErr.Refused || !strings.Contains(unavailableErr.Reason, want) || !strings.Contains(unavailableErr.Reason, ACL) {
+				t.Errorf("status %v; want a permanent error with %q and the ACL rules", a.Status(), want)
 			}
 		})
 	}

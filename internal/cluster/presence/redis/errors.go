@@ -12,23 +12,24 @@ import (
 	goredis "github.com/redis/go-redis/v9"
 )
 
-// faultError is an error that may be shown. refused is that of
-// [presence.UnavailableError].
-type faultError struct {
-	text    string
-	refused bool
+// redisError is an error without credentials. permanent becomes
+// [presence.UnavailableError].Permanent.
+type redisError struct {
+	text      string
+	permanent bool
 }
 
-func (e *faultError) Error() string { return "Redis: " + e.text }
+func (e *redisError) Error() string { return "Redis: " + e.text }
 
-// Passes reports whether an error of [Inspect] may go away by itself.
+// Retryable reports whether a retry can resolve an error of [Inspect].
 func Passes(err error) bool {
-	fault, ok := errors.AsType[*faultError](err)
-	return ok && !fault.refused
+	fault, ok := errors.AsType[*redisError](err)
+	return ok && !fault.permanent
 }
 
-// fault makes an error that may be shown of one of the client library.
-func (p *Presence) fault(err error) error {
+// wrapError converts an error of the client library to a [redisError], and masks the passwords in
+// it.
+func (p *Presence) wrapError(err error) error {
 	text := err.Error()
 	for _, o := range append([]*goredis.Options{p.server.options}, p.server.sentinels...) {
 		if o.Password != "" {
@@ -42,30 +43,30 @@ func (p *Presence) fault(err error) error {
 	if strings.HasPrefix(text, unauthenticated) {
 		text = "NOAUTH Authentication required"
 	}
-	return &faultError{text: text, refused: refused(err)}
+	return &redisError{text: text, permanent: isPermanent(err)}
 }
 
-// unauthenticated is what Redis says instead of NOAUTH to a long command.
+// unauthenticated is Redis's response to a long command in place of NOAUTH.
 const unauthenticated = "ERR Protocol error: unauthenticated"
 
-// refusals are how Redis begins what it will say again however long one waits.
-// What is not here (it loads, it is a replica, its memory is full) may pass.
-var refusals = []string{
+// permanentPrefixes start the errors that no retry resolves. All others count as transient, such as
+// a server that is loading, is a replica, or is out of memory.
+var permanentPrefixes = []string{
 	"WRONGPASS", "NOAUTH", "NOPERM", "DENIED", "ERR AUTH", "ERR Client sent AUTH", "ERR invalid password",
 	unauthenticated, "ERR DB index", "ERR invalid DB index", "ERR SELECT is not allowed", "ERR unknown command",
 }
 
-func refused(err error) bool {
+func isPermanent(err error) bool {
 	var certificate *tls.CertificateVerificationError
 	if errors.As(err, &certificate) || rejectsCertificate(err) {
 		return true
 	}
-	var said goredis.Error
-	if !errors.As(err, &said) {
+	var reply goredis.Error
+	if !errors.As(err, &reply) {
 		return false
 	}
-	for _, beginning := range refusals {
-		if strings.HasPrefix(said.Error(), beginning) {
+	for _, prefix := range permanentPrefixes {
+		if strings.HasPrefix(reply.Error(), prefix) {
 			return true
 		}
 	}
@@ -78,8 +79,8 @@ func rejectsCertificate(err error) bool {
 	return ok && alert.Op == "remote error" && strings.Contains(alert.Err.Error(), "certificate")
 }
 
-// unencrypted reports whether a server that should speak TLS answers without
-// it: to a TLS client such a Redis says nothing at all.
+// unencrypted reports whether a server that should use TLS answers in plain text. Such a Redis does
+// not respond to a TLS handshake at all.
 func (p *Presence) unencrypted(ctx context.Context) bool {
 	if p.server.options.TLSConfig == nil || len(p.server.sentinels) > 0 {
 		return false
@@ -102,11 +103,11 @@ func (p *Presence) unencrypted(ctx context.Context) bool {
 	return bytes.HasPrefix(answer[:n], []byte("+")) || bytes.HasPrefix(answer[:n], []byte("-"))
 }
 
-var errUnencrypted = &faultError{text: "the server does not use TLS on this port: use redis://, or its TLS port", refused: true}
+var errUnencrypted = &redisError{text: "the server does not use TLS on this port: use redis://, or its TLS port", permanent: true}
 
-// firstContact is vet for a server that has never answered.
+// firstContact is checkServer for a server that has never answered. It also detects a missing TLS.
 func (p *Presence) firstContact(ctx context.Context) (serverInfo, error) {
-	info, err := p.vet(ctx)
+	info, err := p.checkServer(ctx)
 	if err != nil && p.unencrypted(ctx) {
 		return "", errUnencrypted
 	}

@@ -18,26 +18,26 @@ var rightsScript = goredis.NewScript(rightsSource)
 // ACL holds the rules that a Redis user needs, in the form of ACL SETUSER.
 const ACL = "~{aether}:* &{aether}:* +@read +@write +@scripting +@pubsub +@transaction -@dangerous +info +time +ping +select"
 
-func refusal(format string, args ...any) error {
-	return &faultError{text: fmt.Sprintf(format, args...), refused: true}
+func permanentError(format string, args ...any) error {
+	return &redisError{text: fmt.Sprintf(format, args...), permanent: true}
 }
 
-// vet checks that the server can hold leases, and that the user has all rights for that. Otherwise
-// the gateway would start and fail later. It returns the server's INFO.
-func (p *Presence) vet(ctx context.Context) (serverInfo, error) {
+// checkServer checks that the server can hold leases, and that the user has all rights for that.
+// Otherwise the gateway would start and fail later. It returns the server's INFO.
+func (p *Presence) checkServer(ctx context.Context) (serverInfo, error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*p.server.timeout)
 	defer cancel()
-	text, err := p.pulse.Info(ctx).Result()
+	text, err := p.beatClient.Info(ctx).Result()
 	if err != nil {
-		return "", p.denied(ctx, "run INFO, by which the gateway detects a restart or a failover", err)
+		return "", p.checkFailure(ctx, "run INFO, by which the gateway detects a restart or a failover", err)
 	}
 	info := serverInfo(text)
-	if err := p.vetMode(ctx, info); err != nil {
+	if err := p.checkMode(ctx, info); err != nil {
 		return "", err
 	}
-	missing, err := rightsScript.Run(ctx, p.pulse, []string{p.base}).StringSlice()
+	missing, err := rightsScript.Run(ctx, p.beatClient, []string{p.base}).StringSlice()
 	if err != nil {
-		return "", p.denied(ctx, "run scripts on the gateway's keys", err)
+		return "", p.checkFailure(ctx, "run scripts on the gateway's keys", err)
 	}
 	subscription := p.client.Subscribe(ctx)
 	defer subscription.Close()
@@ -45,45 +45,46 @@ func (p *Presence) vet(ctx context.Context) (serverInfo, error) {
 		_, err = subscription.Receive(ctx)
 	}
 	if err != nil {
-		return "", p.denied(ctx, "subscribe to the gateway's channels", err)
+		return "", p.checkFailure(ctx, "subscribe to the gateway's channels", err)
 	}
 	if len(missing) > 0 {
-		return "", lacking("run " + strings.Join(missing, ", ") + " on the gateway's keys and channels")
+		return "", missingRights("run " + strings.Join(missing, ", ") + " on the gateway's keys and channels")
 	}
 	return info, nil
 }
 
-// vetMode rejects servers of another kind. A cluster with one shard has every slot, and works.
-func (p *Presence) vetMode(ctx context.Context, info serverInfo) error {
+// checkMode rejects a Sentinel and a sharded cluster. A cluster with one shard has every slot, and
+// works.
+func (p *Presence) checkMode(ctx context.Context, info serverInfo) error {
 	if info.field("redis_mode") == "sentinel" || info.field("server_mode") == "sentinel" {
-		return refusal("the server is a Sentinel: list it in redis.sentinel_urls, and put the master's name in redis.url")
+		return permanentError("the server is a Sentinel: list it in redis.sentinel_urls, and put the master's name in redis.url")
 	}
 	if info.field("cluster_enabled") != "1" {
 		return nil
 	}
-	text, err := p.pulse.ClusterInfo(ctx).Result()
-	if err != nil && !refused(err) {
-		return p.fault(err)
+	text, err := p.beatClient.ClusterInfo(ctx).Result()
+	if err != nil && !isPermanent(err) {
+		return p.wrapError(err)
 	}
 	if serverInfo(text).field("cluster_size") != "1" {
-		return refusal("Redis Cluster is not supported: use a single server, or Sentinel for failover (redis.sentinel_urls)")
+		return permanentError("Redis Cluster is not supported: use a single server, or Sentinel for failover (redis.sentinel_urls)")
 	}
 	return nil
 }
 
-func lacking(action string) error {
-	return refusal("the user may not %s; give it the ACL rules %s", action, ACL)
+func missingRights(action string) error {
+	return permanentError("the user may not %s; give it the ACL rules %s", action, ACL)
 }
 
-// denied explains why a step of vet failed.
-func (p *Presence) denied(ctx context.Context, action string, err error) error {
+// checkFailure returns the error for a failed step of checkServer.
+func (p *Presence) checkFailure(ctx context.Context, action string, err error) error {
 	switch {
 	case goredis.HasErrorPrefix(err, "NOPERM"), goredis.HasErrorPrefix(err, "unknown command"):
-		return lacking(action)
+		return missingRights(action)
 	case len(p.server.sentinels) > 0 && errors.Is(err, goredis.Nil):
-		return &faultError{text: fmt.Sprintf("the Sentinels monitor no master named %q: put its name in redis.url", p.server.master), refused: p.unknownMaster(ctx)}
+		return &redisError{text: fmt.Sprintf("the Sentinels monitor no master named %q: put its name in redis.url", p.server.master), permanent: p.unknownMaster(ctx)}
 	}
-	return p.fault(err)
+	return p.wrapError(err)
 }
 
 // unknownMaster reports whether every Sentinel answers, and none knows the master.
@@ -100,7 +101,7 @@ func (p *Presence) unknownMaster(ctx context.Context) bool {
 	return true
 }
 
-// serverInfo is the answer to INFO.
+// serverInfo is the response to INFO.
 type serverInfo string
 
 // field returns one value, or "".
