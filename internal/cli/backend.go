@@ -141,7 +141,7 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 	if err != nil {
 		return nil, err
 	}
-	o.Waiting = func(err error) { w.report(onLog, err) }
+	o.OnRetry = func(err error) { w.report(onLog, err) }
 	driver, err := rabbitmq.Open(ctx, o)
 	if err != nil {
 		return nil, err

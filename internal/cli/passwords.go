@@ -32,7 +32,7 @@ var postgresLogin = login{
 }
 
 var rabbitLogin = login{
-	to: onLog, transient: rabbitmq.Passes,
+	to: onLog, transient: rabbitmq.Retryable,
 	try: func(ctx context.Context, cfg *config.Config) error {
 		o, err := rabbitOptions(cfg, slog.New(slog.DiscardHandler))
 		if err == nil {
@@ -44,7 +44,7 @@ var rabbitLogin = login{
 }
 
 var redisLogin = login{
-	to: onRedis, transient: redis.Passes,
+	to: onRedis, transient: redis.Retryable,
 	try: func(ctx context.Context, cfg *config.Config) error {
 		o, err := redisOptions(cfg, nil)
 		if err == nil {

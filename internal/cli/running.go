@@ -206,7 +206,7 @@ func routerNotReady(r *router.Router) error {
 // isPermanent reports whether waiting cannot make the leases available.
 func isPermanent(err error) bool {
 	var away *presence.UnavailableError
-	return errors.As(err, &away) && away.Refused
+	return errors.As(err, &away) && away.Permanent
 }
 
 func (g *running) serveHTTP(lis net.Listener, h http.Handler) {
@@ -248,7 +248,7 @@ func (g *running) counts() metrics.Counts {
 	}
 	s, r, log := core.Sessions.Stats(), core.Router.Stats(), core.Router.Health()
 	forwarded := core.Forwarder.Stats()
-	limited := core.Limits.Refused()
+	limited := core.Limits.Throttled()
 	done, failed := core.Admin.Actions()
 	recorded := core.Audit.Stats()
 	routes, rings := core.Router.Broadcasts().FairQueues(), core.Router.Broadcasts().Rings()

@@ -234,7 +234,7 @@ func TestChurnLeavesNothing(t *testing.T) {
 		runtime.ReadMemStats(&m)
 		w := httptest.NewRecorder()
 		metrics.Handler("test", func() metrics.Counts {
-			limited := g.Limits.Refused()
+			limited := g.Limits.Throttled()
 			return metrics.Counts{Sessions: g.Sessions.Count(), Connects: g.Sessions.Stats().Connects.Load(), RateLimited: limited[:]}
 		}).ServeHTTP(w, httptest.NewRequest("GET", "/metrics", nil))
 		return m.HeapAlloc, runtime.NumGoroutine(), strings.Count(w.Body.String(), "\naether_")

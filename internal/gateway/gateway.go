@@ -159,7 +159,7 @@ type Gateway struct {
 	Server    *server.Server
 	Presence  presence.Gateway
 	Peers     *rpc.Peers
-	Relay     *rpc.Relay
+	Relay     *rpc.Bulk
 	Proxy     *proxy.Service
 	Admin     *admin.Service
 	Census    *census.Census
@@ -294,7 +294,7 @@ func gateways(p presence.Directory) func() int {
 
 // startRelay starts the relay that carries browsers' frames between gateways.
 func (g *Gateway) startRelay(o Options) session.Relay {
-	g.Relay = rpc.NewRelay(o.Presence, func(ctx context.Context, request []byte) []byte {
+	g.Relay = rpc.NewBulk(o.Presence, func(ctx context.Context, request []byte) []byte {
 		if g.Sessions == nil {
 			return nil // no session exists yet
 		}

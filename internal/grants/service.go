@@ -22,7 +22,7 @@ type Presence interface {
 	// Held is the method of [presence.Directory].
 	Held(name string) (held, certain bool)
 	// Find is the method of [presence.Registry].
-	Find(ctx context.Context, sessionID string) (presence.Holding, error)
+	Find(ctx context.Context, sessionID string) (presence.SessionInfo, error)
 }
 
 // Options configure [New]. Store, Decide, Members and Presence are required.

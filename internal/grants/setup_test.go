@@ -50,14 +50,14 @@ func (w *world) Held(name string) (held, certain bool) {
 	return held, true
 }
 
-func (w *world) Find(_ context.Context, id string) (presence.Holding, error) {
+func (w *world) Find(_ context.Context, id string) (presence.SessionInfo, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	identity, ok := w.sessions[id]
 	if !ok {
-		return presence.Holding{}, presence.ErrNotFound
+		return presence.SessionInfo{}, presence.ErrNotFound
 	}
-	return presence.Holding{SessionID: id, Names: []string{identity}}, nil
+	return presence.SessionInfo{SessionID: id, Names: []string{identity}}, nil
 }
 
 func (w *world) clock() time.Time {

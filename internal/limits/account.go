@@ -39,7 +39,7 @@ func (a *Account) TakeShare(workspace string, share float64, bytes int) Verdict 
 			continue
 		}
 		v := a.l.take(b, now, &c)
-		if !v.Refused {
+		if !v.Throttled {
 			continue
 		}
 		for _, before := range path[:i] {

@@ -69,7 +69,7 @@ func (b *bucket) take(now time.Time, c *cost) Verdict {
 			for j := range b.meters {
 				b.meters[j].attempted += c[j]
 			}
-			return Verdict{Refused: true, Scope: b.scope, Unit: Unit(i), Limit: m.rate, After: m.wait(deficit)}
+			return Verdict{Throttled: true, Scope: b.scope, Unit: Unit(i), Limit: m.rate, RetryAfter: m.wait(deficit)}
 		}
 	}
 	for i := range b.meters {
@@ -181,7 +181,7 @@ func (b *bucket) report(now time.Time, u *presence.Usage) {
 			rate = half // demand decays, so a pause between bursts does not give up the share
 		}
 		m.wanted, m.attempted = min(rate, m.rate), 0
-		u.Measures[i] = presence.Measure{Rate: m.rate, Burst: m.burst, Used: m.used, Told: m.reported, Wanted: m.wanted}
+		u.Measures[i] = presence.Measure{Rate: m.rate, Burst: m.burst, Used: m.used, Reported: m.reported, Wanted: m.wanted}
 	}
 	b.reportedAt, b.reportSoon = now, false
 }

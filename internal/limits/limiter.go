@@ -152,7 +152,7 @@ func (l *Limiter) Close() {
 }
 
 // Throttled returns the number of throttled sends for each [Scope].
-func (l *Limiter) Refused() (counts [scopes]uint64) {
+func (l *Limiter) Throttled() (counts [scopes]uint64) {
 	if l == nil {
 		return counts
 	}

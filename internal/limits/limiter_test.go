@@ -25,7 +25,7 @@ func TestBurstThenRate(t *testing.T) {
 	f.ok = 0
 	w.run(5*time.Second, f)
 	within(t, "five seconds", float64(f.ok), 5000, 0.01)
-	if v := f.last; v.Scope != Identity || v.Unit != Messages || v.Limit != 1000 || v.After < time.Millisecond || v.After > 2*time.Millisecond {
+	if v := f.last; v.Scope != Identity || v.Unit != Messages || v.Limit != 1000 || v.RetryAfter < time.Millisecond || v.RetryAfter > 2*time.Millisecond {
 		t.Errorf("verdict %+v", v)
 	}
 }
@@ -34,7 +34,7 @@ func TestSharesOfAMessageAddUp(t *testing.T) {
 	t.Parallel()
 	a := setup(t, 1, Options{Identity: Rate{Messages: 10}}).open(0, Party{Identity: "a"})
 	passed := 0
-	for passed < 1000 && !a.TakeShare("", 0.25, 0).Refused {
+	for passed < 1000 && !a.TakeShare("", 0.25, 0).Throttled {
 		passed++
 	}
 	if passed != 80 {
@@ -46,15 +46,15 @@ func TestBytes(t *testing.T) {
 	t.Parallel()
 	w := setup(t, 1, Options{Identity: Rate{Bytes: 1 << 20}})
 	a := w.open(0, Party{Identity: "a"})
-	if v := a.Take("", 5<<20); v.Refused {
+	if v := a.Take("", 5<<20); v.Throttled {
 		t.Fatal("a send larger than the burst was throttled by a full bucket")
 	}
 	v := a.Take("", 1)
-	if !v.Refused || v.Unit != Bytes || v.After < 3*time.Second {
+	if !v.Throttled || v.Unit != Bytes || v.RetryAfter < 3*time.Second {
 		t.Fatalf("the oversized send left no debt: %+v", v)
 	}
-	w.advance(v.After)
-	if v := a.Take("", 1); v.Refused {
+	w.advance(v.RetryAfter)
+	if v := a.Take("", 1); v.Throttled {
 		t.Errorf("throttled after the advised wait: %+v", v)
 	}
 }
@@ -69,11 +69,11 @@ func TestOnlyTheNoisyClientIsThrottled(t *testing.T) {
 	w.run(10*time.Second, noisy, quiet, other)
 	within(t, "the noisy client", float64(noisy.ok), 1200, 0.01)
 	for _, f := range []*flow{quiet, other} {
-		if f.last.Refused || f.ok < 890 {
+		if f.last.Throttled || f.ok < 890 {
 			t.Errorf("a quiet client: %d sends passed, last verdict %+v", f.ok, f.last)
 		}
 	}
-	if got := w.gateways[0].Refused(); got[Identity] == 0 || got[Source] != 0 || got[Workspace] != 0 {
+	if got := w.gateways[0].Throttled(); got[Identity] == 0 || got[Source] != 0 || got[Workspace] != 0 {
 		t.Errorf("throttled by scope: %v", got)
 	}
 }
@@ -192,7 +192,7 @@ func TestInfrequentSenderHasItsWholeBurst(t *testing.T) {
 	a := w.open(0, Party{Identity: "a", Source: "s"})
 	for i := range 5 {
 		for range 200 {
-			if v := a.Take("", 1); v.Refused {
+			if v := a.Take("", 1); v.Throttled {
 				t.Fatalf("burst %d: %+v", i, v)
 			}
 		}
@@ -228,7 +228,7 @@ func TestRealTime(t *testing.T) {
 	for _, account := range accounts {
 		wg.Go(func() {
 			for time.Since(began) < 2*time.Second {
-				if !account.Take("", 1).Refused {
+				if !account.Take("", 1).Throttled {
 					passed.Add(1)
 				} else {
 					runtime.Gosched()
@@ -275,12 +275,12 @@ func TestNoLimit(t *testing.T) {
 		t.Fatal("New returned a limiter without limits")
 	}
 	a, err := l.Open(t.Context(), Party{Identity: "a", Source: "s", Workspace: "w"})
-	if err != nil || a.Take("w", 1e9).Refused {
+	if err != nil || a.Take("w", 1e9).Throttled {
 		t.Error("a nil limiter rejected a session or a send")
 	}
 	a.Close()
 	l.Close()
-	if l.Len() != 0 || l.Refused() != [scopes]uint64{} {
+	if l.Len() != 0 || l.Throttled() != [scopes]uint64{} {
 		t.Error("a nil limiter has counts")
 	}
 }
@@ -294,7 +294,7 @@ func TestTakeDoesNotAllocate(t *testing.T) {
 	}
 	r := setup(t, 1, Options{Identity: Rate{Messages: 1}})
 	b := r.open(0, Party{Identity: "a", Source: "s", Workspace: "w"})
-	for !b.Take("w", 1).Refused {
+	for !b.Take("w", 1).Throttled {
 	}
 	if n := testing.AllocsPerRun(1000, func() { b.Take("w", 256) }); n != 0 {
 		t.Errorf("%v allocations per throttled send", n)

@@ -4,7 +4,7 @@ import "context"
 
 // PendingMove is a session's switch to another workspace. The session counts in both workspaces
 // until Commit or Cancel. A nil [Account] has a nil PendingMove.
-type Moving struct {
+type PendingMove struct {
 	a   *Account
 	own string
 	to  *bucket // nil without a limit
@@ -13,12 +13,12 @@ type Moving struct {
 // Move prepares the session's switch to another workspace, or to none if workspace is empty. Like
 // [Limiter.Open], it waits briefly for the shared counters. It returns a [*SessionsError] if the
 // workspace is at its session limit.
-func (a *Account) Move(ctx context.Context, workspace string) (*Moving, error) {
+func (a *Account) Move(ctx context.Context, workspace string) (*PendingMove, error) {
 	if a == nil {
 		return nil, nil
 	}
 	l := a.l
-	m := &Moving{a: a, own: workspace}
+	m := &PendingMove{a: a, own: workspace}
 	if workspace == "" || l.o.Workspace.none() && l.o.WorkspaceSessions <= 0 {
 		return m, nil
 	}
@@ -51,7 +51,7 @@ func (a *Account) Move(ctx context.Context, workspace string) (*Moving, error) {
 
 // Commit makes the new workspace the account's own. It must not run concurrently with
 // [Account.Take].
-func (m *Moving) Commit() {
+func (m *PendingMove) Commit() {
 	if m == nil {
 		return
 	}
@@ -71,7 +71,7 @@ func (m *Moving) Commit() {
 }
 
 // Cancel leaves the account in its old workspace.
-func (m *Moving) Cancel() {
+func (m *PendingMove) Cancel() {
 	if m == nil || m.to == nil {
 		return
 	}
@@ -83,7 +83,7 @@ func (m *Moving) Cancel() {
 }
 
 // report requests a round, so that other gateways learn the new session counts.
-func (m *Moving) report() {
+func (m *PendingMove) report() {
 	if m.a.l.o.Counters != nil {
 		m.a.l.requestRound()
 	}

@@ -42,7 +42,7 @@ func TestSessionCountFollowsASwitch(t *testing.T) {
 		b.Close()
 	}
 	for v := range 100 {
-		if !a.Take("v", 1).Refused {
+		if !a.Take("v", 1).Throttled {
 			continue
 		}
 		if v < 5 {
@@ -50,10 +50,10 @@ func TestSessionCountFollowsASwitch(t *testing.T) {
 		}
 		break
 	}
-	if !a.Take("v", 1).Refused {
+	if !a.Take("v", 1).Throttled {
 		t.Error("the new workspace's rate does not apply")
 	}
-	if a.Take("w", 1).Refused {
+	if a.Take("w", 1).Throttled {
 		t.Error("sends in the new workspace count in the old one")
 	}
 	for _, a := range open {

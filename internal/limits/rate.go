@@ -62,11 +62,11 @@ func (u Unit) String() string {
 
 // Verdict is the decision on a send. The zero value allows it.
 type Verdict struct {
-	Refused bool
+	Throttled bool
 	// Scope and Unit identify the exceeded limit, and Limit is its rate per second.
 	Scope Scope
 	Unit  Unit
 	Limit float64
 	// RetryAfter estimates when a retry will pass.
-	After time.Duration
+	RetryAfter time.Duration
 }

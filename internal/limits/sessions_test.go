@@ -13,18 +13,18 @@ func TestVisitedWorkspaces(t *testing.T) {
 	a := w.open(0, Party{Identity: "sv::i::s"})
 	for i := range 200 {
 		for range 20 {
-			if v := a.Take(fmt.Sprint("w", i), 1); v.Refused {
+			if v := a.Take(fmt.Sprint("w", i), 1); v.Throttled {
 				t.Fatalf("workspace %d: %+v", i, v)
 			}
 		}
-		if v := a.Take(fmt.Sprint("w", i), 1); !v.Refused || v.Scope != Workspace {
+		if v := a.Take(fmt.Sprint("w", i), 1); !v.Throttled || v.Scope != Workspace {
 			t.Fatalf("workspace %d: %+v", i, v)
 		}
 	}
-	if v := a.Take("w0", 1); !v.Refused {
+	if v := a.Take("w0", 1); !v.Throttled {
 		t.Error("evicting a cached bucket cleared its usage")
 	}
-	if v := a.Take("", 1); v.Refused {
+	if v := a.Take("", 1); v.Throttled {
 		t.Error("a send without a workspace was throttled")
 	}
 	if n := w.gateways[0].Len(); n != 200 {
@@ -87,7 +87,7 @@ func TestChurnLeavesNothing(t *testing.T) {
 			p := Party{Identity: fmt.Sprint("ag::w::i::", i), Source: fmt.Sprint("token ", i), Workspace: "w"}
 			a := w.open(i%gateways, p)
 			for range 3 {
-				if v := a.Take("w", 100); v.Refused {
+				if v := a.Take("w", 100); v.Throttled {
 					t.Fatalf("identity %d: %+v", i, v)
 				}
 			}
@@ -119,7 +119,7 @@ func TestEvictedBucketKeepsItsDebt(t *testing.T) {
 	l.maxIdle = 500
 	spend := func(name string) {
 		a := w.open(0, Party{Identity: name})
-		for !a.Take("", 1).Refused {
+		for !a.Take("", 1).Throttled {
 		}
 		a.Close()
 	}
@@ -135,11 +135,11 @@ func TestEvictedBucketKeepsItsDebt(t *testing.T) {
 		l.evict(b)
 	}
 	l.mu.Unlock()
-	if a := w.open(0, Party{Identity: "offender"}); !a.Take("", 1).Refused {
+	if a := w.open(0, Party{Identity: "offender"}); !a.Take("", 1).Throttled {
 		t.Error("the eviction cleared the debt")
 	}
 	w.advance(3 * time.Second)
-	if a := w.open(0, Party{Identity: "another"}); a.Take("", 1).Refused {
+	if a := w.open(0, Party{Identity: "another"}); a.Take("", 1).Throttled {
 		t.Error("the debt did not expire")
 	}
 }
@@ -163,7 +163,7 @@ func TestFloodGrowsNothing(t *testing.T) {
 	if n := l.Len(); n != 3 {
 		t.Errorf("%d buckets", n)
 	}
-	if got := l.Refused(); got[Identity]+got[Source] < 99_000 || got[Workspace] != 0 {
+	if got := l.Throttled(); got[Identity]+got[Source] < 99_000 || got[Workspace] != 0 {
 		t.Errorf("throttled by scope: %v", got)
 	}
 }

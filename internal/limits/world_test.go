@@ -115,7 +115,7 @@ func (w *world) run(d time.Duration, flows ...*flow) {
 	for ; d > 0; d -= step {
 		for _, f := range flows {
 			for f.due += f.rate * step.Seconds(); f.due >= 1; f.due-- {
-				if v := f.a.Take(f.in, f.size); v.Refused {
+				if v := f.a.Take(f.in, f.size); v.Throttled {
 					f.last = v
 				} else {
 					f.ok++

@@ -36,7 +36,7 @@ const (
 	endDelay = 50 * time.Millisecond
 	// settleDelay is how long after a session's end a message can still be stored by a gateway
 	// whose directory showed the receiver as online.
-	settleDelay = presence.Staleness + 6*time.Second
+	settleDelay = presence.MaxStaleness + 6*time.Second
 )
 
 // Enabled reports whether any implementation is registered. It takes no lock.

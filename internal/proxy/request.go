@@ -110,9 +110,9 @@ func (q *request) check(account *limits.Account) *httpcall.Error {
 	if !acl.CoversWorkspace(&q.from, charged) { // the call may be denied, and must not cost that workspace
 		charged = ""
 	}
-	if v := account.Take(charged, len(m.GetPath())+len(m.GetBody())); v.Refused {
+	if v := account.Take(charged, len(m.GetPath())+len(m.GetBody())); v.Throttled {
 		err := httpcall.Errorf(httpcall.Unavailable, "over the %s's limit of %d %s per second", v.Scope, int64(v.Limit), v.Unit)
-		err.RetryAfter = max(v.After, time.Millisecond)
+		err.RetryAfter = max(v.RetryAfter, time.Millisecond)
 		return err
 	}
 	return nil

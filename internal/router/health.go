@@ -39,7 +39,7 @@ type Health struct{ Unwritable, Unreadable int }
 // Health returns the current counts.
 func (r *Router) Health() (h Health) {
 	for _, p := range r.parts {
-		if p.writer.Trouble() != nil {
+		if p.writer.Health() != nil {
 			h.Unwritable++
 		}
 		if p.readError() != nil {
@@ -51,7 +51,7 @@ func (r *Router) Health() (h Health) {
 
 func (p *partition) check() error {
 	var errs []error
-	if err := p.writer.Trouble(); err != nil {
+	if err := p.writer.Health(); err != nil {
 		errs = append(errs, fmt.Errorf("cannot be written: %w", err))
 	}
 	if err := p.readError(); err != nil {
@@ -65,7 +65,7 @@ var errNoBarrier = errors.New("its writes have not been read back yet")
 // readError returns an error if the tail is down, has not read its opening barrier (delivery rule
 // M3), or lags.
 func (p *partition) readError() error {
-	if err := p.tail.Trouble(); err != nil {
+	if err := p.tail.Health(); err != nil {
 		return err
 	}
 	p.mu.Lock()

@@ -45,7 +45,7 @@ func TestLostLeaseStoresAndCommitsNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 	one.ack(at.GetDeliveryId())
-	fence.Fall()
+	fence.Trip()
 	e := one.sender.Send(&aetherv1.SendMessage{TargetTopic: b, Payload: []byte("late"), RequestId: "late"})
 	if e == nil || e.Code != "ERR_UNAVAILABLE" {
 		t.Fatalf("a send under a lost lease: %v", e)

@@ -37,7 +37,7 @@ func (s *Sender) Spend(workspace string, share float64, size int) *wireerr.Error
 // Throttled returns the client's error for a verdict of the rate limits, or nil if it allows the
 // request.
 func Throttled(v limits.Verdict) *wireerr.Error {
-	if !v.Refused {
+	if !v.Throttled {
 		return nil
 	}
 	code := wireerr.RateLimited
@@ -46,5 +46,5 @@ func Throttled(v limits.Verdict) *wireerr.Error {
 	}
 	limit := strconv.FormatInt(int64(v.Limit), 10)
 	return wireerr.New(code, "over the %s's limit of %s %s per second; the request had no effect", v.Scope, limit, v.Unit).
-		After(v.After).With("scope", v.Scope.String()).With("unit", v.Unit.String()).With("limit", limit)
+		After(v.RetryAfter).With("scope", v.Scope.String()).With("unit", v.Unit.String()).With("limit", limit)
 }

@@ -93,7 +93,7 @@ func TestRepeatsOfFailedSendsAreFlagged(t *testing.T) {
 		_ = (*driver.producer.Load()).Close()
 		// A writer that has not noticed the fault would store the send later, and there would be no
 		// redelivery.
-		w.eventually(func() bool { return w.r.parts[0].writer.Trouble() != nil })
+		w.eventually(func() bool { return w.r.parts[0].writer.Health() != nil })
 		if e := once("id").GetError(); !e.GetRetryable() {
 			t.Fatalf("got %v", e)
 		}

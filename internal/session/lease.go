@@ -35,7 +35,7 @@ func leaseNames(p *acl.Principal, identity string) []string {
 
 // claim takes the session's lease: a free one, or, with the id of the session
 // that holds it or held it lately, that one's (delivery rules L4, L5).
-func (m *Manager) claim(ctx context.Context, s *Session, resume string) (presence.Grant, error) {
+func (m *Manager) claim(ctx context.Context, s *Session, resume string) (presence.ClaimResult, error) {
 	g, err := m.o.Presence.Claim(ctx, presence.Claim{SessionID: s.id, Names: leaseNames(&s.principal, s.identity), Resume: resume})
 	switch {
 	case err == nil:

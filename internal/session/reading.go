@@ -23,7 +23,7 @@ import (
 
 // startReading subscribes a new session to its addresses. The error is the status
 // of the stream.
-func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.InitConnection, filters *filter.Set, grant presence.Grant) error {
+func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.InitConnection, filters *filter.Set, grant presence.ClaimResult) error {
 	reads := subscriptions(&s.principal, s.claim)
 	s.hears = slices.Concat(reads.Exclusive, reads.Shared)
 	if reads.Workers != "" {

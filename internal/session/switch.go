@@ -84,7 +84,7 @@ func (s *exchange) switchWorkspace(f *aetherv1.SwitchWorkspace) bool {
 
 // prepareSwitch finds out whether the user may be in a workspace, and makes room
 // for them there. There is nothing to make if they are there already.
-func (s *Session) prepareSwitch(to string) (*limits.Moving, *wireerr.Error) {
+func (s *Session) prepareSwitch(to string) (*limits.PendingMove, *wireerr.Error) {
 	switch {
 	case s.kind != acl.User:
 		return nil, wireerr.New(wireerr.InvalidPrincipal, "only users can switch workspaces")
@@ -149,7 +149,7 @@ func (s *Session) mayEnter(workspace string) bool {
 
 // change makes the change, unless what was found out holds no more. The lock
 // handling is held.
-func (s *Session) change(to string, moving *limits.Moving) *wireerr.Error {
+func (s *Session) change(to string, moving *limits.PendingMove) *wireerr.Error {
 	r := s.m.o.Router
 	era, exists := r.Workspaces().Check(to)
 	if !exists || !r.Members().MayEnter(s.claim.UserID, to, s.principal.Workspaces) {

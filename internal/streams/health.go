@@ -34,7 +34,7 @@ func healthError(err error) error {
 
 // Health returns the reason why the writer cannot store entries, or nil. It detects a connected log
 // that confirms nothing only while an entry is unconfirmed.
-func (w *Writer[T]) Trouble() error {
+func (w *Writer[T]) Health() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {
@@ -61,7 +61,7 @@ func (w *Writer[T]) setDownReason(err error) {
 }
 
 // Health returns the reason why the tail has no connection, or nil.
-func (t *Tail) Trouble() error {
+func (t *Tail) Health() error {
 	if err := t.downReason.Load(); err != nil {
 		return *err
 	}

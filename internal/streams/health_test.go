@@ -26,27 +26,27 @@ func TestWriterHealth(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		f := setupUnavailable(t, nil)
-		awaitHealth(t, "a writer that cannot connect", f.Trouble, "refuse")
+		awaitHealth(t, "a writer that cannot connect", f.Health, "refuse")
 		f.m.Refuse(false)
 		f.awaitConnection()
-		awaitHealth(t, "a connected writer", f.Trouble, "")
+		awaitHealth(t, "a connected writer", f.Health, "")
 		f.m.HoldConfirms(true)
 		f.entry(1, "a1")
-		if err := f.Trouble(); err != nil {
+		if err := f.Health(); err != nil {
 			t.Errorf("just after a send: %v", err)
 		}
 		f.clock.Advance(3 * time.Second)
-		awaitHealth(t, "a writer without confirms", f.Trouble, "nothing has been confirmed for 3s")
+		awaitHealth(t, "a writer without confirms", f.Health, "nothing has been confirmed for 3s")
 		f.m.Refuse(true)
 		f.Reset()
-		awaitHealth(t, "a disconnected writer", f.Trouble, "connection is closed")
+		awaitHealth(t, "a disconnected writer", f.Health, "connection is closed")
 		f.m.Refuse(false)
 		f.awaitConnection()
-		awaitHealth(t, "a reconnected writer without a confirm", f.Trouble, "nothing has been confirmed")
+		awaitHealth(t, "a reconnected writer without a confirm", f.Health, "nothing has been confirmed")
 		f.m.HoldConfirms(false)
 		f.reconnect()
 		f.flush()
-		awaitHealth(t, "a writer whose entry is confirmed", f.Trouble, "")
+		awaitHealth(t, "a writer whose entry is confirmed", f.Health, "")
 	})
 }
 
@@ -54,12 +54,12 @@ func TestTailHealth(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		f := setupTail(t, streams.First(), nil)
-		awaitHealth(t, "a tail", f.Trouble, "")
+		awaitHealth(t, "a tail", f.Health, "")
 		f.m.Refuse(true)
 		f.m.Drop()
-		awaitHealth(t, "a tail whose log is unavailable", f.Trouble, "connection is closed")
-		f.clock.AdvanceUntil(t, time.Second, "an attempt", func() bool { return f.Trouble() != nil && strings.Contains(f.Trouble().Error(), "refuse") })
+		awaitHealth(t, "a tail whose log is unavailable", f.Health, "connection is closed")
+		f.clock.AdvanceUntil(t, time.Second, "an attempt", func() bool { return f.Health() != nil && strings.Contains(f.Health().Error(), "refuse") })
 		f.m.Refuse(false)
-		f.clock.AdvanceUntil(t, time.Second, "a connection", func() bool { return f.Trouble() == nil })
+		f.clock.AdvanceUntil(t, time.Second, "a connection", func() bool { return f.Health() == nil })
 	})
 }

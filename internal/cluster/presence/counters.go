@@ -16,9 +16,9 @@ const (
 	// MaxCounterKey is the maximum length of a key, in bytes.
 	MaxCounterKey = 64
 	// DemandTTL is how long a gateway's reported demand counts. After that it is 0.
-	CounterFresh = 3 * time.Second
+	DemandTTL = 3 * time.Second
 	// CounterTTL is how long after its last report a gateway counts as a user of a key.
-	CounterKept = 30 * time.Second
+	CounterTTL = 30 * time.Second
 )
 
 // ErrCounters reports a failed exchange. The report may or may not have been counted; the next
@@ -32,7 +32,7 @@ type Measure struct {
 	Rate, Burst float64
 	// Used is this gateway's total usage, and Reported the part of it that a successful exchange
 	// has covered. Both only rise.
-	Used, Told float64
+	Used, Reported float64
 	// Wanted is this gateway's current demand per second.
 	Wanted float64
 
@@ -76,7 +76,7 @@ func CheckUsage(u *Usage) error {
 		return fmt.Errorf("%w: a counter's key of %d bytes", ErrInvalid, len(u.Key))
 	}
 	for _, m := range u.Measures {
-		for _, v := range []float64{m.Rate, m.Burst, m.Used, m.Told, m.Wanted} {
+		for _, v := range []float64{m.Rate, m.Burst, m.Used, m.Reported, m.Wanted} {
 			if !(v >= 0 && v < 1e18) {
 				return fmt.Errorf("%w: a counter of %g", ErrInvalid, v)
 			}

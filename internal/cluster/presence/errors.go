@@ -48,7 +48,7 @@ type UnavailableError struct {
 	RetryAfter time.Duration
 	// Permanent reports that the lease server rejects this gateway, for example for a wrong
 	// password.
-	Refused bool
+	Permanent bool
 }
 
 func (e *UnavailableError) Error() string {

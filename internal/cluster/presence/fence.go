@@ -84,7 +84,7 @@ func (f *Fence) Renew(sent time.Time) bool {
 }
 
 // Trip trips the fence now.
-func (f *Fence) Fall() {
+func (f *Fence) Trip() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if !f.tripped.Load() {

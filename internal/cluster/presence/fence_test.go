@@ -48,7 +48,7 @@ func TestFenceTripsWithoutHeartbeats(t *testing.T) {
 	if !f.Fenced() {
 		t.Fatal("the tripped fence is valid again")
 	}
-	f.Fall()
+	f.Trip()
 }
 
 // The monotonic clock stood still, but the wall clock did not. Delivery rule L2.

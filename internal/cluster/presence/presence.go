@@ -14,12 +14,12 @@ const (
 	// TTL is how long after a gateway's last heartbeat others may take its leases.
 	TTL = 5 * time.Second
 	// MaxStaleness is the maximum age of an answer that the directory calls certain.
-	Staleness = TTL
+	MaxStaleness = TTL
 	// HandOverTimeout is how long a resuming session waits for its predecessor's watermark.
-	HandOver = 500 * time.Millisecond
+	HandOverTimeout = 500 * time.Millisecond
 	// ResumeWindow is how long an ended session can be resumed. Its names and last watermark are
 	// kept for that time.
-	Remembered = 2 * time.Minute
+	ResumeWindow = 2 * time.Minute
 )
 
 // The size limits of leases and notices.
@@ -76,7 +76,7 @@ type Claim struct {
 }
 
 // ClaimResult is the result of a successful [Claim].
-type Grant struct {
+type ClaimResult struct {
 	Lease Lease
 	// Resumed reports that the claim took over the session in Resume, or that this session ended
 	// within [ResumeWindow].
@@ -89,7 +89,7 @@ type Grant struct {
 }
 
 // SessionInfo describes the lease of a session.
-type Holding struct {
+type SessionInfo struct {
 	// SessionID is the current holder's id. It is a successor's if the requested session was taken
 	// over and its id is still valid.
 	SessionID string
@@ -107,7 +107,7 @@ type Registry interface {
 	// to stop that session (see [Handler]), and waits for up to [HandOverTimeout]. It then moves
 	// the lease to the new session atomically, with a higher epoch (delivery rules L4, L5). With a
 	// wrong Resume it returns [ErrHeld], like Acquire.
-	Claim(ctx context.Context, claim Claim) (Grant, error)
+	Claim(ctx context.Context, claim Claim) (ClaimResult, error)
 	// Activate reports that the store has the start position of the lease's session. From then on,
 	// other gateways leave the launches for its names to this one. A lease that was taken over is
 	// inactive until its new session activates it. Activate retries in the background after a
@@ -125,7 +125,7 @@ type Registry interface {
 	// Find returns the lease of a session that is live or ended within [ResumeWindow], and
 	// otherwise [ErrNotFound]. A caller that acts for a client must check that the client may use
 	// the names.
-	Find(ctx context.Context, sessionID string) (Holding, error)
+	Find(ctx context.Context, sessionID string) (SessionInfo, error)
 }
 
 // Handler receives the events for this gateway's sessions. Its methods are called concurrently.

@@ -23,7 +23,7 @@ var (
 	ErrTimeout = errors.New("rpc: no response")
 	// ErrUnsupported reports that a gateway has no handler for a kind of request.
 	ErrUnsupported = errors.New("rpc: the gateway does not support this request")
-	// ErrTooLarge reports a request or response above [MaxPayload] or [MaxRelayed].
+	// ErrTooLarge reports a request or response above [MaxPayload] or [MaxBulkPayload].
 	ErrTooLarge = errors.New("rpc: the payload is too large")
 	// ErrGone reports that the called gateway is known to be down.
 	ErrGone = errors.New("rpc: the gateway is down")
@@ -50,7 +50,7 @@ type protocol struct {
 	firstResend, maxResend time.Duration
 }
 
-// endpoint is the part that [Peers] and [Relay] share: the table of calls in flight, resending,
+// endpoint is the part that [Peers] and [Bulk] share: the table of calls in flight, resending,
 // and shutdown.
 type endpoint struct {
 	protocol
@@ -75,7 +75,7 @@ type call struct {
 	size int
 	done chan result // capacity 1
 
-	// Only [Relay] uses these.
+	// Only [Bulk] uses these.
 	parts    parts // of the response
 	received bool  // the callee has the whole request
 }

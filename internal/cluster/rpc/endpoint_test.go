@@ -47,8 +47,8 @@ func (w *world) peers(t *testing.T, id string) *Peers {
 	return p
 }
 
-func (w *world) relay(t *testing.T, id string, h Handler) *Relay {
-	r := NewRelay(w.node(t, id), h, nil)
+func (w *world) bulk(t *testing.T, id string, h Handler) *Bulk {
+	r := NewBulk(w.node(t, id), h, nil)
 	t.Cleanup(r.Close)
 	return r
 }

@@ -14,10 +14,10 @@ import (
 // The suite checks for leaked goroutines, so this test must not be parallel.
 func TestConformance(t *testing.T) {
 	streamstest.Run(t, streamstest.Harness{
-		New: func(t *testing.T, partitions int) streamstest.Log {
+		New: func(t *testing.T, partitions int) streamstest.Broker {
 			return logIn(t, t.TempDir()+"/gateway.db", partitions)
 		},
-		KillProcess: func(t *testing.T, atLeast int) (uint64, streamstest.Log) {
+		KillProcess: func(t *testing.T, atLeast int) (uint64, streamstest.Broker) {
 			path := t.TempDir() + "/gateway.db"
 			cmd := exec.Command(os.Args[0])
 			cmd.Env = append(os.Environ(), childEnv+"="+path, feedEnv+"=1")
@@ -29,7 +29,7 @@ func TestConformance(t *testing.T) {
 }
 
 // logIn returns a log whose drivers share one file, like those of one process.
-func logIn(t *testing.T, path string, partitions int) streamstest.Log {
+func logIn(t *testing.T, path string, partitions int) streamstest.Broker {
 	t.Helper()
 	file, err := sqlitefile.Open(path)
 	if err != nil {
@@ -40,7 +40,7 @@ func logIn(t *testing.T, path string, partitions int) streamstest.Log {
 			t.Error(err)
 		}
 	})
-	return streamstest.Log{Open: func(t *testing.T) streams.Driver {
+	return streamstest.Broker{Open: func(t *testing.T) streams.Driver {
 		d, err := embedded.Open(file, embedded.Options{Partitions: partitions})
 		if err != nil {
 			t.Fatal(err)

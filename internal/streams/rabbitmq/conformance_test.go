@@ -14,13 +14,13 @@ import (
 func TestConformance(t *testing.T) {
 	b := testservices.NewBroker(t)
 	streamstest.Run(t, streamstest.Harness{
-		New: func(t *testing.T, partitions int) streamstest.Log {
+		New: func(t *testing.T, partitions int) streamstest.Broker {
 			proxy := faultproxy.New(t, fmt.Sprintf("127.0.0.1:%d", b.StreamPort()))
 			o := Options{
 				URLs:    []string{fmt.Sprintf("rabbitmq-stream://guest:guest@%s/", proxy.Addr())},
 				Streams: newStreams(partitions),
 			}
-			return streamstest.Log{
+			return streamstest.Broker{
 				Open: func(t *testing.T) streams.Driver { return openDriver(t, o) },
 				Faults: streamstest.Faults{
 					Kill:      func(*testing.T) { b.Kill() },

@@ -58,7 +58,7 @@ type Options struct {
 	Logger *slog.Logger
 	// OnRetry, if set, receives the error of each attempt that Open will retry. Open then does not
 	// log it.
-	Waiting func(error)
+	OnRetry func(error)
 }
 
 const (
@@ -123,8 +123,8 @@ func Open(ctx context.Context, opts Options) (*Driver, error) {
 			d.Close()
 			return nil, err
 		}
-		if opts.Waiting != nil {
-			opts.Waiting(err)
+		if opts.OnRetry != nil {
+			opts.OnRetry(err)
 		} else {
 			d.log.Warn("the broker is not ready; retrying", "error", err, "pause", pause)
 		}

@@ -68,7 +68,7 @@ func (e *Error) Error() string {
 func (e *Error) Unwrap() []error { return []error{e.Kind, e.Err} }
 
 // Retryable reports whether err is an [Error] that a retry can resolve.
-func Passes(err error) bool {
+func Retryable(err error) bool {
 	_, ours := errors.AsType[*Error](err)
 	return ours && !permanent(err)
 }

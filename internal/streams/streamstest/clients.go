@@ -32,7 +32,7 @@ func boundedContext(t *testing.T) context.Context {
 	return ctx
 }
 
-func open(t *testing.T, log Log) streams.Driver {
+func open(t *testing.T, log Broker) streams.Driver {
 	t.Helper()
 	d := log.Open(t)
 	t.Cleanup(func() { _ = d.Close() })

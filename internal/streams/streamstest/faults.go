@@ -20,32 +20,32 @@ func runFaults(t *testing.T, h Harness) {
 	for _, fault := range []struct {
 		name    string
 		can     bool
-		on, off func(t *testing.T, log Log)
+		on, off func(t *testing.T, log Broker)
 		silent  bool // connections stay open
 	}{
 		{
 			"Killed", has.Kill != nil,
-			func(t *testing.T, log Log) { log.Kill(t) },
-			func(t *testing.T, log Log) { log.Restart(t) },
+			func(t *testing.T, log Broker) { log.Kill(t) },
+			func(t *testing.T, log Broker) { log.Restart(t) },
 			false,
 		},
 		{
 			"Stopped", has.Stop != nil,
-			func(t *testing.T, log Log) { log.Stop(t) },
-			func(t *testing.T, log Log) { log.Cont(t) },
+			func(t *testing.T, log Broker) { log.Stop(t) },
+			func(t *testing.T, log Broker) { log.Cont(t) },
 			true,
 		},
 		{
 			"Blackholed", has.Blackhole != nil,
-			func(t *testing.T, log Log) { log.Blackhole(t, true) },
-			func(t *testing.T, log Log) { log.Blackhole(t, false) },
+			func(t *testing.T, log Broker) { log.Blackhole(t, true) },
+			func(t *testing.T, log Broker) { log.Blackhole(t, false) },
 			true,
 		},
 	} {
 		if !fault.can {
 			continue
 		}
-		during := func(t *testing.T, log Log, f func()) {
+		during := func(t *testing.T, log Broker, f func()) {
 			t.Helper()
 			fault.on(t, log)
 			healed := false

@@ -21,7 +21,7 @@ type item struct{ sender, n int }
 // with or without faults.
 type flow struct {
 	t         *testing.T
-	log       Log
+	log       Broker
 	o         flowOptions
 	placement streams.Placement
 	driver    streams.Driver
@@ -56,7 +56,7 @@ type flowOptions struct {
 // window bounds a sender's sends without an outcome.
 const window = 20
 
-func startFlow(t *testing.T, log Log, o flowOptions) *flow {
+func startFlow(t *testing.T, log Broker, o flowOptions) *flow {
 	t.Helper()
 	if o.timeout == 0 {
 		o.timeout = 10 * time.Second

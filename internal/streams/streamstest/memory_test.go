@@ -14,9 +14,9 @@ import (
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 func TestMemory(t *testing.T) {
-	streamstest.Run(t, streamstest.Harness{New: func(_ *testing.T, partitions int) streamstest.Log {
+	streamstest.Run(t, streamstest.Harness{New: func(_ *testing.T, partitions int) streamstest.Broker {
 		m := streamstest.NewMemory(partitions)
-		return streamstest.Log{
+		return streamstest.Broker{
 			Open: func(*testing.T) streams.Driver { return m.Driver() },
 			Faults: streamstest.Faults{
 				Kill: func(*testing.T) {

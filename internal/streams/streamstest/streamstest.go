@@ -14,19 +14,19 @@ const hangGuard = 60 * time.Second
 type Harness struct {
 	// New returns an empty log with the given number of partitions, for one case. It registers its
 	// cleanup with t.
-	New func(t *testing.T, partitions int) Log
+	New func(t *testing.T, partitions int) Broker
 
 	// KillProcess is for drivers that store inside the process, and is nil for others. It passes a
 	// child process that runs [Feed] to [RunFeeder], and returns RunFeeder's result and the child's
 	// log.
-	KillProcess func(t *testing.T, atLeast int) (confirmed uint64, log Log)
+	KillProcess func(t *testing.T, atLeast int) (confirmed uint64, log Broker)
 
 	// Recovery is the time in which writing and reading should resume after a fault. Default 30 s.
 	Recovery time.Duration
 }
 
 // Broker is the storage under the log of one case.
-type Log struct {
+type Broker struct {
 	// Open returns a new driver on the same log each time. The suite closes it.
 	Open func(t *testing.T) streams.Driver
 	Faults

@@ -18,40 +18,40 @@ func (l *Leases) Acquire(ctx context.Context, sessionID string, names ...string)
 const maxAttempts = 3
 
 // Claim implements [presence.Registry].
-func (l *Leases) Claim(ctx context.Context, c presence.Claim) (presence.Grant, error) {
+func (l *Leases) Claim(ctx context.Context, c presence.Claim) (presence.ClaimResult, error) {
 	if err := c.Check(); err != nil {
-		return presence.Grant{}, err
+		return presence.ClaimResult{}, err
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for range maxAttempts {
 		if l.closed {
-			return presence.Grant{}, presence.ErrClosed
+			return presence.ClaimResult{}, presence.ErrClosed
 		}
 		if l.sessions[c.SessionID] != nil {
-			return presence.Grant{}, fmt.Errorf("%w: the session id is in use", presence.ErrInvalid)
+			return presence.ClaimResult{}, fmt.Errorf("%w: the session id is in use", presence.ErrInvalid)
 		}
 		old := l.holder(c.Names[0])
 		if old == nil || old.lease.Names[0] != c.Names[0] || !old.accepts(c.Resume) {
 			return l.claimNew(c)
 		}
 		if rec := l.firstConflict(c.Names, old); rec != nil {
-			return presence.Grant{}, &presence.HeldError{SessionID: rec.lease.SessionID}
+			return presence.ClaimResult{}, &presence.HeldError{SessionID: rec.lease.SessionID}
 		}
 		l.yield(ctx, old)
 		if err := ctx.Err(); err != nil {
 			l.dropIfReleased(old)
-			return presence.Grant{}, &presence.UnavailableError{Reason: err.Error()}
+			return presence.ClaimResult{}, &presence.UnavailableError{Reason: err.Error()}
 		}
 		if l.sessions[old.lease.SessionID] == old {
 			if rec := l.firstConflict(c.Names, old); rec != nil {
 				l.dropIfReleased(old)
-				return presence.Grant{}, &presence.HeldError{SessionID: rec.lease.SessionID}
+				return presence.ClaimResult{}, &presence.HeldError{SessionID: rec.lease.SessionID}
 			}
 			return l.takeOver(c, old), nil
 		}
 	}
-	return presence.Grant{}, presence.ErrHeld
+	return presence.ClaimResult{}, presence.ErrHeld
 }
 
 func (r *record) accepts(id string) bool {
@@ -67,12 +67,12 @@ func (l *Leases) firstConflict(names []string, except *record) *record {
 	return nil
 }
 
-func (l *Leases) claimNew(c presence.Claim) (presence.Grant, error) {
+func (l *Leases) claimNew(c presence.Claim) (presence.ClaimResult, error) {
 	if rec := l.firstConflict(c.Names, nil); rec != nil {
-		return presence.Grant{}, &presence.HeldError{SessionID: rec.lease.SessionID}
+		return presence.ClaimResult{}, &presence.HeldError{SessionID: rec.lease.SessionID}
 	}
 	rec := l.add(c)
-	g := presence.Grant{Lease: rec.lease}
+	g := presence.ClaimResult{Lease: rec.lease}
 	if gone, ok := l.findEnded(c.Resume); ok && gone.holding.Names[0] == c.Names[0] {
 		delete(l.gone, c.Resume)
 		rec.watermark, rec.preds = gone.watermark, []string{c.Resume}
@@ -107,7 +107,7 @@ func (l *Leases) yield(ctx context.Context, old *record) {
 	h := l.handler
 	old.yielding++
 	l.mu.Unlock()
-	ctx, cancel := context.WithTimeout(ctx, presence.HandOver)
+	ctx, cancel := context.WithTimeout(ctx, presence.HandOverTimeout)
 	watermark, exact := h.Yield(ctx, old.lease.SessionID)
 	cancel()
 	l.mu.Lock()
@@ -124,7 +124,7 @@ func (l *Leases) dropIfReleased(rec *record) {
 	}
 }
 
-func (l *Leases) takeOver(c presence.Claim, old *record) presence.Grant {
+func (l *Leases) takeOver(c presence.Claim, old *record) presence.ClaimResult {
 	l.unlink(old)
 	rec := l.add(c)
 	rec.watermark = old.watermark
@@ -143,7 +143,7 @@ func (l *Leases) takeOver(c presence.Claim, old *record) presence.Grant {
 		h.Lost(old.lease, presence.ErrSuperseded)
 		l.mu.Lock()
 	}
-	return presence.Grant{Lease: rec.lease, Resumed: true, Watermark: old.watermark, Exact: old.exact}
+	return presence.ClaimResult{Lease: rec.lease, Resumed: true, Watermark: old.watermark, Exact: old.exact}
 }
 
 // Activate implements [presence.Registry].
@@ -206,7 +206,7 @@ func (l *Leases) Release(_ context.Context, lease presence.Lease) error {
 }
 
 // Find implements [presence.Registry].
-func (l *Leases) Find(_ context.Context, sessionID string) (presence.Holding, error) {
+func (l *Leases) Find(_ context.Context, sessionID string) (presence.SessionInfo, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	rec := l.sessions[sessionID]
@@ -214,12 +214,12 @@ func (l *Leases) Find(_ context.Context, sessionID string) (presence.Holding, er
 		rec = l.aliases[sessionID]
 	}
 	if rec != nil {
-		return presence.Holding{SessionID: rec.lease.SessionID, Names: rec.lease.Names, Epoch: rec.lease.Epoch}, nil
+		return presence.SessionInfo{SessionID: rec.lease.SessionID, Names: rec.lease.Names, Epoch: rec.lease.Epoch}, nil
 	}
 	if gone, ok := l.findEnded(sessionID); ok {
 		return gone.holding, nil
 	}
-	return presence.Holding{}, presence.ErrNotFound
+	return presence.SessionInfo{}, presence.ErrNotFound
 }
 
 func (l *Leases) findEnded(id string) (endedSession, bool) {

@@ -103,8 +103,8 @@ func (c *Counters) exchange(id string, u *presence.Usage, now time.Time) {
 	k.at = now
 	for i := range u.Measures {
 		m := &u.Measures[i]
-		used := m.Used - m.Told
-		if t.used[i] > m.Told && t.used[i] <= m.Used {
+		used := m.Used - m.Reported
+		if t.used[i] > m.Reported && t.used[i] <= m.Used {
 			used = m.Used - t.used[i] // the response to the last report was lost
 		}
 		// The usage happened during the refill, so subtract it before capping at the burst.
@@ -121,7 +121,7 @@ func (c *Counters) exchange(id string, u *presence.Usage, now time.Time) {
 			continue
 		}
 		o := presence.OtherUsage{Holders: t.holders}
-		if now.Sub(t.at) <= presence.CounterFresh {
+		if now.Sub(t.at) <= presence.DemandTTL {
 			o.Wanted = t.wanted
 		}
 		u.Others = append(u.Others, o)
@@ -130,7 +130,7 @@ func (c *Counters) exchange(id string, u *presence.Usage, now time.Time) {
 
 func (k *counter) forget(now time.Time) {
 	for id, t := range k.reporters {
-		if now.Sub(t.at) > presence.CounterKept {
+		if now.Sub(t.at) > presence.CounterTTL {
 			delete(k.reporters, id)
 		}
 	}

@@ -26,7 +26,7 @@ func TestEndedSessionsExpire(t *testing.T) {
 		}
 	}
 	end("one")
-	w.Advance(presence.Remembered - 1)
+	w.Advance(presence.ResumeWindow - 1)
 	if h, err := l.Find(t.Context(), "one"); err != nil || !h.Ended {
 		t.Fatalf("got %+v, %v", h, err)
 	}

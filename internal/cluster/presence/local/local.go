@@ -42,7 +42,7 @@ type record struct {
 }
 
 type endedSession struct {
-	holding   presence.Holding
+	holding   presence.SessionInfo
 	watermark []byte
 	until     time.Time
 }
@@ -206,8 +206,8 @@ func (l *Leases) drop(rec *record) {
 		l.goneIDs = l.goneIDs[1:]
 	}
 	l.gone[lease.SessionID] = endedSession{
-		holding:   presence.Holding{SessionID: lease.SessionID, Names: lease.Names, Epoch: lease.Epoch, Ended: true},
-		watermark: rec.watermark, until: now.Add(presence.Remembered),
+		holding:   presence.SessionInfo{SessionID: lease.SessionID, Names: lease.Names, Epoch: lease.Epoch, Ended: true},
+		watermark: rec.watermark, until: now.Add(presence.ResumeWindow),
 	}
 	l.goneIDs = append(l.goneIDs, lease.SessionID)
 }

@@ -62,7 +62,7 @@ func TestConformance(t *testing.T) {
 	t.Parallel()
 	presencetest.RunVirtual(t, func(t *testing.T) presencetest.World {
 		p := setup(t)
-		p.Advance(presence.Beat - presence.HandOver/4)
+		p.Advance(presence.Beat - presence.HandOverTimeout/4)
 		return p
 	})
 }
@@ -88,7 +88,7 @@ func TestCutOffGatewayIsFencedAfterFourSeconds(t *testing.T) {
 		if err := p.a.LostSession("one"); !lease.Lost() || !errors.Is(err, presence.ErrFenced) {
 			t.Fatalf("after 4 s: lost %v, reported %v", lease.Lost(), err)
 		}
-		presencetest.Refused(t, p.b, claim("two"))
+		presencetest.WantHeld(t, p.b, claim("two"))
 
 		p.linkA.Restore()
 		p.Advance(time.Second)
@@ -109,7 +109,7 @@ func TestIdentityOfKilledGatewayIsFreeAfterFiveSeconds(t *testing.T) {
 		p.linkA.Kill()
 		_ = p.a.Close(t.Context()) // fails, and releases nothing
 		p.Advance(5*time.Second - time.Millisecond)
-		presencetest.Refused(t, p.b, claim("two"))
+		presencetest.WantHeld(t, p.b, claim("two"))
 		p.Advance(time.Millisecond)
 		presencetest.Take(t, p.b, claim("three"))
 		if !gone.Load() {
@@ -133,7 +133,7 @@ func TestLeaseSurvivesAShortOutageAndARestart(t *testing.T) {
 			t.Errorf("a claim while leases are registered again: %v", err)
 		}
 		p.Advance(5 * time.Second)
-		presencetest.Refused(t, p.b, claim("three"))
+		presencetest.WantHeld(t, p.b, claim("three"))
 		if lease.Lost() {
 			t.Error("the lease is lost")
 		}

@@ -76,7 +76,7 @@ func (c *counting) spend(n float64) {
 	c.Measures[1].Used += 10 * n
 	c.exchange()
 	for i := range c.Measures {
-		c.Measures[i].Told = c.Measures[i].Used
+		c.Measures[i].Reported = c.Measures[i].Used
 	}
 }
 
@@ -146,8 +146,8 @@ func countRestarts(t *testing.T, _ CountersWorld, a, b presence.Counters) {
 	x.spend(30)
 	x.left("counted again", 70)
 	y := count(t, b, "key")
-	y.Measures[0].Used, y.Measures[0].Told = 1000, 1000
-	y.Measures[1].Used, y.Measures[1].Told = 10_000, 10_000
+	y.Measures[0].Used, y.Measures[0].Reported = 1000, 1000
+	y.Measures[1].Used, y.Measures[1].Reported = 10_000, 10_000
 	y.spend(20) // usage that an unknown gateway reported earlier does not count
 	y.left("after earlier reports were lost", 50)
 }
@@ -175,7 +175,7 @@ func otherGateways(t *testing.T, w CountersWorld, a, b presence.Counters) {
 	if !slices.Equal(y.Others, want) {
 		t.Errorf("got %+v, want %+v", y.Others, want)
 	}
-	w.Advance(presence.CounterFresh + 500*time.Millisecond)
+	w.Advance(presence.DemandTTL + 500*time.Millisecond)
 	y.exchange()
 	want[0].Wanted = [presence.Measures]float64{}
 	if !slices.Equal(y.Others, want) {
@@ -191,7 +191,7 @@ func otherGateways(t *testing.T, w CountersWorld, a, b presence.Counters) {
 	y.left("the usage of a gateway that has left", 180)
 	x.Leaving = false
 	x.exchange()
-	w.Advance(presence.CounterKept + time.Second)
+	w.Advance(presence.CounterTTL + time.Second)
 	y.exchange()
 	if len(y.Others) != 0 {
 		t.Errorf("the other's report has expired: %+v", y.Others)

@@ -84,22 +84,22 @@ func allOrNone(t *testing.T, _ World, a, b *Member) {
 func wildcards(t *testing.T, _ World, a, b *Member) {
 	w := Take(t, a, named("w", "wf::1", "event::*")).Lease
 	for i, name := range []string{"event::ws", "event::ws::x", "event::", "event::*", "event::ws::*"} {
-		Refused(t, b, named(fmt.Sprint("r", i), name))
+		WantHeld(t, b, named(fmt.Sprint("r", i), name))
 	}
 	for i, name := range []string{"event", "event:", "events::ws", "xevent::ws", "event:*"} {
 		Take(t, b, named(fmt.Sprint("f", i), name))
 	}
 	release(t, a, w)
 	ws := Take(t, b, named("ws", "event::ws::x")).Lease
-	Refused(t, a, named("w2", "event::*"))
-	Refused(t, a, named("w3", "event::ws::*"))
-	Refused(t, a, named("w4", "wf::1", "event::*"))
+	WantHeld(t, a, named("w2", "event::*"))
+	WantHeld(t, a, named("w3", "event::ws::*"))
+	WantHeld(t, a, named("w4", "wf::1", "event::*"))
 	Take(t, a, named("w5", "event::other::*", "wf::1"))
-	Refused(t, a, named("w6", "event::*"))
+	WantHeld(t, a, named("w6", "event::*"))
 	release(t, b, ws)
-	Refused(t, b, named("w7", "event::*"))
+	WantHeld(t, b, named("w7", "event::*"))
 	Take(t, b, named("both", "mine::*", "mine::x")) // the names of one lease may overlap
-	Refused(t, a, named("w8", "mine::x"))
+	WantHeld(t, a, named("w8", "mine::x"))
 }
 
 func epochs(t *testing.T, w World, a, b *Member) {
@@ -119,7 +119,7 @@ func releaseOfOldLease(t *testing.T, _ World, a, b *Member) {
 	now := Take(t, b, resuming("one", "two", "agent::x")).Lease
 	release(t, a, old)
 	release(t, b, presence.Lease{SessionID: "two", Names: []string{"agent::x"}, Epoch: now.Epoch - 1})
-	Refused(t, a, named("three", "agent::x"))
+	WantHeld(t, a, named("three", "agent::x"))
 	release(t, b, now)
 	release(t, b, now)
 	Take(t, a, named("four", "agent::x"))

@@ -122,7 +122,7 @@ func wrongResume(t *testing.T, _ World, a, b *Member) {
 		resuming("other", "", "agent::z", "agent::x"), // includes a third session's name
 	} {
 		c.SessionID = fmt.Sprint("new", i)
-		Refused(t, b, c)
+		WantHeld(t, b, c)
 	}
 	if lease.Lost() || other.Lost() {
 		t.Error("a session was lost")
@@ -152,7 +152,7 @@ func predecessorUntilConfirmed(t *testing.T, w World, a, b *Member) {
 		return errors.Is(err, presence.ErrNotFound)
 	})
 	for i, id := range []string{"one", "two", "three", "four"} {
-		Refused(t, b, resuming(id, fmt.Sprint("late", i), "agent::x"))
+		WantHeld(t, b, resuming(id, fmt.Sprint("late", i), "agent::x"))
 	}
 	Take(t, b, resuming("five", "six", "agent::x"))
 }
@@ -163,13 +163,13 @@ func confirmedKeepsLease(t *testing.T, w World, a, b *Member) {
 	Take(t, a, named("one", "agent::x"))
 	two := Take(t, b, resuming("one", "two", "agent::x")).Lease
 	b.Confirm(two)
-	Refused(t, a, resuming("one", "late", "agent::x"))
-	Refused(t, b, resuming("one", "later", "agent::x"))
+	WantHeld(t, a, resuming("one", "late", "agent::x"))
+	WantHeld(t, b, resuming("one", "later", "agent::x"))
 	if slices.Contains(b.Asked(), "two") || two.Lost() {
 		t.Fatal("the holder was stopped for a rejected claim")
 	}
 	w.Advance(time.Second)
-	Refused(t, a, resuming("one", "latest", "agent::x"))
+	WantHeld(t, a, resuming("one", "latest", "agent::x"))
 	Take(t, a, resuming("two", "three", "agent::x"))
 }
 
@@ -180,7 +180,7 @@ func claimBeforeFrame(t *testing.T, w World, a, b *Member) {
 	two := Take(t, b, resuming("one", "two", "agent::x")).Lease
 	b.OnYield("two", func(context.Context) ([]byte, bool) {
 		b.Confirm(two)
-		w.Advance(presence.HandOver / 2) // a heartbeat comes first
+		w.Advance(presence.HandOverTimeout / 2) // a heartbeat comes first
 		return []byte("mark"), true
 	})
 	if g := Take(t, a, resuming("one", "three", "agent::x")); !g.Exact || string(g.Watermark) != "mark" {
@@ -224,9 +224,9 @@ func resumeOtherNames(t *testing.T, _ World, a, b *Member) {
 		t.Error("not resumed")
 	}
 	Take(t, a, named("three", "event::a"))
-	Refused(t, a, named("four", "event::b"))
-	Refused(t, a, named("five", "event::c"))
-	Refused(t, a, resuming("two", "six", "wf::1", "event::a"))
+	WantHeld(t, a, named("four", "event::b"))
+	WantHeld(t, a, named("five", "event::c"))
+	WantHeld(t, a, resuming("two", "six", "wf::1", "event::a"))
 	release(t, b, g.Lease)
 	Take(t, a, named("seven", "wf::1", "event::b", "event::c"))
 }

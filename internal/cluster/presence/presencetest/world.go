@@ -18,7 +18,7 @@ type World interface {
 	// returns the same one twice.
 	Gateways() (a, b *Member)
 	// Advance moves the clock. Live gateways send the heartbeats that are due.
-	// In a new world, the next heartbeats are due within half of [presence.HandOver].
+	// In a new world, the next heartbeats are due within half of [presence.HandOverTimeout].
 	Advance(d time.Duration)
 	Now() time.Time
 }
@@ -113,7 +113,7 @@ func Eventually(t *testing.T, what string, cond func() bool) {
 }
 
 // Take makes a claim, and fails the test unless it succeeds.
-func Take(t *testing.T, g presence.Registry, c presence.Claim) presence.Grant {
+func Take(t *testing.T, g presence.Registry, c presence.Claim) presence.ClaimResult {
 	t.Helper()
 	grant, err := g.Claim(t.Context(), c)
 	if err != nil {
@@ -129,7 +129,7 @@ func Take(t *testing.T, g presence.Registry, c presence.Claim) presence.Grant {
 }
 
 // WantHeld makes a claim, and fails the test unless it returns [presence.ErrHeld].
-func Refused(t *testing.T, g presence.Registry, c presence.Claim) {
+func WantHeld(t *testing.T, g presence.Registry, c presence.Claim) {
 	t.Helper()
 	grant, err := g.Claim(t.Context(), c)
 	if !errors.Is(err, presence.ErrHeld) {

@@ -36,7 +36,7 @@ func TestMissingRightsAreNamedAtTheStart(t *testing.T) {
 				return
 			}
 			unavailableErr, ok := errors.AsType[*presence.UnavailableError](a.Status())
-			if !ok || !unavailableErr.Refused || !strings.Contains(unavailableErr.Reason, want) || !strings.Contains(unavailableErr.Reason, ACL) {
+			if !ok || !unavailableErr.Permanent || !strings.Contains(unavailableErr.Reason, want) || !strings.Contains(unavailableErr.Reason, ACL) {
 				t.Errorf("status %v; want a permanent error with %q and the ACL rules", a.Status(), want)
 			}
 		})

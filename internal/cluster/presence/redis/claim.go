@@ -30,9 +30,9 @@ type attempt struct {
 }
 
 // Claim implements [presence.Registry].
-func (p *Presence) Claim(ctx context.Context, c presence.Claim) (presence.Grant, error) {
+func (p *Presence) Claim(ctx context.Context, c presence.Claim) (presence.ClaimResult, error) {
 	if err := c.Check(); err != nil {
-		return presence.Grant{}, err
+		return presence.ClaimResult{}, err
 	}
 	a := attempt{Claim: c}
 	a.Names = slices.Clone(c.Names)
@@ -40,7 +40,7 @@ func (p *Presence) Claim(ctx context.Context, c presence.Claim) (presence.Grant,
 		a.names = append(a.names, name)
 	}
 	if err := p.begin(&a); err != nil {
-		return presence.Grant{}, err
+		return presence.ClaimResult{}, err
 	}
 	g, err := p.claim(ctx, &a)
 	p.mu.Lock()
@@ -65,12 +65,12 @@ func (p *Presence) begin(a *attempt) error {
 
 var errSessionIDUsed = fmt.Errorf("%w: the session id is in use", presence.ErrInvalid)
 
-func (p *Presence) claim(ctx context.Context, a *attempt) (presence.Grant, error) {
+func (p *Presence) claim(ctx context.Context, a *attempt) (presence.ClaimResult, error) {
 	for range maxAttempts {
 		args := append([]any{a.SessionID, a.Resume}, a.names...)
 		r, err := p.run(ctx, claimScript, a.incarnation, args...)
 		if err != nil {
-			return presence.Grant{}, p.abandonClaim(ctx, a, err)
+			return presence.ClaimResult{}, p.abandonClaim(ctx, a, err)
 		}
 		if r.status == statusTake {
 			g, again, err := p.takeOver(ctx, a, r)
@@ -80,30 +80,30 @@ func (p *Presence) claim(ctx context.Context, a *attempt) (presence.Grant, error
 			return g, err
 		}
 		if r.status != statusOK {
-			return presence.Grant{}, p.statusError(a, r)
+			return presence.ClaimResult{}, p.statusError(a, r)
 		}
-		g := presence.Grant{Resumed: r.number(1) == 1}
+		g := presence.ClaimResult{Resumed: r.number(1) == 1}
 		if w := r.text(2); w != "" {
 			g.Watermark = []byte(w)
 		}
 		return p.adopt(a, uint64(r.number(0)), r.list(3), g)
 	}
-	return presence.Grant{}, presence.ErrHeld
+	return presence.ClaimResult{}, presence.ErrHeld
 }
 
 // takeOver asks the holder in r to yield, and then takes its lease (delivery rule L4). again
 // reports that the lease has moved to another session meanwhile.
-func (p *Presence) takeOver(ctx context.Context, a *attempt, r reply) (g presence.Grant, again bool, err error) {
+func (p *Presence) takeOver(ctx context.Context, a *attempt, r reply) (g presence.ClaimResult, again bool, err error) {
 	old, epoch, boot, alive := r.text(0), uint64(r.number(1)), r.text(2), r.number(3) == 1
 	if err := r.err(); err != nil {
-		return presence.Grant{}, false, p.abandonClaim(ctx, a, err)
+		return presence.ClaimResult{}, false, p.abandonClaim(ctx, a, err)
 	}
 	var handed yielded
 	if alive {
 		handed = p.requestYield(ctx, boot, old, a.Resume)
 	}
 	if err := ctx.Err(); err != nil {
-		return presence.Grant{}, false, &presence.UnavailableError{Reason: err.Error()}
+		return presence.ClaimResult{}, false, &presence.UnavailableError{Reason: err.Error()}
 	}
 	exact := "0"
 	if handed.exact {
@@ -111,15 +111,15 @@ func (p *Presence) takeOver(ctx context.Context, a *attempt, r reply) (g presenc
 	}
 	args := append([]any{a.SessionID, a.Resume, old, decimal(epoch), exact, handed.watermark}, a.names...)
 	if r, err = p.run(ctx, takeScript, a.incarnation, args...); err != nil {
-		return presence.Grant{}, false, p.abandonClaim(ctx, a, err)
+		return presence.ClaimResult{}, false, p.abandonClaim(ctx, a, err)
 	}
 	if r.status == statusMoved {
-		return presence.Grant{}, true, nil
+		return presence.ClaimResult{}, true, nil
 	}
 	if r.status != statusOK {
-		return presence.Grant{}, false, p.statusError(a, r)
+		return presence.ClaimResult{}, false, p.statusError(a, r)
 	}
-	g = presence.Grant{Resumed: true, Exact: r.number(2) == 1}
+	g = presence.ClaimResult{Resumed: true, Exact: r.number(2) == 1}
 	if w := r.text(1); w != "" || g.Exact {
 		g.Watermark = []byte(w)
 	}
@@ -142,16 +142,16 @@ func (p *Presence) superseded(id string, exact bool) {
 
 // adopt records a granted lease. It releases the lease instead if the gateway was fenced or closed,
 // or the lease was taken over, while the claim was in flight.
-func (p *Presence) adopt(a *attempt, epoch uint64, preds []string, g presence.Grant) (presence.Grant, error) {
+func (p *Presence) adopt(a *attempt, epoch uint64, preds []string, g presence.ClaimResult) (presence.ClaimResult, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.closed || p.fence != a.fence || a.fence.Fenced() {
 		p.releases[a.SessionID] = ""
-		return presence.Grant{}, &presence.UnavailableError{Reason: "the gateway was fenced during the request", RetryAfter: p.o.Beat}
+		return presence.ClaimResult{}, &presence.UnavailableError{Reason: "the gateway was fenced during the request", RetryAfter: p.o.Beat}
 	}
 	if p.pending[a.SessionID] {
 		p.releases[a.SessionID] = ""
-		return presence.Grant{}, presence.ErrHeld // a successor has resumed this session
+		return presence.ClaimResult{}, presence.ErrHeld // a successor has resumed this session
 	}
 	g.Lease = presence.Lease{SessionID: a.SessionID, Names: a.Names, Epoch: epoch, Hold: presence.NewHold(a.fence)}
 	// If the incarnation has changed meanwhile, the next heartbeat registers
@@ -281,28 +281,28 @@ func (p *Presence) SaveWatermark(lease presence.Lease, watermark []byte) error {
 }
 
 // Find implements [presence.Registry].
-func (p *Presence) Find(ctx context.Context, sessionID string) (presence.Holding, error) {
+func (p *Presence) Find(ctx context.Context, sessionID string) (presence.SessionInfo, error) {
 	if sessionID == "" || len(sessionID) > presence.MaxSessionID {
-		return presence.Holding{}, presence.ErrNotFound
+		return presence.SessionInfo{}, presence.ErrNotFound
 	}
 	p.mu.RLock()
 	incarnation, unready := p.incarnation, p.ready()
 	p.mu.RUnlock()
 	if unready != nil {
-		return presence.Holding{}, unready
+		return presence.SessionInfo{}, unready
 	}
 	r, err := p.run(ctx, findScript, incarnation, sessionID)
 	if err != nil {
-		return presence.Holding{}, &presence.UnavailableError{Reason: p.wrapError(err).Error(), RetryAfter: p.o.Beat}
+		return presence.SessionInfo{}, &presence.UnavailableError{Reason: p.wrapError(err).Error(), RetryAfter: p.o.Beat}
 	}
 	switch r.status {
 	case statusOK:
-		h := presence.Holding{SessionID: r.text(0), Epoch: uint64(r.number(1)), Ended: r.number(2) == 1, Names: r.list(3)}
+		h := presence.SessionInfo{SessionID: r.text(0), Epoch: uint64(r.number(1)), Ended: r.number(2) == 1, Names: r.list(3)}
 		return h, r.err()
 	case statusNone:
-		return presence.Holding{}, presence.ErrNotFound
+		return presence.SessionInfo{}, presence.ErrNotFound
 	}
-	return presence.Holding{}, p.statusError(nil, r)
+	return presence.SessionInfo{}, p.statusError(nil, r)
 }
 
 // Holder implements [presence.Leases].

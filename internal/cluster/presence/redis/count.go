@@ -40,11 +40,11 @@ func (p *Presence) Exchange(ctx context.Context, usages []*presence.Usage) error
 // exchangeChunk makes one script call.
 func (p *Presence) exchangeChunk(ctx context.Context, incarnation string, usages []*presence.Usage) error {
 	args := make([]any, 0, 3+13*len(usages))
-	args = append(args, presence.CounterFresh.Milliseconds(), presence.CounterKept.Milliseconds(), len(usages))
+	args = append(args, presence.DemandTTL.Milliseconds(), presence.CounterTTL.Milliseconds(), len(usages))
 	for _, u := range usages {
 		args = append(args, u.Key, u.Holders, digit(u.Leaving))
 		for _, m := range u.Measures {
-			args = append(args, m.Rate, m.Burst, m.Used, m.Told, m.Wanted)
+			args = append(args, m.Rate, m.Burst, m.Used, m.Reported, m.Wanted)
 		}
 	}
 	r, err := p.run(ctx, countScript, incarnation, args...)

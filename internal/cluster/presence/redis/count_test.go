@@ -65,7 +65,7 @@ func TestCountersExpire(t *testing.T) {
 	if err := m[0].p.Exchange(t.Context(), []*presence.Usage{&u}); err != nil {
 		t.Fatal(err)
 	}
-	if left, err := w.raw.PTTL(t.Context(), "{aether}:0:c:k").Result(); err != nil || left < presence.CounterKept || left > presence.CounterKept+time.Second {
+	if left, err := w.raw.PTTL(t.Context(), "{aether}:0:c:k").Result(); err != nil || left < presence.CounterTTL || left > presence.CounterTTL+time.Second {
 		t.Errorf("the key's TTL is %v, %v", left, err)
 	}
 }
@@ -93,12 +93,12 @@ func TestCountersAfterALoss(t *testing.T) {
 	t.Parallel()
 	w, m := settled(t, 1)
 	u := presence.Usage{Key: "k", Holders: 1}
-	u.Measures[0] = presence.Measure{Rate: 10, Burst: 20, Used: 1000, Told: 0}
+	u.Measures[0] = presence.Measure{Rate: 10, Burst: 20, Used: 1000, Reported: 0}
 	exchange := func() error { return m[0].p.Exchange(t.Context(), []*presence.Usage{&u}) }
 	if err := exchange(); err != nil {
 		t.Fatal(err)
 	}
-	u.Measures[0].Told = 1000
+	u.Measures[0].Reported = 1000
 	if err := w.raw.FlushAll(t.Context()).Err(); err != nil {
 		t.Fatal(err)
 	}

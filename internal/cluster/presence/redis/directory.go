@@ -314,7 +314,7 @@ func (d *directory) scanAbort() {
 func (d *directory) lookup(name string) (e entry, held, certain bool) {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
-	if d.asOf.IsZero() || presence.Elapsed(d.asOf, d.now()) > presence.Staleness {
+	if d.asOf.IsZero() || presence.Elapsed(d.asOf, d.now()) > presence.MaxStaleness {
 		return entry{}, false, false
 	}
 	if e, held = d.names[name]; held && d.isAlive(e) {
@@ -357,7 +357,7 @@ func (d *directory) instances() (list []presence.Instance, certain bool) {
 	for _, peer := range d.alive {
 		list = append(list, peer)
 	}
-	return list, !d.beatAt.IsZero() && presence.Elapsed(d.beatAt, d.now()) <= presence.Staleness
+	return list, !d.beatAt.IsZero() && presence.Elapsed(d.beatAt, d.now()) <= presence.MaxStaleness
 }
 
 // size returns the number of names.

@@ -49,7 +49,7 @@ func TestDirectoryCertaintyExpires(t *testing.T) {
 	d.wants(t, "x", true, true) // as of the heartbeat before the scan
 	peers := []presence.Instance{{ID: "b"}}
 
-	*now = now.Add(presence.Staleness)
+	*now = now.Add(presence.MaxStaleness)
 	d.beat("i", 4, peers, *now, false) // version 4 has not arrived
 	d.wants(t, "x", true, true)
 	*now = now.Add(1)
@@ -83,7 +83,7 @@ func TestMissedChangeCostsCertainty(t *testing.T) {
 	if d.apply("i", 5, []change{put("z", "s")}) {
 		t.Fatal("the gap was not seen")
 	}
-	*now = now.Add(presence.Staleness + 1)
+	*now = now.Add(presence.MaxStaleness + 1)
 	d.beat("i", 5, peers, *now, false)
 	d.wants(t, "x", false, false)
 	d.scanBegin()
@@ -334,7 +334,7 @@ func TestForgottenLeases(t *testing.T) {
 		_, err := b.Claim(t.Context(), claim(newID(), "agent::x"))
 		return err == nil
 	})
-	presencetest.Refused(t, b, claim("two", "agent::kept"))
+	presencetest.WantHeld(t, b, claim("two", "agent::kept"))
 	_ = w
 }
 
@@ -357,7 +357,7 @@ func TestMissingLeases(t *testing.T) {
 		h, err := b.Find(t.Context(), "one")
 		return err == nil && h.Epoch == x.Epoch && y.Lost()
 	})
-	presencetest.Refused(t, b, claim("four", "agent::x"))
+	presencetest.WantHeld(t, b, claim("four", "agent::x"))
 	if x.Lost() || z.Lost() {
 		t.Error("lost")
 	}

@@ -22,7 +22,7 @@ type redisError struct {
 func (e *redisError) Error() string { return "Redis: " + e.text }
 
 // Retryable reports whether a retry can resolve an error of [Inspect].
-func Passes(err error) bool {
+func Retryable(err error) bool {
 	fault, ok := errors.AsType[*redisError](err)
 	return ok && !fault.permanent
 }

@@ -51,8 +51,8 @@ func TestPermanentErrors(t *testing.T) {
 		"an untrusted certificate":       {"rediss://" + selfSignedServer(t) + "/0", "certificate"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if unavailableErr := status(t, w, tt.url); !unavailableErr.Refused || !strings.Contains(unavailableErr.Reason, tt.want) {
-				t.Errorf("permanent %v, reason %q; want %q", unavailableErr.Refused, unavailableErr.Reason, tt.want)
+			if unavailableErr := status(t, w, tt.url); !unavailableErr.Permanent || !strings.Contains(unavailableErr.Reason, tt.want) {
+				t.Errorf("permanent %v, reason %q; want %q", unavailableErr.Permanent, unavailableErr.Reason, tt.want)
 			}
 		})
 	}
@@ -64,8 +64,8 @@ func TestPermanentErrors(t *testing.T) {
 		"redis://:pw-hidden@" + addr + "/0": "WRONGPASS",
 		"rediss://" + addr + "/0":           "does not use TLS",
 	} {
-		if unavailableErr := status(t, w, url); !unavailableErr.Refused || !strings.Contains(unavailableErr.Reason, want) {
-			t.Errorf("%s: permanent %v, reason %q; want %q", url, unavailableErr.Refused, unavailableErr.Reason, want)
+		if unavailableErr := status(t, w, url); !unavailableErr.Permanent || !strings.Contains(unavailableErr.Reason, want) {
+			t.Errorf("%s: permanent %v, reason %q; want %q", url, unavailableErr.Permanent, unavailableErr.Reason, want)
 		}
 	}
 }
@@ -82,7 +82,7 @@ func TestTransientErrors(t *testing.T) {
 		"a replica":           "redis://" + replying(t, "-READONLY You can't write against a read only replica.\r\n") + "/0",
 		"memory full":         "redis://" + replying(t, "-OOM command not allowed when used memory > 'maxmemory'.\r\n") + "/0",
 	} {
-		if unavailableErr := status(t, w, url); unavailableErr.Refused {
+		if unavailableErr := status(t, w, url); unavailableErr.Permanent {
 			t.Errorf("%s: permanent, reason %q", name, unavailableErr.Reason)
 		}
 	}

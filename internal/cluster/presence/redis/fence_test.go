@@ -26,7 +26,7 @@ func TestSuspendedGatewayIsFenced(t *testing.T) {
 	a.frozen.Store(true)
 	a.skew.Store(int64(-4 * time.Second)) // the suspended process does not see time pass
 	w.Advance(4 * time.Second)
-	presencetest.Refused(t, b, claim("early", "agent::x"))
+	presencetest.WantHeld(t, b, claim("early", "agent::x"))
 	w.Advance(time.Second)
 	taken := presencetest.Take(t, b, claim("three", "agent::x")).Lease
 	if y.Lost() {
@@ -69,7 +69,7 @@ func TestSuspendedGatewayIsFenced(t *testing.T) {
 	if err := a.Release(t.Context(), x); err != nil {
 		t.Error(err)
 	}
-	presencetest.Refused(t, a, claim("seven", "agent::x"))
+	presencetest.WantHeld(t, a, claim("seven", "agent::x"))
 }
 
 // A heartbeat that is confirmed after the fence has tripped does not revive its leases. Delivery
@@ -109,13 +109,13 @@ func TestLeasesOfADeadGatewayExpire(t *testing.T) {
 
 	a.frozen.Store(true)
 	w.Advance(4 * time.Second)
-	presencetest.Refused(t, b, claim("early", "event::ws"))
+	presencetest.WantHeld(t, b, claim("early", "event::ws"))
 	if held, certain := b.Held("agent::7"); !held || !certain {
 		t.Fatalf("held %v, certain %v", held, certain)
 	}
 	w.Advance(time.Second)
 	presencetest.Take(t, b, claim("now", "event::ws"))
-	presencetest.Refused(t, c, claim("late", "event::*"))
+	presencetest.WantHeld(t, c, claim("late", "event::*"))
 	presencetest.Take(t, c, claim("now2", "agent::7"))
 	if n := <-gone; n.From != a.Self().ID || string(n.Payload) != "gw0" {
 		t.Errorf("got %+v", n)
@@ -186,12 +186,12 @@ func TestServerClock(t *testing.T) {
 				t.Fatal("taken from a live gateway")
 			}
 			w.Advance(time.Second)
-			presencetest.Refused(t, b, claim("thief2", "agent::x"))
+			presencetest.WantHeld(t, b, claim("thief2", "agent::x"))
 			w.Advance(2 * time.Second)
-			presencetest.Refused(t, b, claim("thief3", "agent::y"))
+			presencetest.WantHeld(t, b, claim("thief3", "agent::y"))
 			w.Advance(3 * time.Second)
 			presencetest.Take(t, b, claim("three", "agent::y"))
-			presencetest.Refused(t, b, claim("thief4", "agent::x"))
+			presencetest.WantHeld(t, b, claim("thief4", "agent::x"))
 			if x.Lost() {
 				t.Error("lost")
 			}

@@ -105,7 +105,7 @@ func TestIncarnationChange(t *testing.T) {
 			a.beats(t)
 			a.frozen.Store(false)
 			w.Advance(3 * time.Second)
-			presencetest.Refused(t, b, claim("thief4", "agent::x"))
+			presencetest.WantHeld(t, b, claim("thief4", "agent::x"))
 			y := presencetest.Take(t, b, claim("two", "agent::y")).Lease
 			if y.Epoch <= x.Epoch {
 				t.Errorf("epoch %d after %d", y.Epoch, x.Epoch)
@@ -165,9 +165,9 @@ func TestRegisterMany(t *testing.T) {
 			t.Fatalf("lease %d is lost", i)
 		}
 	}
-	presencetest.Refused(t, b, claim("t1", "agent::1"))
-	presencetest.Refused(t, b, claim("t2", fmt.Sprint("event::", n-1)))
-	presencetest.Refused(t, b, claim("t3", "event::*"))
+	presencetest.WantHeld(t, b, claim("t1", "agent::1"))
+	presencetest.WantHeld(t, b, claim("t2", fmt.Sprint("event::", n-1)))
+	presencetest.WantHeld(t, b, claim("t3", "event::*"))
 	presencetest.Take(t, b, claim("t4", "event::0"))
 	presencetest.Take(t, b, presence.Claim{SessionID: "again", Names: []string{"agent::0"}, Resume: "s0"})
 }

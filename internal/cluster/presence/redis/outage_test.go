@@ -78,7 +78,7 @@ func TestOutage(t *testing.T) {
 			if err := a.Status(); err != nil {
 				t.Error(err)
 			}
-			presencetest.Refused(t, a, claim("three", "agent::x"))
+			presencetest.WantHeld(t, a, claim("three", "agent::x"))
 			presencetest.Take(t, a, claim("four", "agent::given", "agent::y"))
 			presencetest.Eventually(t, "the directory is certain", func() bool {
 				a.beats(t)
@@ -110,7 +110,7 @@ func TestLongOutageEndsTheLeases(t *testing.T) {
 	if _, certain := a.Held("agent::x"); !certain {
 		t.Error("uncertain after 4 s")
 	}
-	presencetest.Refused(t, b, claim("early", "agent::x"))
+	presencetest.WantHeld(t, b, claim("early", "agent::x"))
 	w.Advance(2 * time.Second)
 	if _, certain := a.Held("agent::x"); certain { // delivery rule C7
 		t.Error("certain after 6 s")
@@ -124,7 +124,7 @@ func TestLongOutageEndsTheLeases(t *testing.T) {
 		w.Advance(time.Second)
 		return a.Status() == nil
 	})
-	presencetest.Refused(t, a, claim("three", "agent::x"))
+	presencetest.WantHeld(t, a, claim("three", "agent::x"))
 	if y.Lost() {
 		t.Error("the new holder has lost the lease")
 	}
@@ -164,7 +164,7 @@ func TestAbandonedClaim(t *testing.T) {
 		}
 		return err == nil
 	})
-	presencetest.Refused(t, b, claim("other", "agent::old"))
+	presencetest.WantHeld(t, b, claim("other", "agent::old"))
 }
 
 // While Redis is unreachable, hundreds of claims and heartbeats leak no connections or goroutines.

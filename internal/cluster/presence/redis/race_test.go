@@ -79,7 +79,7 @@ func TestClearedByMistake(t *testing.T) {
 	a.p.confirmed = time.Time{}
 	a.p.mu.Unlock()
 	a.beats(t)
-	presencetest.Refused(t, b, claim("four", "agent::x"))
+	presencetest.WantHeld(t, b, claim("four", "agent::x"))
 	if err := a.AwaitLost(t, "two"); x.Lost() || !y.Lost() {
 		t.Errorf("x lost: %v, y lost: %v (%v)", x.Lost(), y.Lost(), err)
 	}
@@ -187,7 +187,7 @@ func TestSilentConnection(t *testing.T) {
 		defer a.p.dir.mu.RUnlock()
 		return a.p.dir.applied >= version
 	}
-	w.Advance(presence.Staleness + time.Second)
+	w.Advance(presence.MaxStaleness + time.Second)
 	// The gateway reconnects and scans by itself, and may have done so already.
 	if _, certain := a.Held("agent::x"); certain && !scanned() {
 		t.Error("certain without the change")

@@ -258,7 +258,7 @@ func (p *Presence) ready() error {
 	case p.down != nil:
 		var fault *redisError
 		return &presence.UnavailableError{
-			Reason: p.down.Error(), RetryAfter: p.o.Beat, Refused: errors.As(p.down, &fault) && fault.permanent,
+			Reason: p.down.Error(), RetryAfter: p.o.Beat, Permanent: errors.As(p.down, &fault) && fault.permanent,
 		}
 	case p.fence == nil || p.fence.Fenced():
 		return &presence.UnavailableError{Reason: "no recent heartbeat was confirmed", RetryAfter: p.o.Beat}

@@ -35,7 +35,7 @@ func newID() string { return strings.ToLower(rand.Text()) }
 
 // requestYield asks a gateway to stop a session, and waits for up to [presence.HandOverTimeout].
 func (p *Presence) requestYield(ctx context.Context, boot, session, resume string) yielded {
-	ctx, cancel := context.WithTimeout(ctx, presence.HandOver)
+	ctx, cancel := context.WithTimeout(ctx, presence.HandOverTimeout)
 	defer cancel()
 	if boot == p.self.ID {
 		return p.yield(ctx, session, resume)
@@ -133,7 +133,7 @@ func (p *Presence) onControl(from, kind string, payload []byte) {
 }
 
 func (p *Presence) serveYield(from, id, session, resume string) {
-	limited, cancel := context.WithTimeout(p.ctx, presence.HandOver-responseMargin)
+	limited, cancel := context.WithTimeout(p.ctx, presence.HandOverTimeout-responseMargin)
 	y := p.yield(limited, session, resume)
 	cancel()
 	ctx, cancel := context.WithTimeout(p.ctx, p.server.timeout)

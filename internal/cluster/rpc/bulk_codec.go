@@ -2,11 +2,11 @@ package rpc
 
 import "encoding/binary"
 
-// The notices of a [Relay]. Each is a header, followed by a part if its type is typePart.
+// The notices of a [Bulk]. Each is a header, followed by a part if its type is typePart.
 
 const (
 	maxPart    = 48 << 10 // bytes
-	maxParts   = (MaxRelayed + maxPart - 1) / maxPart
+	maxParts   = (MaxBulkPayload + maxPart - 1) / maxPart
 	headerSize = 8 + 1 + 4 + 4
 )
 
@@ -19,7 +19,7 @@ const (
 	typePending
 	// typeUnknown asks the caller to resend the request.
 	typeUnknown
-	// typeTooLarge replaces a response above [MaxRelayed].
+	// typeTooLarge replaces a response above [MaxBulkPayload].
 	typeTooLarge
 	typeEnd
 )

@@ -40,8 +40,8 @@ func TestBulkCarriesEverySizeDespiteLoss(t *testing.T) {
 					rnd := rand.New(rand.NewPCG(1, 2))
 					w.lose = func(_, _ string) bool { return rnd.IntN(5) == 0 }
 				}
-				a := w.relay(t, "a", reversed)
-				w.relay(t, "b", reversed)
+				a := w.bulk(t, "a", reversed)
+				w.bulk(t, "b", reversed)
 				for _, size := range []int{0, 1, maxPart - 1, maxPart, maxPart + 1, 5*maxPart + 7, 1 << 20} {
 					request := noise(size)
 					response, err := a.Call(t.Context(), "b", request)
@@ -64,9 +64,9 @@ func TestBulkPollsForASlowResponseWithoutResending(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{}
-		a := w.relay(t, "a", reversed)
+		a := w.bulk(t, "a", reversed)
 		calls := 0
-		w.relay(t, "b", func(ctx context.Context, q []byte) []byte {
+		w.bulk(t, "b", func(ctx context.Context, q []byte) []byte {
 			calls++
 			select {
 			case <-time.After(10 * time.Second):
@@ -95,12 +95,12 @@ func TestBulkReportsImpossibleCalls(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{}
-		a := w.relay(t, "a", reversed)
-		b := w.relay(t, "b", func(context.Context, []byte) []byte { return make([]byte, MaxRelayed+1) })
+		a := w.bulk(t, "a", reversed)
+		b := w.bulk(t, "b", func(context.Context, []byte) []byte { return make([]byte, MaxBulkPayload+1) })
 		if _, err := a.Call(t.Context(), "b", nil); !errors.Is(err, ErrTooLarge) {
 			t.Errorf("response: %v", err)
 		}
-		if _, err := a.Call(t.Context(), "b", make([]byte, MaxRelayed+1)); !errors.Is(err, ErrTooLarge) {
+		if _, err := a.Call(t.Context(), "b", make([]byte, MaxBulkPayload+1)); !errors.Is(err, ErrTooLarge) {
 			t.Errorf("request: %v", err)
 		}
 		if _, err := a.Call(t.Context(), "c", nil); !errors.Is(err, ErrGone) {
@@ -117,7 +117,7 @@ func TestBulkBoundsIncompleteRequests(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{}
-		r := w.relay(t, "r", reversed)
+		r := w.bulk(t, "r", reversed)
 		full := noise(maxPart)
 		for id := range uint64(3 * maxHeldBytes / maxPart) {
 			h := header{id: id, parts: 2} // the second never comes
@@ -126,7 +126,7 @@ func TestBulkBoundsIncompleteRequests(t *testing.T) {
 		if r.heldBytes > maxHeldBytes || len(r.held) > maxHeld || len(r.order) > maxHeld {
 			t.Errorf("%d bytes of %d requests are kept", r.heldBytes, len(r.held))
 		}
-		a := w.relay(t, "a", reversed)
+		a := w.bulk(t, "a", reversed)
 		if _, err := a.Call(t.Context(), "r", full); err != nil {
 			t.Error(err)
 		}
@@ -138,7 +138,7 @@ func TestBusyBulkKeepsNothingOfDroppedRequests(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{}
 		leave := make(chan struct{})
-		r := w.relay(t, "r", func(context.Context, []byte) []byte { <-leave; return nil })
+		r := w.bulk(t, "r", func(context.Context, []byte) []byte { <-leave; return nil })
 		ask := func(id uint64) {
 			r.onRequest(presence.Notice{From: "a", Payload: append(header{id: id, parts: 1}.append(nil), 'x')})
 		}

@@ -26,7 +26,7 @@ type heldRequest struct {
 }
 
 // onRequest takes a part of a request, or a poll for its response. It does not block.
-func (r *Relay) onRequest(n presence.Notice) bool {
+func (r *Bulk) onRequest(n presence.Notice) bool {
 	head, part, ok := parseHeader(n.Payload)
 	if !ok {
 		return false
@@ -50,7 +50,7 @@ func (r *Relay) onRequest(n presence.Notice) bool {
 
 // addPart stores a part, and starts the handler after the last one. The lock is held, here and
 // in hold, forget and drop.
-func (r *Relay) addPart(key requestKey, head header, part []byte) {
+func (r *Bulk) addPart(key requestKey, head header, part []byte) {
 	h := r.held[key]
 	if h == nil {
 		h = r.hold(key, len(part))
@@ -76,7 +76,7 @@ func (r *Relay) addPart(key requestKey, head header, part []byte) {
 
 // hold adds a request, or returns nil if there is no room. It evicts expired requests, and the
 // oldest ones whose handler is not running.
-func (r *Relay) hold(key requestKey, size int) *heldRequest {
+func (r *Bulk) hold(key requestKey, size int) *heldRequest {
 	now := time.Now()
 	full := func() bool { return len(r.order) >= maxHeld || r.heldBytes+size > maxHeldBytes }
 	for range r.order {
@@ -101,7 +101,7 @@ func (r *Relay) hold(key requestKey, size int) *heldRequest {
 	return h
 }
 
-func (r *Relay) forget(key requestKey) {
+func (r *Bulk) forget(key requestKey) {
 	r.drop(key)
 	if i := slices.Index(r.order, key); i >= 0 {
 		r.order = slices.Delete(r.order, i, i+1)
@@ -109,20 +109,20 @@ func (r *Relay) forget(key requestKey) {
 }
 
 // drop is forget for a key that has already left the order.
-func (r *Relay) drop(key requestKey) {
+func (r *Bulk) drop(key requestKey) {
 	if h := r.held[key]; h != nil {
 		r.heldBytes -= h.parts.bytes + len(h.response)
 		delete(r.held, key)
 	}
 }
 
-func (r *Relay) serve(key requestKey, h *heldRequest, request []byte) {
+func (r *Bulk) serve(key requestKey, h *heldRequest, request []byte) {
 	response := r.handler(r.ctx, request)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.serving--
 	h.running, h.done = false, true
-	if len(response) > MaxRelayed {
+	if len(response) > MaxBulkPayload {
 		r.forget(key)
 		r.signal(key, typeTooLarge)
 		return
@@ -132,11 +132,11 @@ func (r *Relay) serve(key requestKey, h *heldRequest, request []byte) {
 	r.respond(key, response)
 }
 
-func (r *Relay) respond(key requestKey, response []byte) {
+func (r *Bulk) respond(key requestKey, response []byte) {
 	r.logResponse(key.from, r.sendParts(key.from, r.responseKind, key.id, response))
 }
 
 // signal sends a notice without a payload to the caller.
-func (r *Relay) signal(key requestKey, typ noticeType) {
+func (r *Bulk) signal(key requestKey, typ noticeType) {
 	r.logResponse(key.from, r.send(key.from, r.responseKind, header{id: key.id, typ: typ}.append(nil)))
 }

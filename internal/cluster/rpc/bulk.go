@@ -9,11 +9,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// MaxRelayed bounds the requests and responses of a [Relay], in bytes. It is slightly more than a
+// MaxBulkPayload bounds the requests and responses of a [Bulk], in bytes. It is slightly more than a
 // client's largest frame.
-const MaxRelayed = 5 << 20
+const MaxBulkPayload = 5 << 20
 
-var relayProtocol = protocol{
+var bulkProtocol = protocol{
 	requestKind: "relay.ask", responseKind: "relay.answer",
 	maxCalls: 1024, maxCallBytes: 64 << 20,
 	firstResend: 300 * time.Millisecond, maxResend: 2 * time.Second,
@@ -22,7 +22,7 @@ var relayProtocol = protocol{
 // Bulk makes and serves requests that are too large or too slow for [Peers]. Its handler may run
 // twice for one request, and must be idempotent. A Bulk is safe for concurrent use, and must be
 // closed.
-type Relay struct {
+type Bulk struct {
 	endpoint
 	handler   Handler
 	held      map[requestKey]*heldRequest
@@ -32,15 +32,15 @@ type Relay struct {
 }
 
 // NewBulk returns a Bulk on a network that may not have started yet. log may be nil.
-func NewRelay(net Network, h Handler, log *slog.Logger) *Relay {
-	r := &Relay{handler: h, held: map[requestKey]*heldRequest{}}
-	r.start(relayProtocol, net, log, r.onRequest, r.onResponse)
+func NewBulk(net Network, h Handler, log *slog.Logger) *Bulk {
+	r := &Bulk{handler: h, held: map[requestKey]*heldRequest{}}
+	r.start(bulkProtocol, net, log, r.onRequest, r.onResponse)
 	return r
 }
 
 // Call calls the gateway with an instance id, and waits for the response until ctx ends.
-func (r *Relay) Call(ctx context.Context, to string, request []byte) ([]byte, error) {
-	if len(request) > MaxRelayed {
+func (r *Bulk) Call(ctx context.Context, to string, request []byte) ([]byte, error) {
+	if len(request) > MaxBulkPayload {
 		return nil, ErrTooLarge
 	}
 	if to == r.net.Self().ID {
@@ -61,12 +61,12 @@ func (r *Relay) Call(ctx context.Context, to string, request []byte) ([]byte, er
 }
 
 // gone reports whether a gateway is known to be down.
-func (r *Relay) gone(id string) bool {
+func (r *Bulk) gone(id string) bool {
 	list, certain := r.net.Instances()
 	return certain && !slices.ContainsFunc(list, func(i presence.Instance) bool { return i.ID == id })
 }
 
-func (r *Relay) sendParts(to, kind string, id uint64, b []byte) error {
+func (r *Bulk) sendParts(to, kind string, id uint64, b []byte) error {
 	n := max(1, (len(b)+maxPart-1)/maxPart)
 	for i := range n {
 		part := b[i*maxPart : min(len(b), (i+1)*maxPart)]
@@ -78,7 +78,7 @@ func (r *Relay) sendParts(to, kind string, id uint64, b []byte) error {
 	return nil
 }
 
-func (r *Relay) onResponse(n presence.Notice) bool {
+func (r *Bulk) onResponse(n presence.Notice) bool {
 	h, part, ok := parseHeader(n.Payload)
 	if !ok {
 		return false
