@@ -302,12 +302,15 @@ func (b *Broker) configure(cookie string, more ...string) error {
 	if err := os.Mkdir(home, 0o700); err != nil {
 		return err
 	}
-	for _, d := range []string{"mnesia", "log", "config", "apps"} {
+	for _, d := range []string{"mnesia", "log", "config", "apps", "plugins"} {
 		if err := os.Mkdir(b.path(d), 0o700); err != nil {
 			return err
 		}
 	}
 	if err := writeLazyApps(b.path("apps")); err != nil {
+		return err
+	}
+	if err := linkPlugins(b.path("plugins"), b.script); err != nil {
 		return err
 	}
 	conf := []string{
@@ -357,11 +360,12 @@ func (b *Broker) env() []string {
 		"RABBITMQ_CONFIG_FILE=" + b.path("rabbitmq"), // 3.x wants it without .conf
 		"RABBITMQ_ADVANCED_CONFIG_FILE=" + b.path("advanced.config"),
 		"RABBITMQ_GENERATED_CONFIG_DIR=" + b.path("config"),
+		"RABBITMQ_PLUGINS_DIR=" + b.path("plugins"),
 		"RABBITMQ_ENABLED_PLUGINS_FILE=" + b.path("enabled_plugins"),
 		// Makes the script exec the VM instead of watching over it: the child
 		// is then the VM itself, and not a shell whose children outlive it.
 		"RABBITMQ_ALLOW_INPUT=1",
-		"RABBITMQ_SERVER_START_ARGS=-noinput +B i",
+		"RABBITMQ_SERVER_START_ARGS=-noinput +B i " + schedulers(),
 		// Distribution must not be open to other machines. Segments are as short as
 		// docker-compose.yml has them.
 		"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-kernel inet_dist_use_interface {127,0,0,1} -osiris max_segment_size_chunks 8192 -pa " + b.path("apps"),
@@ -381,7 +385,7 @@ func (b *Broker) boot() error {
 		// The VM walks through all descriptors it might have at every fork:
 		// minutes where a container allows a thousand million of them.
 		args: []string{"-c", `n=$(ulimit -n); if [ "$n" = unlimited ] || [ "$n" -gt 65536 ]; then ulimit -n 65536; fi; exec "$0"`, b.script},
-		env:  b.env(),
+		env:  append(b.env(), "ERL_AFLAGS="+preload),
 		dir:  b.dir,
 		log:  logFile,
 	})
