@@ -88,7 +88,8 @@ export function scenario(name, options, run) {
   if (typeof options === 'function') [options, run] = [{}, options];
   test(name, { timeout: 3 * patience, ...options.test }, async () => {
     const context = await (await launch()).newContext({
-      ignoreHTTPSErrors: true, viewport: { width: 1280, height: 800 }, ...options.context,
+      // Without a GPU, an endless animation keeps a processor busy.
+      ignoreHTTPSErrors: true, viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', ...options.context,
     });
     context.setDefaultTimeout(patience);
     const watch = new Watch();
