@@ -41,7 +41,7 @@ test-long: ## Run the slow suites and the tests with a long form at full size, w
 	@scripts/test.sh long '$(ONLY)'
 
 .PHONY: test-setups
-test-setups: ## Test the release archive, the local stack and the failover setups that CI has time for
+test-setups: ## Test the release archive, the SDKs' packages, the local stack and the failover setups that CI has time for
 	@scripts/test.sh setups
 
 .PHONY: test-infra
@@ -92,9 +92,11 @@ lint-go:
 	$(LINT_BENCH) run
 
 .PHONY: lint-ts
-lint-ts: ## Run only the TypeScript linter
+lint-ts: ## Run only the TypeScript linter and type checks
 	scripts/npm.sh
 	node_modules/.bin/biome lint --error-on-warnings
+	node_modules/.bin/tsc -p web/sdk --noEmit
+	node_modules/.bin/tsc -p examples/browser-chat
 	node_modules/.bin/tsc -p test/conformance/drivers/typescript
 
 .PHONY: python-check

@@ -91,6 +91,40 @@ sized() {
 	quick | grep -E "/($(git grep -lE 'testtier\.(Size|Long|OnlyLong)\(|AETHER_TEST_LONG' -- '*_test.go' | sed 's|/[^/]*$||' | sort -u | paste -sd '|' -))\$"
 }
 
+# beside A B runs two functions at once, and prints the output of B last. Unlike a background job,
+# a pipeline ends at Ctrl-C.
+beside() {
+	"$2" >"$temp/output" 2>&1 | "$1"
+	cat "$temp/output"
+}
+
+# shellcheck disable=SC2046 # a list
+slow_suites() {
+	# The linker and the tests trade memory for processor time.
+	(export GOGC=400 && stage "slow suites" go_test -count=1 -p 3 $(slow -v /test/sim))
+}
+
+# The tests that mostly wait come first. Those that only compute keep all processors busy at the end.
+# shellcheck disable=SC2046 # a list
+other_suites() {
+	stage Python scripts/python.sh test
+	stage TypeScript scripts/web.sh
+	stage benchmark bench_test -count=1
+	stage memory without_detector
+	stage "race detector" go_test -race -p 3 $(quick)
+	stage "virtual time" go_test -count=1 -p 2 ./test/sim/...
+}
+
+production_setups() {
+	stage installations go_test -count=1 -p 2 -run "^($installations)\$" ./test/e2e ./test/packages ./scripts
+	stage infra go_test -count=1 -parallel 3 -run "$setups" ./test/infra
+}
+
+installed_packages() {
+	stage "TypeScript package" scripts/web.sh package
+	stage "Python package" scripts/python.sh test tests/test_install.py
+}
+
 # measure NAME PACKAGE TESTS is a stage of the bounds tier. It prints each measurement.
 measure() {
 	stage "$1" go_test -count=1 -v -parallel 2 -run "$3" "$2"
@@ -113,15 +147,7 @@ all)
 	skipped="$skipped|$installations"
 	build_gateway
 	stage compile compile
-	stage "slow suites" go_test -count=1 -p 3 $(slow -v /test/sim)
-	stage memory without_detector
-	# The tests of the SDKs mostly wait, so the tests that only compute run beside them.
-	{ stage TypeScript scripts/web.sh; stage benchmark bench_test -count=1; } >"$temp/output" 2>&1 &
-	stage Python scripts/python.sh test >"$temp/python" 2>&1 &
-	stage "virtual time" go_test -count=1 -p 1 ./test/sim/...
-	stage "race detector" go_test -race -p 3 $(quick)
-	wait
-	cat "$temp/output" "$temp/python"
+	beside slow_suites other_suites
 	;;
 long)
 	export AETHER_TEST_LONG=1
@@ -151,8 +177,7 @@ bounds)
 setups)
 	export AETHER_TEST_INFRA=1
 	build_gateway
-	stage installations go_test -count=1 -p 2 -run "^($installations)\$" ./test/e2e ./test/packages ./scripts
-	stage infra go_test -count=1 -parallel 3 -run "$setups" ./test/infra
+	beside production_setups installed_packages
 	;;
 infra)
 	export AETHER_TEST_INFRA=1

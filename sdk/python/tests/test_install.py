@@ -1,6 +1,7 @@
 """Installs the SDK outside the checkout, and runs a call with it."""
 
 import asyncio
+import os
 import shutil
 import subprocess
 import sys
@@ -8,6 +9,11 @@ import sys
 import pytest
 
 from gateway import ROOT
+
+pytestmark = pytest.mark.skipif(
+    not os.environ.get("AETHER_TEST_INFRA") and not os.environ.get("AETHER_TEST_LONG"),
+    reason="only in make test-setups",
+)
 
 SCRIPT = """
 import importlib.metadata, importlib.resources, sys
