@@ -163,7 +163,7 @@ func TestStreamContinuesWhenItsCallerHasMemoryAgain(t *testing.T) {
 	t.Parallel()
 	s := connectShop(t, &client.Card{}, front.Options{})
 	// Beside this claim, only alice's small requests fit.
-	other := s.Sessions.Claim(s.Ctx, session.Call{Authorization: []string{"Bearer " + s.UserToken("alice", "shop")}})
+	other := s.Sessions.Claim(s.Ctx, session.Requester{Authorization: []string{"Bearer " + s.UserToken("alice", "shop")}})
 	other.Adjust(100 << 20)
 	answer := strings.Repeat("a", 200_000) + strings.Repeat("b", 200_000)
 	var all sync.WaitGroup

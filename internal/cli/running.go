@@ -261,7 +261,7 @@ func (g *running) counts() metrics.Counts {
 		Ready: g.ready.Load(), Sessions: core.Sessions.Count(), BrowserStreams: core.Server.BrowserStreams(), BrowserSends: s.Uploads.Load(), BrowserSendsFailed: s.UploadsFailed.Load(),
 		Up: dependenciesUp(g.health.Last()), Unwritable: log.Unwritable, Unreadable: log.Unreadable,
 		Connects: s.Connects.Load(), Refused: s.Refused.Load(), Ended: s.Ended.Load(), SlowReaders: s.SlowReaders.Load(),
-		TurnedAway: s.TurnedAway.Load(), Crowded: s.Crowded.Load(), RateLimited: limited[:], Slowed: s.Slowed.Load(), Resumed: s.Resumed.Load(), TakenOver: s.TakenOver.Load(), Superseded: s.Superseded.Load(), Fenced: s.Fenced.Load(),
+		OverAdmission: s.OverAdmission.Load(), OverSessionLimit: s.OverSessionLimit.Load(), RateLimited: limited[:], AuthThrottled: s.AuthThrottled.Load(), Resumed: s.Resumed.Load(), TakenOver: s.TakenOver.Load(), Superseded: s.Superseded.Load(), Fenced: s.Fenced.Load(),
 		Reauthenticated: s.Reauthenticated.Load(), ReauthenticationsRefused: s.ReauthenticationsRefused.Load(),
 		CredentialsExpired: s.CredentialsExpired.Load(), CredentialsRevoked: s.CredentialsRevoked.Load(),
 		Stored: r.Stored.Load(), Duplicates: r.Duplicates.Load(), RefusedSends: r.Rejected.Load(), Failed: r.Failed.Load(),

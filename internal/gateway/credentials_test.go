@@ -305,7 +305,7 @@ func TestTenThousandFailedLogins(t *testing.T) {
 	if n := answers[codes.Unauthenticated]; n < 20 || n > attempts/10 || n+answers[codes.ResourceExhausted] != attempts {
 		t.Errorf("answers: %v", answers)
 	}
-	if slowed := g.Sessions.Stats().Slowed.Load(); slowed != uint64(answers[codes.ResourceExhausted]) {
+	if slowed := g.Sessions.Stats().AuthThrottled.Load(); slowed != uint64(answers[codes.ResourceExhausted]) {
 		t.Errorf("%d counted", slowed)
 	}
 

@@ -221,7 +221,7 @@ func TestSessionsOverTwoGateways(t *testing.T) {
 	refused(b, "u")
 	peers = append(peers, gatewaytest.MustDial(t, b.Addr, b.UserToken("v", "w"), gatewaytest.UserInit("v", "1")))
 	refused(a, "w")
-	if n := b.Sessions.Stats().Crowded.Load() + a.Sessions.Stats().Crowded.Load(); n != 2 {
+	if n := b.Sessions.Stats().OverSessionLimit.Load() + a.Sessions.Stats().OverSessionLimit.Load(); n != 2 {
 		t.Errorf("%d are counted as rejected", n)
 	}
 	// A resumed session takes its predecessor's place in the count.

@@ -97,7 +97,7 @@ func (s *Server) upload(ctx context.Context, u *upload) (*frame, error) {
 	if u.bad {
 		return nil, status.Error(codes.InvalidArgument, "the request is not a BrowserSend")
 	}
-	call := session.Call{Authorization: metadata.ValueFromIncomingContext(ctx, "authorization"), Transport: transportOf(ctx)}
+	call := session.Requester{Authorization: metadata.ValueFromIncomingContext(ctx, "authorization"), Transport: transportOf(ctx)}
 	reply, err := s.o.Sessions.Upload(ctx, call, u.Upload)
 	if err != nil {
 		return nil, err

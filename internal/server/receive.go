@@ -75,7 +75,7 @@ func (m *metered) chargeTo(claim *budget.Claim) {
 
 func (m *metered) charge(n int) error {
 	if m.claim == nil && m.server.o.Claim != nil {
-		m.claim = m.server.o.Claim(m.ctx, session.Call{Authorization: metadata.ValueFromIncomingContext(m.ctx, "authorization"), Transport: transportOf(m.ctx)})
+		m.claim = m.server.o.Claim(m.ctx, session.Requester{Authorization: metadata.ValueFromIncomingContext(m.ctx, "authorization"), Transport: transportOf(m.ctx)})
 	}
 	if m.stop == nil {
 		m.stop = context.AfterFunc(m.ctx, m.claim.Release)

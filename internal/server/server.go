@@ -28,7 +28,7 @@ import (
 // Sessions serves the streams and uploads that the server accepts.
 type Sessions interface {
 	Serve(session.Stream) error
-	Upload(ctx context.Context, c session.Call, u session.Upload) ([]byte, error)
+	Upload(ctx context.Context, c session.Requester, u session.Upload) ([]byte, error)
 }
 
 // Options configure a [Server]. Sessions is required.
@@ -45,7 +45,7 @@ type Options struct {
 	Admin adminv1.AdminServer
 	Gate  Gate
 	// Claim returns the claim that holds the large requests of a call; nil sets no limit.
-	Claim func(context.Context, session.Call) *budget.Claim
+	Claim func(context.Context, session.Requester) *budget.Claim
 	// TLS encrypts connections; nil serves in plain text.
 	TLS *tls.Config
 }

@@ -221,7 +221,7 @@ func (s *Server) claim(r *http.Request) *budget.Claim {
 	if peer, err := netip.ParseAddrPort(r.RemoteAddr); err == nil {
 		transport.Peer = peer.Addr().Unmap()
 	}
-	return s.o.Claim(r.Context(), session.Call{Authorization: r.Header.Values("Authorization"), Transport: transport})
+	return s.o.Claim(r.Context(), session.Requester{Authorization: r.Header.Values("Authorization"), Transport: transport})
 }
 
 // passedHeaders are the headers that reach the gRPC server. They exclude cookies.

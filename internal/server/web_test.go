@@ -39,12 +39,12 @@ const hangGuard = testtier.HangGuard
 // fakeSessions implements [Sessions] with the test's functions.
 type fakeSessions struct {
 	serve  func(session.Stream) error
-	upload func(context.Context, session.Call, session.Upload) ([]byte, error)
+	upload func(context.Context, session.Requester, session.Upload) ([]byte, error)
 }
 
 func (f *fakeSessions) Serve(st session.Stream) error { return f.serve(st) }
 
-func (f *fakeSessions) Upload(ctx context.Context, c session.Call, u session.Upload) ([]byte, error) {
+func (f *fakeSessions) Upload(ctx context.Context, c session.Requester, u session.Upload) ([]byte, error) {
 	return f.upload(ctx, c, u)
 }
 
@@ -179,7 +179,7 @@ func TestStreamFlushesEachMessageAndItsStatus(t *testing.T) {
 // A request from an origin that is not allowed is denied before it reaches a session.
 func TestOrigins(t *testing.T) {
 	t.Parallel()
-	f := &fakeSessions{upload: func(context.Context, session.Call, session.Upload) ([]byte, error) { return nil, nil }}
+	f := &fakeSessions{upload: func(context.Context, session.Requester, session.Upload) ([]byte, error) { return nil, nil }}
 	strict, _ := startWeb(t, f, WebOptions{Origins: []string{"https://App.example.com"}}, nil)
 	local, _ := startWeb(t, f, WebOptions{LocalOrigins: true}, nil)
 	for _, x := range []struct {
@@ -240,8 +240,10 @@ func TestOrigins(t *testing.T) {
 func TestBadRequests(t *testing.T) {
 	t.Parallel()
 	f := &fakeSessions{
-		upload: func(context.Context, session.Call, session.Upload) ([]byte, error) { return nil, errors.New("reached") },
-		serve:  func(session.Stream) error { return errors.New("reached") },
+		upload: func(context.Context, session.Requester, session.Upload) ([]byte, error) {
+			return nil, errors.New("reached")
+		},
+		serve: func(session.Stream) error { return errors.New("reached") },
 	}
 	url, _ := startWeb(t, f, WebOptions{}, nil)
 	c := client(t, url)
@@ -421,11 +423,11 @@ func TestOnlyListedHeadersArePassedOn(t *testing.T) {
 	t.Parallel()
 	type seen struct {
 		md metadata.MD
-		c  session.Call
+		c  session.Requester
 		u  session.Upload
 	}
 	calls := make(chan seen, 1)
-	f := &fakeSessions{upload: func(ctx context.Context, c session.Call, u session.Upload) ([]byte, error) {
+	f := &fakeSessions{upload: func(ctx context.Context, c session.Requester, u session.Upload) ([]byte, error) {
 		md, _ := metadata.FromIncomingContext(ctx)
 		calls <- seen{md, c, u}
 		return nil, nil

@@ -13,10 +13,10 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// maxAcks bounds the single acknowledgements of one frame.
+// maxAcks bounds the individual acks, nacks and releases of one frame.
 const maxAcks = 10_000
 
-func (s *exchange) acknowledge(a *aetherv1.DeliveryAck) {
+func (s *frameHandler) acknowledge(a *aetherv1.DeliveryAck) {
 	if len(a.GetIds())+len(a.GetNack())+len(a.GetReleased()) > maxAcks {
 		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a frame may acknowledge at most %d individual deliveries", maxAcks))
 		return
@@ -33,8 +33,8 @@ func (s *exchange) acknowledge(a *aetherv1.DeliveryAck) {
 	}
 }
 
-// acks applies all that it can and returns the first rejection. Nacks and releases go
-// before a cumulative ack, which does not cover them. A repeated ack has no effect.
+// acks applies every valid part of a frame and returns the first error. Nacks and releases come
+// first, so that the cumulative ack does not cover them. A repeated ack is ignored.
 func (s *Session) acks(a *aetherv1.DeliveryAck) error {
 	var first error
 	note := func(err error) {

@@ -7,28 +7,28 @@ import (
 	"google.golang.org/grpc/codes"
 )
 
-// maxAdmissionWait bounds what a client is told to wait.
+// maxAdmissionWait bounds the retry delay of a rejected connection.
 const maxAdmissionWait = 30 * time.Second
 
-// admission lets so many new sessions per second in, and as many at once. Those
-// that it turns away are told to come back when it is their turn, so that a
-// crowd that has lost a gateway spreads over the time that it needs.
+// admission is a token bucket for new sessions, with a burst of one second. Each rejected client
+// gets a longer retry delay than the one before, so that the clients of a failed gateway spread
+// their reconnects over the time that the rate needs.
 type admission struct {
 	rate float64 // per second; 0: no limit
 	now  func() time.Time
 
-	mu     sync.Mutex
-	tokens float64
-	turned float64 // whom it has turned away and may expect again
-	at     time.Time
+	mu       sync.Mutex
+	tokens   float64
+	deferred float64 // rejected clients that are expected back; drains at the rate
+	at       time.Time
 }
 
 func newAdmission(rate int, now func() time.Time) *admission {
 	return &admission{rate: float64(rate), now: now, tokens: float64(rate), at: now()}
 }
 
-// admit returns nil, or the refusal of a connection. It is asked before anything
-// is known of the client, so that a refusal costs next to nothing.
+// admit returns nil, or the status that rejects a connection. It runs before the first frame is
+// read, so that a rejection is cheap.
 func (a *admission) admit() error {
 	if a.rate <= 0 {
 		return nil
@@ -38,21 +38,21 @@ func (a *admission) admit() error {
 	passed := max(0, now.Sub(a.at).Seconds()) * a.rate
 	a.at = now
 	a.tokens = min(a.rate, a.tokens+passed)
-	a.turned = max(0, a.turned-passed)
+	a.deferred = max(0, a.deferred-passed)
 	if a.tokens >= 1 {
 		a.tokens--
 		a.mu.Unlock()
 		return nil
 	}
-	a.turned++
-	wait := time.Duration(a.turned / a.rate * float64(time.Second))
+	a.deferred++
+	wait := time.Duration(a.deferred / a.rate * float64(time.Second))
 	a.mu.Unlock()
-	return hinted(codes.ResourceExhausted, min(wait, maxAdmissionWait), "too many new connections at once; retry later")
+	return retryStatus(codes.ResourceExhausted, min(wait, maxAdmissionWait), "too many new connections at once; retry later")
 }
 
-// giveBack takes back an admission: of a connection that came to nothing, so
-// that those which fail take no place from others.
-func (a *admission) giveBack() {
+// refund returns the token of a connection that failed to authenticate, so that such connections do
+// not use up the rate of valid clients.
+func (a *admission) refund() {
 	if a.rate <= 0 {
 		return
 	}

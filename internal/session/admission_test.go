@@ -20,8 +20,8 @@ func hintOf(t *testing.T, err error) time.Duration {
 	return 0
 }
 
-// Of a crowd as many are let in as the rate says, and the others are told times
-// that spread them over the seconds that follow.
+// Of a crowd, the rate's number are admitted. The others get retry delays that spread them over the
+// following seconds.
 func TestAdmission(t *testing.T) {
 	t.Parallel()
 	now := time.Unix(1000, 0)
@@ -38,7 +38,7 @@ func TestAdmission(t *testing.T) {
 		}
 		turn := time.Duration(i+1) * time.Second / 10
 		if hint := hintOf(t, err); hint < turn || hint > turn+turn/2+time.Millisecond {
-			t.Errorf("the client that is %d places behind is told %v", i+1, hint)
+			t.Errorf("the client that is %d places behind gets the delay %v", i+1, hint)
 		}
 	}
 	now = now.Add(500 * time.Millisecond)
@@ -49,7 +49,7 @@ func TestAdmission(t *testing.T) {
 		}
 	}
 	if let != 5 {
-		t.Errorf("half a second later %d are let in", let)
+		t.Errorf("half a second later %d are admitted", let)
 	}
 	for range 10_000 {
 		_ = a.admit()
@@ -64,7 +64,7 @@ func TestAdmission(t *testing.T) {
 		}
 	}
 	if a.admit() == nil {
-		t.Error("time that has passed is saved up")
+		t.Error("idle time has raised the burst")
 	}
 	if err := newAdmission(0, time.Now).admit(); err != nil {
 		t.Error(err)

@@ -17,8 +17,8 @@ type callRequest interface {
 	GetRequestId() string
 }
 
-// call acts on a request of the extension urn:aether:calls.
-func (s *exchange) call(r callRequest) {
+// call handles a request of the extension urn:aether:calls.
+func (s *frameHandler) call(r callRequest) {
 	id, size := r.GetRequestId(), proto.Size(r)
 	if !s.admitTask(r, id, size) {
 		return
@@ -26,8 +26,8 @@ func (s *exchange) call(r callRequest) {
 	c := s.taskCaller()
 	respond := func(answer *aetherv1.DownstreamMessage, err *wireerr.Error) {
 		switch {
-		case s.over():
-			s.m.o.Tasks.Forget(s.id) // a subscription may have followed the session's end
+		case s.hasEnded():
+			s.m.o.Tasks.Forget(s.id) // the subscription may have been added after the teardown
 		case err != nil:
 			s.refuse(id, err)
 		default:
@@ -46,7 +46,7 @@ func (s *exchange) call(r callRequest) {
 	case *aetherv1.ServeCalls:
 		do(s.st.Context()) // it does not block
 	case *aetherv1.ConversationQuery:
-		err = s.later(size, do) // that queue waits until the client has read large responses
+		err = s.enqueue(size, do) // that queue waits until the client has read large responses
 	case *aetherv1.AppendTaskEvents:
 		err = s.concurrently(size, false, do)
 	}
@@ -55,7 +55,7 @@ func (s *exchange) call(r callRequest) {
 	}
 }
 
-func (s *exchange) doCall(ctx context.Context, c *task.Caller, request callRequest) (*aetherv1.DownstreamMessage, *wireerr.Error) {
+func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callRequest) (*aetherv1.DownstreamMessage, *wireerr.Error) {
 	tasks, answer := s.m.o.Tasks, &aetherv1.DownstreamMessage{}
 	var err *wireerr.Error
 	switch r := request.(type) {
@@ -78,12 +78,12 @@ func (s *exchange) doCall(ctx context.Context, c *task.Caller, request callReque
 	return answer, err
 }
 
-// appendShare is what an append counts against the message rates. A worker that
-// streams the maximum of 1,024 answers, each with 20 appends a second, then uses
-// about half of the default rate.
+// appendShare is the fraction of a message that an append counts against the rate limits. A worker
+// that streams the maximum of 1,024 answers, each with 20 appends a second, then uses about half of
+// the default rate.
 const appendShare = 0.25
 
-// shareOf is what a request about tasks counts against the message rates.
+// shareOf returns how many messages a task request counts as in the rate limits.
 func shareOf(m proto.Message) float64 {
 	if _, ok := m.(*aetherv1.AppendTaskEvents); ok {
 		return appendShare
@@ -105,15 +105,15 @@ func needsCalls(m proto.Message) bool {
 	return true
 }
 
-func (s *exchange) unsubscribeEvents(r *aetherv1.UnsubscribeTaskEvents) {
+func (s *frameHandler) unsubscribeEvents(r *aetherv1.UnsubscribeTaskEvents) {
 	if s.m.o.Tasks != nil {
 		s.m.o.Tasks.UnsubscribeEvents(s.id, r.GetSubscriptionId())
 	}
 }
 
-// notify sends a small frame that the client has not asked for.
+// notify sends a small unsolicited frame.
 func (s *Session) notify(m *aetherv1.DownstreamMessage) {
-	if !s.over() {
+	if !s.hasEnded() {
 		s.urgent(frame(m))
 	}
 }
@@ -128,8 +128,9 @@ func (k eventSink) Send(b *aetherv1.TaskEventBatch) {
 	k.s.notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskEventBatch{TaskEventBatch: b}})
 }
 
-// callPayload returns the only field of a frame that every call needs, or nil. Protobuf takes as long
-// for the many members of a frame as for such a payload.
+// callPayload returns the field number and payload of a frame on the hot path of calls, or nil.
+// Encoding only the payload is faster, because protobuf spends as much time on the frame's many
+// unset members.
 func callPayload(m *aetherv1.DownstreamMessage) (protowire.Number, proto.Message) {
 	if len(m.GetActiveExtensions())+len(m.GetBatch()) > 0 {
 		return 0, nil

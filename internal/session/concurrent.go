@@ -14,11 +14,11 @@ const (
 	// further ones are throttled. A worker has one append in flight for each call.
 	maxConcurrent      = 2048
 	maxConcurrentBytes = 8 << 20
-	// maxConcurrentJobs is how many of them compete with other sessions for the store.
+	// maxConcurrentJobs is how many of them may compete with other sessions for the store.
 	maxConcurrentJobs = 4
 )
 
-// concurrent are the requests of a session that need no order. The zero value is idle.
+// concurrent counts a session's requests that need no order. The zero value is idle.
 type concurrent struct {
 	mu     sync.Mutex
 	ctx    context.Context // ends with end; nil until the first request
@@ -52,13 +52,14 @@ func (c *concurrent) leave(size int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.bytes -= size
-	if c.n--; c.n == 0 {
+	c.n--
+	if c.n == 0 {
 		close(c.idle)
 		c.idle = nil
 	}
 }
 
-// settled is closed when no request runs.
+// settled returns a channel that is closed when no request is running.
 func (c *concurrent) settled() <-chan struct{} {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -70,7 +71,7 @@ func (c *concurrent) settled() <-chan struct{} {
 	return done
 }
 
-// end cancels the requests, and returns settled. No request follows it.
+// end cancels the running requests and returns settled. The session starts no request afterwards.
 func (c *concurrent) end() <-chan struct{} {
 	c.mu.Lock()
 	if c.cancel != nil {
@@ -80,12 +81,12 @@ func (c *concurrent) end() <-chan struct{} {
 	return c.settled()
 }
 
-// concurrently is [exchange.later] for a request that needs no order. A request
-// that is not a job does not wait for the store's permits: appends share one
-// statement instead.
-func (s *exchange) concurrently(size int, isJob bool, do func(context.Context)) *wireerr.Error {
+// concurrently is [frameHandler.enqueue] for a request that needs no order. With isJob, the request
+// first takes a permit of the session and then one of the manager. Appends take none, because they
+// share one statement.
+func (s *frameHandler) concurrently(size int, isJob bool, do func(context.Context)) *wireerr.Error {
 	c := &s.concurrent
-	size, err := s.hold(size)
+	size, err := s.charge(size)
 	if err != nil {
 		return err
 	}
@@ -93,11 +94,11 @@ func (s *exchange) concurrently(size int, isJob bool, do func(context.Context)) 
 		s.free(size)
 		return wireerr.New(wireerr.RateLimited, "too many requests in flight; the limit is %d requests and %d bytes", maxConcurrent, maxConcurrentBytes).After(jobRetry)
 	}
-	s.to.hold()
+	s.collector.hold()
 	s.m.spawn(func() {
 		defer c.leave(size)
 		defer s.free(size)
-		defer s.to.release()
+		defer s.collector.release()
 		if !isJob {
 			ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)
 			defer cancel()
@@ -111,7 +112,7 @@ func (s *exchange) concurrently(size int, isJob bool, do func(context.Context)) 
 		}
 		ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)
 		defer cancel()
-		p.of = append(p.of, s.m.working)
+		p.of = append(p.of, s.m.jobPermits)
 		resume := func() { p.acquire(ctx) } // without a permit the request runs with an ended context
 		resume()
 		s.guard(func() { do(task.WithYield(ctx, func() func() { p.release(); return resume })) })
@@ -122,8 +123,8 @@ func (s *exchange) concurrently(size int, isJob bool, do func(context.Context)) 
 // spareFor is how long a goroutine waits for another request.
 const spareFor = 50 * time.Millisecond
 
-// spawn runs a request on a goroutine that has just finished one, or on a new one.
-// Growing the stack of a new goroutine takes a tenth of a call's CPU time.
+// spawn runs a request on a goroutine that has just finished one, or else on a new one. Growing the
+// stack of a new goroutine takes a tenth of a call's CPU time.
 func (m *Manager) spawn(request func()) {
 	select {
 	case m.spare <- request:
@@ -145,7 +146,8 @@ func (m *Manager) spawn(request func()) {
 	})
 }
 
-// permits are those of one request, in the order in which all requests take them.
+// permits lists the semaphores of one request. All requests acquire them in the same order, which
+// prevents deadlock.
 type permits struct {
 	of   []chan struct{}
 	held int

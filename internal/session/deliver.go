@@ -2,19 +2,19 @@ package session
 
 import "errors"
 
-// Bounds of a batch; a single larger frame goes alone.
+// The bounds of a batch. A larger frame is sent alone.
 const (
 	maxBatchFrames = 64
 	maxBatchBytes  = 32 << 10
 )
 
-// deliverAll writes frames one by one, or several at once to clients that take
-// them so. The last shared of them are those of other sessions, too.
+// deliverAll writes frames, in batches if the client negotiated them. shared is the number of
+// trailing frames whose bytes other sessions share.
 func (s *Session) deliverAll(frames [][]byte, shared int, flushing bool) error {
 	for len(frames) > 0 {
 		n := 1
 		if s.batches != nil {
-			n = fitting(frames)
+			n = batchLen(frames)
 		}
 		if err := s.deliver(frames[:n], len(frames) <= shared, flushing); err != nil {
 			return err
@@ -27,8 +27,8 @@ func (s *Session) deliverAll(frames [][]byte, shared int, flushing bool) error {
 	return nil
 }
 
-// fitting is how many of the frames make the next batch.
-func fitting(frames [][]byte) int {
+// batchLen returns how many of the frames fit into the next batch, at least one.
+func batchLen(frames [][]byte) int {
 	size := len(frames[0])
 	for i, frame := range frames[1:min(len(frames), maxBatchFrames)] {
 		if size += len(frame); size > maxBatchBytes {
@@ -38,12 +38,11 @@ func fitting(frames [][]byte) int {
 	return min(len(frames), maxBatchFrames)
 }
 
-// errPutOut says that a session may deliver nothing more.
-var errPutOut = errors.New("session: its credential is no longer valid")
+// errEvicted reports that a session may not deliver any more.
+var errEvicted = errors.New("session: its credential is no longer valid")
 
-// deliver is write that looks at the credential first: a client that has kept
-// the one before waiting gets nothing after the expiry. What is flushed are
-// answers only.
+// deliver writes frames as one message. It checks the credential first, because the previous write
+// may have blocked past the expiry. A flush skips the check, because it carries no deliveries.
 func (s *Session) deliver(frames [][]byte, shared, flushing bool) error {
 	return s.deliverBy(func() error { return s.sendOut(frames, shared) }, flushing)
 }
@@ -51,7 +50,7 @@ func (s *Session) deliver(frames [][]byte, shared, flushing bool) error {
 func (s *Session) deliverBy(send func() error, flushing bool) error {
 	now := s.m.o.Now()
 	if !flushing && s.expired(now) {
-		return errPutOut
+		return errEvicted
 	}
 	return s.writeAt(send, now.UnixMilli())
 }
@@ -60,17 +59,18 @@ func (s *Session) write(frame []byte) error {
 	return s.writeAt(func() error { return s.st.Send(frame) }, s.m.o.Now().UnixMilli())
 }
 
+// writeAt runs a write and records its start, so that [Session.check] can detect a blocked stream.
 func (s *Session) writeAt(send func() error, now int64) error {
 	s.blockedAt.Store(now)
 	if err := send(); err != nil {
-		return err // stays marked as blocked: nothing of it counts as taken
+		return err // blockedAt stays set, so AUTO mode does not take the frames for received
 	}
 	s.blockedAt.Store(0)
 	s.lastSent.Store(now)
 	return nil
 }
 
-// sendOut sends frames in one message.
+// sendOut passes frames to the stream as one message.
 func (s *Session) sendOut(frames [][]byte, shared bool) error {
 	if st, ok := s.st.(Sharing); ok && shared {
 		return st.SendShared(frames)

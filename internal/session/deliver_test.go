@@ -29,7 +29,7 @@ func TestFitting(t *testing.T) {
 		{many, maxBatchFrames},
 		{many[:64], 64},
 	} {
-		if got := fitting(frames(c.sizes...)); got != c.want {
+		if got := batchLen(frames(c.sizes...)); got != c.want {
 			t.Errorf("%s: %d frames, want %d", fmt.Sprint(c.sizes[:min(3, len(c.sizes))]), got, c.want)
 		}
 	}

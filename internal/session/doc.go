@@ -1,7 +1,18 @@
-// Package session is one connected principal: the handshake, the loop that
-// receives its frames, the pump that sends what waits for it, and its orderly
-// end.
+// Package session serves the connected principals of one gateway. [Manager.Serve] takes a stream
+// through these stages:
 //
-// It knows a stream only as the small interface [Stream]; gRPC is the
-// server's affair. It decides nothing about permission and stores nothing.
+//   - The handshake reads the init frame, authenticates the client, takes the identity's lease and
+//     subscribes to its addresses (handshake.go).
+//   - The receive loop passes each frame to the router or to a service (handle.go). Requests that
+//     need the store run beside it (work.go, concurrent.go).
+//   - The pump writes the frames of the session's mailbox and of its HTTP calls ([Session.pump]).
+//   - The teardown commits the positions and releases the lease ([Session.leave]).
+//
+// The package decides who may stay connected. It ends a session whose credential expires or is
+// revoked, whose lease is lost, or whose user loses the workspace. It also checks the permissions
+// for workspace switches and status queries. The router and the services check all other requests.
+//
+// It has no storage of its own, but the handshake records memberships and cards through other
+// packages. It reads and writes only through [Stream], which package server implements for gRPC and
+// gRPC-Web. A browser's frames arrive as separate HTTP requests, called uploads (upload.go).
 package session

@@ -27,9 +27,9 @@ func (s *Session) negotiated(uri string) bool {
 	})
 }
 
-// negotiate answers the extensions that a client declares.
+// negotiate returns the gateway's response to each extension that a client declares.
 func negotiate(declared []*aetherv1.ExtensionDeclaration) ([]*aetherv1.NegotiatedExtension, error) {
-	// The answer repeats them, and must fit into what a client takes at once.
+	// The ConnectionAck repeats the declarations, and must fit the client's limit on a message.
 	const maxExtensions, maxExtensionText = 64, 512
 	if len(declared) > maxExtensions {
 		return nil, status.Errorf(codes.InvalidArgument, "%d extensions declared; the limit is %d", len(declared), maxExtensions)

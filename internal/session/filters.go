@@ -9,33 +9,31 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// filtersFrame names the frame in the details of a refusal: it has no request
-// id.
+// filtersFrame identifies the frame in an error's details, because it has no request id.
 const filtersFrame = "update_filters"
 
-// filters returns what a session takes of its subscriptions from its beginning
-// on. They belong to the connection: one that resumes another brings its own, or
-// takes everything. The error is the status of the stream.
+// filters parses the filters of an init frame. They belong to the connection, so a resumed session
+// does not inherit its predecessor's. The error is the status of the stream.
 func filters(d *aetherv1.DeliveryOptions) (*filter.Set, error) {
 	f, refused := filter.Parse(d.GetFilters())
-	return f, refusedFilters(refused)
+	return f, filterStatus(refused)
 }
 
-// refusedFilters is the status of a stream whose filters are refused.
-func refusedFilters(e *wireerr.Error) error {
+// filterStatus converts an error in the filters to the status of the stream. It returns nil for
+// nil.
+func filterStatus(e *wireerr.Error) error {
 	if e == nil {
 		return nil
 	}
 	return status.Error(e.GRPC(), e.Error())
 }
 
-// updateFilters replaces all filters of the session, or none. Nothing is
-// answered but a refusal; a frame that is answered tells that the update before
-// it has been done. What else stands in the options is as it was when the
-// session began: an acknowledgement mode that is another one is refused, because
-// the client would take itself for one that it is not.
-func (s *exchange) updateFilters(d *aetherv1.DeliveryOptions) {
-	refused := s.keepsMode(d.GetAckMode())
+// updateFilters replaces all filters of the session, or none. Only an error gets a response; the
+// response to any later frame shows that the update is in force. The other delivery options cannot
+// change. They are ignored, except that a different ack mode is rejected, because the client would
+// then rely on a mode that it does not have.
+func (s *frameHandler) updateFilters(d *aetherv1.DeliveryOptions) {
+	refused := s.checkAckMode(d.GetAckMode())
 	var f *filter.Set
 	if refused == nil {
 		f, refused = filter.Parse(d.GetFilters())
@@ -50,7 +48,7 @@ func (s *exchange) updateFilters(d *aetherv1.DeliveryOptions) {
 	s.sub.Filter(f)
 }
 
-func (s *Session) keepsMode(mode aetherv1.AckMode) *wireerr.Error {
+func (s *Session) checkAckMode(mode aetherv1.AckMode) *wireerr.Error {
 	is := aetherv1.AckMode_ACK_MODE_AUTO
 	if s.box.Mode() == delivery.Client {
 		is = aetherv1.AckMode_ACK_MODE_CLIENT

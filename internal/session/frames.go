@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 )
 
-// frame encodes what the gateway itself says. It cannot fail: all texts in it
-// are valid UTF-8.
+// frame encodes a message that the gateway built. That cannot fail, because all its strings are
+// valid UTF-8.
 func frame(m *aetherv1.DownstreamMessage) []byte {
 	var b []byte
 	var err error
@@ -66,21 +66,21 @@ func gapFrame(g delivery.Gap) []byte {
 	return frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Gap{Gap: gap}})
 }
 
-// greet sends the ConnectionAck, and the ConfigSnapshot to those who get one,
-// before any delivery.
+// greet sends the ConnectionAck and, to agents and tasks, the ConfigSnapshot. Both precede any
+// delivery.
 func (s *Session) greet() error {
 	ack := &aetherv1.ConnectionAck{
 		SessionId: s.id, Resumed: s.resumed, AssignedId: s.assigned, ServerVersion: s.m.o.Version,
 		NegotiatedExtensions: s.extensions, ServerSupportedExtensions: supportedExtensions, InitialConnectionUnixMs: s.since.UnixMilli(),
 		MaxPayloadBytes: uint64(s.m.o.Router.MaxPayload()), HeartbeatIntervalMs: s.m.o.HeartbeatInterval.Milliseconds(),
-		CredentialExpiresAtMs: s.life.held.Load().expiresAtMs(), Epoch: s.lease.Epoch, Batch: s.batches != nil,
-		ResumeSecret: s.started.resumeSecret, PublicUrl: s.publicURL, MarksErrors: true,
+		CredentialExpiresAtMs: s.lifetime.held.Load().expiresAtMs(), Epoch: s.lease.Epoch, Batch: s.batches != nil,
+		ResumeSecret: s.launch.resumeSecret, PublicUrl: s.publicURL, MarksErrors: true,
 	}
 	if err := s.write(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})); err != nil {
 		return err
 	}
 	if snapshot := <-s.config; snapshot != nil {
-		snapshot.TaskContext = s.started.context
+		snapshot.TaskContext = s.launch.context
 		return s.write(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Config{Config: snapshot}}))
 	}
 	return nil

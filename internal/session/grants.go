@@ -11,20 +11,20 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Grants keeps who may act for whom: a [grants.Service].
+// Grants manages authority grants; see [grants.Service].
 type Grants interface {
-	// Operate and Resolve answer what a client asks; the error is the one in the
-	// answer.
+	// Operate and Resolve handle a client's request. The response already contains the error, which
+	// they also return for the audit log.
 	Operate(ctx context.Context, c *grants.Caller, op *aetherv1.AuthorityGrantOperation) (*aetherv1.AuthorityGrantResponse, *wireerr.Error)
 	Resolve(ctx context.Context, c *grants.Caller, r *aetherv1.ResolveAuthorityRequest) (*aetherv1.ResolveAuthorityResponse, *wireerr.Error)
-	// SessionEnded ends what was to last as long as a session. It does not wait.
+	// SessionEnded ends the grants that are bound to a session. It does not block.
 	SessionEnded(id string)
 }
 
-// caller is the session's principal as it is now.
-func (s *Session) caller() *grants.Caller {
+// grantCaller returns a snapshot of the session's principal, with the proof of its credential.
+func (s *Session) grantCaller() *grants.Caller {
 	p := s.principal
-	c := s.life.held.Load().credential
+	c := s.lifetime.held.Load().credential
 	proof := &grants.Proof{Type: string(c.Type), ID: c.ID, Fingerprint: c.Fingerprint, Subject: c.Subject, User: c.User}
 	if c.Type == auth.TypeAPIKey {
 		proof.KeyID = c.KeyID
@@ -35,23 +35,23 @@ func (s *Session) caller() *grants.Caller {
 	return &grants.Caller{Principal: &p, Session: s.id, Proof: proof}
 }
 
-// grantOp answers an operation on grants, later.
-func (s *exchange) grantOp(op *aetherv1.AuthorityGrantOperation) {
-	id, ok := s.askable(op.GetRequestId())
+// grantOp queues an operation on grants.
+func (s *frameHandler) grantOp(op *aetherv1.AuthorityGrantOperation) {
+	id, ok := s.checkGrantRequest(op.GetRequestId())
 	if !ok {
 		return
 	}
-	c := s.caller()
-	s.asked(id, s.later(proto.Size(op), func(ctx context.Context) {
+	c := s.grantCaller()
+	s.refuseIfFailed(id, s.enqueue(proto.Size(op), func(ctx context.Context) {
 		answer, err := s.m.o.Grants.Operate(ctx, c, op)
 		if err != nil {
-			s.record("grant", grantOf(op), err)
+			s.recordRejection("grant", grantOf(op), err)
 		}
 		s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_AuthorityGrant{AuthorityGrant: answer}}))
 	}))
 }
 
-// grantOf names the grant that an operation is about.
+// grantOf returns the id of the grant that an operation concerns, or "".
 func grantOf(op *aetherv1.AuthorityGrantOperation) string {
 	for _, id := range []string{
 		op.GetGrantId(), op.GetDeriveRequest().GetParentGrantId(), op.GetDeriveForTargetRequest().GetParentGrantId(), op.GetRenewRequest().GetGrantId(),
@@ -63,24 +63,25 @@ func grantOf(op *aetherv1.AuthorityGrantOperation) string {
 	return ""
 }
 
-// resolve answers who may act for whom, later.
-func (s *exchange) resolve(r *aetherv1.ResolveAuthorityRequest) {
-	id, ok := s.askable(r.GetRequestId())
+// resolve queues a request to resolve a principal's authority.
+func (s *frameHandler) resolve(r *aetherv1.ResolveAuthorityRequest) {
+	id, ok := s.checkGrantRequest(r.GetRequestId())
 	if !ok {
 		return
 	}
-	c := s.caller()
-	s.asked(id, s.later(proto.Size(r), func(ctx context.Context) {
+	c := s.grantCaller()
+	s.refuseIfFailed(id, s.enqueue(proto.Size(r), func(ctx context.Context) {
 		answer, err := s.m.o.Grants.Resolve(ctx, c, r)
 		if err != nil {
-			s.record("resolve authority", r.GetGrantId(), err)
+			s.recordRejection("resolve authority", r.GetGrantId(), err)
 		}
 		s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ResolveAuthorityResponse{ResolveAuthorityResponse: answer}}))
 	}))
 }
 
-// askable refuses what cannot be answered at all.
-func (s *exchange) askable(id string) (string, bool) {
+// checkGrantRequest rejects a request whose id is too long, or any request if the gateway has no
+// grants.
+func (s *frameHandler) checkGrantRequest(id string) (string, bool) {
 	switch {
 	case len(id) > maxRequestText:
 		s.refuse("", wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", len(id), maxRequestText))
@@ -92,20 +93,19 @@ func (s *exchange) askable(id string) (string, bool) {
 	return "", false
 }
 
-func (s *exchange) asked(id string, err *wireerr.Error) {
+func (s *frameHandler) refuseIfFailed(id string, err *wireerr.Error) {
 	if err != nil {
 		s.refuse(id, err)
 	}
 }
 
-// maxTold bounds the revocations of which a session is told at once; others show
-// when the grant is used.
-const maxTold = 100
+// maxRevocationNotices bounds the notices that one call of GrantsRevoked sends to a session. The
+// client learns of further revocations when it uses those grants.
+const maxRevocationNotices = 100
 
-// GrantsRevoked tells the sessions of this gateway that are the subject or the
-// delegate of grants which were revoked.
+// GrantsRevoked notifies the local sessions that are the subject or the delegate of revoked grants.
 func (m *Manager) GrantsRevoked(list []grants.Revoked) {
-	by := map[string][]int{} // by identity, user or session
+	by := map[string][]int{} // indexes into list, by identity or user id
 	for i, r := range list {
 		seen := map[string]bool{"": true}
 		for _, id := range []string{r.Subject, r.Delegate} {
@@ -116,14 +116,14 @@ func (m *Manager) GrantsRevoked(list []grants.Revoked) {
 		}
 	}
 	for _, s := range m.all() {
-		told := map[int]bool{}
+		notified := map[int]bool{}
 		for _, id := range []string{s.identity, s.claim.UserID} {
 			for _, i := range by[id] {
-				if id == "" || told[i] || len(told) >= maxTold || s.over() {
+				if id == "" || notified[i] || len(notified) >= maxRevocationNotices || s.hasEnded() {
 					continue
 				}
 				if r := list[i]; r.Delegate != id || r.Session == "" || r.Session == s.id || r.Subject == id {
-					told[i] = true
+					notified[i] = true
 					s.urgent(revocationFrame(r))
 				}
 			}

@@ -9,8 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// handle acts on one frame of the client.
-func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
+// handle dispatches one frame of the client. The caller holds handling.
+func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 	if len(frame.GetBatch()) > 0 {
 		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a batch is not allowed here"))
 		return
@@ -18,7 +18,7 @@ func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
 	switch p := frame.GetPayload().(type) {
 	case *aetherv1.UpstreamMessage_Send:
 		if err := s.send(p.Send); err != nil {
-			s.record("send", p.Send.GetTargetTopic(), err)
+			s.recordRejection("send", p.Send.GetTargetTopic(), err)
 			s.urgent(router.ErrorFrame(p.Send.GetRequestId(), err))
 		}
 	case *aetherv1.UpstreamMessage_Ack:
@@ -30,9 +30,9 @@ func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
 	case *aetherv1.UpstreamMessage_UpdateFilters:
 		s.updateFilters(p.UpdateFilters)
 	case *aetherv1.UpstreamMessage_Heartbeat:
-		// One answer at a time: that is all that a client can want, however
-		// many it sends.
-		if s.to != nil || !s.answering.Swap(true) {
+		// Queue at most one response at a time, so that a flood of heartbeats cannot fill the
+		// mailbox. An upload always gets its own.
+		if s.collector != nil || !s.heartbeatQueued.Swap(true) {
 			s.urgent(heartbeatFrame(s.m.o.Now()))
 		}
 	case *aetherv1.UpstreamMessage_CreateTask:
@@ -65,13 +65,13 @@ func (s *exchange) handle(frame *aetherv1.UpstreamMessage) {
 	case *aetherv1.UpstreamMessage_ConnectionStatusRequest:
 		s.status(p.ConnectionStatusRequest)
 	case *aetherv1.UpstreamMessage_WhereIs:
-		s.whereIs(p.WhereIs)
+		s.messageStatus(p.WhereIs)
 	case *aetherv1.UpstreamMessage_KvOp:
 		s.keys(p.KvOp)
 	case *aetherv1.UpstreamMessage_CheckpointOp:
 		s.checkpoint(p.CheckpointOp)
 	case *aetherv1.UpstreamMessage_Init:
-		if s.to != nil {
+		if s.collector != nil {
 			s.refuse("", wireerr.New(wireerr.InvalidArgument, "the session has already started: send init only in Subscribe"))
 			return
 		}
@@ -87,12 +87,12 @@ func errNoPayload() *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, "the frame has no known payload")
 }
 
-func (s *exchange) refuse(requestID string, err *wireerr.Error) {
-	s.record("request", "", err)
+func (s *frameHandler) refuse(requestID string, err *wireerr.Error) {
+	s.recordRejection("request", "", err)
 	s.urgent(router.ErrorFrame(requestID, err))
 }
 
-// member names the oneof member of a frame.
+// member returns the name of a frame's payload field.
 func member(frame *aetherv1.UpstreamMessage) string {
 	m := frame.ProtoReflect()
 	field := m.WhichOneof(payloadOneof)
@@ -102,7 +102,7 @@ func member(frame *aetherv1.UpstreamMessage) string {
 	return string(field.Name())
 }
 
-// requestID finds the request id of a frame of whatever type.
+// requestID returns the request id of a frame of any type, or "".
 func requestID(frame *aetherv1.UpstreamMessage) string {
 	m := frame.ProtoReflect()
 	field := m.WhichOneof(payloadOneof)

@@ -23,8 +23,8 @@ import (
 func (m *Manager) Serve(st Stream) error {
 	var s *Session
 	var err error
-	// In a goroutine that ends: this one stays as long as the session, and would
-	// keep the stack that the handshake takes, twice as much as the rest needs.
+	// The handshake runs on its own goroutine. This one lives as long as the session and would keep
+	// the handshake's stack, which is twice as large as it needs.
 	begun := make(chan struct{})
 	m.wg.Go(func() {
 		defer close(begun)
@@ -34,22 +34,22 @@ func (m *Manager) Serve(st Stream) error {
 		return err
 	}
 	err = s.run()
-	m.went(s, err)
+	m.auditDisconnect(s, err)
 	m.o.Logger.Info("disconnected", "identity", s.identity, "session", s.id, "code", status.Code(err).String(), "reason", status.Convert(err).Message())
 	return err
 }
 
-// begin takes a connection from its first frame to a session that is to be run.
+// begin runs the handshake and returns a session that is ready to run.
 func (m *Manager) begin(st Stream) (*Session, error) {
 	if m.isDraining() {
 		return nil, draining()
 	}
-	if err := m.glance(st); err != nil {
+	if err := m.checkThrottle(st); err != nil {
 		return nil, err
 	}
-	if err := m.entry.admit(); err != nil {
-		m.stats.TurnedAway.Add(1)
-		m.turnedAway()
+	if err := m.admission.admit(); err != nil {
+		m.stats.OverAdmission.Add(1)
+		m.auditOverAdmission()
 		return nil, err
 	}
 	init, err := m.receiveInit(st)
@@ -62,9 +62,9 @@ func (m *Manager) begin(st Stream) (*Session, error) {
 	}
 	if err != nil {
 		m.stats.Refused.Add(1)
-		m.refused(st, init, err)
+		m.auditRejected(st, init, err)
 		level := slog.LevelInfo
-		if status.Code(err) == codes.ResourceExhausted { // an address that is slowed: there may be any number
+		if status.Code(err) == codes.ResourceExhausted { // a throttled address could flood the log
 			level = slog.LevelDebug
 		}
 		m.o.Logger.Log(st.Context(), level, "connection refused", "peer", st.Peer(), "code", status.Code(err).String(), "reason", status.Convert(err).Message())
@@ -75,7 +75,7 @@ func (m *Manager) begin(st Stream) (*Session, error) {
 		m.stats.Resumed.Add(1)
 	}
 	m.o.Logger.Info("connected", "identity", s.identity, "session", s.id, "peer", st.Peer())
-	m.came(s)
+	m.auditConnect(s)
 	return s, nil
 }
 
@@ -146,15 +146,15 @@ func claimed(init *aetherv1.InitConnection) (auth.Identity, error) {
 	return auth.Identity{}, status.Error(codes.InvalidArgument, "init names no identity")
 }
 
-// open authenticates, takes the lease and subscribes. On an error nothing is
-// left behind.
+// open authenticates the client, takes the lease and subscribes. On an error it undoes those steps.
+// The error is the status of the stream.
 func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, error) {
 	ctx := st.Context()
 	id, err := claimed(init)
 	if err != nil {
 		return nil, err
 	}
-	principal, credential, err := m.loginIn(ctx, st, init, id)
+	principal, credential, err := m.loginWithOverride(ctx, st, init, id)
 	if err != nil {
 		return nil, err
 	}
@@ -182,7 +182,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 			return nil, status.Error(codes.InvalidArgument, "a browser must acknowledge its messages: set delivery.ack_mode in init to CLIENT")
 		}
 		if err := downlink.Enter(id); err != nil {
-			m.stats.Crowded.Add(1)
+			m.stats.OverSessionLimit.Add(1)
 			return nil, err
 		}
 	}
@@ -191,13 +191,13 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	default:
 		return nil, status.Error(codes.Unavailable, "the gateway is starting; reconnect in a moment")
 	}
-	if err := m.enter(ctx, &principal, credential); err != nil {
+	if err := m.ensureWorkspace(ctx, &principal, credential); err != nil {
 		return nil, err
 	}
 	s := &Session{
 		m: m, st: st, id: uuid.NewString(), principal: principal,
 		extended: init.GetDelivery() != nil, since: m.o.Now(), extensions: extensions, instance: init.GetClientInstance(),
-		ended: make(chan struct{}), flush: make(chan struct{}), pumped: make(chan struct{}), rests: make(chan struct{}), lull: make(chan struct{}, 1), left: make(chan struct{}),
+		ended: make(chan struct{}), flush: make(chan struct{}), pumpDone: make(chan struct{}), park: make(chan struct{}), idle: make(chan struct{}, 1), left: make(chan struct{}),
 	}
 	if isDownlink {
 		s.downlink, s.uploads = downlink, newUploads()
@@ -208,22 +208,23 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	}
 	resume := resumable(init)
 	if id.Kind == acl.Task && id.Specifier == "" {
-		if id, err = m.assign(ctx, s, id, init, credential.Run.Specifier); err != nil {
+		if id, err = m.assignTaskID(ctx, s, id, init, credential.Run.Specifier); err != nil {
 			return nil, err
 		}
 	}
 	s.identity, s.kind, s.claim = id.String(), id.Kind, id
-	if err := refusedFilters(m.o.Router.MayFilter(&s.principal, taken)); err != nil {
+	if err := filterStatus(m.o.Router.MayFilter(&s.principal, taken)); err != nil {
 		return nil, err
 	}
-	era, _ := m.o.Router.Workspaces().Check(principal.Workspace)
-	s.place.Store(&place{principal.Workspace, era})
-	s.life.held.Store(hold(credential, m.o.Now()))
-	grant, err := m.claim(ctx, s, resume)
+	generation, _ := m.o.Router.Workspaces().Check(principal.Workspace)
+	s.location.Store(&location{principal.Workspace, generation})
+	s.lifetime.held.Store(newHeldCredential(credential, m.o.Now()))
+	grant, err := m.claimLease(ctx, s, resume)
 	if err != nil {
 		return nil, err
 	}
-	if s.account, err = m.account(ctx, s, credential); err != nil {
+	s.account, err = m.account(ctx, s, credential)
+	if err != nil {
 		m.release(s)
 		return nil, err
 	}
@@ -233,10 +234,10 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	}
 	mailbox.Lagged = s.lagged
 	s.box = delivery.NewMailbox(mailbox)
-	s.sender = m.o.Router.NewSender(&s.principal, s.identity, s.lease, s.box, s.slow)
+	s.sender = m.o.Router.NewSender(&s.principal, s.identity, s.lease, s.box, s.endSlowReader)
 	s.sender.Limit(s.account)
-	s.sender.OnDenied(func(target string, err *wireerr.Error) { s.record("send", target, err) })
-	if err := m.admit(ctx, &principal, id, credential.ExpiresAt); err != nil {
+	s.sender.OnDenied(func(target string, err *wireerr.Error) { s.recordRejection("send", target, err) })
+	if err := m.checkMembership(ctx, &principal, id, credential.ExpiresAt); err != nil {
 		m.release(s)
 		return nil, err
 	}
@@ -244,7 +245,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		m.release(s)
 		return nil, err
 	}
-	// The store reads the keys while it begins the session.
+	// Read the keys concurrently with the subscription, because both wait for the store.
 	s.config = make(chan *aetherv1.ConfigSnapshot, 1)
 	m.wg.Go(func() {
 		defer close(s.config)
@@ -256,7 +257,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		return nil, err
 	}
 	s.attachHTTP()
-	if err := m.enlist(ctx, s, init, credential); err != nil {
+	if err := m.joinOrchestration(ctx, s, init, credential); err != nil {
 		s.leave(cause{})
 		return nil, err
 	}
@@ -264,7 +265,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		s.leave(cause{})
 		return nil, err
 	}
-	if s.lost() || s.isRevoked() || s.dismissed() { // before the manager could be told
+	if s.lost() || s.isRevoked() || s.lostWorkspace() { // the manager could not end the session before it was added
 		s.leave(cause{})
 		return nil, s.why.err
 	}
@@ -286,7 +287,7 @@ func (m *Manager) authenticate(ctx context.Context, presented auth.Presented, id
 	return principal, credential, m.revoked(credential, id.String())
 }
 
-// revoked returns an error if a credential counts no more.
+// revoked returns an error if a credential is revoked, or its signing key withdrawn.
 func (m *Manager) revoked(c *auth.Credential, identity string) error {
 	if c.Withdrawn() {
 		return auth.ErrRevoked
@@ -297,10 +298,11 @@ func (m *Manager) revoked(c *auth.Credential, identity string) error {
 	return m.o.Revocations.Revoked(c, identity)
 }
 
-// admit records what a user's token says of their membership, and refuses a
-// workspace that they are kept out of all the same.
-func (m *Manager) admit(ctx context.Context, p *acl.Principal, id auth.Identity, until time.Time) error {
-	if err := m.learn(ctx, p, id, until); err != nil {
+// checkMembership records the memberships in a user's credential, and then rejects a user who is
+// not a member of the initial workspace. An operator's override can exclude a user whose credential
+// covers it.
+func (m *Manager) checkMembership(ctx context.Context, p *acl.Principal, id auth.Identity, until time.Time) error {
+	if err := m.recordMembership(ctx, p, id, until); err != nil {
 		return status.Error(codes.Unavailable, "the membership could not be stored; reconnect")
 	}
 	if id.Kind == acl.User && p.Workspace != "" && !m.o.Router.Members().InWorkspace(id.UserID, p.Workspace) {
@@ -309,8 +311,8 @@ func (m *Manager) admit(ctx context.Context, p *acl.Principal, id auth.Identity,
 	return nil
 }
 
-// learn records the workspaces of a user's verified credential.
-func (m *Manager) learn(ctx context.Context, p *acl.Principal, id auth.Identity, until time.Time) error {
+// recordMembership stores the workspaces of a user's verified credential as memberships.
+func (m *Manager) recordMembership(ctx context.Context, p *acl.Principal, id auth.Identity, until time.Time) error {
 	if id.Kind != acl.User {
 		return nil
 	}

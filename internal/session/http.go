@@ -25,13 +25,13 @@ func (s *Session) attachHTTP() {
 	s.http = s.m.o.Proxy.Attach(proxy.Party{
 		Address: s.principal.Address, Workspaces: s.principal.Workspaces,
 		Flow: s.negotiated(httpcall.Extension), Serves: s.negotiated(httpcall.ServerExtension), Splices: splices,
-		Wake: s.box.Nudge, Overflow: s.slow,
+		Wake: s.box.Nudge, Overflow: s.endSlowReader,
 	})
 }
 
-// relayHTTP passes a frame of an HTTP call to the relay.
-func (s *exchange) relayHTTP(frame *aetherv1.UpstreamMessage) {
-	if st, ok := s.st.(Splicing); ok && s.to == nil && st.ChunkData() != nil {
+// relayHTTP passes a frame of an HTTP call to the proxy.
+func (s *frameHandler) relayHTTP(frame *aetherv1.UpstreamMessage) {
+	if st, ok := s.st.(Splicing); ok && s.collector == nil && st.ChunkData() != nil {
 		s.http.Chunk(frame.GetProxyHttpBodyChunk(), st.ChunkData())
 		return
 	}
@@ -39,12 +39,12 @@ func (s *exchange) relayHTTP(frame *aetherv1.UpstreamMessage) {
 }
 
 // rejectHTTP answers the request of an HTTP call with an error, without relaying it.
-func (s *exchange) rejectHTTP(m *aetherv1.ProxyHttpRequest, err *wireerr.Error) {
-	s.record("http", m.GetTargetTopic(), err)
+func (s *frameHandler) rejectHTTP(m *aetherv1.ProxyHttpRequest, err *wireerr.Error) {
+	s.recordRejection("http", m.GetTargetTopic(), err)
 	s.http.Reject(m, httpcall.Errorf(httpcall.Denied, "%v", err))
 }
 
-// sendHTTP writes the frames that the pump has taken from the relay.
+// sendHTTP writes the frames that the pump has taken from the proxy.
 func (s *Session) sendHTTP(b *proxy.Batch, flushing bool) error {
 	if b.Data == nil {
 		return s.deliverAll(b.Frames, 0, flushing)

@@ -11,60 +11,59 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// snapshotTimeout bounds how long a session waits for its keys: it begins
-// without them then.
+// snapshotTimeout bounds the wait for a session's keys. After it, the session begins without them.
 const snapshotTimeout = 2 * time.Second
 
-// keysOf is the principal as the keys' owner, as it is now.
-func (s *Session) keysOf() *kv.Caller {
+// kvCaller returns a snapshot of the session's principal for the key-value service.
+func (s *Session) kvCaller() *kv.Caller {
 	return &kv.Caller{Principal: s.principal, Identity: s.identity, Session: s.id, Implementation: s.claim.Implementation}
 }
 
-// keys answers a request about keys. A refusal, too, keeps its place among the
-// answers, for clients that tell them apart by their order.
-func (s *exchange) keys(op *aetherv1.KVOperation) {
+// keys queues a key-value request. A request that Prepare rejects is queued too, because some
+// clients match responses by their order.
+func (s *frameHandler) keys(op *aetherv1.KVOperation) {
 	id, ok := s.ownRequestID(op.GetRequestId())
 	if !ok {
-		s.keysRefused("", "", wireerr.New(wireerr.InvalidArgument, "request_id has more than %d bytes", maxRequestText))
+		s.rejectKeys("", "", wireerr.New(wireerr.InvalidArgument, "request_id has more than %d bytes", maxRequestText))
 		return
 	}
 	if s.m.o.KV == nil {
-		s.keysRefused(id, "", wireerr.New(wireerr.NotImplemented, "kv_op is not supported"))
+		s.rejectKeys(id, "", wireerr.New(wireerr.NotImplemented, "kv_op is not supported"))
 		return
 	}
-	operation, refused := s.m.o.KV.Prepare(s.keysOf(), op)
-	err := s.later(kv.Size(op), func(ctx context.Context) {
+	operation, refused := s.m.o.KV.Prepare(s.kvCaller(), op)
+	err := s.enqueue(kv.Size(op), func(ctx context.Context) {
 		if refused != nil {
-			s.keysRefused(id, "", refused)
+			s.rejectKeys(id, "", refused)
 			return
 		}
 		answer, err := operation.Run(ctx)
 		if err != nil {
-			s.keysRefused(id, operation.Name(), err)
+			s.rejectKeys(id, operation.Name(), err)
 			return
 		}
 		answer.RequestId = id
 		s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: answer}})
 	})
 	if err != nil {
-		s.keysRefused(id, "", err)
+		s.rejectKeys(id, "", err)
 	}
 }
 
-// keysRefused says that a request about keys has failed: by the typed reply and
-// by an error behind it.
-func (s *exchange) keysRefused(id, target string, err *wireerr.Error) {
-	s.record("kv", target, err)
+// rejectKeys reports a failed key-value request with its typed response, followed by an error
+// frame.
+func (s *frameHandler) rejectKeys(id, target string, err *wireerr.Error) {
+	s.recordRejection("kv", target, err)
 	s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: &aetherv1.KVResponse{RequestId: id}}})
-	s.orderly(router.ErrorFrame(id, kv.Failure(err)))
+	s.respondInOrder(router.ErrorFrame(id, kv.Failure(err)))
 }
 
-// checkpoint answers a request about checkpoints.
-func (s *exchange) checkpoint(op *aetherv1.CheckpointOperation) {
+// checkpoint queues a checkpoint request.
+func (s *frameHandler) checkpoint(op *aetherv1.CheckpointOperation) {
 	id, ok := s.ownRequestID(op.GetRequestId())
 	answer := func(a *aetherv1.CheckpointResponse, err *wireerr.Error) {
 		if err != nil {
-			s.record("checkpoint", "", err)
+			s.recordRejection("checkpoint", "", err)
 			a = &aetherv1.CheckpointResponse{Error: err.Error()}
 		}
 		a.RequestId = id
@@ -78,8 +77,8 @@ func (s *exchange) checkpoint(op *aetherv1.CheckpointOperation) {
 		answer(nil, wireerr.New(wireerr.NotImplemented, "checkpoint_op is not supported"))
 		return
 	}
-	operation, refused := s.m.o.KV.PrepareCheckpoint(s.keysOf(), op)
-	err := s.later(kv.CheckpointSize(op), func(ctx context.Context) {
+	operation, refused := s.m.o.KV.PrepareCheckpoint(s.kvCaller(), op)
+	err := s.enqueue(kv.CheckpointSize(op), func(ctx context.Context) {
 		if refused != nil {
 			answer(nil, refused)
 			return
@@ -91,8 +90,8 @@ func (s *exchange) checkpoint(op *aetherv1.CheckpointOperation) {
 	}
 }
 
-// ownRequestID is the id that is given back; ok is false for one that is too
-// long, which is not.
+// ownRequestID returns the request id for a response. For an id that is too long, it returns "" and
+// false.
 func (s *Session) ownRequestID(id string) (_ string, ok bool) {
 	if len(id) > maxRequestText {
 		return "", false
@@ -100,12 +99,13 @@ func (s *Session) ownRequestID(id string) (_ string, ok bool) {
 	return id, true
 }
 
-// reply gives the client an answer to what it has asked.
-func (s *exchange) reply(m *aetherv1.DownstreamMessage) {
-	s.orderly(frame(m))
+// reply sends a response, in order.
+func (s *frameHandler) reply(m *aetherv1.DownstreamMessage) {
+	s.respondInOrder(frame(m))
 }
 
-// snapshot is what agents and tasks get before all else; nil for others.
+// snapshot returns the configuration that agents and tasks receive before any delivery, or nil for
+// other kinds.
 func (s *Session) snapshot() *aetherv1.ConfigSnapshot {
 	switch s.kind {
 	case acl.Agent, acl.UniqueTask, acl.Task:
@@ -115,8 +115,8 @@ func (s *Session) snapshot() *aetherv1.ConfigSnapshot {
 	if s.m.o.KV == nil {
 		return &aetherv1.ConfigSnapshot{}
 	}
-	s.handling.Lock() // a new credential may be taking the place of the old one
-	caller := s.keysOf()
+	s.handling.Lock() // a renewal may be replacing the credential
+	caller := s.kvCaller()
 	s.handling.Unlock()
 	ctx, cancel := context.WithTimeout(s.st.Context(), snapshotTimeout)
 	defer cancel()

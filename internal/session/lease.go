@@ -18,8 +18,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/router"
 )
 
-// leaseNames returns what a session must be alone with: its identity, and,
-// for the workflow engine, the event addresses that it reads.
+// leaseNames returns the names that a session must hold exclusively: its identity and, for a
+// workflow engine, its event addresses.
 func leaseNames(p *acl.Principal, identity string) []string {
 	names := []string{identity}
 	if p.Kind == acl.WorkflowEngine {
@@ -33,9 +33,9 @@ func leaseNames(p *acl.Principal, identity string) []string {
 	return names
 }
 
-// claim takes the session's lease: a free one, or, with the id of the session
-// that holds it or held it lately, that one's (delivery rules L4, L5).
-func (m *Manager) claim(ctx context.Context, s *Session, resume string) (presence.ClaimResult, error) {
+// claimLease takes the session's lease. The names must be free, unless resume is the id of the
+// session that holds them or held them recently (delivery rules L4, L5).
+func (m *Manager) claimLease(ctx context.Context, s *Session, resume string) (presence.ClaimResult, error) {
 	g, err := m.o.Presence.Claim(ctx, presence.Claim{SessionID: s.id, Names: leaseNames(&s.principal, s.identity), Resume: resume})
 	switch {
 	case err == nil:
@@ -43,7 +43,7 @@ func (m *Manager) claim(ctx context.Context, s *Session, resume string) (presenc
 		s.unconfirmed.Store(g.Resumed)
 		return g, nil
 	case errors.Is(err, presence.ErrHeld):
-		// Who holds it is not said: the id of a session is a secret of its client.
+		// Do not name the holder, because a session id is its client's secret.
 		return g, status.Errorf(codes.AlreadyExists, "DuplicateIdentityError: identity (%s) is connected already", s.identity)
 	case errors.Is(err, presence.ErrInvalid):
 		return g, status.Error(codes.InvalidArgument, "the identity cannot be leased: it has too many workspaces or is too long")
@@ -52,23 +52,24 @@ func (m *Manager) claim(ctx context.Context, s *Session, resume string) (presenc
 	return g, noLease(err)
 }
 
-// noLease is the status of a connection for which no lease can be had now.
+// noLease returns the status of a connection while leases are unavailable.
 func noLease(err error) error {
-	var away *presence.UnavailableError
+	var unavailableErr *presence.UnavailableError
 	after := time.Duration(0)
-	if errors.As(err, &away) {
-		after = away.RetryAfter
+	if errors.As(err, &unavailableErr) {
+		after = unavailableErr.RetryAfter
 	}
 	return unavailable(after, "identity leases are temporarily unavailable; reconnect")
 }
 
-// unavailable is a status with a hint when to connect again: after some time,
-// and up to half of it later, so that not all come at once.
+// unavailable returns a [retryStatus] with the code Unavailable.
 func unavailable(after time.Duration, format string, args ...any) error {
-	return hinted(codes.Unavailable, after, fmt.Sprintf(format, args...))
+	return retryStatus(codes.Unavailable, after, fmt.Sprintf(format, args...))
 }
 
-func hinted(code codes.Code, after time.Duration, text string) error {
+// retryStatus returns a status with a retry delay. It adds up to 50% of jitter, so that clients do
+// not reconnect all at once.
+func retryStatus(code codes.Code, after time.Duration, text string) error {
 	st := status.New(code, text)
 	if after > 0 {
 		after += rand.N(after/2 + 1)
@@ -79,8 +80,8 @@ func hinted(code codes.Code, after time.Duration, text string) error {
 	return st.Err()
 }
 
-// resumable returns the id of the session that a client wants to resume, empty
-// for one that none can have.
+// resumable returns the id of the session that a client wants to resume, or "" if the id is too
+// long to be one.
 func resumable(init *aetherv1.InitConnection) string {
 	id := init.GetResumeSessionId()
 	if len(id) > presence.MaxSessionID {
@@ -91,8 +92,7 @@ func resumable(init *aetherv1.InitConnection) string {
 
 const releaseTimeout = 2 * time.Second
 
-// release gives back what a session holds: its lease, and its place among the
-// sessions that are counted.
+// release frees a session's lease and its place in the session limits.
 func (m *Manager) release(s *Session) {
 	s.account.Close()
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout)
@@ -102,11 +102,12 @@ func (m *Manager) release(s *Session) {
 	}
 }
 
-// takeoverTimeout is how long a session waits for another one of this gateway
-// that has lost the same names and is about to end.
+// takeoverTimeout is how long a new session waits for the teardown of a local session that has lost
+// the same names.
 const takeoverTimeout = 3 * time.Second
 
-// subscribe is [router.Router.Subscribe] that waits for such a session.
+// subscribe is [router.Router.Subscribe], but waits for such a session if it still holds the
+// addresses.
 func (m *Manager) subscribe(ctx context.Context, s *Session, reads router.Reads) (*router.Subscription, error) {
 	timeout := time.NewTimer(takeoverTimeout)
 	defer timeout.Stop()
@@ -129,8 +130,8 @@ func (m *Manager) subscribe(ctx context.Context, s *Session, reads router.Reads)
 	}
 }
 
-// outgoing returns a session that has lost its lease and may read what s is to
-// read.
+// outgoing returns a session that has lost its lease but may still be subscribed to the addresses
+// of s, or nil.
 func (m *Manager) outgoing(s *Session) *Session {
 	for _, old := range m.all() {
 		if old != s && old.kind == s.kind && old.lease.Lost() && (old.identity == s.identity || s.kind == acl.WorkflowEngine) {
@@ -142,13 +143,11 @@ func (m *Manager) outgoing(s *Session) *Session {
 
 var _ presence.Handler = (*Manager)(nil)
 
-// yieldReserve is how much of the time that a session that takes over waits is
-// kept for the answer's way.
+// yieldReserve is the part of a successor's deadline that is reserved for sending it the response.
 const yieldReserve = 50 * time.Millisecond
 
-// Yield implements [presence.Handler]: the session's client is told that
-// another connection has taken over, nothing more is delivered to it, and what
-// it was done with is handed over (delivery rules S7, L4).
+// Yield implements [presence.Handler]. It ends a session that another connection resumes, and
+// returns its final watermark for the successor (delivery rules S7, L4).
 func (m *Manager) Yield(ctx context.Context, sessionID string) (watermark []byte, exact bool) {
 	s := m.session(sessionID)
 	if s == nil {
@@ -156,26 +155,27 @@ func (m *Manager) Yield(ctx context.Context, sessionID string) (watermark []byte
 	}
 	m.stats.TakenOver.Add(1)
 	s.supersede()
-	enough := context.Background().Done()
+	earlyDone := context.Background().Done()
 	if deadline, ok := ctx.Deadline(); ok {
 		early, cancel := context.WithDeadline(ctx, deadline.Add(-yieldReserve))
 		defer cancel()
-		enough = early.Done()
+		earlyDone = early.Done()
 	}
 	select {
 	case <-s.left:
-	case <-enough:
+	case <-earlyDone:
 	case <-ctx.Done():
 	}
-	// What is known before the positions are committed is exact as well: the
-	// new session stores it under its own epoch.
-	if w := s.handOver.Load(); w != nil {
+	// The watermark is exact even before it is committed, because the successor stores it under its
+	// own epoch.
+	if w := s.finalWatermark.Load(); w != nil {
 		return *w, *w != nil
 	}
 	return nil, false
 }
 
-// Lost implements [presence.Handler]: the session ends without any effect.
+// Lost implements [presence.Handler]. It ends a session whose lease is gone. Such a session commits
+// nothing.
 func (m *Manager) Lost(lease presence.Lease, why error) {
 	s := m.session(lease.SessionID)
 	if s == nil || s.lease.Epoch != lease.Epoch {
@@ -201,8 +201,8 @@ func (s *Session) supersede() {
 	})
 }
 
-// fencedRetry is what a client of a gateway that has fenced itself is told to
-// wait: others may have the identity soon, this gateway when it is back.
+// fencedRetry is the retry delay for the clients of a gateway that has fenced itself. Other
+// gateways can grant the identity soon, and this one can when it has recovered.
 const fencedRetry = 500 * time.Millisecond
 
 // fenced ends the session because the gateway could not renew its lease
@@ -211,14 +211,13 @@ func (s *Session) fenced() {
 	s.end(cause{err: unavailable(fencedRetry, "the gateway could not renew its leases; reconnect"), flush: true, hurry: true})
 }
 
-// lost ends the session if its lease is lost, and reports whether it is. It is
-// asked before each write (delivery rule L2).
+// lost ends the session if its lease is lost, and reports whether it is. The pump checks it before
+// each batch, and the receive loop before each frame (delivery rule L2).
 func (s *Session) lost() bool {
 	if !s.lease.Lost() {
 		return false
 	}
-	// One that was taken over has been told so before; Lost says what else it
-	// may be.
+	// If the session has already ended, its first cause stays.
 	if fence := s.lease.Hold.Fence(); fence.Fenced() {
 		s.fenced()
 	} else {

@@ -12,12 +12,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/limits"
 )
 
-// crowdedRetry is what a client is told to wait for whom there is no room: until
-// others have left, which nobody knows.
-const crowdedRetry = 5 * time.Second
+// sessionLimitRetry is the retry delay at a session limit. It is a guess, because the gateway
+// cannot know when other sessions will end.
+const sessionLimitRetry = 5 * time.Second
 
-// account opens what a session sends on, or refuses a session that is one too
-// many.
+// account opens a session's account for the rate limits. It fails if a session limit is reached.
 func (m *Manager) account(ctx context.Context, s *Session, c *auth.Credential) (*limits.Account, error) {
 	a, err := m.o.Limits.Open(ctx, limits.Party{
 		Identity: s.identity, Source: c.Source(&s.principal), Workspace: s.principal.Workspace, User: s.kind == acl.User, Resumed: s.resumed,
@@ -27,8 +26,8 @@ func (m *Manager) account(ctx context.Context, s *Session, c *auth.Credential) (
 	case err == nil:
 		return a, nil
 	case errors.As(err, &crowd):
-		m.stats.Crowded.Add(1)
-		return nil, hinted(codes.ResourceExhausted, crowdedRetry, crowd.Error())
+		m.stats.OverSessionLimit.Add(1)
+		return nil, retryStatus(codes.ResourceExhausted, sessionLimitRetry, crowd.Error())
 	}
 	return nil, unavailable(time.Second, "cannot check the limits shared with other gateways; reconnect")
 }

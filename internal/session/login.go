@@ -13,8 +13,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-// login finds the credential of a connection, checks it and binds the identity to
-// it. What fails counts against the address. The error is the stream's status.
+// login finds and verifies the credential of a connection, and binds the identity to it. A failure
+// counts against the client's IP address. The error is the status of the stream.
 func (m *Manager) login(ctx context.Context, st Stream, init *aetherv1.InitConnection, id auth.Identity) (acl.Principal, *auth.Credential, error) {
 	shown := auth.Shown{Authorization: st.Authorization(), Init: init.GetCredentials(), Transport: st.Transport()}
 	principal, credential, err := m.o.Verifier.Authenticate(ctx, shown, id)
@@ -22,15 +22,15 @@ func (m *Manager) login(ctx context.Context, st Stream, init *aetherv1.InitConne
 		err = m.revoked(credential, id.String())
 	}
 	if err != nil {
-		return acl.Principal{}, nil, m.refusal(shown.Transport, err)
+		return acl.Principal{}, nil, m.authFailure(shown.Transport, err)
 	}
 	m.o.Failures.Succeeded(shown.Transport.Peer)
 	return principal, credential, nil
 }
 
-// loginIn is login that lets a user begin in a workspace into which an operator
-// has put them, whatever their credential says of it.
-func (m *Manager) loginIn(ctx context.Context, st Stream, init *aetherv1.InitConnection, id auth.Identity) (acl.Principal, *auth.Credential, error) {
+// loginWithOverride is login, but also lets a user begin in a workspace to which an operator has
+// added them, even if their credential does not cover it.
+func (m *Manager) loginWithOverride(ctx context.Context, st Stream, init *aetherv1.InitConnection, id auth.Identity) (acl.Principal, *auth.Credential, error) {
 	first := id.Workspace
 	if id.Kind != acl.User || !m.o.Router.Members().Added(id.UserID, first) {
 		return m.login(ctx, st, init, id)
@@ -41,54 +41,54 @@ func (m *Manager) loginIn(ctx context.Context, st Stream, init *aetherv1.InitCon
 	return principal, credential, err
 }
 
-// slowed counts a connection that is told to come back later.
-func (m *Manager) slowed(wait time.Duration) error {
-	m.stats.Slowed.Add(1)
+// throttled counts a throttled connection and returns its status.
+func (m *Manager) throttled(wait time.Duration) error {
+	m.stats.AuthThrottled.Add(1)
 	return auth.Slowed(wait)
 }
 
-// glance turns an address away that does nothing but fail, before anything is
-// done for it.
-func (m *Manager) glance(st Stream) error {
+// checkThrottle rejects a connection whose IP address is throttled for failed logins, before any
+// other work is done for it.
+func (m *Manager) checkThrottle(st Stream) error {
 	wait := m.o.Failures.Admit(st.Transport().Peer)
 	if wait == 0 {
 		return nil
 	}
-	err := m.slowed(wait)
-	m.refused(st, nil, err)
+	err := m.throttled(wait)
+	m.auditRejected(st, nil, err)
 	return err
 }
 
-// refusal is the status for a credential that was refused, which counts against
-// its address.
-func (m *Manager) refusal(t auth.Transport, err error) error {
+// authFailure returns the status for a rejected credential, and counts the failure against the IP
+// address.
+func (m *Manager) authFailure(t auth.Transport, err error) error {
 	code := auth.Code(err)
 	switch code {
 	case codes.Unauthenticated, codes.PermissionDenied:
-	default: // nothing was tried out
+	default: // not a guess at a credential, so it does not count
 		return auth.Status(err).Err()
 	}
-	m.entry.giveBack()
+	m.admission.refund()
 	wait, begins := m.o.Failures.Failed(t.Peer)
 	if begins {
 		m.o.Logger.Warn("repeated authentication failures from an address; throttling its failed attempts", "address", t.Peer.String())
 	}
 	if wait > 0 {
-		return m.slowed(wait)
+		return m.throttled(wait)
 	}
 	if over, ok := errors.AsType[*auth.KeyOver](err); ok {
-		return &keyOver{status.New(code, err.Error()), over.ID}
+		return &keyStatus{status.New(code, err.Error()), over.ID}
 	}
 	return status.Error(code, err.Error())
 }
 
-// keyOver is a status, and for the audit the API key because of which.
-type keyOver struct {
+// keyStatus is a status that also names the rejected API key, for the audit log.
+type keyStatus struct {
 	status *status.Status
 	key    string
 }
 
-func (k *keyOver) Error() string { return k.status.Err().Error() }
+func (k *keyStatus) Error() string { return k.status.Err().Error() }
 
-// GRPCStatus is what the client gets.
-func (k *keyOver) GRPCStatus() *status.Status { return k.status }
+// GRPCStatus returns the status for the client, without the key's id.
+func (k *keyStatus) GRPCStatus() *status.Status { return k.status }

@@ -2,23 +2,22 @@ package session
 
 import "github.com/aether-gateway/gateway/internal/wireerr"
 
-// MalformedError is returned by [Stream.Recv] for a frame that is not of this
-// protocol. The stream goes on.
+// MalformedError is returned by [Stream.Recv] for a frame that cannot be decoded. The stream stays
+// open.
 type MalformedError struct {
-	// RequestID is that of the request, if it could be read.
+	// RequestID is the frame's request id, if it could be read.
 	RequestID string
-	// Topic says that the target of a send is no UTF-8.
+	// Topic reports that the target of a send is not valid UTF-8.
 	Topic bool
 	// TooLarge reports that the decoded frame would take too much memory.
 	TooLarge bool
-	// Batch says what is wrong with a batch, if that is what the frame was to be;
-	// nothing of it counts.
+	// Batch describes the fault of a malformed batch. None of its frames is handled.
 	Batch string
 }
 
 func (e *MalformedError) Error() string { return "session: the frame is malformed" }
 
-// refusal is what the client is told.
+// refusal returns the error for the client.
 func (e *MalformedError) refusal() *wireerr.Error {
 	if e.Batch != "" {
 		return wireerr.New(wireerr.InvalidArgument, "%s", e.Batch)

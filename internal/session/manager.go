@@ -23,104 +23,99 @@ import (
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 )
 
-// Stream is a client's connection. Recv is called by one goroutine, Send by
-// another. When Serve has returned, both fail.
+// Stream is a client's connection. Recv and Send may run concurrently, but each has one caller at a
+// time. After Serve has returned, both fail.
 type Stream interface {
 	Context() context.Context
-	// Recv returns the next frame, which is valid until the next call, as far as
-	// it is a send, an acknowledgement or a heartbeat; a [MalformedError] does not
-	// end the stream.
+	// Recv returns the next frame. A send, an ack or a heartbeat is valid only until the next call.
+	// A [MalformedError] does not end the stream.
 	Recv() (*aetherv1.UpstreamMessage, error)
-	// Send sends an encoded aether.v1.DownstreamMessage, which may be reused
-	// when it has returned.
+	// Send sends an encoded aether.v1.DownstreamMessage. The caller may reuse the frame afterwards.
 	Send(frame []byte) error
-	// Lost reports whether the connection below the stream is gone, in
-	// contrast to a stream that was cancelled.
+	// Lost reports whether the underlying connection is gone, as opposed to only the stream being
+	// cancelled.
 	Lost() bool
-	// Authorization returns the values that came beside the stream.
+	// Authorization returns the values of the stream's authorization metadata.
 	Authorization() []string
-	// Transport is what is known of the connection itself.
+	// Transport describes the underlying connection.
 	Transport() auth.Transport
 	// Peer names the other end, for logs.
 	Peer() string
 }
 
-// Batching is a [Stream] that can carry several frames in one message, for
-// clients that ask for it.
+// Batching is a [Stream] that can carry several frames in one message, for clients that negotiate
+// it.
 type Batching interface {
 	Stream
-	// TakeBatches lets the client send batches from now on. Recv takes them apart.
+	// TakeBatches lets the client send batches from now on. Recv returns their frames one by one.
 	TakeBatches()
-	// SendBatch is Send for several frames, of which there are few enough for one
-	// message. The frames may be reused when it has returned.
+	// SendBatch sends several frames, which must fit into one message. The caller may reuse them
+	// afterwards.
 	SendBatch(frames [][]byte) error
 }
 
-// Sharing is a [Stream] that encodes once what many sessions send alike.
+// Sharing is a [Stream] that encodes a message only once if many sessions send it.
 type Sharing interface {
 	Stream
-	// SendShared is Send for one frame and SendBatch for several. The frames may be
-	// kept and must never change; the list of them may be reused.
+	// SendShared is Send for one frame and SendBatch for several. The stream may keep the frames,
+	// so they must never change. The caller may reuse the slice.
 	SendShared(frames [][]byte) error
 }
 
 // Options configure a [Manager]. Router, Presence, Verifier and Proxy are required.
 type Options struct {
 	Router   *router.Router
-	Presence presence.Gateway // to be started with the manager as its handler
+	Presence presence.Gateway // the caller starts it with the manager as its handler
 	Verifier *auth.Verifier
 	Proxy    *proxy.Service
-	// Failures slows addresses whose credentials fail; nil slows none.
+	// Failures throttles IP addresses whose logins fail; nil throttles none.
 	Failures *auth.Failures
-	// Revocations says which credentials count no more. Nil: none are revoked.
+	// Revocations reports revoked credentials; nil revokes none.
 	Revocations Revocations
-	// Limits are what senders may send, and how many sessions there may be; nil:
-	// nothing is limited.
+	// Limits enforces the rate and session limits; nil limits nothing.
 	Limits *limits.Limiter
 	Logger *slog.Logger
 	Now    func() time.Time
-	// Audit records who connects and who is refused; nil records nothing.
+	// Audit records connections and rejected requests; nil records nothing.
 	Audit *audit.Recorder
-	// Tasks are the tasks of clients; nil: there are none.
+	// Tasks serves task requests; nil rejects them.
 	Tasks Tasks
-	// Orchestration starts those who are not there; nil: nobody is started.
+	// Orchestration launches offline identities; nil launches none.
 	Orchestration Orchestration
-	// Workers knows who works on which task; nil: there are no tasks.
+	// Workers checks progress reports on tasks; nil rejects them.
 	Workers Workers
-	// Tracer makes spans of messages; nil: none are made.
+	// Tracer traces deliveries; nil traces none.
 	Tracer *tracing.Tracer
-	// Finder answers where a message is; nil: that is not supported.
+	// Finder serves message status requests; nil rejects them.
 	Finder *locate.Finder
-	// Grants keeps who may act for whom; nil: nobody does.
+	// Grants serves requests about authority grants; nil rejects them.
 	Grants Grants
-	// Relay reaches the sessions of other gateways; nil: there are no others.
+	// Relay carries uploads to the sessions of other gateways; nil for a single gateway.
 	Relay Relay
 	// Cards stores the cards of agents; nil ignores them.
 	Cards *card.Registry
-	// KV keeps keys and checkpoints; nil: they are not supported.
+	// KV serves key-value and checkpoint requests; nil rejects them.
 	KV *kv.Service
-	// Version is what ConnectionAck says.
+	// Version is the server version in the ConnectionAck.
 	Version string
 
-	// AdmissionRate is how many new sessions per second are let in; 0 is no
-	// limit.
+	// AdmissionRate limits new sessions per second; 0 is no limit.
 	AdmissionRate int
 	// InitTimeout is how long a client may take for its first frame; default
 	// 10 s.
 	InitTimeout time.Duration
-	// WriteTimeout ends a stream that has taken nothing for so long; default
-	// 60 s.
+	// WriteTimeout ends a session whose write has blocked for this long; default 60 s.
 	WriteTimeout time.Duration
-	// HeartbeatInterval is the longest silence of the gateway; default 15 s.
+	// HeartbeatInterval is the longest time without a frame to a client that supports heartbeats;
+	// default 15 s.
 	HeartbeatInterval time.Duration
 	// Keepalive is how long the transport needs to find a dead peer: its
 	// keepalive time and timeout together; default 20 s (delivery rule A).
 	Keepalive time.Duration
-	// MaxUnacked is the window of a client that names none, default 256;
-	// MaxWindow the largest that a client gets, default 10,000.
+	// MaxUnacked is the window of a client that requests none; default 256. MaxWindow is the
+	// largest window that a client gets; default 10,000.
 	MaxUnacked, MaxWindow int
-	// QueueBytes is how much waits for a session in each data lane; default
-	// 1 MiB.
+	// QueueBytes bounds each data lane of a session's mailbox; default 1 MiB.
 	QueueBytes int
 	// Budget is the memory that the queues of all sessions share; nil is no limit.
 	Budget *delivery.Budget
@@ -149,20 +144,19 @@ func setDefault[T any](field *T, value T, unset bool) {
 // Manager holds the sessions of this gateway. All methods are safe for
 // concurrent use.
 type Manager struct {
-	o     Options
-	stats Stats
-	entry *admission
-	// running is how long the process has run, in ms: a process that was
-	// stopped does not take the pause for time that it watched (delivery
-	// rule A).
-	running  atomic.Int64
-	once     sync.Once
-	stop     chan struct{}
-	wg       sync.WaitGroup
-	refusals refusals
-	looking  chan struct{} // one of each question about a message that is being answered
-	working  chan struct{} // one of each job that is being done
-	spare    chan func()   // unbuffered; see spawn
+	o         Options
+	stats     Stats
+	admission *admission
+	// uptime is how long the process has run, in ms. It excludes most of any time in which the
+	// process was stopped, because the transport cannot detect a dead peer then (delivery rule A).
+	uptime        atomic.Int64
+	once          sync.Once
+	stop          chan struct{}
+	wg            sync.WaitGroup
+	refusals      refusals
+	statusPermits chan struct{} // a semaphore of maxStatusLookups
+	jobPermits    chan struct{} // a semaphore of maxWorking
+	spare         chan func()   // unbuffered; see spawn
 
 	mu       sync.Mutex
 	sessions map[string]*Session
@@ -173,34 +167,31 @@ type Manager struct {
 // Stats are the manager's counters since it started.
 type Stats struct {
 	Connects, Refused, Ended, SlowReaders atomic.Uint64
-	// TurnedAway counts connections beyond the admission rate.
-	TurnedAway atomic.Uint64
-	// Slowed counts connections that were told to come back later because too
-	// many credentials from their address have failed.
-	Slowed atomic.Uint64
-	// Crowded counts connections of workspaces and credentials that had too many
-	// sessions.
-	Crowded atomic.Uint64
-	// Resumed counts sessions that went on where another one was, TakenOver
-	// those that were asked to yield to such a one, Fenced and Superseded those
-	// that lost their lease without being asked.
+	// OverAdmission counts connections that the admission limit rejected.
+	OverAdmission atomic.Uint64
+	// AuthThrottled counts connections and uploads that were throttled after failed logins from
+	// their IP address.
+	AuthThrottled atomic.Uint64
+	// OverSessionLimit counts connections that a session limit rejected.
+	OverSessionLimit atomic.Uint64
+	// Resumed counts sessions that resumed another, and TakenOver those that were asked to yield to
+	// a successor. Fenced and Superseded count sessions that lost their lease without a handover.
 	Resumed, TakenOver, Fenced, Superseded atomic.Uint64
-	// Uploads counts frames that came by calls of their own, UploadsFailed those
-	// of them that were answered by a status.
+	// Uploads counts uploaded frames, and UploadsFailed those that ended with an error status.
 	Uploads, UploadsFailed atomic.Uint64
-	// Switched counts changes of workspace.
+	// Switched counts workspace switches.
 	Switched atomic.Uint64
-	// Reauthenticated counts credentials that took the place of older ones,
-	// ReauthenticationsRefused those that did not. CredentialsExpired and
-	// CredentialsRevoked count the sessions that ended for that.
+	// Reauthenticated counts accepted credential renewals, and ReauthenticationsRefused rejected
+	// ones. CredentialsExpired and CredentialsRevoked count the sessions that ended for those
+	// reasons.
 	Reauthenticated, ReauthenticationsRefused, CredentialsExpired, CredentialsRevoked atomic.Uint64
 }
 
 // NewManager returns a manager, which must be closed.
 func NewManager(o Options) *Manager {
 	o = o.withDefaults()
-	m := &Manager{o: o, entry: newAdmission(o.AdmissionRate, o.Now), stop: make(chan struct{}), looking: make(chan struct{}, maxLooking), working: make(chan struct{}, maxWorking), spare: make(chan func()), refusals: newRefusals(), sessions: map[string]*Session{}}
-	o.Router.Workspaces().OnLoss(m.lose)
+	m := &Manager{o: o, admission: newAdmission(o.AdmissionRate, o.Now), stop: make(chan struct{}), statusPermits: make(chan struct{}, maxStatusLookups), jobPermits: make(chan struct{}, maxWorking), spare: make(chan func()), refusals: newRefusals(), sessions: map[string]*Session{}}
+	o.Router.Workspaces().OnLoss(m.onWorkspaceLoss)
 	m.wg.Go(m.watch)
 	return m
 }
@@ -217,12 +208,11 @@ func (m *Manager) Count() int {
 
 const (
 	watchInterval = time.Second
-	// watchSlack is how late a tick may come and still count in full.
+	// watchSlack is the most that one tick adds to the uptime.
 	watchSlack = 2 * time.Second
 )
 
-// watch looks after all sessions: silence, blocked writes, expiry, and what
-// counts as done in Auto mode.
+// watch advances the uptime and runs [Session.check] for every session, once per watchInterval.
 func (m *Manager) watch() {
 	tick := time.NewTicker(watchInterval)
 	defer tick.Stop()
@@ -234,7 +224,7 @@ func (m *Manager) watch() {
 		case <-tick.C:
 		}
 		now := time.Now()
-		m.running.Add(min(now.Sub(last), watchSlack).Milliseconds())
+		m.uptime.Add(min(now.Sub(last), watchSlack).Milliseconds())
 		last = now
 		for _, s := range m.all() {
 			s.check()
@@ -252,13 +242,13 @@ func (m *Manager) all() []*Session {
 	return list
 }
 
-// draining is the status of streams that end, or do not begin, because the
-// gateway shuts down.
+// draining returns the status of a stream that ends, or is rejected, because the gateway is
+// shutting down.
 func draining() error {
 	return unavailable(reconnectWithin/2, "the gateway is shutting down; reconnect")
 }
 
-// add makes a session known. It fails while the gateway shuts down.
+// add registers a session. It fails while the gateway is shutting down.
 func (m *Manager) add(s *Session) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -297,11 +287,12 @@ func (m *Manager) isDraining() bool {
 	return m.draining
 }
 
-// reconnectWithin spreads the clients of a gateway that shuts down.
+// reconnectWithin is the period over which the clients of a stopping gateway spread their
+// reconnects.
 const reconnectWithin = 2 * time.Second
 
-// Drain tells every client to connect again later, ends all sessions, and
-// waits for them until ctx ends. New ones are refused from now on.
+// Drain asks every client to reconnect, ends all sessions, and waits for them until ctx ends. The
+// manager rejects new sessions from now on.
 func (m *Manager) Drain(ctx context.Context) error {
 	if m.o.Tasks != nil {
 		m.o.Tasks.Drain()
@@ -331,8 +322,8 @@ func (m *Manager) Drain(ctx context.Context) error {
 	}
 }
 
-// Close stops the manager. All sessions must have ended, see [Manager.Drain];
-// it waits for what they left running until ctx ends.
+// Close stops the manager, and waits for the sessions' remaining goroutines until ctx ends. Call
+// [Manager.Drain] first.
 func (m *Manager) Close(ctx context.Context) error {
 	m.once.Do(func() { close(m.stop) })
 	done := make(chan struct{})

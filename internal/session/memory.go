@@ -17,9 +17,10 @@ type Measuring interface {
 	ChargeTo(*budget.Claim)
 }
 
-// hold charges the caller for the current frame, which waits beside the receive loop and has at least
-// size bytes. It returns the charged size, for [Session.free]. The end of the session frees the rest.
-func (s *exchange) hold(size int) (int, *wireerr.Error) {
+// charge charges the client for the current frame, which outlives its turn in the receive loop and
+// holds at least size bytes. It returns the charged size, for [Session.free]. The end of the
+// session frees any remaining charge.
+func (s *frameHandler) charge(size int) (int, *wireerr.Error) {
 	if st, ok := s.st.(Measuring); ok {
 		size = max(size, st.FrameSize())
 	}
@@ -28,9 +29,9 @@ func (s *exchange) hold(size int) (int, *wireerr.Error) {
 
 func (s *Session) free(size int) { s.memory.Adjust(-int64(size)) }
 
-// Claim returns an empty claim on the memory of a call's sender. The senders without a valid credential
-// share one name.
-func (m *Manager) Claim(ctx context.Context, c Call) *budget.Claim {
+// Claim returns an empty claim on a requester's share of the memory budget. All requesters without
+// a valid credential have one share together.
+func (m *Manager) Claim(ctx context.Context, c Requester) *budget.Claim {
 	if m.o.Failures.Admit(c.Transport.Peer) > 0 {
 		return m.o.Memory.Claim("")
 	}

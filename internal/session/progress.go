@@ -14,33 +14,32 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Workers knows who works on which task. It is safe for concurrent use.
+// Workers checks which worker holds a task. It is safe for concurrent use.
 type Workers interface {
-	// Owned returns the workspace of a task that an identity works on now; ok is
-	// false if there is no such task, if it is over, or somebody else's. It may
-	// ask the store.
+	// Owned returns the workspace of a task that an identity holds. ok is false if the task does
+	// not exist, has ended, or has another worker. Owned may query the store.
 	Owned(ctx context.Context, task, identity string) (workspace string, ok bool, err error)
-	// Beat notes that the worker of a task is alive. It does not wait; what it
-	// notes is written at most once a second and task.
+	// Beat records that the worker of a task is alive. It does not block, and writes at most once a
+	// second for each task.
 	Beat(task, identity string)
 }
 
-// reports is what a session remembers for the sake of its reports of progress.
+// reports is a session's state for progress reports.
 type reports struct {
-	// queued are those that wait for the store: those that come after them wait
-	// behind them.
+	// queued counts the reports in the job queue. While it is not 0, later reports are queued too,
+	// which keeps their order.
 	queued atomic.Int32
-	// The task that was reported on last was found to be the session's at that
-	// time. Guarded by handling.
+	// These cache the last ownership lookup: the session held this task at this time. handling
+	// guards them.
 	task, workspace string
 	at              time.Time
 }
 
-// ownedFor is how long it is not asked again whose a task is.
+// ownedFor is how long an ownership lookup is cached.
 const ownedFor = time.Second
 
-// progress takes a report of progress.
-func (s *exchange) progress(p *aetherv1.ProgressReport) {
+// progress publishes a progress report, at once or after a lookup of its task's owner.
+func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 	if err := validate.Report(p); err != nil {
 		s.refuseReport(p, err)
 		return
@@ -61,7 +60,7 @@ func (s *exchange) progress(p *aetherv1.ProgressReport) {
 		return
 	}
 	r.queued.Add(1)
-	err := s.later(proto.Size(p), func(ctx context.Context) {
+	err := s.enqueue(proto.Size(p), func(ctx context.Context) {
 		defer r.queued.Add(-1)
 		s.reportLater(ctx, p)
 	})
@@ -71,8 +70,8 @@ func (s *exchange) progress(p *aetherv1.ProgressReport) {
 	}
 }
 
-// reportLater asks whose the task is, and reports.
-func (s *exchange) reportLater(ctx context.Context, p *aetherv1.ProgressReport) {
+// reportLater publishes a queued report if the session holds its task.
+func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressReport) {
 	workspace, owned := "", true
 	if p.GetTaskId() != "" {
 		var err error
@@ -89,7 +88,7 @@ func (s *exchange) reportLater(ctx context.Context, p *aetherv1.ProgressReport) 
 	}
 	s.handling.Lock()
 	defer s.handling.Unlock()
-	if s.over() || s.expired(s.m.o.Now()) {
+	if s.hasEnded() || s.expired(s.m.o.Now()) {
 		return
 	}
 	if p.GetTaskId() != "" {
@@ -98,9 +97,9 @@ func (s *exchange) reportLater(ctx context.Context, p *aetherv1.ProgressReport) 
 	s.report(p)
 }
 
-// report publishes a report on a task that is the session's, or on none. The
-// lock handling is held.
-func (s *exchange) report(p *aetherv1.ProgressReport) {
+// report publishes a report that has no task, or whose task the session holds. The caller holds
+// handling.
+func (s *frameHandler) report(p *aetherv1.ProgressReport) {
 	workspace := ""
 	if p.GetTaskId() != "" {
 		workspace = s.reports.workspace
@@ -117,16 +116,16 @@ func (s *exchange) report(p *aetherv1.ProgressReport) {
 	}
 }
 
-// noTask is the refusal of a task that is not there, or somebody else's.
+// noTask returns the same error for a missing task and for another worker's.
 func noTask() *wireerr.Error {
 	return wireerr.New(wireerr.NotFound, "this session is not working on such a task")
 }
 
-func (s *exchange) refuseReport(p *aetherv1.ProgressReport, err *wireerr.Error) {
-	s.record("progress", p.GetTaskId(), err)
+func (s *frameHandler) refuseReport(p *aetherv1.ProgressReport, err *wireerr.Error) {
+	s.recordRejection("progress", p.GetTaskId(), err)
 	id := p.GetRequestId()
 	if len(id) > maxRequestText {
-		id = "" // it cannot be told back
+		id = "" // too long to echo
 	}
 	s.urgent(router.ErrorFrame(id, err))
 }

@@ -6,8 +6,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// refusals counts what was refused to clients, by code. It is made once and has
-// every code there is.
+// refusals counts rejected requests by error code. The map is filled once with every code, so it
+// needs no lock.
 type refusals map[wireerr.Code]*atomic.Uint64
 
 func newRefusals() refusals {
@@ -24,7 +24,7 @@ func (r refusals) add(code wireerr.Code) {
 	}
 }
 
-// Refusals returns how many requests of clients were refused, by code.
+// Refusals returns the number of rejected requests by error code.
 func (m *Manager) Refusals() map[string]uint64 {
 	counts := make(map[string]uint64, len(m.refusals))
 	for code, n := range m.refusals {

@@ -11,29 +11,28 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-// Relay asks another gateway, of whatever size question and answer are, and may
-// ask the same again until there is an answer. Its other end calls
-// [Manager.Relayed]. The question goes to the gateway that holds an identity.
+// Relay carries an upload of any size to the gateway that holds its session, which calls
+// [Manager.Relayed]. It may repeat a request until it gets a response.
 type Relay interface {
-	// Call waits for the response until ctx ends. instance is an id of presence.
-	Call(ctx context.Context, instance string, question []byte) ([]byte, error)
+	// Call waits for the response until ctx ends. instance is the gateway's id in presence.
+	Call(ctx context.Context, instance string, request []byte) ([]byte, error)
 }
 
-// relayWithin is how long a frame for a session of another gateway may take: a
-// little longer than that one waits for the answers.
-const relayWithin = answerWithin + 2*time.Second
+// relayTimeout bounds a relayed upload. It exceeds the time for which the other gateway collects
+// the responses.
+const relayTimeout = replyTimeout + 2*time.Second
 
-// relay has the gateway that holds a session act on a frame for it. Who sent it
-// has been checked here; there it is checked that the session is that principal's.
+// relay passes an upload to the gateway that holds the identity. This gateway has authenticated the
+// sender, and the other one checks that the session has that identity.
 func (m *Manager) relay(ctx context.Context, identity auth.Identity, u Upload) ([]byte, error) {
 	entry, held := m.o.Presence.Lookup(identity.String())
 	switch {
 	case m.o.Relay == nil, held && entry.Instance == m.o.Presence.Self().ID:
-		return nil, errNoSession() // it would have been found
+		return nil, errNoSession() // the local lookup would have found it
 	case !held:
 		return nil, unavailable(time.Second, "the session's location is temporarily unknown")
 	}
-	ctx, cancel := context.WithTimeout(ctx, relayWithin)
+	ctx, cancel := context.WithTimeout(ctx, relayTimeout)
 	defer cancel()
 	answer, err := m.o.Relay.Call(ctx, entry.Instance, encodeRelayed(identity.String(), u))
 	if err != nil {
@@ -45,21 +44,21 @@ func (m *Manager) relay(ctx context.Context, identity auth.Identity, u Upload) (
 	return decodeRelayedAnswer(answer)
 }
 
-// Relayed acts on a frame for a session of this gateway that another gateway has
-// taken and whose sender it has checked.
-func (m *Manager) Relayed(ctx context.Context, question []byte) []byte {
-	identity, u, ok := decodeRelayed(question)
+// Relayed handles an upload for a local session, which another gateway has received and
+// authenticated.
+func (m *Manager) Relayed(ctx context.Context, request []byte) []byte {
+	identity, u, ok := decodeRelayed(request)
 	if !ok {
 		return encodeRelayedAnswer(nil, status.Error(codes.Internal, "malformed request from the other gateway"))
 	}
-	s := m.uploader(u.SessionID)
+	s := m.uploadSession(u.SessionID)
 	if s == nil || s.identity != identity {
 		return encodeRelayedAnswer(nil, errNoSession())
 	}
 	return encodeRelayedAnswer(s.upload(ctx, u))
 }
 
-// Fields of what gateways tell each other.
+// The field numbers of a relayed request and of its response.
 const (
 	relayedIdentity = 1
 	relayedSession  = 2
@@ -99,8 +98,8 @@ func decodeRelayed(b []byte) (identity string, u Upload, ok bool) {
 	return identity, u, ok
 }
 
-// encodeRelayedAnswer keeps of a status what a client is told; hints when to come
-// again are its own gateway's.
+// encodeRelayedAnswer encodes a reply, or the code and message of a status. It drops the status's
+// retry delay.
 func encodeRelayedAnswer(reply []byte, err error) []byte {
 	if err != nil {
 		s := status.Convert(err)
@@ -135,8 +134,7 @@ func decodeRelayedAnswer(b []byte) (reply []byte, err error) {
 	return reply, nil
 }
 
-// fields calls f for each field that is bytes or a number. It reports false for
-// what is no message.
+// fields calls f for each bytes or varint field. It reports false if b is malformed.
 func fields(b []byte, f func(num protowire.Number, value []byte, n uint64)) bool {
 	for len(b) > 0 {
 		num, typ, n := protowire.ConsumeTag(b)

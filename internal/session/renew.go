@@ -16,37 +16,34 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// renewals are a session's requests for a new credential. They are worked off
-// one after the other beside the receive loop, because a key may have to be
-// fetched and a membership stored. What waits and how often is bounded: what is
-// beyond is refused, and the session goes on as it is.
+// renewals queues a session's requests to replace its credential. They run in order beside the
+// receive loop, because each may fetch a key and store a membership. Their number and rate are
+// bounded. A request above either bound is rejected, and the session keeps its credential.
 type renewals struct {
 	mu      sync.Mutex
 	waiting []renewal
 	running bool
-	tokens  float64 // how many may come at once
+	tokens  float64 // a token bucket of renewalBurst
 	at      time.Time
 }
 
-// renewal is one request.
 type renewal struct {
 	presented auth.Presented
-	asked     *exchange
+	handler   *frameHandler
 }
 
 const (
-	maxRenewals = 4 // that wait
-	// renewalBurst may come at once, one more each second: more than any
-	// lifetime of a credential asks for, and too few to guess with.
+	maxRenewals = 4 // queued requests
+	// renewalBurst and renewalRefill limit the rate. They allow more than any credential's lifetime
+	// needs, and too few for guessing.
 	renewalBurst   = 10
 	renewalRefill  = time.Second
 	renewalTimeout = 10 * time.Second
-	// renewalFrame names the frame in the details of a refusal: it has no request
-	// id.
+	// renewalFrame identifies the frame in an error's details, because it has no request id.
 	renewalFrame = "reauthenticate"
 )
 
-// allow takes one of those that may come now.
+// allow takes a token, and reports false if there is none.
 func (r *renewals) allow(now time.Time) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -63,8 +60,8 @@ func (r *renewals) allow(now time.Time) bool {
 	return true
 }
 
-// put queues a request; ok is false if too many wait. start tells the caller to
-// work them off.
+// put queues a request; ok is false if the queue is full. If start is true, the caller must start
+// the goroutine that runs the queue.
 func (r *renewals) put(p renewal) (start, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -77,8 +74,8 @@ func (r *renewals) put(p renewal) (start, ok bool) {
 	return start, true
 }
 
-// next returns the oldest request; ok is false if there is none, and then the
-// next one is to be started anew.
+// next returns the oldest request. If there is none, ok is false and the goroutine must exit; the
+// next put starts another.
 func (r *renewals) next() (p renewal, ok bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -90,9 +87,9 @@ func (r *renewals) next() (p renewal, ok bool) {
 	return p, true
 }
 
-// reauthenticate takes a new credential for the session, which goes on with the
-// old one until the new one has been found good. The answer comes later.
-func (s *exchange) reauthenticate(f *aetherv1.Reauthenticate) {
+// reauthenticate queues a new credential. The session keeps the old one until the new one is
+// verified, and responds then.
+func (s *frameHandler) reauthenticate(f *aetherv1.Reauthenticate) {
 	if !s.renewals.allow(s.m.o.Now()) {
 		s.tooManyRenewals()
 		return
@@ -102,13 +99,13 @@ func (s *exchange) reauthenticate(f *aetherv1.Reauthenticate) {
 		err = auth.ErrTokenTooLarge
 	}
 	if err != nil {
-		s.notRenewed(err)
+		s.rejectRenewal(err)
 		return
 	}
-	s.to.hold()
+	s.collector.hold()
 	start, ok := s.renewals.put(renewal{presented, s})
 	if !ok {
-		s.to.release()
+		s.collector.release()
 		s.tooManyRenewals()
 		return
 	}
@@ -117,85 +114,83 @@ func (s *exchange) reauthenticate(f *aetherv1.Reauthenticate) {
 	}
 }
 
-// tooManyRenewals costs no line in the log: a client could fill it.
-func (s *exchange) tooManyRenewals() {
+// tooManyRenewals rejects a renewal without logging, because a client could flood the log.
+func (s *frameHandler) tooManyRenewals() {
 	s.m.stats.ReauthenticationsRefused.Add(1)
 	s.refuse("", wireerr.New(wireerr.RateLimited, "too many credential renewals").After(renewalRefill).With("frame", renewalFrame))
 }
 
-// renew works off what waits.
+// renew runs the queued renewals until none is left.
 func (s *Session) renew() {
 	for {
 		r, ok := s.renewals.next()
 		if !ok {
 			return
 		}
-		if err := r.asked.renewWith(r.presented); err != nil {
-			r.asked.notRenewed(err)
+		if err := r.handler.renewWith(r.presented); err != nil {
+			r.handler.rejectRenewal(err)
 		}
-		r.asked.to.release()
+		r.handler.collector.release()
 	}
 }
 
-func (s *exchange) renewWith(presented auth.Presented) error {
+func (s *frameHandler) renewWith(presented auth.Presented) error {
 	ctx, cancel := context.WithTimeout(s.st.Context(), renewalTimeout)
 	defer cancel()
 	claim := s.claim
 	if s.kind == acl.User {
-		claim.Workspace = "" // where the user is by now, adopt knows
+		claim.Workspace = "" // the user may have switched; adopt checks the current workspace
 	}
 	principal, credential, err := s.m.authenticate(ctx, presented, claim)
 	if err != nil {
 		return err
 	}
 	now := s.m.o.Now()
-	h := hold(credential, now)
+	h := newHeldCredential(credential, now)
 	if now.UnixNano() >= h.expires {
-		return auth.ErrExpired // the leeway is for connecting
+		return auth.ErrExpired // the leeway applies only to connecting
 	}
 	if s.kind == acl.WorkflowEngine && !sameScope(s.principal.Workspaces, principal.Workspaces) {
 		// Its leases are on the event addresses of these workspaces.
 		return wireerr.New(wireerr.PermissionDenied, "the credential is for other workspaces; a workflow engine must reconnect to change them")
 	}
 	s.handling.Lock()
-	err = s.stays(&principal)
+	err = s.checkCovers(&principal)
 	s.handling.Unlock()
 	if err != nil {
 		return err
 	}
-	if err := s.m.learn(ctx, &principal, s.claim, credential.ExpiresAt); err != nil {
+	if err := s.m.recordMembership(ctx, &principal, s.claim, credential.ExpiresAt); err != nil {
 		return wireerr.New(wireerr.Unavailable, "the membership could not be stored").After(time.Second)
 	}
 	return s.adopt(h, &principal)
 }
 
-// stays returns an error for a credential that does not cover the workspace in
-// which the session is, unless an operator has put the user there. Frames are
-// not handled meanwhile.
-func (s *Session) stays(p *acl.Principal) error {
+// checkCovers returns an error if a new credential does not cover the session's workspace, unless
+// an operator has added the user to it. The caller holds handling.
+func (s *Session) checkCovers(p *acl.Principal) error {
 	ws := s.principal.Workspace
-	byRuling := s.kind == acl.User && s.m.o.Router.Members().Added(s.claim.UserID, ws)
-	if ws != "" && !p.Workspaces.Covers(ws) && !byRuling {
+	byOverride := s.kind == acl.User && s.m.o.Router.Members().Added(s.claim.UserID, ws)
+	if ws != "" && !p.Workspaces.Covers(ws) && !byOverride {
 		return fmt.Errorf("%w: not in workspace %q", auth.ErrNotCovered, ws)
 	}
 	return nil
 }
 
-// adopt puts the session on a new credential: from the next frame on, what it
-// covers counts.
-func (s *exchange) adopt(h *holding, p *acl.Principal) error {
+// adopt replaces the session's credential. Its workspaces apply from the next frame on.
+func (s *frameHandler) adopt(h *heldCredential, p *acl.Principal) error {
 	s.handling.Lock()
 	defer s.handling.Unlock()
 	if s.expired(s.m.o.Now()) {
-		return nil // too late; the stream ends with the reason
+		return nil // too late; the stream's status reports the expiry
 	}
-	if err := s.stays(p); err != nil {
+	if err := s.checkCovers(p); err != nil {
 		return err
 	}
 	s.principal.Workspaces = p.Workspaces
 	s.http.SetWorkspaces(p.Workspaces)
-	s.life.held.Store(h)
-	// Who revoked it meanwhile has looked at the old one.
+	s.lifetime.held.Store(h)
+	// A concurrent Recheck may have seen only the old credential.
 	if s.isRevoked() {
 		return nil
 	}
@@ -204,7 +199,7 @@ func (s *exchange) adopt(h *holding, p *acl.Principal) error {
 	if s.extended {
 		s.urgent(reauthenticatedFrame(h.expiresAtMs()))
 	}
-	s.watchLife()
+	s.checkExpiry()
 	return nil
 }
 
@@ -212,16 +207,16 @@ func sameScope(a, b acl.WorkspaceSet) bool {
 	return a.IsAll() == b.IsAll() && slices.Equal(a.Names(), b.Names())
 }
 
-// notRenewed refuses a new credential; the session goes on with the old one.
-func (s *exchange) notRenewed(err error) {
+// rejectRenewal rejects a new credential. The session keeps the old one.
+func (s *frameHandler) rejectRenewal(err error) {
 	s.m.stats.ReauthenticationsRefused.Add(1)
 	refusal := renewalRefusal(err)
-	s.record("reauthenticate", s.id, refusal)
+	s.recordRejection("reauthenticate", s.id, refusal)
 	s.m.o.Logger.Warn("credential renewal rejected", "identity", s.identity, "session", s.id, "code", refusal.Code, "reason", refusal.Message)
 	s.refuse("", refusal.With("frame", renewalFrame))
 }
 
-// renewalRefusal is the error that the client is told.
+// renewalRefusal converts a renewal's error to the error for the client.
 func renewalRefusal(err error) *wireerr.Error {
 	if e, ok := errors.AsType[*wireerr.Error](err); ok {
 		return e

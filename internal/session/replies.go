@@ -30,7 +30,7 @@ func (s *Session) prepareSend(m *aetherv1.SendMessage) *wireerr.Error {
 }
 
 // awaitReplies changes the registered correlation ids.
-func (s *exchange) awaitReplies(f *aetherv1.AwaitReplies) {
+func (s *frameHandler) awaitReplies(f *aetherv1.AwaitReplies) {
 	replies, err := s.replies()
 	if err == nil {
 		err = replies.Cancel(f.GetCancel())

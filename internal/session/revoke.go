@@ -6,17 +6,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 )
 
-// Revocations says which credentials count no more. It is asked when one is
-// presented and for every session when [Manager.Recheck] is called, so it answers
-// from memory and at once. It is safe for concurrent use.
+// Revocations reports revoked credentials. The manager calls it for each presented credential, and
+// for every session in [Manager.Recheck], so it must answer from memory. It is safe for concurrent
+// use.
 type Revocations interface {
-	// Revoked returns nil, or an error of package auth, for a credential and the
-	// identity that it is used for.
+	// Revoked returns an error of package auth if a credential is revoked for an identity.
 	Revoked(c *auth.Credential, identity string) error
 }
 
-// Recheck ends the sessions whose credentials count no more. It is called when
-// [Options.Revocations] has learned something.
+// Recheck ends the sessions whose credentials are revoked. Call it when [Options.Revocations] or
+// the signing keys have changed.
 func (m *Manager) Recheck() {
 	for _, s := range m.all() {
 		s.isRevoked()
@@ -26,11 +25,11 @@ func (m *Manager) Recheck() {
 // isRevoked ends a session whose credential is revoked, and reports whether it
 // is.
 func (s *Session) isRevoked() bool {
-	err := s.m.revoked(s.life.held.Load().credential, s.identity)
+	err := s.m.revoked(s.lifetime.held.Load().credential, s.identity)
 	if err == nil {
 		return false
 	}
-	if s.putOut(codes.Unauthenticated, "REVOKED", err.Error()) {
+	if s.evict(codes.Unauthenticated, "REVOKED", err.Error()) {
 		s.m.stats.CredentialsRevoked.Add(1)
 	}
 	return true

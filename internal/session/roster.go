@@ -16,10 +16,10 @@ import (
 type Info struct {
 	ID, Identity string
 	Kind         acl.Kind
-	// Workspace is where it is now; empty for kinds that are in none.
+	// Workspace is the current workspace. It is empty for kinds that have none.
 	Workspace   string
 	ConnectedAt time.Time
-	// ExpiresAt is when its credential expires; zero: never.
+	// ExpiresAt is the expiry of its credential; zero means never.
 	ExpiresAt time.Time
 	// Peer is the other end of its connection.
 	Peer string
@@ -28,10 +28,10 @@ type Info struct {
 // Key orders sessions: by identity, then by id.
 func (i Info) Key() string { return i.Identity + "\x00" + i.ID }
 
-// Filter chooses sessions. Empty fields choose all.
+// Filter selects sessions. An empty field matches all.
 type Filter struct {
 	Workspace, Kind, IdentityPrefix string
-	// After leaves out all up to that [Info.Key].
+	// After skips the sessions up to and including this [Info.Key].
 	After string
 }
 
@@ -44,7 +44,7 @@ func (f *Filter) matches(i *Info) bool {
 // their keys, and whether there are more.
 func (m *Manager) List(f Filter, limit int) (list []Info, more bool) {
 	for _, s := range m.all() {
-		if s.over() {
+		if s.hasEnded() {
 			continue
 		}
 		if i := s.info(); f.matches(&i) {
@@ -58,8 +58,7 @@ func (m *Manager) List(f Filter, limit int) (list []Info, more bool) {
 	return list, false
 }
 
-// Place is where sessions of a kind are; the workspace is empty for kinds that are in
-// none.
+// Place is a kind of principal in a workspace. The workspace is empty for kinds that have none.
 type Place struct {
 	Kind      acl.Kind
 	Workspace string
@@ -69,8 +68,8 @@ type Place struct {
 func (m *Manager) Tally() map[Place]int {
 	tally := map[Place]int{}
 	for _, s := range m.all() {
-		if !s.over() {
-			tally[Place{s.kind, s.place.Load().workspace}]++
+		if !s.hasEnded() {
+			tally[Place{s.kind, s.location.Load().workspace}]++
 		}
 	}
 	return tally
@@ -78,16 +77,16 @@ func (m *Manager) Tally() map[Place]int {
 
 func (s *Session) info() Info {
 	i := Info{
-		ID: s.id, Identity: s.identity, Kind: s.kind, Workspace: s.place.Load().workspace, ConnectedAt: s.since, Peer: s.st.Peer(),
+		ID: s.id, Identity: s.identity, Kind: s.kind, Workspace: s.location.Load().workspace, ConnectedAt: s.since, Peer: s.st.Peer(),
 	}
-	if ms := s.life.held.Load().expiresAtMs(); ms > 0 {
+	if ms := s.lifetime.held.Load().expiresAtMs(); ms > 0 {
 		i.ExpiresAt = time.UnixMilli(ms)
 	}
 	return i
 }
 
-// over reports whether the session is about to end.
-func (s *Session) over() bool {
+// hasEnded reports whether the session has a cause to end. Its teardown may still be running.
+func (s *Session) hasEnded() bool {
 	select {
 	case <-s.ended:
 		return true
@@ -96,9 +95,8 @@ func (s *Session) over() bool {
 	}
 }
 
-// Kick ends this gateway's sessions with an id or an identity, for an operator,
-// and returns them. From now on nothing more is taken from them or delivered to
-// them; their clients are told not to come back by themselves.
+// Kick evicts the local sessions with an id or an identity, for an operator, and returns them.
+// Their clients get a signal not to reconnect automatically.
 func (m *Manager) Kick(target, reason string) []Info {
 	var kicked []Info
 	windows := task.AllWindows(target)
@@ -115,5 +113,5 @@ func (s *Session) kick(reason string) bool {
 	if reason != "" {
 		text += ": " + reason
 	}
-	return s.putOut(codes.Aborted, "KICKED", text)
+	return s.evict(codes.Aborted, "KICKED", text)
 }

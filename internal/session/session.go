@@ -25,9 +25,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 )
 
-// Session is one connected principal. Two goroutines serve it: the one that gRPC
-// gave it waits for its end, one receives; and, except in a lull, a third, the
-// pump, sends.
+// Session is one connected principal. Up to three goroutines serve it:
+//
+//   - The stream's own goroutine ([Session.run]) restarts the pump, waits for the end and runs the
+//     teardown.
+//   - The receive loop ([Session.receive]) handles the client's frames.
+//   - The pump ([Session.pump]) writes frames. An idle session has none.
+//
+// Any goroutine may end the session with [Session.end]. The first cause wins.
 type Session struct {
 	m         *Manager
 	st        Stream
@@ -36,107 +41,110 @@ type Session struct {
 	kind      acl.Kind
 	principal acl.Principal
 	lease     presence.Lease
-	place     atomic.Pointer[place] // where it is
-	assigned  string                // the bare id of a non-unique task
+	location  atomic.Pointer[location] // its current workspace
+	assigned  string                   // the bare id of a non-unique task
 	resumed   bool
-	extended  bool     // knows the extension: gets heartbeats, gaps and notices
-	batches   Batching // st, if the client takes batches
+	extended  bool     // init had delivery options, so the client understands heartbeats, gaps and notices
+	batches   Batching // st, if the client negotiated batches; otherwise nil
 	since     time.Time
-	claim     auth.Identity // what the principal was bound to
-	life      life
+	claim     auth.Identity // the identity that the credential was bound to
+	lifetime  lifetime
 	renewals  renewals
-	switches  pace // of the receiver
-	started   started
+	switches  tokenBucket // limits workspace switches; one frame uses it at a time
+	launch    launchState
 	config    chan *aetherv1.ConfigSnapshot // receives the result of snapshot, for the greeting
 	work      work
-	uploads   *uploads // nil: what the client sends comes by the stream
-	downlink  Downlink // the stream, if there are uploads
+	uploads   *uploads // nil unless the client's frames arrive as uploads
+	downlink  Downlink // st, if uploads is set
 
 	concurrent concurrent // requests of the extension urn:aether:calls
 	extensions []*aetherv1.NegotiatedExtension
 	publicURL  string // set if the client announced a card
 	instance   string // InitConnection.client_instance; may be empty
 
-	// hears are the addresses that it reads, events the workspaces whose event
-	// addresses. A change of workspace replaces hears, under handling.
-	hears  []string
-	events acl.WorkspaceSet
-	// looking says that a question about a message is being answered; lookAgain
-	// is when the next may come, of whoever has set looking.
-	looking   atomic.Bool
-	lookAgain time.Time
+	// addresses lists the addresses that the session reads, and events the workspaces whose event
+	// addresses it reads. A workspace switch replaces addresses while it holds handling.
+	addresses []string
+	events    acl.WorkspaceSet
+	// statusBusy is set while a message status request is in flight. nextStatusAt is the earliest
+	// time of the next one; only the goroutine that set statusBusy may use it.
+	statusBusy   atomic.Bool
+	nextStatusAt time.Time
 
 	reports reports
 	box     *delivery.Mailbox
 	sender  *router.Sender
 	account *limits.Account // nil: nothing is limited
-	memory  *budget.Claim   // of the requests beside the receive loop
-	worker  *task.Worker    // nil: no tasks are handed to it
+	memory  *budget.Claim   // charged for the requests that run beside the receive loop
+	worker  *task.Worker    // nil if the session cannot hold tasks
 	sub     *router.Subscription
 	http    *proxy.Port
 
-	// unconfirmed says that predecessors' ids still count (delivery rule L5).
+	// unconfirmed is set until the first frame of a resumed session. Until then its predecessors'
+	// ids stay valid (delivery rule L5).
 	unconfirmed atomic.Bool
 	// closing reports that the client has announced the end of the session.
 	closing atomic.Bool
-	// handOver is what the session was done with when it ended.
-	handOver atomic.Pointer[[]byte]
+	// finalWatermark is the encoded watermark at the session's end, for a successor. The teardown
+	// sets it.
+	finalWatermark atomic.Pointer[[]byte]
 
-	handling sync.Mutex // held while a frame of the client is acted on
+	handling sync.Mutex // held while a frame is handled; guards principal, addresses and reports
 
-	lastSent  atomic.Int64 // Unix ms of the last frame
-	answering atomic.Bool  // the answer to a heartbeat waits
+	lastSent        atomic.Int64 // Unix ms of the last frame
+	heartbeatQueued atomic.Bool  // a response to a heartbeat is in the mailbox
 
-	blockedAt atomic.Int64 // Unix ms since when a send has not returned; 0: none does
+	blockedAt atomic.Int64 // Unix ms at which the current or failed write began; 0 if there is none
 
-	once    sync.Once
-	why     cause
-	ended   chan struct{} // closed when why is set
-	flush   chan struct{} // closed when the pump is to send what waits and stop
-	rests   chan struct{} // the pump stops until something waits again
-	lull    chan struct{} // nothing was sent for a while; holds one
-	pumped  chan struct{} // closed when the pump has stopped for good
-	broken  atomic.Bool   // the stream took no more of what the pump sent
-	greeted bool          // of the pump
-	left    chan struct{} // closed when the lease is free
+	endOnce  sync.Once
+	why      cause
+	ended    chan struct{} // closed when why is set
+	flush    chan struct{} // closed when the teardown tells the pump to finish
+	park     chan struct{} // unbuffered; an idle pump sends on it and exits
+	idle     chan struct{} // capacity 1; check signals that nothing was written for a second
+	pumpDone chan struct{} // closed when the pump has exited for the last time
+	broken   atomic.Bool   // a write of the pump has failed
+	greeted  bool          // the ConnectionAck was sent; only the pump uses it
+	left     chan struct{} // closed when the teardown is complete and the lease is free
 }
 
-// cause is why a session ends.
+// cause is why a session ends, and how its teardown proceeds.
 type cause struct {
 	err error // the status of the stream
-	// flush lets the pump send what waits; receipts waits before that until
-	// every send has its answer; hurry says that somebody waits for the end.
+	// flush lets the pump write the queued responses. receipts first waits until every send and
+	// request has its response. hurry shortens all waits, because a successor may need the
+	// identity.
 	flush, receipts, hurry bool
-	// closed says that the client half-closed and reads to the end; cancelled
-	// that it cancelled the stream on a live connection (delivery rule A).
+	// closed reports that the client half-closed and reads to the end. cancelled reports that it
+	// cancelled the stream on a live connection (delivery rule A).
 	closed, cancelled bool
 	// last is a frame that the pump sends after it has flushed. It does not pass through the
 	// mailbox, which drops its frames when the session leaves.
 	last []byte
 	// lost reports that the client disappeared.
 	lost bool
-	// within bounds how long the stream goes on; what is left to do then goes on
-	// without it. 0: until all is done.
-	within time.Duration
+	// timeout, if not 0, bounds how long the stream stays open. The rest of the teardown then
+	// continues in the background.
+	timeout time.Duration
 }
 
-// end ends the session, once.
-func (s *Session) end(why cause) { s.once.Do(func() { s.stop(why) }) }
+// end ends the session, unless it has already ended. It does not wait for the teardown.
+func (s *Session) end(why cause) { s.endOnce.Do(func() { s.setCause(why) }) }
 
-// stop is for those who are the once.
-func (s *Session) stop(why cause) {
+// setCause records the cause and starts the teardown. It must run inside endOnce.
+func (s *Session) setCause(why cause) {
 	s.why = why
 	close(s.ended)
 }
 
-// slow ends the session of a client that does not read its answers.
-func (s *Session) slow() {
+// endSlowReader ends the session of a client whose unread responses have filled the mailbox.
+func (s *Session) endSlowReader() {
 	s.m.stats.SlowReaders.Add(1)
 	s.end(cause{err: status.Error(codes.ResourceExhausted, "the client is not reading the responses to its requests")})
 }
 
-// lagged ends the session of a client that is too slow for a topic whose slow
-// readers are not to be let off with a loss. It does not wait.
+// lagged ends the session of a client that has fallen behind a topic with on_lag: disconnect. It
+// does not block.
 func (s *Session) lagged(topic string) {
 	s.m.stats.SlowReaders.Add(1)
 	if s.extended {
@@ -145,18 +153,19 @@ func (s *Session) lagged(topic string) {
 	s.end(cause{err: status.Errorf(codes.ResourceExhausted, "the client is too slow for %s", topic), flush: true})
 }
 
+// urgent queues a frame with the highest priority. It ends the session if that lane is full.
 func (s *Session) urgent(frame []byte) {
 	if !s.box.Urgent(frame) {
-		s.slow()
+		s.endSlowReader()
 	}
 }
 
 // run serves the session from its ConnectionAck on.
 func (s *Session) run() error {
 	s.m.wg.Go(func() { s.guard(s.receive) })
-	s.watchLife()
-	s.attend()
-	if s.why.within == 0 {
+	s.checkExpiry()
+	s.supervisePump()
+	if s.why.timeout == 0 {
 		s.leave(s.why)
 		// A successor does not wait for the last frame, but the stream does.
 		if s.why.last != nil {
@@ -165,7 +174,7 @@ func (s *Session) run() error {
 		return s.why.err
 	}
 	s.m.wg.Go(func() { s.guard(func() { s.leave(s.why) }) })
-	timeout := time.NewTimer(s.why.within)
+	timeout := time.NewTimer(s.why.timeout)
 	defer timeout.Stop()
 	select {
 	case <-s.left:
@@ -174,15 +183,16 @@ func (s *Session) run() error {
 	return s.why.err
 }
 
-// attend has the pump run whenever something waits, until the session ends; then
-// it runs, too, to send what is left.
-func (s *Session) attend() {
+// supervisePump starts the pump, and starts it again whenever it has parked and the mailbox has
+// frames. It returns when the session has ended. A pump has always been started and not parked at
+// that point, so the teardown can rely on it to flush.
+func (s *Session) supervisePump() {
 	for {
 		s.m.wg.Go(func() { s.guard(s.pump) })
 		select {
 		case <-s.ended:
 			return
-		case <-s.rests:
+		case <-s.park:
 		}
 		select {
 		case <-s.ended:
@@ -191,7 +201,7 @@ func (s *Session) attend() {
 	}
 }
 
-// guard keeps a defect in one session from ending the process.
+// guard runs f, and turns a panic into the end of this session instead of the process.
 func (s *Session) guard(f func()) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -202,19 +212,24 @@ func (s *Session) guard(f func()) {
 	f()
 }
 
-// flushTimeout bounds how long a session that ends may still send, hurryTimeout
-// if another waits for its place.
+// flushTimeout bounds how long an ending session may still write. hurryTimeout replaces it, and
+// bounds the other waits of the teardown, if the cause has hurry.
 const (
 	flushTimeout = 2 * time.Second
 	hurryTimeout = 80 * time.Millisecond
 )
 
-// leave undoes everything: deliveries stop, positions are committed, the lease
-// is freed (delivery rule S7).
+// leave is the teardown. The order of its steps matters (delivery rule S7):
+//
+//   - It stops new work: task assignments, the client's frames and HTTP calls.
+//   - It finishes or cancels the requests in flight, as the cause says.
+//   - It lets the pump flush, which shows whether the client has read to the end.
+//   - It stops the deliveries and commits the positions.
+//   - It releases the lease last, so that the next session finds those positions.
 func (s *Session) leave(why cause) {
 	s.stopAlarm()
 	s.leaveTasks()
-	// What is being acted on is finished; nothing is acted on from here on.
+	// Wait for the frame that is being handled. Later frames see that the session has ended.
 	s.handling.Lock()
 	s.handling.Unlock() //nolint:staticcheck // a barrier
 	s.http.Close()
@@ -223,8 +238,8 @@ func (s *Session) leave(why cause) {
 		s.awaitReceipts()
 	case why.hurry:
 		s.endWork(hurryTimeout)
-		// Before the watermark is handed over: nothing that it sent may be
-		// stored after its successor has begun (delivery rules P5, L4).
+		// Stop the sends before the watermark is handed over, because none may be stored after the
+		// successor has begun (delivery rules P5, L4).
 		s.stopSending(hurryTimeout)
 	}
 	if !why.hurry {
@@ -232,29 +247,28 @@ func (s *Session) leave(why cause) {
 	}
 	close(s.flush)
 	if why.flush && !s.flushed(why.hurry) || s.broken.Load() || s.st.Lost() {
-		why.closed = false // it does not read to the end
+		why.closed = false // the client has not read to the end
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout)
 	defer cancel()
 	s.sub.Leave(ctx, router.Leaving{
 		Settle: func() { s.settle(why) }, Hurry: why.hurry, End: s.ending(why),
-		Left: func(watermark []byte) { s.handOver.Store(&watermark) },
+		Left: func(watermark []byte) { s.finalWatermark.Store(&watermark) },
 	})
 	if !why.hurry {
 		s.stopSending(settleTimeout)
 	}
 	s.m.release(s)
 	s.m.remove(s)
-	s.finished(why)
+	s.releaseTasks(why)
 	close(s.left)
 }
 
-// settleTimeout bounds how long the lease is kept for what was sent and has no
-// outcome yet.
+// settleTimeout bounds how long the teardown keeps the lease for requests and sends in flight.
 const settleTimeout = time.Second
 
-// stopSending drops what was sent and has no outcome after a while; of a lost
-// lease at once.
+// stopSending waits up to limit for the outcomes of the session's sends, and drops the rest. If the
+// lease is lost, it drops them at once.
 func (s *Session) stopSending(limit time.Duration) {
 	if s.lease.Lost() {
 		s.sender.Drop()
@@ -263,7 +277,7 @@ func (s *Session) stopSending(limit time.Duration) {
 	}
 }
 
-// flushed waits until the pump has sent what waits, and reports whether it has.
+// flushed waits for the pump's last exit, and reports false after a timeout.
 func (s *Session) flushed(hurry bool) bool {
 	limit := flushTimeout
 	if hurry {
@@ -272,15 +286,15 @@ func (s *Session) flushed(hurry bool) bool {
 	timeout := time.NewTimer(limit)
 	defer timeout.Stop()
 	select {
-	case <-s.pumped:
+	case <-s.pumpDone:
 		return true
 	case <-timeout.C:
 		return false
 	}
 }
 
-// awaitReceipts waits until all that a client which sends nothing more has sent
-// is answered.
+// awaitReceipts waits until all requests and sends in flight have their responses, and then for the
+// outcomes of tracked sends. The session handles no further frames.
 func (s *Session) awaitReceipts() {
 	ctx, cancel := context.WithTimeout(s.st.Context(), receiptTimeout)
 	defer cancel()
@@ -299,30 +313,34 @@ func (s *Session) awaitReceipts() {
 	}
 }
 
-// outcomeTimeout bounds how long a client that sends nothing more may wait for the
-// outcomes of what others are to acknowledge; its identity is held meanwhile.
+// outcomeTimeout bounds how long an ending session waits for the outcomes of its tracked sends. It
+// holds its identity meanwhile.
 const outcomeTimeout = 2 * time.Second
 
-// receiptTimeout is longer than a send may be without an outcome.
+// receiptTimeout exceeds the default time within which a send gets its receipt or error.
 const receiptTimeout = 7 * time.Second
 
-// Bounds of delivery rule A. A frame has left for good when more bytes than
-// all windows can hold were written after it: the largest that HTTP/2 clients
-// give a stream, and what lies in buffers below it.
+// The bounds of delivery rule A, by which AUTO mode infers that a client has received a frame. A
+// frame has left all buffers once autoWindow bytes were written after it, which exceeds the largest
+// stream window of HTTP/2 clients plus the socket buffers. On a cancelled stream, a frame counts as
+// received if it was written autoCancelled earlier. A write that takes longer than blockedAfterMS
+// marks the stream as blocked.
 const (
 	autoWindow     = 24 << 20
 	autoCancelled  = time.Second
 	blockedAfterMS = 200
 )
 
-// settle decides what a session in Auto mode is done with.
+// settle decides which written deliveries are done when a session in AUTO mode ends (delivery rule
+// A). After a clean close, all are. After a cancellation, those older than autoCancelled are.
+// Otherwise the connection may have been dead for the whole keepalive time.
 func (s *Session) settle(why cause) {
-	now := s.m.running.Load()
+	now := s.m.uptime.Load()
 	switch {
 	case why.closed:
 		s.box.Settle(0, math.MaxInt64, false)
 	case why.cancelled:
-		// The clock is as coarse as its tick.
+		// The uptime advances only once per watchInterval.
 		s.box.Settle(math.MaxUint64, now-(autoCancelled+watchInterval).Milliseconds(), false)
 	default:
 		s.box.Settle(autoWindow, now-(s.m.o.Keepalive+watchInterval).Milliseconds(), s.blocked())
@@ -334,7 +352,9 @@ func (s *Session) blocked() bool {
 	return since != 0 && s.m.o.Now().UnixMilli()-since > blockedAfterMS
 }
 
-// check is called about once a second.
+// check runs about once a second. It ends a session that is blocked, expired, or has lost its lease
+// or workspace. Otherwise it settles deliveries in AUTO mode, lets an idle pump park, and queues a
+// heartbeat if one is due.
 func (s *Session) check() {
 	now := s.m.o.Now()
 	if since := s.blockedAt.Load(); since != 0 && now.Sub(time.UnixMilli(since)) > s.m.o.WriteTimeout {
@@ -342,15 +362,15 @@ func (s *Session) check() {
 		s.end(cause{err: status.Errorf(codes.Unavailable, "the client has read nothing for %s", s.m.o.WriteTimeout)})
 		return
 	}
-	if s.expired(now) || s.lost() || s.dismissed() {
+	if s.expired(now) || s.lost() || s.lostWorkspace() {
 		return
 	}
-	s.watchLife()
-	s.box.Settle(autoWindow, s.m.running.Load()-(s.m.o.Keepalive+watchInterval).Milliseconds(), s.blocked())
+	s.checkExpiry()
+	s.box.Settle(autoWindow, s.m.uptime.Load()-(s.m.o.Keepalive+watchInterval).Milliseconds(), s.blocked())
 	silent := now.UnixMilli() - s.lastSent.Load()
 	if silent >= watchInterval.Milliseconds() {
 		select {
-		case s.lull <- struct{}{}:
+		case s.idle <- struct{}{}:
 		default:
 		}
 	}
@@ -359,10 +379,9 @@ func (s *Session) check() {
 	}
 }
 
-// receive handles what the client sends. It never waits for the client to
-// read.
+// receive is the receive loop. It never waits for the client to read.
 func (s *Session) receive() {
-	direct := &exchange{Session: s}
+	direct := &frameHandler{Session: s}
 	for {
 		frame, err := s.st.Recv()
 		bad, malformed := errors.AsType[*MalformedError](err)
@@ -376,8 +395,8 @@ func (s *Session) receive() {
 	}
 }
 
-// act does something that one frame asks for. It reports false if the session
-// has ended; nothing is done then.
+// act runs the handling of one frame while it holds handling. It reports false, and does nothing,
+// if the session has ended. The first frame also confirms the lease of a resumed session.
 func (s *Session) act(do func()) bool {
 	s.handling.Lock()
 	defer s.handling.Unlock()
@@ -397,6 +416,7 @@ func (s *Session) act(do func()) bool {
 	return true
 }
 
+// receiveEnded returns the cause for an error of Recv.
 func (s *Session) receiveEnded(err error) cause {
 	if errors.Is(err, io.EOF) {
 		return cause{closed: true, flush: true, receipts: true}
@@ -404,12 +424,12 @@ func (s *Session) receiveEnded(err error) cause {
 	if why, gone := s.gone(); gone {
 		return why
 	}
-	// A frame that is too large, or not of this protocol.
+	// The frame was too large, or the transport could not read it.
 	return cause{err: err, flush: true}
 }
 
-// gone reports whether the client has gone, and how. Whoever notices it first,
-// the pump or the receiver, must come to the same end (delivery rule A).
+// gone reports whether the client has disappeared, and the cause. The pump and the receive loop
+// both use it, so that the cause does not depend on which of them notices first (delivery rule A).
 func (s *Session) gone() (cause, bool) {
 	switch {
 	case s.st.Lost():
@@ -420,13 +440,32 @@ func (s *Session) gone() (cause, bool) {
 	return cause{}, false
 }
 
-// pump sends what waits, until the session has ended, or in a lull: who only
-// listens, as most do most of the time, costs no goroutine for sending.
+// pump is the only writer of the stream. On its first run it sends the greeting. It then writes the
+// frames of the mailbox and of the session's HTTP calls, one batch from each in turn, so that
+// neither starves the other. It is in one of three states:
+//
+// Delivering. The pump writes while there are frames, and then waits for the mailbox's wake signal.
+// If the credential has expired or the lease is lost, it must deliver nothing more, and waits for
+// the teardown to close s.flush.
+//
+// Parked. Most sessions are idle most of the time, and a goroutine's stack is a large part of their
+// memory. An idle pump therefore sends on s.park and exits, and [Session.supervisePump] starts a
+// new one at the next wake signal. The channel is unbuffered, so at most one pump runs, and none
+// can park once the supervisor has returned. A pump that has written frames parks only after
+// [Session.check] signals s.idle, a second or two later. Steady traffic thus costs one wake-up per
+// batch, and no new goroutine.
+//
+// Flushing. The teardown has closed s.flush. If the cause does not allow a flush, the pump exits at
+// once. Otherwise it drops the queued deliveries, which the next session receives, writes the
+// remaining responses and the cause's last frame, and exits.
+//
+// A failed write ends the session and the pump. Every exit except parking closes s.pumpDone, also
+// after a panic, because the teardown waits for it.
 func (s *Session) pump() {
-	rested := false
+	parked := false
 	defer func() {
-		if !rested {
-			close(s.pumped)
+		if !parked {
+			close(s.pumpDone)
 		}
 	}()
 	if !s.greeted {
@@ -440,7 +479,7 @@ func (s *Session) pump() {
 	var batch delivery.Batch
 	var relayed proxy.Batch
 	flushing := false
-	rests := s.rests
+	park := s.park // nil disables the parking case of the last select
 	for {
 		if !flushing && (s.expired(s.m.o.Now()) || s.lost()) {
 			<-s.flush
@@ -457,10 +496,10 @@ func (s *Session) pump() {
 		default:
 		}
 		took := s.box.Take(&batch)
-		s.answering.Store(false) // before it is written: the next heartbeat may follow on it
+		s.heartbeatQueued.Store(false) // before the write, which the client may answer with another heartbeat
 		if tookHTTP := s.http.Take(&relayed); took || tookHTTP {
 			if len(batch.Frames) > 0 || tookHTTP {
-				rests = nil // not before a lull: what comes now and then costs one wake-up
+				park = nil // do not park until s.idle
 			}
 			var err error
 			if took {
@@ -469,14 +508,15 @@ func (s *Session) pump() {
 			if err == nil {
 				err = s.sendHTTP(&relayed, flushing)
 			}
-			if errors.Is(err, errPutOut) {
-				continue
+			if errors.Is(err, errEvicted) {
+				continue // the credential expired during the batch; wait for the teardown
 			}
 			if err != nil {
 				s.broken.Store(true)
 				if why, gone := s.gone(); gone {
 					s.end(why)
 				}
+				// This cause applies only if gone found none.
 				s.end(cause{err: status.Error(codes.Unavailable, "the stream no longer accepts frames"), lost: true})
 				return
 			}
@@ -491,15 +531,17 @@ func (s *Session) pump() {
 		select {
 		case <-s.box.Wake():
 		case <-s.flush:
-		case <-s.lull:
-			rests = s.rests
-		case rests <- struct{}{}:
-			rested = true
+		case <-s.idle:
+			park = s.park
+		case park <- struct{}{}:
+			parked = true
 			return
 		}
 	}
 }
 
+// send writes a batch of the mailbox, its gap notices first, and records it as written. It then
+// resumes the catch-up of the inboxes that have room again.
 func (s *Session) send(b *delivery.Batch, flushing bool) error {
 	for _, g := range b.Gaps {
 		if s.extended {
@@ -512,10 +554,9 @@ func (s *Session) send(b *delivery.Batch, flushing bool) error {
 		return err
 	}
 	s.work.wrote()
-	s.box.Written(b, s.m.running.Load())
+	s.box.Written(b, s.m.uptime.Load())
 	if s.box.Mode() == delivery.Auto {
-		// What more bytes were written after than all windows hold is done at
-		// once, so that a fast client does not wait for the clock.
+		// Settle by bytes now, so that a fast client does not wait for the next check.
 		s.box.Settle(autoWindow, math.MinInt64, false)
 	}
 	if !flushing {

@@ -17,34 +17,32 @@ import (
 	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
-// place is the workspace that a session is in, and the era of it. It is read
-// without a lock, and replaced while a frame is acted on.
-type place struct {
-	workspace string // empty: none
-	era       uint32
+// location is a session's workspace and that workspace's generation. It is read without a lock, and
+// replaced while handling is held.
+type location struct {
+	workspace  string // "" for none
+	generation uint32
 }
 
 const (
-	// A user may change workspaces so often at once, and one more time after each
-	// refill: each time other gateways may have to be asked.
+	// switchBurst and switchRefill limit a user's workspace switches, because each may query the
+	// limits shared with other gateways.
 	switchBurst  = 50
 	switchRefill = 20 * time.Millisecond
-	// switchTimeout bounds how long it may take to find out whether a user may
-	// change. What the client has sent after it waits so long.
+	// switchTimeout bounds the checks of a switch. The client's later frames wait meanwhile.
 	switchTimeout = 5 * time.Second
-	// switchFrame names the frame in the details of a refusal: it has no request
-	// id.
+	// switchFrame identifies the frame in an error's details, because it has no request id.
 	switchFrame = "switch_workspace"
 )
 
-// pace lets things happen a number of times at once, and once more after each
-// refill. It is used by one goroutine; the zero value is full.
-type pace struct {
+// tokenBucket allows a burst of events, and one more after each refill interval. It is not safe for
+// concurrent use. The zero value is full.
+type tokenBucket struct {
 	spent float64
 	at    time.Time
 }
 
-func (p *pace) allow(now time.Time, burst int, refill time.Duration) bool {
+func (p *tokenBucket) allow(now time.Time, burst int, refill time.Duration) bool {
 	if passed := now.Sub(p.at); passed > 0 {
 		p.spent = max(0, p.spent-passed.Seconds()/refill.Seconds())
 	}
@@ -56,14 +54,12 @@ func (p *pace) allow(now time.Time, burst int, refill time.Duration) bool {
 	return true
 }
 
-// switchWorkspace takes a user into another workspace, or leaves all as it is.
-// It is called by the receive loop: what the client sent before
-// goes with the old workspace, and what it sends after that waits until it is
-// known whether it goes with the new one. Whether the user may change is found
-// out without the lock, so that the session can end meanwhile; the change itself
-// needs nothing but memory. It reports false if the session has ended.
-func (s *exchange) switchWorkspace(f *aetherv1.SwitchWorkspace) bool {
-	if s.over() {
+// switchWorkspace moves a user to another workspace, or changes nothing. It blocks the receive
+// loop, so earlier frames use the old workspace and later ones wait for the result. The checks may
+// need I/O, and run without holding handling, so that the session can end meanwhile. The switch
+// itself only changes memory. It reports false if the session has ended.
+func (s *frameHandler) switchWorkspace(f *aetherv1.SwitchWorkspace) bool {
+	if s.hasEnded() {
 		return false
 	}
 	to := f.GetNewWorkspaceId()
@@ -73,7 +69,7 @@ func (s *exchange) switchWorkspace(f *aetherv1.SwitchWorkspace) bool {
 			refusal = s.change(to, moving)
 		}
 		if refusal != nil {
-			s.notSwitched(to, refusal)
+			s.rejectSwitch(to, refusal)
 		}
 	})
 	if !acted {
@@ -82,8 +78,8 @@ func (s *exchange) switchWorkspace(f *aetherv1.SwitchWorkspace) bool {
 	return acted
 }
 
-// prepareSwitch finds out whether the user may be in a workspace, and makes room
-// for them there. There is nothing to make if they are there already.
+// prepareSwitch checks that the user may enter a workspace, and reserves a place in its session
+// limit. The reservation is nil if the user is already there.
 func (s *Session) prepareSwitch(to string) (*limits.PendingMove, *wireerr.Error) {
 	switch {
 	case s.kind != acl.User:
@@ -94,7 +90,7 @@ func (s *Session) prepareSwitch(to string) (*limits.PendingMove, *wireerr.Error)
 		return nil, wireerr.New(wireerr.RateLimited, "too many workspace switches").After(switchRefill)
 	case !s.mayEnter(to):
 		return nil, noMember(to)
-	case to == s.place.Load().workspace:
+	case to == s.location.Load().workspace:
 		return nil, nil
 	}
 	ctx, cancel := context.WithTimeout(s.st.Context(), switchTimeout)
@@ -106,14 +102,14 @@ func (s *Session) prepareSwitch(to string) (*limits.PendingMove, *wireerr.Error)
 		case <-ctx.Done():
 		}
 	})
-	err := s.m.o.Router.Workspaces().Ensure(ctx, to, s.life.held.Load().credential.Subject)
-	rest, resting := errors.AsType[*store.CooldownError](err)
+	err := s.m.o.Router.Workspaces().Ensure(ctx, to, s.lifetime.held.Load().credential.Subject)
+	cooldown, coolingDown := errors.AsType[*store.CooldownError](err)
 	switch {
 	case err == nil:
 	case errors.Is(err, workspace.ErrNotFound):
 		return nil, noMember(to)
-	case resting:
-		return nil, failedSwitch("workspace %q was deleted a moment ago", to).After(rest.After)
+	case coolingDown:
+		return nil, failedSwitch("workspace %q was deleted a moment ago", to).After(cooldown.After)
 	default:
 		s.m.o.Logger.Warn("a workspace could not be created", "workspace", to, "error", err)
 		return nil, failedSwitch("the workspace could not be created")
@@ -122,7 +118,7 @@ func (s *Session) prepareSwitch(to string) (*limits.PendingMove, *wireerr.Error)
 	crowd, crowded := errors.AsType[*limits.SessionsError](err)
 	switch {
 	case crowded:
-		return nil, failedSwitch("%s", crowd.Error()).After(crowdedRetry)
+		return nil, failedSwitch("%s", crowd.Error()).After(sessionLimitRetry)
 	case err != nil:
 		return nil, failedSwitch("cannot check the limits shared with other gateways")
 	}
@@ -133,8 +129,7 @@ func failedSwitch(format string, args ...any) *wireerr.Error {
 	return wireerr.New(wireerr.WorkspaceSwitchFailed, format, args...)
 }
 
-// noMember does not tell a workspace that does not exist from one that is not
-// for the user.
+// noMember returns the same error for a missing workspace and for one that excludes the user.
 func noMember(workspace string) *wireerr.Error {
 	return wireerr.New(wireerr.PermissionDenied, "the user has no membership in workspace %q, or it does not exist", workspace)
 }
@@ -147,16 +142,16 @@ func (s *Session) mayEnter(workspace string) bool {
 	return s.m.o.Router.Members().MayEnter(s.claim.UserID, workspace, covered)
 }
 
-// change makes the change, unless what was found out holds no more. The lock
-// handling is held.
+// change makes the switch, unless the workspace or the membership has gone since prepareSwitch. The
+// caller holds handling.
 func (s *Session) change(to string, moving *limits.PendingMove) *wireerr.Error {
 	r := s.m.o.Router
-	era, exists := r.Workspaces().Check(to)
+	generation, exists := r.Workspaces().Check(to)
 	if !exists || !r.Members().MayEnter(s.claim.UserID, to, s.principal.Workspaces) {
 		moving.Cancel()
 		return noMember(to)
 	}
-	if was := s.place.Load(); was.workspace == to && was.era == era {
+	if was := s.location.Load(); was.workspace == to && was.generation == generation {
 		if s.extended {
 			s.urgent(switchedFrame(to))
 		}
@@ -166,30 +161,31 @@ func (s *Session) change(to string, moving *limits.PendingMove) *wireerr.Error {
 	from := s.principal.Workspace
 	s.principal.Workspace = to
 	reads := subscriptions(&s.principal, s.claim)
-	s.hears = slices.Concat(reads.Exclusive, reads.Shared)
+	s.addresses = slices.Concat(reads.Exclusive, reads.Shared)
 	var frame []byte
 	if s.extended {
 		frame = switchedFrame(to)
 	}
 	moving.Commit()
 	if !s.sub.Move(to, reads.Shared, frame) {
-		s.slow()
+		s.endSlowReader()
 	}
-	s.place.Store(&place{to, era})
+	s.location.Store(&location{to, generation})
 	s.m.stats.Switched.Add(1)
 	s.m.o.Audit.Record(audit.Event{
 		Kind: audit.Connect, Actor: s.identity, Action: "switch", Target: to, Outcome: audit.OK, Detail: "from workspace " + from,
 	})
-	// Who was removed from there in between has been looked for in the old one.
-	s.dismissed()
+	// A concurrent removal from the new workspace has missed this session, which was still in the
+	// old one.
+	s.lostWorkspace()
 	return nil
 }
 
-// notSwitched refuses a change; the session goes on where it is.
-func (s *exchange) notSwitched(to string, err *wireerr.Error) {
+// rejectSwitch rejects a switch. The session stays in its workspace.
+func (s *frameHandler) rejectSwitch(to string, err *wireerr.Error) {
 	if err.Code != wireerr.InvalidArgument {
 		err = err.With("workspace", to)
 	}
-	s.record("switch", to, err)
+	s.recordRejection("switch", to, err)
 	s.urgent(router.ErrorFrame("", err.With("frame", switchFrame)))
 }

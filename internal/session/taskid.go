@@ -19,12 +19,13 @@ import (
 // A resume secret has minSecret to maxSecret bytes.
 const minSecret, maxSecret = 26, 128
 
-// assign gives a non-unique task its id. own is the id in its task token, if it
-// has one.
-func (m *Manager) assign(ctx context.Context, s *Session, id auth.Identity, init *aetherv1.InitConnection, own string) (auth.Identity, error) {
+// assignTaskID gives a non-unique task its id. own is the id in its task token, if it has one.
+func (m *Manager) assignTaskID(ctx context.Context, s *Session, id auth.Identity, init *aetherv1.InitConnection, own string) (auth.Identity, error) {
 	var err error
-	if id.Specifier = own; own == "" {
-		if id.Specifier, s.started.resumeSecret, err = m.taskID(ctx, id, init, s.negotiated(extensionTasks)); err != nil {
+	id.Specifier = own
+	if own == "" {
+		id.Specifier, s.launch.resumeSecret, err = m.taskID(ctx, id, init, s.negotiated(extensionTasks))
+		if err != nil {
 			return id, err
 		}
 	}
@@ -63,7 +64,7 @@ func (m *Manager) taskID(ctx context.Context, id auth.Identity, init *aetherv1.I
 // Every gateway can thus check the secret without shared state, whatever was
 // restarted or lost.
 func idOfSecret(id auth.Identity, secret string) string {
-	const version = 8 // a custom UUID, which cannot equal a drawn one
+	const version = 8 // a custom UUID, which cannot equal a random one
 	return uuid.NewHash(sha256.New(), uuid.Nil, []byte(id.Workspace+"\x00"+id.Implementation+"\x00"+secret), version).String()
 }
 

@@ -15,8 +15,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// Tasks creates, shows and moves tasks, and hands them to sessions. It is
-// [task.Service] but for tests.
+// Tasks serves task requests and assigns tasks to sessions. It is a [task.Service], except in
+// tests.
 type Tasks interface {
 	Join(w *task.Worker)
 	CreateFor(ctx context.Context, c *task.Caller, r *aetherv1.CreateTaskRequest) (*aetherv1.CreateTaskResponse, *wireerr.Error)
@@ -36,12 +36,12 @@ type Tasks interface {
 
 var _ Tasks = (*task.Service)(nil)
 
-// joinTasks makes the session one that can hold tasks.
+// joinTasks registers the session as a worker that can hold tasks.
 func (s *Session) joinTasks(init *aetherv1.InitConnection) {
 	if s.m.o.Tasks == nil || s.kind == acl.MetricsBridge {
 		return
 	}
-	w := &task.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Instance: s.taskInstance(), Deliver: s.handed, Notify: s.notify}
+	w := &task.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Instance: s.taskInstance(), Deliver: s.deliverTask, Notify: s.notify}
 	if s.negotiated(extensionTasks) {
 		w.MaxTasks = int(min(cmp.Or(init.GetMaxTasks(), task.DefaultMaxTasks), task.MaxTasks))
 		w.WantsRunning = init.GetRunningTasks()
@@ -69,7 +69,7 @@ func (s *Session) taskInstance() string {
 	return cmp.Or(s.instance, uuid.NewSHA1(uuid.Nil, []byte(s.id)).String())
 }
 
-// leaveTasks stops the assignment of tasks; finished releases those that the
+// leaveTasks stops the assignment of tasks. [Session.releaseTasks] later releases those that the
 // session holds.
 func (s *Session) leaveTasks() {
 	if s.m.o.Tasks == nil {
@@ -79,20 +79,20 @@ func (s *Session) leaveTasks() {
 	s.m.o.Tasks.Forget(s.id)
 }
 
-// handed gives the client a task, unless too much waits for it.
-func (s *Session) handed(m *aetherv1.DownstreamMessage) bool {
-	if s.over() || s.lease.Lost() || s.box.Unread() > maxUnread {
+// deliverTask queues a task for the client. It reports false if the session has ended or has too
+// many unread responses.
+func (s *Session) deliverTask(m *aetherv1.DownstreamMessage) bool {
+	if s.hasEnded() || s.lease.Lost() || s.box.Unread() > maxUnread {
 		return false
 	}
 	s.urgent(frame(m))
 	return true
 }
 
-// taskCaller is the session as one that asks for something about tasks. It is made
-// while the frame is acted on.
+// taskCaller returns a snapshot of the session for the task service. The caller holds handling.
 func (s *Session) taskCaller() *task.Caller {
 	within := ""
-	if w := s.started.worker; w != nil {
+	if w := s.launch.worker; w != nil {
 		within = w.Run.Task
 	}
 	return &task.Caller{
@@ -101,7 +101,7 @@ func (s *Session) taskCaller() *task.Caller {
 }
 
 // admitTask reports whether a request about tasks may run, and rejects it otherwise.
-func (s *exchange) admitTask(m proto.Message, requestID string, size int) bool {
+func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bool {
 	var err *wireerr.Error
 	switch {
 	case len(requestID) > maxRequestText:
@@ -119,8 +119,8 @@ func (s *exchange) admitTask(m proto.Message, requestID string, size int) bool {
 	return err == nil
 }
 
-// task acts on a frame about tasks; each is answered when the store has.
-func (s *exchange) task(m proto.Message, requestID string) {
+// task queues a task request, which is answered when the store has responded.
+func (s *frameHandler) task(m proto.Message, requestID string) {
 	size := proto.Size(m)
 	if !s.admitTask(m, requestID, size) {
 		return
@@ -128,7 +128,7 @@ func (s *exchange) task(m proto.Message, requestID string) {
 	c := s.taskCaller()
 	do := func(ctx context.Context) {
 		answer := s.doTask(ctx, c, m)
-		if answer != nil && !s.over() {
+		if answer != nil && !s.hasEnded() {
 			s.urgent(frame(answer))
 		}
 	}
@@ -136,14 +136,14 @@ func (s *exchange) task(m proto.Message, requestID string) {
 	if needsCalls(m) {
 		err = s.concurrently(size, true, do)
 	} else {
-		err = s.later(size, do)
+		err = s.enqueue(size, do)
 	}
 	if err != nil {
 		s.refuse(requestID, err)
 	}
 }
 
-func (s *exchange) doTask(ctx context.Context, c *task.Caller, m proto.Message) *aetherv1.DownstreamMessage {
+func (s *frameHandler) doTask(ctx context.Context, c *task.Caller, m proto.Message) *aetherv1.DownstreamMessage {
 	tasks := s.m.o.Tasks
 	switch r := m.(type) {
 	case *aetherv1.CreateTaskRequest:
@@ -151,7 +151,7 @@ func (s *exchange) doTask(ctx context.Context, c *task.Caller, m proto.Message) 
 		switch {
 		case r.GetRequestId() != "":
 			return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_CreateTask{CreateTask: answer}}
-		case err != nil: // errors always come
+		case err != nil: // an error is sent even without a request id
 			s.urgent(router.ErrorFrame("", err))
 		}
 	case *aetherv1.TaskQuery:
@@ -166,10 +166,10 @@ func (s *exchange) doTask(ctx context.Context, c *task.Caller, m proto.Message) 
 	return nil
 }
 
-// taskEvent gives the client an event that it has subscribed to. One who does
-// not read loses events, and sees the task's state with the next.
+// taskEvent queues an event that the client has subscribed to. A slow reader loses events, and
+// learns the task's state from the next one.
 func (s *Session) taskEvent(e *aetherv1.TaskEvent) {
-	if s.over() || s.box.Unread() > maxUnread {
+	if s.hasEnded() || s.box.Unread() > maxUnread {
 		return
 	}
 	s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskEvent{TaskEvent: e}}))

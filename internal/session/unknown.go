@@ -30,7 +30,7 @@ type publicField struct {
 	message bool
 	// label reports that no value changes the request.
 	label bool
-	// usual is the number that selects what the gateway does anyway.
+	// usual is the enum value that selects the gateway's own behaviour.
 	usual uint64
 }
 
@@ -68,7 +68,7 @@ func unknownIn(frame *aetherv1.UpstreamMessage) *unknownField {
 			return ownUnknown(p.Send.ProtoReflect())
 		}
 	case nil, *aetherv1.UpstreamMessage_Ack, *aetherv1.UpstreamMessage_ProxyHttpResponse, *aetherv1.UpstreamMessage_ProxyHttpBodyChunk:
-		return nil // these are no requests
+		return nil // these are not requests
 	}
 	member := m.WhichOneof(payloadOneof)
 	if member.Number() >= firstOptionalField || neverServed(string(member.Name())) {
@@ -143,7 +143,7 @@ func ownUnknown(m protoreflect.Message) *unknownField {
 }
 
 // rejectUnknown answers a request that has an unknown field, in the form that its sender waits for.
-func (s *exchange) rejectUnknown(frame *aetherv1.UpstreamMessage, f *unknownField) {
+func (s *frameHandler) rejectUnknown(frame *aetherv1.UpstreamMessage, f *unknownField) {
 	known, listed := publicFields[f.fieldKey]
 	err := wireerr.New(wireerr.NotImplemented, "field %d of %s is not supported, and ignoring it could change the request", f.number, f.message)
 	if listed {
@@ -151,7 +151,7 @@ func (s *exchange) rejectUnknown(frame *aetherv1.UpstreamMessage, f *unknownFiel
 	}
 	switch p := frame.GetPayload().(type) {
 	case *aetherv1.UpstreamMessage_Send:
-		s.record("send", p.Send.GetTargetTopic(), err)
+		s.recordRejection("send", p.Send.GetTargetTopic(), err)
 		s.urgent(router.ErrorFrame(p.Send.GetRequestId(), s.sender.Reject(p.Send, err)))
 	case *aetherv1.UpstreamMessage_ProxyHttpRequest:
 		s.rejectHTTP(p.ProxyHttpRequest, err)

@@ -26,7 +26,8 @@ var substitutes = map[string]struct {
 	"authority_request_op": {"authority_request_response", "use `gateway grant`"},
 }
 
-// neverServed reports whether [exchange.unsupported] rejects a member of the frame whatever its fields.
+// neverServed reports whether [frameHandler.unsupported] rejects a member of the frame regardless
+// of its fields.
 func neverServed(member string) bool {
 	_, management := substitutes[member]
 	return management || strings.HasPrefix(member, "tunnel_") || member == "workflow_response"
@@ -34,7 +35,7 @@ func neverServed(member string) bool {
 
 // unsupported rejects a frame that the gateway does not serve. Our SDKs wait for an ErrorResponse and
 // the public SDKs for the frame's own response, so it sends both.
-func (s *exchange) unsupported(up *aetherv1.UpstreamMessage) {
+func (s *frameHandler) unsupported(up *aetherv1.UpstreamMessage) {
 	name, id := member(up), requestID(up)
 	substitute, management := substitutes[name]
 	err := wireerr.New(wireerr.NotImplemented, "%s is not supported", name)

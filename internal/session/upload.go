@@ -15,92 +15,88 @@ import (
 	"github.com/aether-gateway/gateway/internal/router"
 )
 
-// Downlink is a stream on which only the gateway sends: frames of its client come
-// by [Manager.Upload]. Its Recv returns the init frame, and then the end of the
-// stream.
+// Downlink is a stream on which only the gateway sends. The client's frames arrive through
+// [Manager.Upload]. Its Recv returns the init frame, and then the end of the stream.
 type Downlink interface {
 	Stream
-	// Decode reads a frame that came by a call of its own. The error is a
-	// [MalformedError].
+	// Decode decodes an uploaded frame. The error is a [MalformedError].
 	Decode(frame []byte) (*aetherv1.UpstreamMessage, error)
-	// Enter takes a place among the streams of a user for a stream that has been
-	// authenticated, until it ends; an error is the status of the stream.
+	// Enter counts an authenticated stream against its user's limit until the stream ends. An error
+	// is the status of the stream.
 	Enter(identity auth.Identity) error
 }
 
-// Upload is a frame for a session, by a call of its own.
+// Upload is a frame for a session that arrives in its own request.
 type Upload struct {
 	SessionID string
 	Sequence  uint64
 	Frame     []byte // an encoded aether.v1.UpstreamMessage
 }
 
-// Call is who makes an [Upload], as far as it is known before anything is
-// checked.
-type Call struct {
-	Authorization []string // the values of the metadata of that name
+// Requester is the unverified sender of a request, such as an [Upload].
+type Requester struct {
+	Authorization []string // the values of the authorization metadata
 	Transport     auth.Transport
 }
 
-// errNoSession is the answer for sessions that are not there, are over, or are
-// somebody else's: whoever guesses an id learns nothing.
+// errNoSession returns the same status for an unknown session, an ended one and another
+// principal's, so that guessing ids reveals nothing.
 func errNoSession() error {
 	return status.Error(codes.NotFound, "this principal has no such session; subscribe again")
 }
 
-// Upload has the session act on a frame, whichever gateway holds it, and returns
-// an encoded aether.v1.BrowserReply: what Connect would answer to the frame. It
-// waits for the answers that the frame asks for, see [answerWithin]; ctx ends the
-// wait, not what is done. The error is the status of the call.
-func (m *Manager) Upload(ctx context.Context, c Call, u Upload) ([]byte, error) {
+// Upload passes a frame to its session, on any gateway. It returns an encoded
+// aether.v1.BrowserReply with the responses that Connect would send. It waits for them up to
+// [replyTimeout]. The end of ctx ends the wait, but not the handling of the frame. The error is the
+// status of the request.
+func (m *Manager) Upload(ctx context.Context, c Requester, u Upload) ([]byte, error) {
 	m.stats.Uploads.Add(1)
 	reply, err := m.upload(ctx, c, u)
 	if err != nil {
 		m.stats.UploadsFailed.Add(1)
-		m.uploadRefused(c, err)
+		m.auditUploadRejected(c, err)
 	}
 	return reply, err
 }
 
-func (m *Manager) upload(ctx context.Context, c Call, u Upload) ([]byte, error) {
+func (m *Manager) upload(ctx context.Context, c Requester, u Upload) ([]byte, error) {
 	if wait := m.o.Failures.Admit(c.Transport.Peer); wait > 0 {
-		return nil, m.slowed(wait)
+		return nil, m.throttled(wait)
 	}
 	shown := auth.Shown{Authorization: c.Authorization, Transport: c.Transport}
-	s := m.uploader(u.SessionID)
+	s := m.uploadSession(u.SessionID)
 	if s != nil {
-		if err := m.owns(ctx, shown, s.claim); err != nil {
+		if err := m.checkOwner(ctx, shown, s.claim); err != nil {
 			return nil, err
 		}
 		return s.upload(ctx, u)
 	}
-	// Whether it is anywhere is not looked for without a credential.
+	// Authenticate before searching other gateways for the session.
 	credential, err := m.o.Verifier.Shown(ctx, shown)
 	switch {
 	case errors.Is(err, auth.ErrNoCredential):
 		if _, _, err := m.o.Verifier.Authenticate(ctx, shown, auth.Identity{Kind: acl.User, UserID: "nobody", Window: "none"}); err == nil {
-			return nil, errNoSession() // nobody needs one here
+			return nil, errNoSession() // anonymous logins are allowed, so this is not a failed one
 		}
-		return nil, m.refusal(c.Transport, err)
+		return nil, m.authFailure(c.Transport, err)
 	case err != nil:
-		return nil, m.refusal(c.Transport, err)
+		return nil, m.authFailure(c.Transport, err)
 	}
-	return m.elsewhere(ctx, c, credential, u)
+	return m.relayToOwner(ctx, c, credential, u)
 }
 
-// uploader returns a session of this gateway that takes frames by calls, nil if
-// there is none with that id.
-func (m *Manager) uploader(id string) *Session {
+// uploadSession returns the local session with an id if it accepts uploads, or nil.
+func (m *Manager) uploadSession(id string) *Session {
 	if s := m.session(id); s != nil && s.uploads != nil {
 		return s
 	}
 	return nil
 }
 
-// owns checks that a call shows a credential for the session's identity.
-func (m *Manager) owns(ctx context.Context, shown auth.Shown, claim auth.Identity) error {
+// checkOwner checks that a request has a credential for the session's identity.
+func (m *Manager) checkOwner(ctx context.Context, shown auth.Shown, claim auth.Identity) error {
 	if claim.Kind == acl.User {
-		claim.Workspace = "" // where the user is by now, the session knows
+		claim.Workspace = "" // the user may have switched workspaces
 	}
 	_, credential, err := m.o.Verifier.Authenticate(ctx, shown, claim)
 	if err == nil {
@@ -111,27 +107,28 @@ func (m *Manager) owns(ctx context.Context, shown auth.Shown, claim auth.Identit
 		m.o.Failures.Succeeded(shown.Transport.Peer)
 		return nil
 	case errors.Is(err, auth.ErrNotCovered):
-		if err := m.refusal(shown.Transport, err); status.Code(err) == codes.ResourceExhausted {
+		if err := m.authFailure(shown.Transport, err); status.Code(err) == codes.ResourceExhausted {
 			return err
 		}
 		return errNoSession()
 	}
-	return m.refusal(shown.Transport, err)
+	return m.authFailure(shown.Transport, err)
 }
 
-// upload has the session act on a frame whose sender has been checked.
+// upload handles an authenticated upload in the order of its sequence number, and waits for its
+// responses.
 func (s *Session) upload(ctx context.Context, u Upload) ([]byte, error) {
 	a, again, refused := s.uploads.begin(ctx, s.ended, u.Sequence, u.Frame)
 	switch {
-	case refused != nil && refused.Retryable: // it is the call that failed: the frame keeps its number
-		return nil, hinted(refused.GRPC(), jobRetry, refused.Message)
+	case refused != nil && refused.Retryable: // fail the request, so that the client retries the same sequence number
+		return nil, retryStatus(refused.GRPC(), jobRetry, refused.Message)
 	case refused != nil:
-		s.record("send", s.id, refused)
+		s.recordRejection("send", s.id, refused)
 		return replyOf(router.ErrorFrame("", refused)), nil
 	case a == nil:
-		return nil, s.missed(ctx)
-	case !again && !s.act1(u.Frame, a):
-		return nil, s.missed(ctx)
+		return nil, s.awaitGone(ctx)
+	case !again && !s.actOnUpload(u.Frame, a):
+		return nil, s.awaitGone(ctx)
 	}
 	select {
 	case <-a.done:
@@ -153,9 +150,9 @@ func (s *Session) upload(ctx context.Context, u Upload) ([]byte, error) {
 	}
 }
 
-// missed is the status of a call that has come too late, or was given up. Who is
-// told that the session is over finds its identity free.
-func (s *Session) missed(ctx context.Context) error {
+// awaitGone returns the status of an upload whose session or context has ended. It waits for the
+// teardown, so that a client that learns of the end finds its identity free.
+func (s *Session) awaitGone(ctx context.Context) error {
 	timeout := time.NewTimer(releaseTimeout)
 	defer timeout.Stop()
 	select {
@@ -167,9 +164,9 @@ func (s *Session) missed(ctx context.Context) error {
 	return errNoSession()
 }
 
-// act1 acts on one frame, whose turn it is. It reports false if the session has
-// ended; nothing is done then.
-func (s *Session) act1(encoded []byte, a *answers) (acted bool) {
+// actOnUpload handles the uploaded frame whose turn it is. It reports false, and does nothing, if
+// the session has ended.
+func (s *Session) actOnUpload(encoded []byte, a *replyCollector) (acted bool) {
 	defer a.release()
 	defer s.uploads.end()
 	s.guard(func() {
@@ -178,23 +175,24 @@ func (s *Session) act1(encoded []byte, a *answers) (acted bool) {
 		if !malformed {
 			bad = nil
 		}
-		acted = (&exchange{s, a}).take(frame, bad)
+		acted = (&frameHandler{s, a}).take(frame, bad)
 	})
 	return acted
 }
 
 // replyOf encodes an aether.v1.BrowserReply of one frame.
 func replyOf(frame []byte) []byte {
-	a := answers{}
+	a := replyCollector{}
 	a.add(frame)
 	return a.reply
 }
 
-// findTimeout bounds the look for a session that another gateway may hold.
+// findTimeout bounds the lookup of a session that another gateway may hold.
 const findTimeout = 5 * time.Second
 
-// elsewhere hands a frame to the gateway that holds its session.
-func (m *Manager) elsewhere(ctx context.Context, c Call, credential *auth.Credential, u Upload) ([]byte, error) {
+// relayToOwner checks that a credential covers the session's identity, and relays the upload to the
+// gateway that holds the session.
+func (m *Manager) relayToOwner(ctx context.Context, c Requester, credential *auth.Credential, u Upload) ([]byte, error) {
 	if u.SessionID == "" || len(u.SessionID) > presence.MaxSessionID {
 		return nil, errNoSession()
 	}
@@ -219,12 +217,12 @@ func (m *Manager) elsewhere(ctx context.Context, c Call, credential *auth.Creden
 	}
 	switch {
 	case errors.Is(err, auth.ErrNotCovered):
-		if err := m.refusal(c.Transport, err); status.Code(err) == codes.ResourceExhausted {
+		if err := m.authFailure(c.Transport, err); status.Code(err) == codes.ResourceExhausted {
 			return nil, err
 		}
 		return nil, errNoSession()
 	case err != nil:
-		return nil, m.refusal(c.Transport, err)
+		return nil, m.authFailure(c.Transport, err)
 	}
 	m.o.Failures.Succeeded(c.Transport.Peer)
 	return m.relay(ctx, identity, u)

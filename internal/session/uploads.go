@@ -10,55 +10,53 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// What of one session's calls upstream is kept and waited for.
+// The bounds on one session's uploads.
 const (
-	// maxAhead is how far a frame may be ahead of the next one, and how many may
-	// wait; those beyond are refused.
+	// maxAhead bounds how far a frame's sequence number may be ahead, and how many frames may wait.
+	// Further frames are rejected.
 	maxAhead = 64
-	// aheadWithin is how long it waits for those before it.
-	aheadWithin = 5 * time.Second
-	// maxWaitingBytes bounds the frames that wait; a single larger one may.
+	// reorderTimeout is how long a frame waits for the earlier ones.
+	reorderTimeout = 5 * time.Second
+	// maxWaitingBytes bounds the waiting frames. A single larger frame may still wait.
 	maxWaitingBytes = 4 << 20
-	// maxPast and maxPastBytes bound the replies that are kept for repeats; the
-	// oldest goes. The newest is kept whatever its size.
+	// maxPast and maxPastBytes bound the replies that are cached for retries. The oldest is evicted
+	// first, and the newest is kept whatever its size.
 	maxPast      = 64
 	maxPastBytes = 1 << 20
-	// sequenceFrame names in the details of a refusal what is wrong with the call.
+	// sequenceFrame marks an error about the sequence number in its details.
 	sequenceFrame = "sequence"
 )
 
-// uploads are the frames that reach a session by calls of their own, which the
-// network may repeat and put out of order. They are acted on in the order of
-// their numbers, one at a time, each once.
+// uploads orders a session's uploaded frames, which the network may duplicate and reorder. Each
+// frame is handled once, one at a time, in the order of the sequence numbers.
 type uploads struct {
 	mu      sync.Mutex
-	next    uint64 // the first that nobody has begun to act on
-	busy    bool   // the one before is being acted on
+	next    uint64 // the lowest sequence number whose handling has not begun
+	busy    bool   // frame next-1 is being handled
 	waiting int
 	bytes   int
-	changed chan struct{} // closed when next or busy changes, if somebody waits
-	past    []upload      // the last that were acted on, in their order; at most maxPast
+	changed chan struct{} // closed when a frame is done; nil unless a frame has waited since
+	past    []upload      // the latest frames, oldest first; at most maxPast
 }
 
-// upload is a frame that was acted on, or is.
+// upload is a frame that has been or is being handled.
 type upload struct {
-	sequence uint64
-	digest   uint64 // of the encoded frame
-	answers  *answers
+	sequence  uint64
+	digest    uint64 // of the encoded frame
+	collector *replyCollector
 }
 
 var digestSeed = maphash.MakeSeed()
 
-// digestOf tells frames under one number apart.
+// digestOf distinguishes different frames with the same sequence number.
 func digestOf(frame []byte) uint64 { return maphash.Bytes(digestSeed, frame) }
 
 func newUploads() *uploads { return &uploads{next: 1} }
 
-// begin waits until it is a frame's turn and returns where its answers go; again
-// says that it is not to be acted on, because it has been. Who acts on it calls
-// end behind it. gone ends the wait of a session that is over, with no answers
-// and no refusal, as ctx does.
-func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint64, frame []byte) (a *answers, again bool, refused *wireerr.Error) {
+// begin waits for a frame's turn and returns the collector of its responses. If again is true, the
+// frame is a duplicate and must not be handled. Otherwise the caller handles it and then calls end.
+// If gone is closed or ctx ends first, begin returns neither a collector nor an error.
+func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint64, frame []byte) (a *replyCollector, again bool, refused *wireerr.Error) {
 	digest := digestOf(frame)
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -66,17 +64,17 @@ func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint
 	for {
 		switch {
 		case sequence == 0:
-			return nil, false, u.misplaced("sequence is missing: it begins at 1")
+			return nil, false, u.sequenceError("sequence is missing: it begins at 1")
 		case sequence < u.next:
-			return u.repeated(sequence, digest)
+			return u.duplicate(sequence, digest)
 		case sequence == u.next && !u.busy:
 			u.next++
 			u.busy = true
-			a = newAnswers()
+			a = newReplyCollector()
 			u.keep(upload{sequence, digest, a})
 			return a, false, nil
 		case sequence-u.next > maxAhead:
-			return nil, false, u.misplaced("sequence is too far ahead")
+			return nil, false, u.sequenceError("sequence is too far ahead")
 		}
 		if limit == nil {
 			if u.waiting >= maxAhead || u.waiting > 0 && u.bytes+len(frame) > maxWaitingBytes {
@@ -86,7 +84,7 @@ func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint
 			u.waiting++
 			u.bytes += len(frame)
 			defer func() { u.waiting--; u.bytes -= len(frame) }()
-			timer := time.NewTimer(aheadWithin)
+			timer := time.NewTimer(reorderTimeout)
 			defer timer.Stop()
 			limit = timer.C
 		}
@@ -110,14 +108,14 @@ func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint
 		case over:
 			return nil, false, nil
 		case late && sequence > u.next:
-			return nil, false, u.misplaced("an earlier frame has not arrived")
+			return nil, false, u.sequenceError("an earlier frame has not arrived")
 		case late && u.busy:
 			return nil, false, wireerr.New(wireerr.Unavailable, "the previous frame is still being processed").With("frame", sequenceFrame)
 		}
 	}
 }
 
-// end lets the next one have its turn.
+// end lets the next frame have its turn.
 func (u *uploads) end() {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -128,29 +126,29 @@ func (u *uploads) end() {
 	}
 }
 
-// repeated finds the answers of a frame that was acted on. The lock is held.
-func (u *uploads) repeated(sequence, digest uint64) (*answers, bool, *wireerr.Error) {
+// duplicate returns the collector of a frame that was already handled. The caller holds mu.
+func (u *uploads) duplicate(sequence, digest uint64) (*replyCollector, bool, *wireerr.Error) {
 	for _, p := range u.past {
 		switch {
 		case p.sequence != sequence:
 		case p.digest != digest:
-			return nil, false, u.misplaced("another frame already used this sequence")
+			return nil, false, u.sequenceError("another frame already used this sequence")
 		default:
-			return p.answers, true, nil
+			return p.collector, true, nil
 		}
 	}
-	return nil, false, u.misplaced("a frame with this sequence was already processed; its response is no longer cached")
+	return nil, false, u.sequenceError("a frame with this sequence was already processed; its response is no longer cached")
 }
 
-// keep remembers a frame in the place of the oldest. The lock is held.
+// keep caches a frame, and evicts the oldest ones above the bounds. The caller holds mu.
 func (u *uploads) keep(newest upload) {
 	bytes := 0
 	for _, p := range u.past {
-		bytes += p.answers.size()
+		bytes += p.collector.size()
 	}
 	drop := 0
 	for len(u.past)-drop >= maxPast || drop < len(u.past) && bytes > maxPastBytes {
-		bytes -= u.past[drop].answers.size()
+		bytes -= u.past[drop].collector.size()
 		drop++
 	}
 	kept := append(u.past[:0], u.past[drop:]...)
@@ -158,7 +156,8 @@ func (u *uploads) keep(newest upload) {
 	u.past = append(kept, newest)
 }
 
-// misplaced refuses a frame by its number; nothing has been done. The lock is held.
-func (u *uploads) misplaced(why string) *wireerr.Error {
+// sequenceError returns the error for a frame that is rejected for its sequence number, with the
+// expected one. The caller holds mu.
+func (u *uploads) sequenceError(why string) *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, "%s", why).With("frame", sequenceFrame).With("expected", strconv.FormatUint(u.next, 10))
 }

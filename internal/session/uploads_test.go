@@ -19,8 +19,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// However calls overtake each other and are repeated,
-// each frame is acted on once, in its order, and each call has the frame's reply.
+// However uploads are reordered and duplicated, each frame is handled once and in order, and each
+// upload gets its frame's reply.
 func TestUploadsInOrder(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -74,8 +74,8 @@ func TestUploadsInOrder(t *testing.T) {
 
 const refusedPause = 10 * time.Millisecond
 
-// begin for tests, which wait for nothing beside.
-func (u *uploads) try(sequence uint64, frame string) (*answers, bool, *wireerr.Error) {
+// try is begin without a context or a session that can end.
+func (u *uploads) try(sequence uint64, frame string) (*replyCollector, bool, *wireerr.Error) {
 	return u.begin(context.Background(), nil, sequence, []byte(frame))
 }
 
@@ -90,7 +90,7 @@ func (u *uploads) act(t *testing.T, sequence uint64, frame string) {
 	a.release()
 }
 
-// What cannot be placed is refused with the number that is expected, and changes
+// A frame with an invalid sequence number is rejected with the expected number, and changes
 // nothing.
 func TestUploadsMisplaced(t *testing.T) {
 	t.Parallel()
@@ -110,7 +110,7 @@ func TestUploadsMisplaced(t *testing.T) {
 		refused(0, "x", "1", 0)
 		refused(2+maxAhead, "x", "1", 0)
 		refused(^uint64(0), "x", "1", 0)
-		refused(2, "x", "1", aheadWithin) // what comes before it does not come
+		refused(2, "x", "1", reorderTimeout) // the earlier frame never arrives
 		u.act(t, 1, "x")
 		refused(1, "another", "2", 0)
 		if a, again, err := u.try(1, "x"); !again || err != nil || string(a.encoded()) != string(replyOf([]byte("x"))) {
@@ -119,16 +119,16 @@ func TestUploadsMisplaced(t *testing.T) {
 		for i := range uint64(maxPast) {
 			u.act(t, 2+i, "x")
 		}
-		refused(1, "x", fmt.Sprint(maxPast+2), 0) // too long ago
+		refused(1, "x", fmt.Sprint(maxPast+2), 0) // no longer cached
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
 		if a, _, err := u.begin(ctx, nil, maxPast+9, nil); a != nil || err != nil {
-			t.Errorf("a call that is given up: %v", err)
+			t.Errorf("a cancelled upload: %v", err)
 		}
 	})
 }
 
-// What is kept for repeats, and what waits, is bounded in bytes and in number.
+// The cached replies and the waiting frames are bounded in bytes and in number.
 func TestUploadsAreBounded(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
@@ -157,7 +157,7 @@ func TestUploadsAreBounded(t *testing.T) {
 		close(gone)
 		synctest.Wait()
 		if u.waiting != 0 || u.bytes != 0 {
-			t.Errorf("%d of %d bytes wait for a session that is over", u.waiting, u.bytes)
+			t.Errorf("%d of %d bytes wait for an ended session", u.waiting, u.bytes)
 		}
 		half := string(make([]byte, maxWaitingBytes/2+1))
 		over := make(chan struct{})
@@ -170,11 +170,11 @@ func TestUploadsAreBounded(t *testing.T) {
 	})
 }
 
-// An answer comes once: in the reply, or, when that has gone, on the stream.
+// A response is sent once: in the reply or, if that is closed, on the stream.
 func TestAnswersOnce(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		a := newAnswers()
+		a := newReplyCollector()
 		a.hold()
 		if !a.add([]byte("in time")) {
 			t.Error("an answer in time was not taken")
@@ -182,7 +182,7 @@ func TestAnswersOnce(t *testing.T) {
 		a.release()
 		began := time.Now()
 		<-a.done
-		if took := time.Since(began); took != answerWithin {
+		if took := time.Since(began); took != replyTimeout {
 			t.Errorf("waited %v", took)
 		}
 		if a.add([]byte("late")) {
@@ -195,7 +195,7 @@ func TestAnswersOnce(t *testing.T) {
 	})
 }
 
-// What other gateways say is read as it was written, and nothing else panics.
+// Relayed requests and responses round-trip, and no input causes a panic.
 func FuzzRelayed(f *testing.F) {
 	f.Add(encodeRelayed("us::u::1", Upload{"s", 7, []byte("frame")}))
 	f.Add(encodeRelayedAnswer([]byte("reply"), nil))
@@ -217,7 +217,7 @@ func FuzzRelayed(f *testing.F) {
 	})
 }
 
-// A call that is one too many fails with a status, and its frame keeps its number.
+// An upload above the limit fails with a status, so its sequence number stays unused.
 func TestUploadTooMany(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {

@@ -10,19 +10,18 @@ import (
 )
 
 const (
-	// maxJobs and maxJobBytes bound what of one session waits to be done; what is
-	// beyond is refused. A single larger request passes an empty queue.
+	// maxJobs and maxJobBytes bound a session's queued jobs. Further ones are rejected, but an
+	// empty queue accepts a single larger job.
 	maxJobs     = 128
 	maxJobBytes = 4 << 20
-	// maxWorking is how many jobs run at a time, whosever they are: fewer than a
-	// store has connections, so that the message path always finds one.
+	// maxWorking bounds the running jobs of all sessions. It is below the store's number of
+	// connections, so that the message path always finds one.
 	maxWorking = 5
-	// jobTimeout bounds a job, from when it is the next of its session.
+	// jobTimeout bounds a job, including its wait for the gateway's permit.
 	jobTimeout = 5 * time.Second
-	// maxUnread is how much of answers may wait for a client before its next job
-	// waits, too.
+	// maxUnread bounds a client's unread responses, in bytes. Above it, its next job waits.
 	maxUnread = 1 << 20
-	// jobRetry is what a client is told whose job is one too many.
+	// jobRetry is the retry delay of a rejected job.
 	jobRetry = 100 * time.Millisecond
 )
 
@@ -32,32 +31,31 @@ type job struct {
 	do   func(context.Context)
 }
 
-// work is what a session has to do beside its receive loop: what needs the
-// store, in the order in which the client asked for it, one at a time. There is
-// a goroutine only while there is something to do. The zero value is idle.
+// work is a session's queue of jobs. They run beside the receive loop, one at a time and in request
+// order. The queue has a goroutine only while it has jobs. The zero value is idle.
 type work struct {
-	// blocked says that the next job waits for the client to read; room, with
-	// space for one, tells it to look again.
+	// blocked is set while the next job waits for the client to read. The pump then signals room,
+	// which has capacity 1.
 	blocked atomic.Bool
 	room    chan struct{}
 
 	mu      sync.Mutex
-	waiting []job // at most maxJobs and maxJobBytes: what is beyond is refused
+	waiting []job // bounded by maxJobs and maxJobBytes; further jobs are rejected
 	bytes   int
 	running bool
-	over    bool               // nothing more is done
-	stop    context.CancelFunc // of the goroutine
-	idle    chan struct{}      // closed when nothing is left to do, for who waits for that
+	ended   bool               // the queue has ended and runs no more jobs
+	stop    context.CancelFunc // cancels the goroutine's context
+	idle    chan struct{}      // closed when the goroutine finishes; created by settled
 }
 
-// put queues a job; ok is false if too much waits. begin is not nil if the
-// caller is to run what is queued, with that context.
+// put queues a job; ok is false if the queue is full. If begin is not nil, the caller must start
+// the queue's goroutine with that context.
 func (w *work) put(parent context.Context, j job) (begin context.Context, ok bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	switch {
-	case w.over:
-		return nil, true // nobody is there to be answered
+	case w.ended:
+		return nil, true // the session has ended, so drop the job
 	case len(w.waiting) >= maxJobs, len(w.waiting) > 0 && w.bytes+j.size > maxJobBytes:
 		return nil, false
 	}
@@ -74,13 +72,13 @@ func (w *work) put(parent context.Context, j job) (begin context.Context, ok boo
 	return begin, true
 }
 
-// next returns the oldest job. ok is false if there is none, and then the next
-// one is begun anew.
+// next returns the oldest job. If there is none, ok is false and the goroutine must exit; the next
+// put starts another.
 func (w *work) next() (do func(context.Context), ok bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	if w.over || len(w.waiting) == 0 {
-		w.rest()
+	if w.ended || len(w.waiting) == 0 {
+		w.setIdle()
 		return nil, false
 	}
 	j := w.waiting[0]
@@ -90,8 +88,8 @@ func (w *work) next() (do func(context.Context), ok bool) {
 	return j.do, true
 }
 
-// rest notes that nothing runs. The lock is held.
-func (w *work) rest() {
+// setIdle records that the goroutine has finished. The caller holds mu.
+func (w *work) setIdle() {
 	w.waiting, w.bytes, w.running = nil, 0, false
 	if w.stop != nil {
 		w.stop()
@@ -103,15 +101,15 @@ func (w *work) rest() {
 	}
 }
 
-// broke ends the work when its goroutine ends otherwise than by next.
-func (w *work) broke() {
+// abort ends the queue after its goroutine has panicked.
+func (w *work) abort() {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.over = true
-	w.rest()
+	w.ended = true
+	w.setIdle()
 }
 
-// settled is closed when nothing is left to do.
+// settled returns a channel that is closed when no job is queued or running.
 func (w *work) settled() <-chan struct{} {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -127,11 +125,11 @@ func (w *work) settled() <-chan struct{} {
 	return done
 }
 
-// end drops what waits and stops what runs; the channel is closed when that has
-// ended.
+// end drops the queued jobs and cancels the running one. The channel is closed when that job has
+// returned.
 func (w *work) end() <-chan struct{} {
 	w.mu.Lock()
-	w.over, w.waiting, w.bytes = true, nil, 0
+	w.ended, w.waiting, w.bytes = true, nil, 0
 	if w.stop != nil {
 		w.stop()
 	}
@@ -139,7 +137,7 @@ func (w *work) end() <-chan struct{} {
 	return w.settled()
 }
 
-// wrote is called when the client has taken something.
+// wrote wakes a job that waits for the client to read. The pump calls it after each batch.
 func (w *work) wrote() {
 	if w.blocked.Load() && w.blocked.CompareAndSwap(true, false) {
 		select {
@@ -149,7 +147,7 @@ func (w *work) wrote() {
 	}
 }
 
-// awaitRoom waits until the client has read enough of its answers.
+// awaitRoom waits until the client's unread responses are at most maxUnread.
 func (w *work) awaitRoom(ctx context.Context, unread func() int) {
 	for unread() > maxUnread {
 		w.blocked.Store(true)
@@ -164,61 +162,58 @@ func (w *work) awaitRoom(ctx context.Context, unread func() int) {
 	}
 }
 
-// later has something done for the client that needs the store: beside the
-// receive loop, after what it asked for before, and bounded in time by the
-// context, which ends with the session too. size is what the job holds in
-// memory, in bytes. What do reads of the session's principal is read before, by
-// the caller, who acts on a frame. The error refuses a job that is one too
-// many; then do is never called, as it is not if the session ends before.
-func (s *Session) later(size int, do func(context.Context)) *wireerr.Error {
+// enqueue queues a request that needs the store. It runs after the session's earlier jobs, with a
+// context that ends after jobTimeout or with the session. size is the memory that the job holds, in
+// bytes. do runs without handling, so the caller must first copy any part of the principal that do
+// needs. If the queue is full, enqueue returns an error. do is not called then, nor if the session
+// ends first.
+func (s *Session) enqueue(size int, do func(context.Context)) *wireerr.Error {
 	begin, ok := s.work.put(s.st.Context(), job{size, do})
 	if !ok {
 		return wireerr.New(wireerr.RateLimited, "too many requests in flight; the limit is %d requests and %d bytes", maxJobs, maxJobBytes).After(jobRetry)
 	}
 	if begin != nil {
-		s.m.wg.Go(func() { s.guard(func() { s.workOff(begin) }) })
+		s.m.wg.Go(func() { s.guard(func() { s.runJobs(begin) }) })
 	}
 	return nil
 }
 
-// workOff does what waits.
-func (s *Session) workOff(ctx context.Context) {
-	rested := false
+// runJobs runs the queued jobs until none is left.
+func (s *Session) runJobs(ctx context.Context) {
+	finished := false
 	defer func() {
-		if !rested {
-			s.work.broke() // by a panic, which ends the session
+		if !finished {
+			s.work.abort() // a job has panicked, which ends the session
 		}
 	}()
 	for {
 		do, ok := s.work.next()
-		if rested = !ok; rested {
+		if finished = !ok; finished {
 			return
 		}
 		s.work.awaitRoom(ctx, s.box.Unread)
 		if s.expired(s.m.o.Now()) || s.lost() {
-			continue // the session ends
+			continue // the session is ending
 		}
 		s.m.runJob(ctx, do)
 	}
 }
 
-// runJob runs a job when it is its turn among those of all sessions. One whose
-// time is over before that runs all the same, with a context that has ended,
-// and so tells the client.
+// runJob runs a job with one of the gateway's permits. If the timeout comes first, the job runs
+// without a permit and with an ended context, so that it reports the error to the client.
 func (m *Manager) runJob(ctx context.Context, do func(context.Context)) {
 	ctx, cancel := context.WithTimeout(ctx, jobTimeout)
 	defer cancel()
 	select {
-	case m.working <- struct{}{}:
-		defer func() { <-m.working }()
+	case m.jobPermits <- struct{}{}:
+		defer func() { <-m.jobPermits }()
 	case <-ctx.Done():
 	}
 	do(ctx)
 }
 
-// endWork drops what the client has asked for and is not done, and waits for
-// what is under way: nothing of it may take effect when another session has
-// the identity.
+// endWork drops the queued requests, cancels the running ones and waits up to limit for them. None
+// may take effect after another session has taken the identity.
 func (s *Session) endWork(limit time.Duration) {
 	defer s.memory.Release()
 	timeout := time.NewTimer(limit)

@@ -21,14 +21,13 @@ type still struct {
 
 func (s still) Context() context.Context { return s.ctx }
 
-// worker returns a session that does nothing but work, and how to end its
-// stream.
+// worker returns a session that only runs jobs, and a function that ends its stream.
 func worker(t *testing.T) (*Session, context.CancelFunc) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
-	m := &Manager{o: Options{Now: time.Now, Logger: slog.New(slog.DiscardHandler)}, working: make(chan struct{}, maxWorking)}
+	m := &Manager{o: Options{Now: time.Now, Logger: slog.New(slog.DiscardHandler)}, jobPermits: make(chan struct{}, maxWorking)}
 	s := &Session{m: m, st: still{ctx: ctx}, box: delivery.NewMailbox(delivery.Options{}), ended: make(chan struct{})}
-	s.life.held.Store(&holding{expires: forever, warning: forever})
+	s.lifetime.held.Store(&heldCredential{expires: forever, warning: forever})
 	t.Cleanup(func() {
 		cancel()
 		<-s.work.end()
@@ -44,15 +43,14 @@ func must(t *testing.T, err *wireerr.Error) {
 	}
 }
 
-// What a client asks for is done in its order, one at a time, and the goroutine
-// ends when nothing is left.
+// Jobs run in request order, one at a time, and the goroutine exits when the queue is empty.
 func TestWorkKeepsOrder(t *testing.T) {
 	t.Parallel()
 	s, _ := worker(t)
 	var done []int
 	for round := range 50 {
 		for i := range 3 {
-			must(t, s.later(0, func(context.Context) { done = append(done, round*3+i) }))
+			must(t, s.enqueue(0, func(context.Context) { done = append(done, round*3+i) }))
 		}
 		if round%2 == 0 {
 			<-s.work.settled()
@@ -70,20 +68,20 @@ func TestWorkKeepsOrder(t *testing.T) {
 	}
 }
 
-// Too many jobs, and too many bytes of them, are refused and never done; a large
-// one passes an empty queue.
+// Jobs above the bounds on number and bytes are rejected and never run. An empty queue accepts a
+// large one.
 func TestWorkIsBounded(t *testing.T) {
 	t.Parallel()
 	s, _ := worker(t)
 	hold, begun := make(chan struct{}), make(chan struct{})
 	var done atomic.Int32
-	must(t, s.later(2*maxJobBytes, func(context.Context) { close(begun); <-hold }))
+	must(t, s.enqueue(2*maxJobBytes, func(context.Context) { close(begun); <-hold }))
 	<-begun
 	count := func(context.Context) { done.Add(1) }
 	for range maxJobs {
-		must(t, s.later(1, count))
+		must(t, s.enqueue(1, count))
 	}
-	err := s.later(1, count)
+	err := s.enqueue(1, count)
 	if err == nil || err.Code != wireerr.RateLimited || !err.Retryable || err.RetryAfter <= 0 {
 		t.Errorf("one too many: %v", err)
 	}
@@ -93,42 +91,41 @@ func TestWorkIsBounded(t *testing.T) {
 		t.Errorf("%d were done", done.Load())
 	}
 	hold, begun = make(chan struct{}), make(chan struct{})
-	must(t, s.later(1, func(context.Context) { close(begun); <-hold }))
+	must(t, s.enqueue(1, func(context.Context) { close(begun); <-hold }))
 	<-begun
-	must(t, s.later(maxJobBytes-1, count))
-	must(t, s.later(1, count))
-	if err := s.later(1, count); err == nil {
+	must(t, s.enqueue(maxJobBytes-1, count))
+	must(t, s.enqueue(1, count))
+	if err := s.enqueue(1, count); err == nil {
 		t.Error("more bytes than may wait")
 	}
 	close(hold)
 	<-s.work.settled()
 }
 
-// The end of a session drops what waits, stops what runs, and is told when that
-// has ended; nothing is done after it.
+// The end of a session drops the queued jobs, cancels the running one and waits for it. No job runs
+// afterwards.
 func TestWorkEndsWithTheSession(t *testing.T) {
 	t.Parallel()
 	s, _ := worker(t)
 	begun := make(chan struct{})
 	var after atomic.Bool
-	must(t, s.later(0, func(ctx context.Context) { close(begun); <-ctx.Done() }))
-	must(t, s.later(0, func(context.Context) { after.Store(true) }))
+	must(t, s.enqueue(0, func(ctx context.Context) { close(begun); <-ctx.Done() }))
+	must(t, s.enqueue(0, func(context.Context) { after.Store(true) }))
 	<-begun
 	s.endWork(time.Minute)
-	must(t, s.later(0, func(context.Context) { after.Store(true) }))
+	must(t, s.enqueue(0, func(context.Context) { after.Store(true) }))
 	s.m.wg.Wait()
 	if after.Load() {
 		t.Error("something was done after the end")
 	}
 }
 
-// A job that panics ends the session and nothing else, and what waits behind it
-// is not waited for.
+// A job that panics ends only its session, and the teardown does not wait for the jobs behind it.
 func TestWorkThatPanics(t *testing.T) {
 	t.Parallel()
 	s, _ := worker(t)
-	must(t, s.later(0, func(context.Context) { panic("a defect") }))
-	must(t, s.later(0, func(context.Context) {}))
+	must(t, s.enqueue(0, func(context.Context) { panic("a defect") }))
+	must(t, s.enqueue(0, func(context.Context) {}))
 	<-s.ended
 	<-s.work.settled()
 	s.m.wg.Wait()
@@ -137,8 +134,8 @@ func TestWorkThatPanics(t *testing.T) {
 	}
 }
 
-// A client that does not read its answers waits for its next ones, without an
-// end; and goes on when it has read.
+// The jobs of a client that does not read its responses wait, and continue when it reads. The
+// session does not end.
 func TestWorkWaitsForTheReader(t *testing.T) {
 	t.Parallel()
 	s, _ := worker(t)
@@ -148,7 +145,7 @@ func TestWorkWaitsForTheReader(t *testing.T) {
 		s.box.Reply(make([]byte, maxUnread/2+1))
 	}
 	for range 20 { // 10 MiB, more than a mailbox may hold
-		must(t, s.later(0, answer))
+		must(t, s.enqueue(0, answer))
 	}
 	var batch delivery.Batch
 	for done.Load() < 20 {
@@ -161,7 +158,7 @@ func TestWorkWaitsForTheReader(t *testing.T) {
 	<-s.work.settled()
 }
 
-// However many sessions have something to do, few do it at a time.
+// The number of running jobs is bounded across all sessions.
 func TestWorkOfManySessions(t *testing.T) {
 	t.Parallel()
 	first, _ := worker(t)
@@ -169,10 +166,10 @@ func TestWorkOfManySessions(t *testing.T) {
 	var all sync.WaitGroup
 	for range 50 {
 		s, _ := worker(t)
-		s.m.working = first.m.working
+		s.m.jobPermits = first.m.jobPermits
 		for range 5 {
 			all.Add(1)
-			must(t, s.later(0, func(context.Context) {
+			must(t, s.enqueue(0, func(context.Context) {
 				defer all.Done()
 				n := now.Add(1)
 				for old := most.Load(); n > old && !most.CompareAndSwap(old, n); old = most.Load() {
@@ -187,21 +184,21 @@ func TestWorkOfManySessions(t *testing.T) {
 	}
 }
 
-// A credential that has expired does nothing more, whatever waits.
+// The queued jobs of an expired session do not run.
 func TestWorkOfAnExpiredSession(t *testing.T) {
 	t.Parallel()
 	s, _ := worker(t)
 	hold, begun := make(chan struct{}), make(chan struct{})
 	var after atomic.Bool
-	must(t, s.later(0, func(context.Context) { close(begun); <-hold }))
+	must(t, s.enqueue(0, func(context.Context) { close(begun); <-hold }))
 	<-begun
-	must(t, s.later(0, func(context.Context) { after.Store(true) }))
-	s.life.held.Store(&holding{expires: 1, warning: 1})
+	must(t, s.enqueue(0, func(context.Context) { after.Store(true) }))
+	s.lifetime.held.Store(&heldCredential{expires: 1, warning: 1})
 	close(hold)
 	<-s.ended
 	s.m.wg.Wait()
 	if after.Load() {
-		t.Error("it was done all the same")
+		t.Error("the job ran after the expiry")
 	}
 }
 
@@ -213,16 +210,16 @@ func TestTaskOverWaitsForRequestsInProgress(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			s, _ := worker(t)
 			answer := make(chan struct{})
-			must(t, s.later(0, func(ctx context.Context) {
+			must(t, s.enqueue(0, func(ctx context.Context) {
 				select {
 				case <-answer:
 				case <-ctx.Done():
 				}
 			}))
 			began := time.Now()
-			s.taskOver("the task has ended")
+			s.revokeTaskToken("the task has ended")
 			synctest.Wait()
-			if s.over() {
+			if s.hasEnded() {
 				t.Fatal("the session ended before the request was answered")
 			}
 			want := settleTimeout

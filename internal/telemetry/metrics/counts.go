@@ -34,9 +34,9 @@ type Counts struct {
 	// Unwritable and Unreadable count failing partitions of the log.
 	Unwritable, Unreadable int
 
-	Connects, Refused, Ended, SlowReaders  uint64 // sessions
-	TurnedAway, Slowed, Crowded            uint64 // connections
-	Resumed, TakenOver, Superseded, Fenced uint64 // sessions, by lease event
+	Connects, Refused, Ended, SlowReaders          uint64 // sessions
+	OverAdmission, AuthThrottled, OverSessionLimit uint64 // connections
+	Resumed, TakenOver, Superseded, Fenced         uint64 // sessions, by lease event
 	// Sessions, by credential event.
 	Reauthenticated, ReauthenticationsRefused, CredentialsExpired, CredentialsRevoked uint64
 
@@ -155,15 +155,15 @@ var gatewayTable = []metric{
 	},
 	{
 		Family{Name: "aether_connects_turned_away_total", Type: "counter", Help: "Connections rejected by the admission limit (admission.rate)."},
-		numbers(func(c *Counts) uint64 { return c.TurnedAway }),
+		numbers(func(c *Counts) uint64 { return c.OverAdmission }),
 	},
 	{
 		Family{Name: "aether_connects_slowed_total", Type: "counter", Help: "Connections rejected by the auth-failure throttle, after repeated authentication failures from their IP address."},
-		numbers(func(c *Counts) uint64 { return c.Slowed }),
+		numbers(func(c *Counts) uint64 { return c.AuthThrottled }),
 	},
 	{
 		Family{Name: "aether_connects_crowded_total", Type: "counter", Help: "Connections rejected by the session quota of a workspace or credential."},
-		numbers(func(c *Counts) uint64 { return c.Crowded }),
+		numbers(func(c *Counts) uint64 { return c.OverSessionLimit }),
 	},
 	{
 		Family{

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/delivery"
 )
 
-// stillStream is a stream of which there is only a context.
+// stillStream is a stream that has only a context.
 type stillStream struct {
 	Stream
 	ctx context.Context
@@ -18,15 +18,14 @@ type stillStream struct {
 
 func (s stillStream) Context() context.Context { return s.ctx }
 
-// A question whose turn does not come in time is refused: it was answered that
-// nothing is known of the message.
+// A request that gets no permit in time is rejected. It must not report the message as unknown.
 func TestWhereIsNotLookedFor(t *testing.T) {
 	t.Parallel()
 	over, cancel := context.WithCancel(context.Background())
 	cancel()
-	m := &Manager{o: Options{}.withDefaults(), refusals: newRefusals(), looking: make(chan struct{})} // nobody's turn comes
+	m := &Manager{o: Options{}.withDefaults(), refusals: newRefusals(), statusPermits: make(chan struct{})} // no permits
 	s := &Session{m: m, st: stillStream{ctx: over}, box: delivery.NewMailbox(delivery.Options{}), ended: make(chan struct{})}
-	(&exchange{Session: s}).look(&aetherv1.MessageStatusRequest{RequestId: "r", MessageId: "m"})
+	(&frameHandler{Session: s}).lookUpStatus(&aetherv1.MessageStatusRequest{RequestId: "r", MessageId: "m"})
 	var batch delivery.Batch
 	if !s.box.Take(&batch) || len(batch.Frames) != 1 {
 		t.Fatal("no answer")

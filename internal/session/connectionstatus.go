@@ -10,9 +10,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// status answers whether a principal is connected, on whatever gateway, from
-// this gateway's copy of the directory.
-func (s *exchange) status(r *aetherv1.ConnectionStatusRequest) {
+// status responds whether a principal is connected to any gateway. It reads this gateway's cache of
+// the directory.
+func (s *frameHandler) status(r *aetherv1.ConnectionStatusRequest) {
 	answer := &aetherv1.ConnectionStatusResponse{RequestId: r.GetRequestId()}
 	connected, err := s.isConnected(r.GetPrincipal())
 	if err != nil {
@@ -26,7 +26,7 @@ func (s *exchange) status(r *aetherv1.ConnectionStatusRequest) {
 	s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionStatusResponse{ConnectionStatusResponse: answer}}))
 }
 
-// typePrefixes are the addresses of the types of principals that have one.
+// typePrefixes maps each principal type that has an address to its prefixes.
 var typePrefixes = map[string][]address.Prefix{
 	"agent":           {address.PrefixAgent},
 	"task":            {address.PrefixUniqueTask, address.PrefixTask},
@@ -37,9 +37,9 @@ var typePrefixes = map[string][]address.Prefix{
 	"bridge":          {address.PrefixBridge},
 }
 
-// isConnected decides who may ask: who may send to a principal may know whether
-// it is there, and everybody of themselves; else whom a rule lets. Principals
-// without an address are nobody's business.
+// isConnected reports whether a principal is connected. A caller may ask about itself and, unless a
+// status:read rule decides otherwise, about the principals that it may send to. No caller may ask
+// about another principal that has no address.
 func (s *Session) isConnected(ref *aetherv1.PrincipalRef) (bool, *wireerr.Error) {
 	id := ref.GetPrincipalId()
 	if id == s.identity {

@@ -15,8 +15,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/orchestrator"
 )
 
-// Orchestration has those started who are not there, by orchestrators that are.
-// It is an [orchestrator.Service].
+// Orchestration launches offline identities through connected orchestrators; see
+// [orchestrator.Service].
 type Orchestration interface {
 	Join(o orchestrator.Orchestrator) (leave func(forGood bool))
 	Connected(ctx context.Context, w orchestrator.WorkerSession) error
@@ -24,21 +24,21 @@ type Orchestration interface {
 	Context(ctx context.Context, run auth.TaskRun) (map[string]string, error)
 }
 
-// started is what a session has to do with starts.
-type started struct {
-	leave  func(forGood bool)          // of an orchestrator
-	worker *orchestrator.WorkerSession // of one who may have been started
-	// context is what it is told of its task.
+// launchState is a session's part in on-demand launches.
+type launchState struct {
+	leave  func(forGood bool)          // set for an orchestrator
+	worker *orchestrator.WorkerSession // set for an agent or task, which may have been launched
+	// context is the task context for the ConfigSnapshot.
 	context map[string]string
 	// resumeSecret proves the id of a non-unique task; it may be empty.
 	resumeSecret string
 }
 
-// maxAssignments bounds the bytes of assignments that wait for an orchestrator to
-// read them; it gets no more meanwhile.
+// maxAssignments bounds a session's unread responses, in bytes, above which it gets no further
+// launch assignments.
 const maxAssignments = 512 << 10
 
-// checkProfiles refuses what an orchestrator must not announce.
+// checkProfiles rejects an orchestrator's profiles if they are too many or malformed.
 func checkProfiles(init *aetherv1.InitConnection) error {
 	profiles := init.GetOrchestrator().GetSupportedProfiles()
 	if len(profiles) > orchestrator.MaxProfiles {
@@ -52,9 +52,9 @@ func checkProfiles(init *aetherv1.InitConnection) error {
 	return nil
 }
 
-// enlist tells orchestration that a session begins: it is subscribed, and gets
-// nothing yet. The error is the stream's status.
-func (m *Manager) enlist(ctx context.Context, s *Session, init *aetherv1.InitConnection, c *auth.Credential) error {
+// joinOrchestration registers an orchestrator, or a worker that may have been launched. The session
+// is subscribed, but has received nothing yet. The error is the status of the stream.
+func (m *Manager) joinOrchestration(ctx context.Context, s *Session, init *aetherv1.InitConnection, c *auth.Credential) error {
 	o := m.o.Orchestration
 	if o == nil {
 		if c.Run.Task != "" {
@@ -64,27 +64,28 @@ func (m *Manager) enlist(ctx context.Context, s *Session, init *aetherv1.InitCon
 	}
 	switch s.kind {
 	case acl.Orchestrator:
-		s.started.leave = o.Join(orchestrator.Orchestrator{
+		s.launch.leave = o.Join(orchestrator.Orchestrator{
 			Session: s.id, Identity: s.identity, Profiles: init.GetOrchestrator().GetSupportedProfiles(),
-			Covers: func(workspace string) bool { return s.life.held.Load().credential.Scope().Covers(workspace) },
+			Covers: func(workspace string) bool { return s.lifetime.held.Load().credential.Scope().Covers(workspace) },
 			Assign: s.assignTo,
 		})
 	case acl.Agent, acl.UniqueTask, acl.Task:
-		w := orchestrator.WorkerSession{Session: s.id, Identity: s.identity, Instance: s.taskInstance(), Run: c.Run, Deliver: s.assignTo, End: s.taskOver}
+		w := orchestrator.WorkerSession{Session: s.id, Identity: s.identity, Instance: s.taskInstance(), Run: c.Run, Deliver: s.assignTo, End: s.revokeTaskToken}
 		if err := o.Connected(ctx, w); err != nil {
-			return m.notCome(s, err)
+			return m.workerStartError(s, err)
 		}
-		s.started.worker = &w
+		s.launch.worker = &w
 		var err error
-		if s.started.context, err = o.Context(ctx, c.Run); err != nil {
-			return m.notCome(s, err)
+		s.launch.context, err = o.Context(ctx, c.Run)
+		if err != nil {
+			return m.workerStartError(s, err)
 		}
 	}
 	return nil
 }
 
-// notCome is the status of a worker that cannot begin.
-func (m *Manager) notCome(s *Session, err error) error {
+// workerStartError returns the status for a worker whose task could not be started.
+func (m *Manager) workerStartError(s *Session, err error) error {
 	if errors.Is(err, auth.ErrTaskToken) {
 		return status.Error(codes.Unauthenticated, auth.ErrTaskToken.Error())
 	}
@@ -92,21 +93,22 @@ func (m *Manager) notCome(s *Session, err error) error {
 	return unavailable(time.Second, "the task could not be started; reconnect")
 }
 
-// assignTo hands an assignment to an orchestrator, or to a worker.
+// assignTo queues an assignment for an orchestrator or a worker. It reports false if the session
+// cannot take it.
 func (s *Session) assignTo(a *aetherv1.TaskAssignment) bool {
-	if s.over() || s.box.Unread() > maxAssignments {
+	if s.hasEnded() || s.box.Unread() > maxAssignments {
 		return false
 	}
 	s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: a}}))
-	return !s.over()
+	return !s.hasEnded()
 }
 
-// taskOver ends the session of a worker whose task token is worth nothing any
-// more. The worker's own request may have ended the task, so requests in progress
-// get settleTimeout to be answered first. It does not block.
-func (s *Session) taskOver(reason string) {
+// revokeTaskToken ends the session of a worker whose task token is no longer valid. The worker's
+// own request may have ended the task, so requests in progress get settleTimeout to be answered
+// first. It does not block.
+func (s *Session) revokeTaskToken(reason string) {
 	revoke := func() {
-		if s.putOut(codes.Unauthenticated, "REVOKED", auth.ErrRevoked.Error()+": "+reason) {
+		if s.evict(codes.Unauthenticated, "REVOKED", auth.ErrRevoked.Error()+": "+reason) {
 			s.m.stats.CredentialsRevoked.Add(1)
 		}
 	}
@@ -129,16 +131,16 @@ func (s *Session) taskOver(reason string) {
 	}()
 }
 
-// finished tells tasks and orchestration that the session has ended and its lease
-// is free.
-func (s *Session) finished(why cause) {
+// releaseTasks notifies the task service and the orchestration that the session has ended and its
+// lease is free.
+func (s *Session) releaseTasks(why cause) {
 	// A gRPC-Web client cannot half-close its stream, so it announces a clean close.
 	clean := why.closed || s.downlink != nil && s.closing.Load()
 	s.worker.Release(clean)
 	switch {
-	case s.started.leave != nil:
-		s.started.leave(clean)
-	case s.started.worker != nil:
-		s.m.o.Orchestration.Disconnected(*s.started.worker, clean)
+	case s.launch.leave != nil:
+		s.launch.leave(clean)
+	case s.launch.worker != nil:
+		s.m.o.Orchestration.Disconnected(*s.launch.worker, clean)
 	}
 }

@@ -15,22 +15,22 @@ import (
 )
 
 const (
-	// whereTimeout bounds how long an answer may take, whereInterval how soon a
-	// session may ask again: other gateways have to be asked. What took long has
-	// to be made up for by whereRest times as long, up to whereLongest.
-	whereTimeout  = 3 * time.Second
-	whereInterval = 50 * time.Millisecond
-	whereRest     = 10
-	whereLongest  = time.Second
-	// maxLooking is how many questions are answered at a time; others wait.
-	maxLooking = 4
-	// maxRequestText bounds the request id of a question.
+	// statusTimeout bounds a message status request. Each request queries other gateways, so a
+	// session must pause after it: for statusPauseFactor times its duration, but at least
+	// minStatusPause and at most maxStatusPause.
+	statusTimeout     = 3 * time.Second
+	minStatusPause    = 50 * time.Millisecond
+	statusPauseFactor = 10
+	maxStatusPause    = time.Second
+	// maxStatusLookups bounds the gateway's concurrent status lookups. Further ones wait.
+	maxStatusLookups = 4
+	// maxRequestText bounds a request id, in bytes.
 	maxRequestText = 128
 )
 
-// whereIs answers where a message is, to its sender and its receiver, and whom
-// a rule lets know; for everybody else it does not exist. It answers later: nothing waits for it.
-func (s *exchange) whereIs(r *aetherv1.MessageStatusRequest) {
+// messageStatus responds with the status of a message, from a goroutine beside the receive loop.
+// For a principal that [Session.mayKnow] does not accept, the message does not exist.
+func (s *frameHandler) messageStatus(r *aetherv1.MessageStatusRequest) {
 	now := s.m.o.Now()
 	switch {
 	case len(r.GetRequestId()) > maxRequestText:
@@ -39,37 +39,37 @@ func (s *exchange) whereIs(r *aetherv1.MessageStatusRequest) {
 		s.refuse(r.GetRequestId(), wireerr.New(wireerr.InvalidArgument, "message_id must have 1 to %d bytes", locate.MaxMessageID))
 	case s.m.o.Finder == nil:
 		s.refuse(r.GetRequestId(), wireerr.New(wireerr.NotImplemented, "where_is is not supported"))
-	case !s.looking.CompareAndSwap(false, true):
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "only one message status request may be in flight").After(whereInterval))
-	case now.Before(s.lookAgain):
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "too many message status requests").After(s.lookAgain.Sub(now)))
-		s.looking.Store(false)
+	case !s.statusBusy.CompareAndSwap(false, true):
+		s.refuse(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "only one message status request may be in flight").After(minStatusPause))
+	case now.Before(s.nextStatusAt):
+		s.refuse(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "too many message status requests").After(s.nextStatusAt.Sub(now)))
+		s.statusBusy.Store(false)
 	default:
-		s.to.hold()
+		s.collector.hold()
 		s.m.wg.Go(func() {
-			defer s.to.release()
-			s.guard(func() { s.look(r) })
+			defer s.collector.release()
+			s.guard(func() { s.lookUpStatus(r) })
 		})
 	}
 }
 
-func (s *exchange) look(r *aetherv1.MessageStatusRequest) {
-	defer s.looking.Store(false)
-	ctx, cancel := context.WithTimeout(s.st.Context(), whereTimeout)
+func (s *frameHandler) lookUpStatus(r *aetherv1.MessageStatusRequest) {
+	defer s.statusBusy.Store(false)
+	ctx, cancel := context.WithTimeout(s.st.Context(), statusTimeout)
 	defer cancel()
 	select {
-	case s.m.looking <- struct{}{}:
-		defer func() { <-s.m.looking }()
+	case s.m.statusPermits <- struct{}{}:
+		defer func() { <-s.m.statusPermits }()
 	case <-s.ended:
 		return
 	case <-ctx.Done():
-		// Not looked for is not unknown.
+		// Report an error, because the state "unknown" would claim that the lookup has run.
 		s.refuse(r.GetRequestId(), wireerr.New(wireerr.Unavailable, "the gateway is busy with other message status requests").After(time.Second))
 		return
 	}
 	began := time.Now()
 	defer func() {
-		s.lookAgain = s.m.o.Now().Add(min(max(whereInterval, whereRest*time.Since(began)), whereLongest))
+		s.nextStatusAt = s.m.o.Now().Add(min(max(minStatusPause, statusPauseFactor*time.Since(began)), maxStatusPause))
 	}()
 	answer := &aetherv1.MessageStatus{RequestId: r.GetRequestId(), MessageId: r.GetMessageId()}
 	if list := s.m.o.Finder.Recent(ctx, r.GetMessageId(), s.mayKnow); len(list) > 0 {
@@ -80,23 +80,23 @@ func (s *exchange) look(r *aetherv1.MessageStatusRequest) {
 			answer.StoredAtMs = latest.TimestampMS
 		}
 	}
-	if !s.over() {
+	if !s.hasEnded() {
 		s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_MessageStatus{MessageStatus: answer}}))
 	}
 }
 
-// mayKnow reports whether the session's principal sent a message, or reads its
-// address, and no rule keeps it from knowing; or a rule lets it.
+// mayKnow reports whether the session may read a message's status. Its sender and the readers of
+// its address may, unless a status:read rule decides otherwise.
 func (s *Session) mayKnow(source, topic string) bool {
-	// A new credential may be taking the place of the old one, or a new workspace.
+	// A renewal or a workspace switch may be changing these.
 	s.handling.Lock()
-	p, hears := s.principal, s.hears
+	p, addresses := s.principal, s.addresses
 	s.handling.Unlock()
 	ws, event := strings.CutPrefix(topic, "event::")
-	base := acl.Decision{Allowed: source == s.identity || slices.Contains(hears, topic) || event && s.events.Covers(ws)}
+	base := acl.Decision{Allowed: source == s.identity || slices.Contains(addresses, topic) || event && s.events.Covers(ws)}
 	to, err := address.Parse(topic)
 	if err != nil {
-		return base.Allowed // a refused send: there is no such address
+		return base.Allowed // a send that was rejected for its invalid address
 	}
 	return acl.Permit(&p, acl.ActionStatusRead, to, base, s.m.o.Router.Rules()).Allowed
 }

@@ -12,41 +12,39 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// What of sessions is recorded in the audit.
-
-// came records a session that has begun.
-func (m *Manager) came(s *Session) {
+// auditConnect records the start of a session.
+func (m *Manager) auditConnect(s *Session) {
 	m.o.Audit.Record(audit.Event{
 		Kind: audit.Connect, Actor: s.identity, Action: "connect", Target: s.id, Outcome: audit.OK, Detail: "from " + host(s.st),
 	})
 }
 
-// went records a session that has ended.
-func (m *Manager) went(s *Session, err error) {
+// auditDisconnect records the end of a session.
+func (m *Manager) auditDisconnect(s *Session, err error) {
 	st := status.Convert(err)
 	m.o.Audit.Record(audit.Event{
 		Kind: audit.Connect, Actor: s.identity, Action: "disconnect", Target: s.id, Outcome: audit.OK, Reason: st.Code().String(), Detail: st.Message(),
 	})
 }
 
-// refused records a connection that was refused. Who it claimed to be proves
-// nothing: it is its host that is counted.
-func (m *Manager) refused(st Stream, init *aetherv1.InitConnection, err error) {
+// auditRejected records a rejected connection. The actor is its host, because the claimed identity
+// is unverified.
+func (m *Manager) auditRejected(st Stream, init *aetherv1.InitConnection, err error) {
 	e := audit.Event{Kind: audit.Refusal, Actor: host(st), Action: "connect", Outcome: audit.Refused}
 	if id, err := claimed(init); err == nil {
 		e.Target = id.String()
 	}
 	s := status.Convert(err)
 	e.Reason, e.Detail = s.Code().String(), s.Message()
-	if over, ok := errors.AsType[*keyOver](err); ok {
+	if over, ok := errors.AsType[*keyStatus](err); ok {
 		e.Detail += ": key " + over.key
 	}
 	m.o.Audit.Record(e)
 }
 
-// uploadRefused records a call whose credential was refused. A session that is not
-// there is not recorded: it may have ended a moment ago.
-func (m *Manager) uploadRefused(c Call, err error) {
+// auditUploadRejected records an upload whose credential was rejected. It ignores an unknown
+// session, which may just have ended.
+func (m *Manager) auditUploadRejected(c Requester, err error) {
 	s := status.Convert(err)
 	if s.Code() != codes.Unauthenticated && s.Code() != codes.PermissionDenied {
 		return
@@ -56,16 +54,16 @@ func (m *Manager) uploadRefused(c Call, err error) {
 	})
 }
 
-// turnedAway records a connection beyond the admission rate, whoever made it.
-func (m *Manager) turnedAway() {
+// auditOverAdmission records a connection that the admission limit rejected. All such connections
+// share one actor.
+func (m *Manager) auditOverAdmission() {
 	m.o.Audit.Record(audit.Event{
 		Kind: audit.Refusal, Actor: "(anybody)", Action: "connect", Outcome: audit.Refused, Reason: "ResourceExhausted", Detail: "beyond admission.rate",
 	})
 }
 
-// record records what was refused to the session's client. What the gateway
-// cannot do at present is no refusal of the client.
-func (s *Session) record(action, target string, err *wireerr.Error) {
+// recordRejection counts a rejected request. It also audits it, unless the gateway is at fault.
+func (s *Session) recordRejection(action, target string, err *wireerr.Error) {
 	s.m.refusals.add(err.Code)
 	if entry, ok := wireerr.Lookup(err.Code); ok && entry.Fault == wireerr.Server {
 		return
@@ -76,7 +74,7 @@ func (s *Session) record(action, target string, err *wireerr.Error) {
 	})
 }
 
-// host is the other end of a connection, without the port, which says nothing.
+// host returns the client's address without its ephemeral port.
 func host(st Stream) string {
 	if h, _, err := net.SplitHostPort(st.Peer()); err == nil {
 		return h

@@ -25,9 +25,9 @@ import (
 // of the stream.
 func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.InitConnection, filters *filter.Set, grant presence.ClaimResult) error {
 	reads := subscriptions(&s.principal, s.claim)
-	s.hears = slices.Concat(reads.Exclusive, reads.Shared)
+	s.addresses = slices.Concat(reads.Exclusive, reads.Shared)
 	if reads.Workers != "" {
-		s.hears = append(s.hears, reads.Workers)
+		s.addresses = append(s.addresses, reads.Workers)
 	}
 	s.events = reads.Events
 	reads.Identity, reads.Lease, reads.Echo = s.identity, s.lease, init.GetDelivery().GetEcho()
@@ -61,20 +61,20 @@ func (s *Session) ending(why cause) retry.End {
 	switch {
 	case why.closed || s.closing.Load():
 		return retry.Closed
-	case why.lost && s.crashShows() && !s.m.isDraining():
+	case why.lost && s.lossIndicatesCrash() && !s.m.isDraining():
 		return retry.Lost
 	}
 	return retry.Interrupted
 }
 
-// crashShows reports whether the loss of the session says anything about its messages.
-// Users close windows at any time. A client in AUTO mode does not report which messages
+// lossIndicatesCrash reports whether a lost connection may count as a crash against the session's
+// messages. Users close windows at any time. A client in AUTO mode does not report which messages
 // it has finished. A gRPC-Web client without the jobs extension cannot announce a close.
-func (s *Session) crashShows() bool {
+func (s *Session) lossIndicatesCrash() bool {
 	return s.kind != acl.User && s.box.Mode() == delivery.Client && (s.downlink == nil || s.negotiated(extensionJobs))
 }
 
-// subscriptions returns what a principal reads.
+// subscriptions returns the addresses that a principal reads.
 func subscriptions(p *acl.Principal, id auth.Identity) router.Reads {
 	var reads router.Reads
 	if !p.Address.IsZero() {
