@@ -94,6 +94,18 @@ func (c *Claim) Adjust(n int64) {
 	c.add(n)
 }
 
+// Crowded reports whether the claim's caller holds its share for large claims. It is for memory whose
+// size is known only once it is in use.
+func (c *Claim) Crowded() bool {
+	if c == nil {
+		return false
+	}
+	b := c.of
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return 2*b.held[c.caller] > max(b.limit-b.total, 0)
+}
+
 // Release ends the charge. Later changes have no effect.
 func (c *Claim) Release() {
 	if c == nil {

@@ -13,6 +13,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -20,6 +21,7 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/encoding/gzip"
 	healthpb "google.golang.org/grpc/health/grpc_health_v1"
+	"google.golang.org/grpc/metadata"
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -37,9 +39,9 @@ func manyEntries(n int) map[string]string {
 	return entries
 }
 
-func taskWith(metadata map[string]string) *aetherv1.UpstreamMessage {
+func taskWith(entries map[string]string) *aetherv1.UpstreamMessage {
 	return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: &aetherv1.CreateTaskRequest{
-		TaskType: "job", Workspace: "w", RequestId: "id", Metadata: metadata,
+		TaskType: "job", Workspace: "w", RequestId: "id", Metadata: entries,
 	}}}
 }
 
@@ -198,5 +200,88 @@ func TestCompressedFrameIsChargedForItsContent(t *testing.T) {
 		if !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%d bytes: got %v, want %s", size, err, want)
 		}
+	}
+}
+
+// The agents of one token ask for a large key, and do not read.
+func TestUnreadResponsesHoldOnlyTheirCallersShare(t *testing.T) {
+	t.Parallel()
+	const agents, size = 12, 1_000_000
+	g := gatewaytest.Start(t, func(o *gateway.Options) { o.RequestBytes = 8 << 20 })
+	get := &aetherv1.KVOperation{Key: "large", RequestId: "r"}
+	writer := gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "a"), gatewaytest.AgentInit("w", "a", "writer"))
+	if _, e := keys(t, writer, kvPut("large", string(zeros[:size]))); e != nil {
+		t.Fatal(e)
+	}
+	// A fixed window keeps gRPC's client from reading ahead.
+	conn, err := grpc.NewClient(g.Addr, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithStaticStreamWindowSize(64<<10))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
+	defer cancel()
+	token := g.AgentToken("w", "a")
+	var streams []grpc.BidiStreamingClient[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]
+	for i := range agents {
+		init := gatewaytest.AgentInit("w", "a", strconv.Itoa(i))
+		init.Credentials = map[string]string{"authorization": "Bearer " + token}
+		st, err := aetherv1.NewAetherGatewayClient(conn).Connect(ctx)
+		if err == nil {
+			err = st.Send(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Init{Init: init}})
+		}
+		for range 2 { // the ConnectionAck and the configuration
+			if err == nil {
+				_, err = st.Recv()
+			}
+		}
+		if err == nil {
+			err = st.Send(kvFrame(get))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		streams = append(streams, st)
+		// Another caller's request is served, and gives this one the time to run.
+		if r, e := keys(t, writer, get); len(r.GetValue()) != size {
+			t.Fatalf("another caller got %v", e)
+		}
+	}
+	if _, e := keys(t, writer, kvPut("large", "small")); e != nil {
+		t.Fatal(e)
+	}
+	var held atomic.Int64
+	var readers sync.WaitGroup
+	for _, st := range streams {
+		readers.Go(func() {
+			m, err := st.Recv()
+			if m.GetKv() == nil {
+				t.Errorf("got %v, %v", m, err)
+			}
+			held.Add(int64(len(m.GetKv().GetValue())))
+		})
+	}
+	if readers.Wait(); held.Load() > 9*size { // the share, and the requests that run at once
+		t.Errorf("the unread responses held %d bytes", held.Load())
+	}
+}
+
+func TestBrowserReplyIsChargedUntilItIsSent(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t, func(o *gateway.Options) { o.RequestBytes = 4 << 20 })
+	token := g.AgentToken("w", "a")
+	if _, e := keys(t, gatewaytest.MustDial(t, g.Addr, token, gatewaytest.AgentInit("w", "a", "writer")), kvPut("large", string(zeros[:900_000]))); e != nil {
+		t.Fatal(e)
+	}
+	window := gatewaytest.MustDial(t, g.Web(nil, server.WebOptions{}), token, gatewaytest.AgentInit("w", "a", "1"))
+	conn, err := grpc.NewClient(g.Addr, grpc.WithTransportCredentials(insecure.NewCredentials()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	_, err = aetherv1.NewAetherBrowserClient(conn).Send(metadata.AppendToOutgoingContext(t.Context(), "authorization", "Bearer "+token),
+		&aetherv1.BrowserSend{SessionId: window.SessionID(), Sequence: 1, Frame: kvFrame(&aetherv1.KVOperation{Key: "large", RequestId: "r"})})
+	if !strings.Contains(fmt.Sprint(err), "bytes of memory") {
+		t.Errorf("got %v", err)
 	}
 }

@@ -93,12 +93,19 @@ func (s *subscription) decode(data mem.BufferSlice) error {
 	return nil
 }
 
+// replyCopies is how often a call holds its reply: as a frame, in gRPC, and in the HTTP response.
+const replyCopies = 3
+
 func (s *Server) upload(ctx context.Context, u *upload) (*frame, error) {
 	if u.bad {
 		return nil, status.Error(codes.InvalidArgument, "the request is not a BrowserSend")
 	}
 	call := session.Requester{Authorization: metadata.ValueFromIncomingContext(ctx, "authorization"), Transport: transportOf(ctx)}
 	reply, err := s.o.Sessions.Upload(ctx, call, u.Upload)
+	// A client can repeat a frame in any number of calls. After this error, its retry gets the cached reply.
+	if m, ok := ctx.Value(meteredKey{}).(*metered); ok && len(reply) > largeFrame {
+		err = m.charge(replyCopies * len(reply))
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -188,6 +195,8 @@ func (d *downlink) Decode(b []byte) (*aetherv1.UpstreamMessage, error) {
 	}
 	return f, nil
 }
+
+func (d *downlink) AfterSent(then func()) { d.out.afterSent(then) }
 
 func (d *downlink) FrameSize() int { return d.size }
 

@@ -1,6 +1,7 @@
 package server
 
 import (
+	"context"
 	"fmt"
 
 	"google.golang.org/grpc/encoding"
@@ -18,6 +19,8 @@ import (
 type frame struct {
 	b     []byte
 	batch [][]byte
+	// sending ends when the last large message has left; it is nil before the first.
+	sending context.Context
 }
 
 // batchTag precedes each frame of a batch, in both directions.
@@ -71,7 +74,7 @@ func (c codec) Marshal(v any) (mem.BufferSlice, error) {
 	}
 	buf := bufpool.Frames.Get(f.size())
 	f.appendTo((*buf)[:0])
-	return mem.BufferSlice{mem.NewBuffer(buf, bufpool.Frames)}, nil
+	return mem.BufferSlice{mem.NewBuffer(buf, f.pool(len(*buf)))}, nil
 }
 
 func (c codec) Unmarshal(data mem.BufferSlice, v any) error {

@@ -64,6 +64,8 @@ func (s *stream) ChargeTo(claim *budget.Claim) {
 	}
 }
 
+func (s *stream) AfterSent(then func()) { s.out.afterSent(then) }
+
 func (s *stream) Send(b []byte) error {
 	s.out.b = b
 	return s.st.SendMsg(&s.out)

@@ -122,7 +122,9 @@ func (s *Session) notify(m *aetherv1.DownstreamMessage) {
 type eventSink struct{ s *Session }
 
 // Ready leaves half of maxUnread to assignments and responses.
-func (k eventSink) Ready() bool { return k.s.box.Unread() <= maxUnread/2 }
+func (k eventSink) Ready() bool {
+	return k.s.box.Unread() <= maxUnread/2 && !k.s.unread.claim.Crowded()
+}
 
 func (k eventSink) Send(b *aetherv1.TaskEventBatch) {
 	k.s.notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskEventBatch{TaskEventBatch: b}})

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"google.golang.org/protobuf/encoding/protowire"
+
+	"github.com/aether-gateway/gateway/internal/budget"
 )
 
 // replyTimeout is how long an upload waits for the responses to its frame. Later responses go on
@@ -23,18 +25,22 @@ type replyCollector struct {
 	closed bool
 	done   chan struct{} // closed when the collector closes
 	expiry *time.Timer
+
+	memory  *budget.Claim // nil once the reply is no longer cached
+	charged int64
 }
 
 // newReplyCollector returns a collector with one holder.
-func newReplyCollector() *replyCollector {
-	a := &replyCollector{open: 1, done: make(chan struct{})}
+func newReplyCollector(memory *budget.Claim) *replyCollector {
+	a := &replyCollector{memory: memory, open: 1, done: make(chan struct{})}
 	a.expiry = time.AfterFunc(replyTimeout, a.end)
 	return a
 }
 
 const fieldReplies = 1 // BrowserReply.replies
 
-// add appends a copy of a frame. It reports false if the collector is nil or closed.
+// add appends a copy of a frame. It reports false if the collector is nil or closed, or if the
+// caller's cached replies hold its share of the memory.
 func (a *replyCollector) add(frame []byte) bool {
 	if a == nil {
 		return false
@@ -44,9 +50,23 @@ func (a *replyCollector) add(frame []byte) bool {
 	if a.closed {
 		return false
 	}
+	if len(frame) > largeResponse {
+		if a.memory.Grow(int64(len(frame))) != nil {
+			return false
+		}
+		a.charged += int64(len(frame))
+	}
 	a.reply = protowire.AppendTag(a.reply, fieldReplies, protowire.BytesType)
 	a.reply = protowire.AppendBytes(a.reply, frame)
 	return true
+}
+
+// uncharge ends the charge of a reply that leaves the cache.
+func (a *replyCollector) uncharge() {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.memory.Adjust(-a.charged)
+	a.memory = nil
 }
 
 // hold keeps the collector open until a matching release, or until its timeout.

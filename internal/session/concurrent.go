@@ -107,7 +107,8 @@ func (s *frameHandler) concurrently(size int, isJob bool, do func(context.Contex
 		}
 		p := &permits{of: []chan struct{}{c.jobs}}
 		defer p.release()
-		if !p.acquire(c.ctx) || s.expired(s.m.o.Now()) || s.lost() {
+		acquired := p.acquire(c.ctx)
+		if s.unread.awaitShare(c.ctx); !acquired || s.expired(s.m.o.Now()) || s.lost() {
 			return
 		}
 		ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)

@@ -228,10 +228,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		m.release(s)
 		return nil, err
 	}
-	s.memory = m.o.Memory.Claim(credential.Source(&s.principal))
-	if st, ok := st.(Measuring); ok {
-		st.ChargeTo(m.o.Memory.Claim(credential.Source(&s.principal)))
-	}
+	s.claimMemory(credential.Source(&s.principal))
 	mailbox.Lagged = s.lagged
 	s.box = delivery.NewMailbox(mailbox)
 	s.sender = m.o.Router.NewSender(&s.principal, s.identity, s.lease, s.box, s.endSlowReader)

@@ -15,6 +15,29 @@ type Measuring interface {
 	FrameSize() int
 	// ChargeTo sets the claim for the frames after the first, which the stream releases. No Recv is running.
 	ChargeTo(*budget.Claim)
+	// AfterSent calls a function once the large frames so far have left the process. Only the pump calls it.
+	AfterSent(func())
+}
+
+// claimMemory makes the session's claims for a caller. Responses have shares of their own, so that
+// they never throttle the caller's requests.
+func (s *Session) claimMemory(caller string) {
+	memory := s.m.o.Memory
+	s.memory, s.unread.claim = memory.Claim(caller), memory.Claim("unread by "+caller)
+	if s.uploads != nil {
+		s.uploads.memory = memory.Claim("cached for " + caller)
+	}
+	if st, ok := s.st.(Measuring); ok {
+		st.ChargeTo(memory.Claim(caller))
+	}
+}
+
+func (s *Session) releaseMemory() {
+	s.memory.Release()
+	s.unread.claim.Release()
+	if s.uploads != nil {
+		s.uploads.memory.Release()
+	}
 }
 
 // charge charges the client for the current frame, which outlives its turn in the receive loop and

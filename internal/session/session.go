@@ -54,6 +54,7 @@ type Session struct {
 	launch    launchState
 	config    chan *aetherv1.ConfigSnapshot // receives the result of snapshot, for the greeting
 	work      work
+	unread    unread
 	uploads   *uploads // nil unless the client's frames arrive as uploads
 	downlink  Downlink // st, if uploads is set
 
@@ -154,11 +155,7 @@ func (s *Session) lagged(topic string) {
 }
 
 // urgent queues a frame with the highest priority. It ends the session if that lane is full.
-func (s *Session) urgent(frame []byte) {
-	if !s.box.Urgent(frame) {
-		s.endSlowReader()
-	}
-}
+func (s *Session) urgent(frame []byte) { s.queue(s.box.Urgent, frame) }
 
 // run serves the session from its ConnectionAck on.
 func (s *Session) run() error {
@@ -543,6 +540,7 @@ func (s *Session) pump() {
 // send writes a batch of the mailbox, its gap notices first, and records it as written. It then
 // resumes the catch-up of the inboxes that have room again.
 func (s *Session) send(b *delivery.Batch, flushing bool) error {
+	defer s.wroteResponses(s.takenResponses())
 	for _, g := range b.Gaps {
 		if s.extended {
 			if err := s.deliver([][]byte{gapFrame(g)}, false, flushing); err != nil {

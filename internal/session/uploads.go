@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -30,6 +31,8 @@ const (
 // uploads orders a session's uploaded frames, which the network may duplicate and reorder. Each
 // frame is handled once, one at a time, in the order of the sequence numbers.
 type uploads struct {
+	memory *budget.Claim // of the large replies in past
+
 	mu      sync.Mutex
 	next    uint64 // the lowest sequence number whose handling has not begun
 	busy    bool   // frame next-1 is being handled
@@ -70,7 +73,7 @@ func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint
 		case sequence == u.next && !u.busy:
 			u.next++
 			u.busy = true
-			a = newReplyCollector()
+			a = newReplyCollector(u.memory)
 			u.keep(upload{sequence, digest, a})
 			return a, false, nil
 		case sequence-u.next > maxAhead:
@@ -149,6 +152,7 @@ func (u *uploads) keep(newest upload) {
 	drop := 0
 	for len(u.past)-drop >= maxPast || drop < len(u.past) && bytes > maxPastBytes {
 		bytes -= u.past[drop].collector.size()
+		u.past[drop].collector.uncharge()
 		drop++
 	}
 	kept := append(u.past[:0], u.past[drop:]...)

@@ -16,6 +16,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/budget"
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
@@ -174,7 +175,7 @@ func TestUploadsAreBounded(t *testing.T) {
 func TestAnswersOnce(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		a := newReplyCollector()
+		a := newReplyCollector(nil)
 		a.hold()
 		if !a.add([]byte("in time")) {
 			t.Error("an answer in time was not taken")
@@ -191,6 +192,27 @@ func TestAnswersOnce(t *testing.T) {
 		a.release()
 		if string(a.encoded()) != string(replyOf([]byte("in time"))) {
 			t.Error("the reply has changed")
+		}
+	})
+}
+
+func TestCachedRepliesHoldOnlyTheirCallersShare(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		memory, large := budget.New(8<<20), make([]byte, 3<<20)
+		answer := func(u *uploads, sequence uint64) bool {
+			a, _, _ := u.begin(t.Context(), nil, sequence, nil)
+			defer u.end()
+			defer a.release()
+			return a.add(large)
+		}
+		first, second := newUploads(), newUploads()
+		first.memory, second.memory = memory.Claim("ann"), memory.Claim("ann")
+		if !answer(first, 1) || !answer(first, 2) {
+			t.Error("a reply that left the cache kept its charge")
+		}
+		if answer(second, 1) {
+			t.Error("a reply beyond the share was cached")
 		}
 	})
 }

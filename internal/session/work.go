@@ -192,30 +192,35 @@ func (s *Session) runJobs(ctx context.Context) {
 			return
 		}
 		s.work.awaitRoom(ctx, s.box.Unread)
-		if s.expired(s.m.o.Now()) || s.lost() {
-			continue // the session is ending
+		for ran := false; !ran; {
+			s.unread.awaitShare(ctx)
+			ran = s.expired(s.m.o.Now()) || s.lost() || s.runJob(ctx, do)
 		}
-		s.m.runJob(ctx, do)
 	}
 }
 
 // runJob runs a job with one of the gateway's permits. If the timeout comes first, the job runs
 // without a permit and with an ended context, so that it reports the error to the client.
-func (m *Manager) runJob(ctx context.Context, do func(context.Context)) {
+// It reports false, and runs nothing, if the caller's unread responses have filled its share.
+func (s *Session) runJob(ctx context.Context, do func(context.Context)) bool {
 	ctx, cancel := context.WithTimeout(ctx, jobTimeout)
 	defer cancel()
 	select {
-	case m.jobPermits <- struct{}{}:
-		defer func() { <-m.jobPermits }()
+	case s.m.jobPermits <- struct{}{}:
+		defer func() { <-s.m.jobPermits }()
+		if ctx.Err() == nil && s.unread.claim.Crowded() {
+			return false
+		}
 	case <-ctx.Done():
 	}
 	do(ctx)
+	return true
 }
 
 // endWork drops the queued requests, cancels the running ones and waits up to limit for them. None
 // may take effect after another session has taken the identity.
 func (s *Session) endWork(limit time.Duration) {
-	defer s.memory.Release()
+	defer s.releaseMemory()
 	timeout := time.NewTimer(limit)
 	defer timeout.Stop()
 	for _, ended := range []<-chan struct{}{s.work.end(), s.concurrent.end()} {
