@@ -141,7 +141,8 @@ func (x *BrowserSend) GetSequence() uint64 {
 //
 // It contains the receipts, typed replies, errors, heartbeats and Reauthenticated that are ready
 // within ten seconds. Later responses arrive once, on the stream. WorkspaceSwitched always arrives
-// on the stream, because its order matters.
+// on the stream, because its order matters. So does a response above 4 KiB while the caller's cached
+// replies hold its share of the gateway's memory.
 type BrowserReply struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Replies       []*DownstreamMessage   `protobuf:"bytes,1,rep,name=replies,proto3" json:"replies,omitempty"`

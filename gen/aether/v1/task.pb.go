@@ -1986,7 +1986,8 @@ type TaskOperation struct {
 	// with success and the task's current state. A task remembers its last 32 operations.
 	OperationId string `protobuf:"bytes,100,opt,name=operation_id,json=operationId,proto3" json:"operation_id,omitempty"`
 	// The attempt that the operation is for; 0 means the current one. The gateway rejects
-	// an operation for another attempt with ERR_INVALID_ARGUMENT.
+	// an operation for another attempt with ERR_INVALID_ARGUMENT. It accepts a later attempt
+	// from the process that runs the task, because a restore of the database can undo its start.
 	Attempt int32 `protobuf:"varint,101,opt,name=attempt,proto3" json:"attempt,omitempty"`
 	// The turn that the operation is for; 0 means any. The gateway rejects an operation for another
 	// turn, or for a task that has ended, with ERR_TURN_ENDED.

@@ -3943,7 +3943,7 @@ func (x *AddRuleResponse) GetWarnings() []*RuleWarning {
 // RuleWarning describes a possibly unintended effect of a rule.
 type RuleWarning struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// meant_as_subtree, matches_nothing, opens_nothing, contradicts, covered or pool_open.
+	// meant_as_subtree, matches_nothing, opens_nothing, contradicts, covered or bypass.
 	Code string `protobuf:"bytes,1,opt,name=code,proto3" json:"code,omitempty"`
 	Text string `protobuf:"bytes,2,opt,name=text,proto3" json:"text,omitempty"`
 	// The first ten other rules involved.

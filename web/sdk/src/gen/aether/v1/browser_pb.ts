@@ -82,7 +82,8 @@ export const BrowserSendSchema: GenMessage<BrowserSend> = /*@__PURE__*/
  *
  * It contains the receipts, typed replies, errors, heartbeats and Reauthenticated that are ready
  * within ten seconds. Later responses arrive once, on the stream. WorkspaceSwitched always arrives
- * on the stream, because its order matters.
+ * on the stream, because its order matters. So does a response above 4 KiB while the caller's cached
+ * replies hold its share of the gateway's memory.
  *
  * @generated from message aether.v1.BrowserReply
  */

@@ -947,7 +947,8 @@ export type TaskOperation = Message<"aether.v1.TaskOperation"> & {
 
   /**
    * The attempt that the operation is for; 0 means the current one. The gateway rejects
-   * an operation for another attempt with ERR_INVALID_ARGUMENT.
+   * an operation for another attempt with ERR_INVALID_ARGUMENT. It accepts a later attempt
+   * from the process that runs the task, because a restore of the database can undo its start.
    *
    * @generated from field: int32 attempt = 101;
    */

@@ -2069,7 +2069,7 @@ export const AddRuleResponseSchema: GenMessage<AddRuleResponse> = /*@__PURE__*/
  */
 export type RuleWarning = Message<"aether.admin.v1.RuleWarning"> & {
   /**
-   * meant_as_subtree, matches_nothing, opens_nothing, contradicts, covered or pool_open.
+   * meant_as_subtree, matches_nothing, opens_nothing, contradicts, covered or bypass.
    *
    * @generated from field: string code = 1;
    */
