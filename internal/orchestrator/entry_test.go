@@ -63,7 +63,7 @@ func TestCheckOverrides(t *testing.T) {
 	}
 }
 
-func TestShownHidesSecrets(t *testing.T) {
+func TestRedactParamsHidesSecrets(t *testing.T) {
 	got := RedactParams(map[string]string{"model": "m", "OPENAI_API_KEY": "s3cret", "db_password": "s3cret", "auth_token": "s3cret"})
 	if got["model"] != "m" || strings.Contains(fmt.Sprint(got), "s3cret") {
 		t.Errorf("%v", got)

@@ -10,12 +10,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Whenever an orchestrator dies, there is
-// one start, one worker, and no attempt is spent that was not begun. The deadline
-// is an hour: nothing here waits for it.
+// Whenever an orchestrator dies, the identity gets one launch and one worker, and only an
+// attempt that reached the orchestrator counts. The start deadline is an hour, so no case
+// depends on it.
 func TestOrchestratorKilledAtEachStep(t *testing.T) {
 	t.Parallel()
-	// second is the orchestrator that has the start after the first one has died.
+	// second checks that another orchestrator completes the launch.
 	second := func(t *testing.T, w *world, s *Service, first *aetherv1.TaskAssignment, attempt int32) {
 		t.Helper()
 		next := w.orchestrator(s, "2", "process").next()
@@ -27,11 +27,11 @@ func TestOrchestratorKilledAtEachStep(t *testing.T) {
 			t.Fatal(err)
 		}
 		w.state(echo, store.TaskRunning, attempt)
-		if n := len(w.starts(echo)); n != 1 {
-			t.Errorf("%d starts", n)
+		if n := len(w.launches(echo)); n != 1 {
+			t.Errorf("%d launches", n)
 		}
 	}
-	refused := func(t *testing.T, w *world, s *Service, a *aetherv1.TaskAssignment) {
+	rejected := func(t *testing.T, w *world, s *Service, a *aetherv1.TaskAssignment) {
 		t.Helper()
 		if _, _, err := w.connect(s, a, "of the first"); !errors.Is(err, auth.ErrTaskToken) {
 			t.Errorf("a worker with the dead attempt's token: %v", err)
@@ -40,18 +40,18 @@ func TestOrchestratorKilledAtEachStep(t *testing.T) {
 
 	t.Run("before it claims", func(t *testing.T) {
 		t.Parallel()
-		w, a, b := pair(t)
-		w.orchestrator(a, "1", "process").gone(false)
+		w, a, b := twoGateways(t)
+		w.orchestrator(a, "1", "process").disconnect(false)
 		a.Trigger(echo, "us::u::1", "w")
 		w.state(echo, store.TaskQueued, 1)
 		second(t, w, b, nil, 1)
 	})
-	t.Run("after the claim is stored, before it has it", func(t *testing.T) {
+	t.Run("after the claim is stored, before it is delivered", func(t *testing.T) {
 		t.Parallel()
-		w, a, b := pair(t)
+		w, a, b := twoGateways(t)
 		dead := make(chan struct{})
-		var first *orc
-		first = w.orchestratorThat(a, "1", func(*aetherv1.TaskAssignment) bool {
+		var first *testOrchestrator
+		first = w.orchestratorWith(a, "1", func(*aetherv1.TaskAssignment) bool {
 			w.hold(first.id, false)
 			first.leave(false)
 			close(dead)
@@ -64,37 +64,37 @@ func TestOrchestratorKilledAtEachStep(t *testing.T) {
 	})
 	t.Run("after the claim, before the process starts", func(t *testing.T) {
 		t.Parallel()
-		w, a, b := pair(t)
+		w, a, b := twoGateways(t)
 		first, got := claimed(w, a)
-		first.gone(false)
+		first.disconnect(false)
 		second(t, w, b, got, 2)
-		refused(t, w, b, got)
+		rejected(t, w, b, got)
 	})
 	t.Run("after the process has started, before that connects", func(t *testing.T) {
 		t.Parallel()
-		w, a, b := pair(t)
+		w, a, b := twoGateways(t)
 		first, got := claimed(w, a)
-		first.gone(false)
+		first.disconnect(false)
 		w.state(echo, store.TaskQueued, 2)
-		refused(t, w, b, got) // its process lives, and comes too late
+		rejected(t, w, b, got) // its process is alive, and connects too late
 		second(t, w, b, got, 2)
 	})
-	t.Run("after the worker has come", func(t *testing.T) {
+	t.Run("after the worker has connected", func(t *testing.T) {
 		t.Parallel()
-		w, a, b := pair(t)
+		w, a, b := twoGateways(t)
 		first, got := claimed(w, a)
 		if _, _, err := w.connect(b, got, "of the first"); err != nil {
 			t.Fatal(err)
 		}
-		first.gone(false)
-		w.orchestrator(b, "2", "process").nothing(resumeWait + 300*time.Millisecond)
+		first.disconnect(false)
+		w.orchestrator(b, "2", "process").wantNone(resumeWait + 300*time.Millisecond)
 		w.state(echo, store.TaskRunning, 1)
 	})
-	t.Run("before it says that it cannot start it", func(t *testing.T) {
+	t.Run("before it reports a failed start", func(t *testing.T) {
 		t.Parallel()
-		w, a, b := pair(t)
+		w, a, b := twoGateways(t)
 		first, got := claimed(w, a)
-		first.gone(true) // the process has ended, and the orchestrator with it
+		first.disconnect(true) // the process has exited, and so has the orchestrator
 		second(t, w, b, got, 2)
 	})
 }

@@ -136,7 +136,7 @@ func (m *model) fault() {
 	case 0:
 		m.storeDown.Store(true)
 	case 1:
-		m.answersLost.Store(true)
+		m.responsesLost.Store(true)
 	case 2:
 		m.noticesLost.Store(true)
 	case 3:
@@ -160,7 +160,7 @@ func (m *model) fault() {
 }
 
 func (m *model) heal() {
-	for _, fault := range []*atomic.Bool{&m.storeDown, &m.answersLost, &m.noticesLost, &m.presenceDown} {
+	for _, fault := range []*atomic.Bool{&m.storeDown, &m.responsesLost, &m.noticesLost, &m.presenceDown} {
 		fault.Store(false)
 	}
 }
@@ -274,12 +274,12 @@ func (m *model) create(s *modelSession) {
 		TargetImplementation: pick(m, "echo", "plain"), SeparateLaunch: pick(m, true, false),
 		RetryPolicy: &aetherv1.RetryPolicy{MaxAttempts: pick[int32](m, 1, 3)},
 	}
-	if answer, err := s.n.tasks.CreateFor(context.Background(), &s.caller, r); err == nil {
-		m.ids = append(m.ids, answer.GetTaskId())
+	if response, err := s.n.tasks.CreateFor(context.Background(), &s.caller, r); err == nil {
+		m.ids = append(m.ids, response.GetTaskId())
 	}
 }
 
-// operate tries any operation, mostly on a task that the session has to do with.
+// operate tries any operation, mostly on a task in which the session has a role.
 func (m *model) operate(s *modelSession) {
 	id := pick(m, m.ids...)
 	if own := m.list(store.TaskFilter{Around: s.caller.Identity, Active: true}); len(own) > 0 && m.rand.IntN(6) > 0 {
@@ -320,8 +320,8 @@ func (m *model) checkInvariant() {
 	}
 }
 
-// drain shows that each place in a queue and each wait leads somewhere. An
-// operator resumes all tasks, and new processes complete what they are given.
+// drain checks that every queued or waiting task can end. An operator resumes all tasks, and
+// new processes complete their assignments.
 func (m *model) drain() {
 	ctx := context.Background()
 	m.disconnectAll(nil)

@@ -20,8 +20,8 @@ import (
 // cluster is the model's presence and network, with their faults.
 type cluster struct {
 	rows store.Tasks
-	// storeDown fails every call. answersLost applies writes and then fails them.
-	storeDown, answersLost, presenceDown, noticesLost atomic.Bool
+	// storeDown fails every call. responsesLost applies writes and then fails them.
+	storeDown, responsesLost, presenceDown, noticesLost atomic.Bool
 
 	mu      sync.Mutex
 	nodes   map[string]*node          // the live gateways
@@ -40,19 +40,19 @@ type node struct {
 	inbox presence.Dispatcher
 }
 
-func (c *cluster) start(id string, registry store.Implementations, feed store.Feed, mail Backlog) *node {
+func (c *cluster) start(id string, registry store.Implementations, feed store.Feed, backlog Backlog) *node {
 	n := &node{c: c, id: id}
 	c.mu.Lock()
 	c.nodes[id] = n
 	c.mu.Unlock()
-	rows := faultyRows{c.rows, n}
+	rows := faultyStore{c.rows, n}
 	n.peers = rpc.NewPeers(n, nil)
 	n.tasks = task.New(task.Options{
 		Store: rows, Router: n, Peers: n.peers, Presence: n, NewToken: auth.NewTaskToken,
 		Accepting: func() bool { return !c.presenceDown.Load() }, Grace: modelGrace, StartDeadline: modelGrace,
 	})
 	n.orc = New(Options{
-		Store: rows, Tasks: n.tasks, Registry: NewRegistry(registry, feed, nil), Presence: n, Backlog: mail,
+		Store: rows, Tasks: n.tasks, Registry: NewRegistry(registry, feed, nil), Presence: n, Backlog: backlog,
 		Interrupted: n.tasks.Interrupted, GraceWindow: modelGrace, StartDeadline: modelGrace,
 	})
 	n.tasks.Use(n.orc, nil)
@@ -124,52 +124,52 @@ func (n *node) Send(to, kind string, payload []byte) error {
 	return nil
 }
 
-// faultyRows is the store as one gateway reaches it.
-type faultyRows struct {
-	sound
+// faultyStore is the store as one gateway reaches it.
+type faultyStore struct {
+	healthy
 	n *node
 }
 
-type sound = store.Tasks
+type healthy = store.Tasks
 
-func (r faultyRows) down() bool { return r.n.dead.Load() || r.n.c.storeDown.Load() }
+func (r faultyStore) down() bool { return r.n.dead.Load() || r.n.c.storeDown.Load() }
 
-func (r faultyRows) write(f func(context.Context, store.Task) (store.Task, bool, error), t store.Task) (store.Task, bool, error) {
+func (r faultyStore) write(f func(context.Context, store.Task) (store.Task, bool, error), t store.Task) (store.Task, bool, error) {
 	if r.down() {
-		return store.Task{}, false, errAway
+		return store.Task{}, false, errDown
 	}
 	t, done, err := f(context.Background(), t)
-	if r.n.c.answersLost.Load() {
-		return store.Task{}, false, errAway
+	if r.n.c.responsesLost.Load() {
+		return store.Task{}, false, errDown
 	}
 	return t, done, err
 }
 
-func (r faultyRows) CreateTask(_ context.Context, t store.Task) (store.Task, bool, error) {
-	return r.write(r.sound.CreateTask, t)
+func (r faultyStore) CreateTask(_ context.Context, t store.Task) (store.Task, bool, error) {
+	return r.write(r.healthy.CreateTask, t)
 }
 
-func (r faultyRows) UpdateTask(_ context.Context, t store.Task) (store.Task, bool, error) {
-	return r.write(r.sound.UpdateTask, t)
+func (r faultyStore) UpdateTask(_ context.Context, t store.Task) (store.Task, bool, error) {
+	return r.write(r.healthy.UpdateTask, t)
 }
 
-func (r faultyRows) AssignedTasks(ctx context.Context, identities []string, limit int) ([]store.Task, error) {
+func (r faultyStore) AssignedTasks(ctx context.Context, identities []string, limit int) ([]store.Task, error) {
 	if r.down() {
-		return nil, errAway
+		return nil, errDown
 	}
-	return r.sound.AssignedTasks(ctx, identities, limit)
+	return r.healthy.AssignedTasks(ctx, identities, limit)
 }
 
-func (r faultyRows) DueTasks(ctx context.Context, now time.Time, limit int) ([]store.Task, error) {
+func (r faultyStore) DueTasks(ctx context.Context, now time.Time, limit int) ([]store.Task, error) {
 	if r.down() {
-		return nil, errAway
+		return nil, errDown
 	}
-	return r.sound.DueTasks(ctx, now, limit)
+	return r.healthy.DueTasks(ctx, now, limit)
 }
 
-func (r faultyRows) TaskHolds(ctx context.Context, gateway string) ([]store.TaskHold, error) {
+func (r faultyStore) TaskHolds(ctx context.Context, gateway string) ([]store.TaskHold, error) {
 	if r.down() {
-		return nil, errAway
+		return nil, errDown
 	}
-	return r.sound.TaskHolds(ctx, gateway)
+	return r.healthy.TaskHolds(ctx, gateway)
 }

@@ -16,10 +16,10 @@ const echoPool = "tb::w::echo"
 
 func TestDurablePoolLaunchesOneWorker(t *testing.T) {
 	t.Parallel()
-	w, a, b := pair(t)
+	w, a, b := twoGateways(t)
 	orc := w.orchestrator(b, "1", "process")
-	w.mail(echoPool, true)
-	w.mail("tb::w::unregistered", true)
+	w.setBacklog(echoPool, true)
+	w.setBacklog("tb::w::unregistered", true)
 	for range 20 {
 		for _, pool := range []string{echoPool, "tb::w::unregistered", "tb::served::echo"} {
 			a.Trigger(pool, "us::u::1", "w")
@@ -42,27 +42,28 @@ func TestDurablePoolLaunchesOneWorker(t *testing.T) {
 	w.state(echoPool, store.TaskRunning, 1)
 	// A check that began before the launch existed may launch again once it has ended.
 	eventually(t, func() bool { return a.checks.size()+b.checks.size() == 0 }, "both gateways have checked the pools")
-	w.mail(echoPool, false)
+	w.setBacklog(echoPool, false)
 	w.disconnect(a, worker, true)
 	w.state(echoPool, store.TaskCompleted, 1)
-	orc.nothing(200 * time.Millisecond)
+	orc.wantNone(200 * time.Millisecond)
 }
 
-// The budget shows an attempt to launch, because the first launch has spent it.
+// A second attempt to launch would show as OverBudget, because the first launch has used up the
+// budget.
 func TestLaunchInProgressIsNotAttemptedAgain(t *testing.T) {
 	t.Parallel()
-	w, s, orc := alone(t, func(o *Options) { o.Budgets.Sender = 1 })
-	w.mail(echoPool, true)
+	w, s, orc := oneGateway(t, func(o *Options) { o.Budgets.Sender = 1 })
+	w.setBacklog(echoPool, true)
 	s.Trigger(echoPool, "us::u::1", "w")
 	orc.next()
 	backlog := backlogs{asOf: time.Now(), unread: map[string]bool{echoPool: true}}
 	if later := s.runCheck(check{identity: echoPool, sender: "us::u::1"}, backlog); later != 0 || s.stats.OverBudget.Load() != 0 {
-		t.Errorf("a second launch was attempted, and put off by %v", later)
+		t.Errorf("a second launch was attempted, and deferred by %v", later)
 	}
 }
 
 // launchAndClose runs one launch whose worker closes at once.
-func launchAndClose(t *testing.T, w *world, s *Service, orc *orc, during func()) {
+func launchAndClose(t *testing.T, w *world, s *Service, orc *testOrchestrator, during func()) {
 	t.Helper()
 	a := orc.next()
 	worker, _, err := w.connect(s, a, a.GetTaskId())
@@ -75,14 +76,14 @@ func launchAndClose(t *testing.T, w *world, s *Service, orc *orc, during func())
 
 func TestPoolHasACooldownOnlyWithoutProgress(t *testing.T) {
 	t.Parallel()
-	w, s, orc := alone(t, nil)
-	// scan reports the pool as a scan does, and returns when it is looked at again.
+	w, s, orc := oneGateway(t, nil)
+	// scan runs a check as a sweep would, and returns the delay before the next one.
 	scan := func() time.Duration {
 		return s.runCheck(check{identity: echoPool}, backlogs{asOf: time.Now().Add(time.Second), unread: map[string]bool{echoPool: true}})
 	}
 	for n := range 5 + cooldownLaunches {
 		if later := scan(); later != 0 {
-			t.Fatalf("launch %d is put off by %v", n, later)
+			t.Fatalf("launch %d is deferred by %v", n, later)
 		}
 		launchAndClose(t, w, s, orc, func() {
 			w.mu.Lock()
@@ -91,21 +92,21 @@ func TestPoolHasACooldownOnlyWithoutProgress(t *testing.T) {
 		})
 	}
 	if later := scan(); later < cooldownPeriod/2 {
-		t.Fatalf("after %d launches without progress the next is put off by %v", cooldownLaunches, later)
+		t.Fatalf("after %d launches without progress the next is deferred by %v", cooldownLaunches, later)
 	}
-	w.mail(echoPool, true)
+	w.setBacklog(echoPool, true)
 	s.Trigger(echoPool, "us::u::1", "w") // a new job ends the cooldown
 	orc.next()
 }
 
 func TestPoolLaunchesCountAgainstBudgets(t *testing.T) {
 	t.Parallel()
-	w, s, _ := alone(t, func(o *Options) { o.Budgets.Sender = 2 })
+	w, s, _ := oneGateway(t, func(o *Options) { o.Budgets.Sender = 2 })
 	for n := range 3 {
 		pool := fmt.Sprintf("tb::w%d::echo", n)
-		w.newMail(pool) // a launch by a backlog scan would have no sender
+		w.addUnlistedBacklog(pool) // a launch by a backlog scan would have no sender
 		s.Trigger(pool, "us::u::1", "")
-		eventually(t, func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() > uint64(n) }, "looked at")
+		eventually(t, func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() > uint64(n) }, "the check has run")
 	}
 	if n := s.stats.Started.Load(); n != 2 {
 		t.Errorf("%d launches", n)
@@ -114,7 +115,7 @@ func TestPoolLaunchesCountAgainstBudgets(t *testing.T) {
 
 func TestSeparateLaunchHasOverridesAndACooldown(t *testing.T) {
 	t.Parallel()
-	w, s, orc := alone(t, nil)
+	w, s, orc := oneGateway(t, nil)
 	spec := task.Spec{SeparateLaunch: true, Overrides: map[string]string{"model": "large"}}
 	queued := store.Task{ID: "t", Attempt: 1, Creator: "us::u::1", Target: echo, Spec: spec.Encode()}
 	launch := func() {
@@ -127,8 +128,8 @@ func TestSeparateLaunchHasOverridesAndACooldown(t *testing.T) {
 		launch()
 		launchAndClose(t, w, s, orc, launch)
 	}
-	if launch(); len(w.starts(echo)) != cooldownLaunches {
-		t.Fatalf("%d launches for an attempt that never began", len(w.starts(echo)))
+	if launch(); len(w.launches(echo)) != cooldownLaunches {
+		t.Fatalf("%d launches for an attempt that never began", len(w.launches(echo)))
 	}
 	queued.Attempt++
 	launch()

@@ -18,7 +18,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// newStore returns an embedded store that ends with the test.
+// newStore returns an embedded store that closes with the test.
 func newStore(t *testing.T, now func() time.Time) *sqlite.Store {
 	t.Helper()
 	file := sqlitetest.Open(t, filepath.Join(t.TempDir(), "aether.db"))
@@ -31,23 +31,23 @@ func newStore(t *testing.T, now func() time.Time) *sqlite.Store {
 	return s
 }
 
-// The entry for a workspace goes before the one for all, and what one gateway
-// registers another one knows.
-func TestRegistryFinds(t *testing.T) {
+// A workspace's own entry takes precedence over the default one, and a registration reaches the
+// other gateway.
+func TestRegistryFindsEntriesOnEveryGateway(t *testing.T) {
 	t.Parallel()
 	s := newStore(t, time.Now)
 	here, there := NewRegistry(s, s, nil), NewRegistry(s, s, nil)
 	defer here.Close()
 	defer there.Close()
-	told := make(chan struct{}, 16)
-	there.OnChange(func() { told <- struct{}{} })
+	changed := make(chan struct{}, 16)
+	there.OnChange(func() { changed <- struct{}{} })
 	await := func(found func() bool) {
 		t.Helper()
 		for !found() {
 			select {
-			case <-told:
-			case <-time.After(patience):
-				t.Fatal("it is not known elsewhere")
+			case <-changed:
+			case <-time.After(hangGuard):
+				t.Fatal("the other registry did not get the change")
 			}
 		}
 	}
@@ -58,7 +58,7 @@ func TestRegistryFinds(t *testing.T) {
 		}
 	}
 	if !here.Empty() {
-		t.Error("something bad was stored")
+		t.Error("an invalid entry was stored")
 	}
 	for _, i := range []store.Implementation{{Name: "echo", Profile: "all"}, {Name: "echo", Workspace: "w", Profile: "mine", Overridable: []string{"b", "a", "b"}}} {
 		if _, err := here.Put(ctx, i); err != nil {
@@ -66,7 +66,7 @@ func TestRegistryFinds(t *testing.T) {
 		}
 	}
 	if i, ok := here.Find("echo", "w"); !ok || i.Profile != "mine" || len(i.Overridable) != 2 {
-		t.Errorf("not known at once: %+v, %v", i, ok)
+		t.Errorf("Put is not visible at once: %+v, %v", i, ok)
 	}
 	await(func() bool { i, ok := there.Find("echo", "w"); return ok && i.Profile == "mine" })
 	if i, ok := there.Find("echo", "v"); !ok || i.Profile != "all" {
@@ -89,7 +89,8 @@ func TestRegistryFinds(t *testing.T) {
 
 type implementations = store.Implementations
 
-// slowFirstRead is a registry's store whose first read returns, with no entries, when a test lets it.
+// slowFirstRead is a registry store whose first read blocks until resume is closed, and returns
+// no entries.
 type slowFirstRead struct {
 	implementations
 	reads  atomic.Int32

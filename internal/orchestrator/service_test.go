@@ -14,11 +14,11 @@ import (
 
 const echo = "ag::w::echo::1"
 
-// Whatever many gateways are told of at the same time is one
-// start; who cannot be started, or is there, is not.
+// Concurrent triggers on several gateways create one launch. An identity that is online or not
+// registered gets none.
 func TestConcurrentTriggersCauseOneLaunch(t *testing.T) {
 	t.Parallel()
-	w, a, b := pair(t)
+	w, a, b := twoGateways(t)
 	w.hold("ag::w::echo::there", true)
 	var all sync.WaitGroup
 	for i := range 200 {
@@ -32,23 +32,22 @@ func TestConcurrentTriggersCauseOneLaunch(t *testing.T) {
 	orc := w.orchestrator(b, "1", "other", "process")
 	got := map[string]bool{orc.next().GetAssignedTo(): true, orc.next().GetAssignedTo(): true}
 	if !got[echo] || !got["tu::w::echo::x"] {
-		t.Errorf("started %v", got)
+		t.Errorf("launched %v", got)
 	}
-	orc.nothing(100 * time.Millisecond)
-	if n := len(w.starts(echo)); n != 1 {
-		t.Errorf("%d starts", n)
+	orc.wantNone(100 * time.Millisecond)
+	if n := len(w.launches(echo)); n != 1 {
+		t.Errorf("%d launches", n)
 	}
-	if x := w.starts(echo)[0]; x.Creator == "" || x.MaxAttempts != defaultAttempts || x.Mode != store.TaskStart {
+	if x := w.launches(echo)[0]; x.Creator == "" || x.MaxAttempts != defaultAttempts || x.Mode != store.TaskStart {
 		t.Errorf("%+v", x)
 	}
 }
 
-// Whoever has a start in hand and goes, another one has
-// it at once, as a new attempt whose token alone is good. One that comes back at
-// once keeps what it has.
+// When an orchestrator disconnects, another one gets its launch at once, as a new attempt with
+// a new token. An orchestrator that resumes keeps its launch.
 func TestLaunchMovesToAnotherOrchestrator(t *testing.T) {
 	t.Parallel()
-	w, a, b := pair(t)
+	w, a, b := twoGateways(t)
 	first := w.orchestrator(a, "1", "process")
 	a.Trigger(echo, "us::u::1", "w")
 	one := first.next()
@@ -56,12 +55,12 @@ func TestLaunchMovesToAnotherOrchestrator(t *testing.T) {
 
 	first.leave(false) // it resumes
 	back := w.orchestrator(b, "1", "process")
-	eventually(t, func() bool { return w.starts(echo)[0].HolderGateway == "b" }, "taken over")
+	eventually(t, func() bool { return w.launches(echo)[0].HolderGateway == "b" }, "taken over")
 	if x := w.state(echo, store.TaskAssigned, 1); x.Holder != back.id {
 		t.Errorf("held by %s", x.Holder)
 	}
 	second := w.orchestrator(a, "2", "*")
-	back.gone(true)
+	back.disconnect(true)
 	two := second.next()
 	if two.GetTaskId() != one.GetTaskId() {
 		t.Errorf("another task: %s, %s", one.GetTaskId(), two.GetTaskId())
@@ -78,25 +77,25 @@ func TestLaunchMovesToAnotherOrchestrator(t *testing.T) {
 	w.state(echo, store.TaskRunning, 2)
 }
 
-// An orchestrator that comes back and leaves again, before its gateway has noted the launches of
-// its earlier session, must not keep them until their deadline.
+// An orchestrator that reconnects and leaves again, before its gateway has adopted the launches
+// of its earlier session, must not keep them until their deadline.
 func TestOrchestratorLeavesWhileItsLaunchesAreRecovered(t *testing.T) {
 	t.Parallel()
-	w, a, b := pair(t)
+	w, a, b := twoGateways(t)
 	first, _ := claimed(w, a)
 	w.hold(first.id, false)
 	back := &connected{Orchestrator: Orchestrator{Session: "back", Identity: first.id}, inFlight: map[string]bool{}}
 	b.remove(back, true)
 	b.adoptLaunches(back)
-	eventually(t, func() bool { return w.starts(echo)[0].Attempt == 2 }, "the launch is taken back")
+	eventually(t, func() bool { return w.launches(echo)[0].Attempt == 2 }, "the launch is requeued")
 }
 
-// An orchestrator that takes everything and starts
-// nothing has so many attempts, each until the deadline; then the start has
-// failed. Old mail alone does not start it again at once; a new message does.
+// If an orchestrator accepts launches but starts nothing, each attempt lasts until the deadline
+// and the launch then fails. The old backlog does not relaunch the identity, but a new message
+// does.
 func TestIdleOrchestratorExhaustsTheAttempts(t *testing.T) {
 	t.Parallel()
-	w, s, orc := alone(t, func(o *Options) { o.StartDeadline, o.MaxAttempts = 20*time.Millisecond, 2 })
+	w, s, orc := oneGateway(t, func(o *Options) { o.StartDeadline, o.MaxAttempts = 20*time.Millisecond, 2 })
 	s.Trigger(echo, "us::u::1", "w")
 	one, two := orc.next(), orc.next()
 	if one.GetTaskId() != two.GetTaskId() || one.GetLaunchParams()[AuthToken] == two.GetLaunchParams()[AuthToken] {
@@ -106,23 +105,22 @@ func TestIdleOrchestratorExhaustsTheAttempts(t *testing.T) {
 	if failed.Creator != "us::u::1" || failed.TokenHash != "" || failed.Reason == "" {
 		t.Errorf("%+v", failed)
 	}
-	w.mail(echo, true)
+	w.setBacklog(echo, true)
 	s.SessionEnded(echo)
 	s.Sweep()
-	orc.nothing(300 * time.Millisecond)
+	orc.wantNone(300 * time.Millisecond)
 	s.Trigger(echo, "us::v::1", "w")
 	if x := orc.next(); x.GetTaskId() == one.GetTaskId() {
-		t.Error("the failed start was revived")
+		t.Error("the failed launch was revived")
 	}
 }
 
-// Who was started three times and has read nothing of its mail
-// rests; who has read some, and left while more came, is started at once, however
-// often. What rests does so no longer when a session has read.
-func TestFruitlessLaunchesCauseACooldown(t *testing.T) {
+// Three launches that consume nothing begin a cooldown. A worker that makes progress is
+// relaunched at once, any number of times. Progress also ends a cooldown.
+func TestLaunchesWithoutProgressCauseACooldown(t *testing.T) {
 	t.Parallel()
-	w, s, orc := alone(t, nil)
-	w.mail(echo, true)
+	w, s, orc := oneGateway(t, nil)
+	w.setBacklog(echo, true)
 	session := func(n int, reads bool) {
 		t.Helper()
 		a := orc.next()
@@ -139,7 +137,7 @@ func TestFruitlessLaunchesCauseACooldown(t *testing.T) {
 		eventually(t, func() bool {
 			done, ok, err := w.s.Task(context.Background(), a.GetTaskId())
 			return err == nil && ok && done.State == store.TaskCompleted
-		}, "over")
+		}, "the launch has completed")
 		s.SessionEnded(echo)
 	}
 	s.SessionEnded(echo)
@@ -149,8 +147,8 @@ func TestFruitlessLaunchesCauseACooldown(t *testing.T) {
 	for n := range 3 {
 		session(10+n, false)
 	}
-	// A look that was under way when the last session read may have counted one
-	// start as if it had not.
+	// A check that ran while the last session made progress may have recorded the older
+	// position. The cooldown then needs one more launch.
 	select {
 	case a := <-orc.got:
 		orc.got <- a
@@ -158,18 +156,17 @@ func TestFruitlessLaunchesCauseACooldown(t *testing.T) {
 	case <-time.After(300 * time.Millisecond):
 	}
 	s.Sweep()
-	orc.nothing(300 * time.Millisecond)
+	orc.wantNone(300 * time.Millisecond)
 	s.Trigger(echo, "us::v::1", "w")
 	session(20, true)
 	session(21, true)
 }
 
-// A worker that connects makes its start run; one that has gone may
-// come back within the grace window; a clean end completes it, after which the
-// token is worth nothing.
+// A launch runs when its worker connects, and survives a reconnect within the grace window. A
+// clean close completes it and invalidates the token.
 func TestWorkerReconnectsWithinTheGraceWindow(t *testing.T) {
 	t.Parallel()
-	w, s, orc := alone(t, nil)
+	w, s, orc := oneGateway(t, nil)
 	s.Trigger(echo, "us::u::1", "w")
 	a := orc.next()
 	worker, _, err := w.connect(s, a, "s1")
@@ -177,9 +174,9 @@ func TestWorkerReconnectsWithinTheGraceWindow(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.state(echo, store.TaskRunning, 1)
-	orc.gone(true) // that is nothing to the worker
+	orc.disconnect(true) // does not affect the worker
 	w.disconnect(s, worker, false)
-	eventually(t, func() bool { return !w.starts(echo)[0].DisconnectedAt.IsZero() }, "its absence is noted")
+	eventually(t, func() bool { return !w.launches(echo)[0].DisconnectedAt.IsZero() }, "the disconnect is stored")
 	if worker, _, err = w.connect(s, a, "s2"); err != nil {
 		t.Fatal(err)
 	}
@@ -193,10 +190,10 @@ func TestWorkerReconnectsWithinTheGraceWindow(t *testing.T) {
 	}
 }
 
-// Who does not come back is tried anew, with another token.
+// A worker that does not reconnect is launched again, with a new token.
 func TestWorkerIsRelaunchedAfterTheGraceWindow(t *testing.T) {
 	t.Parallel()
-	w, s, orc := alone(t, func(o *Options) { o.GraceWindow = 100 * time.Millisecond })
+	w, s, orc := oneGateway(t, func(o *Options) { o.GraceWindow = 100 * time.Millisecond })
 	s.Trigger(echo, "us::u::1", "w")
 	b := orc.next()
 	worker, _, err := w.connect(s, b, "s4")
@@ -214,18 +211,17 @@ func TestWorkerIsRelaunchedAfterTheGraceWindow(t *testing.T) {
 	}
 }
 
-// A task that is cancelled ends its worker's session within two seconds, on
-// whatever gateway.
-func TestCancelledEndsItsWorker(t *testing.T) {
+// Cancelling a launch closes its worker's session, even if another gateway stored the change.
+func TestCancelledLaunchClosesItsWorker(t *testing.T) {
 	t.Parallel()
-	w, s, orc := alone(t, nil)
+	w, s, orc := oneGateway(t, nil)
 	s.Trigger(echo, "us::u::1", "w")
 	a := orc.next()
 	_, ended, err := w.connect(s, a, "s1")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := (changes{w}).Change(context.Background(), a.GetTaskId(), func(t *store.Task) error {
+	if _, err := (fakeTasks{w}).Change(context.Background(), a.GetTaskId(), func(t *store.Task) error {
 		t.State, t.TokenHash, t.EndedAt = store.TaskCancelled, "", time.Now()
 		return nil
 	}); err != nil {
@@ -233,32 +229,30 @@ func TestCancelledEndsItsWorker(t *testing.T) {
 	}
 	select {
 	case <-ended:
-	case <-time.After(patience):
-		t.Error("the session goes on")
+	case <-time.After(hangGuard):
+		t.Error("the session was not closed")
 	}
 }
 
-// Mail that was stored while its reader was still taken for there is found
-// when the session has ended; of one without mail nothing is started.
-// Delivery rule L6.
+// A message that was stored while its receiver still counted as online launches it after the
+// session has ended (delivery rule L6). An identity without a backlog is not launched.
 func TestBacklogOfAnEndedSessionLaunches(t *testing.T) {
 	t.Parallel()
-	w, s, orc := alone(t, nil)
+	w, s, orc := oneGateway(t, nil)
 	w.hold(echo, true)
 	s.Trigger(echo, "us::u::1", "w")
 	s.SessionEnded("ag::w::echo::without")
-	orc.nothing(200 * time.Millisecond)
-	w.mail(echo, true)
+	orc.wantNone(200 * time.Millisecond)
+	w.setBacklog(echo, true)
 	w.hold(echo, false)
 	s.SessionEnded(echo)
 	if a := orc.next(); a.GetAssignedTo() != echo {
-		t.Errorf("started %s", a.GetAssignedTo())
+		t.Errorf("launched %s", a.GetAssignedTo())
 	}
-	orc.nothing(100 * time.Millisecond)
+	orc.wantNone(100 * time.Millisecond)
 }
 
-// What was to be started by a gateway that is dead is found by another one.
-// Delivery rule L6.
+// Another gateway finds the backlogs that a dead gateway left (delivery rule L6).
 func TestBacklogOfADeadGatewayLaunches(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -272,41 +266,40 @@ func TestBacklogOfADeadGatewayLaunches(t *testing.T) {
 		s.sweeps.mu.Lock()
 		defer s.sweeps.mu.Unlock()
 		return !s.sweeps.last.IsZero() && len(s.sweeps.due) == 0
-	}, "the first sweeps are over")
-	w.mail(echo, true)
+	}, "the first sweeps have run")
+	w.setBacklog(echo, true)
 	w.mu.Lock()
 	delete(w.gateways, "b")
 	w.mu.Unlock()
 	if a := orc.next(); a.GetAssignedTo() != echo {
-		t.Errorf("started %s", a.GetAssignedTo())
+		t.Errorf("launched %s", a.GetAssignedTo())
 	}
 }
 
-// A store that is away when mail comes, and when a worker ends, is made up for.
-func TestStoreAwayIsMadeUpFor(t *testing.T) {
+// The service retries a launch and the end of a worker's session after a store outage.
+func TestLaunchSurvivesAStoreOutage(t *testing.T) {
 	t.Parallel()
-	w, s, orc := alone(t, nil)
-	w.away.Store(true)
-	w.mail(echo, true)
+	w, s, orc := oneGateway(t, nil)
+	w.down.Store(true)
+	w.setBacklog(echo, true)
 	s.Trigger(echo, "us::u::1", "w")
-	orc.nothing(100 * time.Millisecond)
-	w.away.Store(false)
+	orc.wantNone(100 * time.Millisecond)
+	w.down.Store(false)
 	a := orc.next()
 	worker, _, err := w.connect(s, a, "s1")
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.mail(echo, false)
-	w.away.Store(true)
+	w.setBacklog(echo, false)
+	w.down.Store(true)
 	w.disconnect(s, worker, true)
 	if _, _, err := w.connect(s, a, "s2"); !errors.Is(err, auth.ErrKeysAway) {
-		t.Errorf("while the store is away: %v", err)
+		t.Errorf("while the store is down: %v", err)
 	}
-	w.away.Store(false)
+	w.down.Store(false)
 	w.state(echo, store.TaskCompleted, 1)
 }
 
-// Starts that are beyond a budget wait.
 func TestLaunchesBeyondABudgetWait(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -315,20 +308,19 @@ func TestLaunchesBeyondABudgetWait(t *testing.T) {
 		if i == 0 {
 			w.register(s, "echo")
 		}
-		eventually(t, s.Enabled, "known")
+		eventually(t, s.Enabled, "the registry is loaded")
 		for n := range 6 {
 			s.Trigger(fmt.Sprintf("ag::w%d::echo::%d", i, n), fmt.Sprintf("us::u%d::1", i), "")
-			eventually(t, func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() == uint64(n+1) }, "looked at")
+			eventually(t, func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() == uint64(n+1) }, "the check has run")
 		}
 		if n := s.stats.Started.Load(); n != 3 {
-			t.Errorf("%+v: %d starts", b, n)
+			t.Errorf("%+v: %d launches", b, n)
 		}
 	}
 }
 
-// Who comes with a credential of its own while it is being started has been
-// started.
-func TestArrivesByItself(t *testing.T) {
+// A worker that connects with its own credential takes over its identity's launch.
+func TestWorkerWithItsOwnCredentialTakesOverTheLaunch(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	s := w.gateway("a", nil)
@@ -341,14 +333,13 @@ func TestArrivesByItself(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.state(echo, store.TaskRunning, 1)
-	eventually(t, func() bool { s.workers.mu.Lock(); defer s.workers.mu.Unlock(); return s.workers.by["s1"] != nil }, "known")
+	eventually(t, func() bool { s.workers.mu.Lock(); defer s.workers.mu.Unlock(); return s.workers.by["s1"] != nil }, "the worker is registered")
 	w.disconnect(s, &x, true)
 	w.state(echo, store.TaskCompleted, 1)
 }
 
-// TestAskedForWhileInHand: a message that comes while old mail is looked at does
-// not rest with it.
-func TestAskedForWhileInHand(t *testing.T) {
+// A message that arrives during a check does not inherit that check's cooldown.
+func TestMessageDuringACheckSkipsTheCooldown(t *testing.T) {
 	t.Parallel()
 	var l checkQueue
 	l.init()
@@ -362,14 +353,14 @@ func TestAskedForWhileInHand(t *testing.T) {
 	l.done(echo, now, 10*time.Minute)
 	list, after := l.take(now.Add(firstRetry))
 	if len(list) != 1 || list[0].sender != "us::v::1" || list[0].tries != 0 {
-		t.Errorf("%+v, nothing for %v", list, after)
+		t.Errorf("%+v, next check in %v", list, after)
 	}
 }
 
-// Who has come, read and left while the look that has started it was not yet
-// over is not started once more for the same message; nor is it when mail was
-// looked for before it came.
-func TestReadWhileInHand(t *testing.T) {
+// A worker that connects, consumes its message and leaves while its check still runs is not
+// launched again for that message. A backlog lookup from before its session does not launch it
+// either.
+func TestMessageConsumedDuringACheckLaunchesOnce(t *testing.T) {
 	t.Parallel()
 	var l checkQueue
 	l.init()
@@ -390,7 +381,7 @@ func TestReadWhileInHand(t *testing.T) {
 		t.Errorf("%+v", list)
 	}
 
-	w, s, o := alone(t, nil)
+	w, s, o := oneGateway(t, nil)
 	before := backlogs{asOf: time.Now(), unread: map[string]bool{echo: true}}
 	s.Trigger(echo, "us::u::1", "w")
 	x, _, err := w.connect(s, o.next(), "s1")
@@ -404,29 +395,29 @@ func TestReadWhileInHand(t *testing.T) {
 			t.Errorf("%+v: later %v", k, later)
 		}
 		if later := s.runCheck(k, backlogs{asOf: time.Now()}); later != 0 {
-			t.Errorf("%+v, nothing waits: later %v", k, later)
+			t.Errorf("%+v, without a backlog: later %v", k, later)
 		}
 	}
-	if n := len(w.starts(echo)); n != 1 {
-		t.Errorf("%d starts", n)
+	if n := len(w.launches(echo)); n != 1 {
+		t.Errorf("%d launches", n)
 	}
 }
 
-// More than there is room for is found by a sweep.
-func TestLooksOverflow(t *testing.T) {
+// A full queue drops checks, and reports that once it has room for a sweep.
+func TestCheckQueueReportsItsOverflow(t *testing.T) {
 	var l checkQueue
 	l.init()
 	now := time.Now()
 	for i := range maxChecks {
 		if !l.add(fmt.Sprint(i), "s", "w", now, time.Time{}) {
-			t.Fatal("no room")
+			t.Fatal("the queue is full too early")
 		}
 	}
 	if l.add("one more", "s", "w", now, time.Time{}) || l.overflowed() {
-		t.Error("there is room")
+		t.Error("a full queue accepted a check, or reported its overflow too early")
 	}
 	if !l.add("1", "s", "w", now, time.Time{}) {
-		t.Error("what is there already found no room")
+		t.Error("a full queue did not merge a request for a queued identity")
 	}
 	for l.size() > maxChecks/2 {
 		list, _ := l.take(now)
@@ -435,6 +426,6 @@ func TestLooksOverflow(t *testing.T) {
 		}
 	}
 	if !l.overflowed() || l.overflowed() {
-		t.Error("it is not told, once")
+		t.Error("the overflow was not reported exactly once")
 	}
 }

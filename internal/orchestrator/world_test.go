@@ -20,35 +20,35 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-const patience = testtier.HangGuard
+const hangGuard = testtier.HangGuard
 
-// world is what services of a test share: a store that can be away, who is
-// connected, whose mail waits.
+// world is the state that a test's services share: a store that can fail, presence, and
+// backlogs.
 type world struct {
 	t    *testing.T
 	s    *sqlite.Store
-	away atomic.Bool
+	down atomic.Bool
 
-	mu       sync.Mutex
-	held     map[string]bool
-	unread   map[string]bool
-	waiting  []string
-	read     map[string]uint64
-	gateways map[string]bool
-	services []*Service
-	heard    []func(presence.Notice)
+	mu        sync.Mutex
+	held      map[string]bool
+	unread    map[string]bool
+	waiting   []string
+	read      map[string]uint64
+	gateways  map[string]bool
+	services  []*Service
+	listeners []func(presence.Notice)
 }
 
-var errAway = errors.New("the store is away")
+var errDown = errors.New("the store is down")
 
 func newWorld(t *testing.T) *world {
 	t.Helper()
 	return &world{t: t, s: newStore(t, time.Now), held: map[string]bool{}, unread: map[string]bool{}, read: map[string]uint64{}, gateways: map[string]bool{}}
 }
 
-// alone is a world with one gateway, which knows how echo is started, and an
-// orchestrator that starts it.
-func alone(t *testing.T, change func(*Options)) (w *world, s *Service, o *orc) {
+// oneGateway returns a world with one gateway, the registered implementation echo, and an
+// orchestrator for it.
+func oneGateway(t *testing.T, change func(*Options)) (w *world, s *Service, o *testOrchestrator) {
 	t.Helper()
 	w = newWorld(t)
 	s = w.gateway("a", change)
@@ -56,8 +56,8 @@ func alone(t *testing.T, change func(*Options)) (w *world, s *Service, o *orc) {
 	return w, s, w.orchestrator(s, "1", "process")
 }
 
-// pair is one with two gateways.
-func pair(t *testing.T) (w *world, a, b *Service) {
+// twoGateways returns a world with two gateways and the registered implementation echo.
+func twoGateways(t *testing.T) (w *world, a, b *Service) {
 	t.Helper()
 	w = newWorld(t)
 	a, b = w.gateway("a", nil), w.gateway("b", nil)
@@ -65,15 +65,15 @@ func pair(t *testing.T) (w *world, a, b *Service) {
 	return w, a, b
 }
 
-// claimed is an orchestrator that was given a start of echo.
-func claimed(w *world, s *Service) (o *orc, got *aetherv1.TaskAssignment) {
+// claimed returns an orchestrator that has been assigned a launch of echo.
+func claimed(w *world, s *Service) (o *testOrchestrator, got *aetherv1.TaskAssignment) {
 	w.t.Helper()
 	o = w.orchestrator(s, "1", "process")
 	s.Trigger(echo, "us::u::1", "w")
 	return o, o.next()
 }
 
-// gateway adds a service, which ends with the test.
+// gateway adds a service, which closes with the test.
 func (w *world) gateway(id string, change func(*Options)) *Service {
 	w.t.Helper()
 	w.mu.Lock()
@@ -81,7 +81,7 @@ func (w *world) gateway(id string, change func(*Options)) *Service {
 	w.mu.Unlock()
 	r := NewRegistry(w.s, w.s, nil)
 	o := Options{
-		Store: rows{w.s, w}, Tasks: changes{w}, Registry: r, Presence: place{w, id}, Backlog: w,
+		Store: taskReader{w.s, w}, Tasks: fakeTasks{w}, Registry: r, Presence: fakePresence{w, id}, Backlog: w,
 		StartDeadline: time.Hour, GraceWindow: time.Hour,
 	}
 	if change != nil {
@@ -103,7 +103,7 @@ func (w *world) gateway(id string, change func(*Options)) *Service {
 	return s
 }
 
-// sweep does what the tasks' sweep does for starts.
+// sweep calls Due for due launches, as the sweep of package task does.
 func (w *world) sweep(ctx context.Context, s *Service) {
 	tick := time.NewTicker(10 * time.Millisecond)
 	defer tick.Stop()
@@ -138,26 +138,26 @@ func (w *world) hold(identity string, held bool) {
 	w.held[identity] = held
 }
 
-func (w *world) mail(identity string, waits bool) {
+func (w *world) setBacklog(identity string, pending bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.unread[identity] = waits
-	if waits {
+	w.unread[identity] = pending
+	if pending {
 		w.waiting = append(w.waiting, identity)
 	}
 }
 
-// newMail gives an identity a backlog that no scan lists.
-func (w *world) newMail(identity string) {
+// addUnlistedBacklog gives an identity a backlog that no scan lists.
+func (w *world) addUnlistedBacklog(identity string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.unread[identity] = true
 }
 
-// Unread implements [Mail].
+// Unread implements [Backlog].
 func (w *world) Unread(_ context.Context, list []string) (unread, unknown map[string]bool, err error) {
-	if w.away.Load() {
-		return nil, nil, errAway
+	if w.down.Load() {
+		return nil, nil, errDown
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -170,10 +170,10 @@ func (w *world) Unread(_ context.Context, list []string) (unread, unknown map[st
 	return unread, nil, nil
 }
 
-// Waiting implements [Mail].
+// Waiting implements [Backlog].
 func (w *world) Waiting(_ context.Context, prefix, after string, _ int) ([]string, error) {
-	if w.away.Load() {
-		return nil, errAway
+	if w.down.Load() {
+		return nil, errDown
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -183,10 +183,10 @@ func (w *world) Waiting(_ context.Context, prefix, after string, _ int) ([]strin
 	return append([]string(nil), w.waiting...), nil
 }
 
-// ReadAt implements [Mail].
+// ReadAt implements [Backlog].
 func (w *world) ReadAt(_ context.Context, identity string) (position uint64, ok bool, err error) {
-	if w.away.Load() {
-		return 0, false, errAway
+	if w.down.Load() {
+		return 0, false, errDown
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -194,47 +194,47 @@ func (w *world) ReadAt(_ context.Context, identity string) (position uint64, ok 
 	return position, ok, nil
 }
 
-// rows is the store, unless it is away.
-type rows struct {
+// taskReader is the store, and fails while that is down.
+type taskReader struct {
 	*sqlite.Store
 	w *world
 }
 
-func (r rows) TaskByToken(ctx context.Context, hash string) (store.Task, bool, error) {
-	if r.w.away.Load() {
-		return store.Task{}, false, errAway
+func (r taskReader) TaskByToken(ctx context.Context, hash string) (store.Task, bool, error) {
+	if r.w.down.Load() {
+		return store.Task{}, false, errDown
 	}
 	return r.Store.TaskByToken(ctx, hash)
 }
 
-func (r rows) Tasks(ctx context.Context, f store.TaskFilter, p store.TaskPage, limit int) ([]store.Task, error) {
-	if r.w.away.Load() {
-		return nil, errAway
+func (r taskReader) Tasks(ctx context.Context, f store.TaskFilter, p store.TaskPage, limit int) ([]store.Task, error) {
+	if r.w.down.Load() {
+		return nil, errDown
 	}
 	return r.Store.Tasks(ctx, f, p, limit)
 }
 
-func (r rows) QueuedTasks(ctx context.Context, f store.TaskFilter, limit int) ([]store.Task, error) {
-	if r.w.away.Load() {
-		return nil, errAway
+func (r taskReader) QueuedTasks(ctx context.Context, f store.TaskFilter, limit int) ([]store.Task, error) {
+	if r.w.down.Load() {
+		return nil, errDown
 	}
 	return r.Store.QueuedTasks(ctx, f, limit)
 }
 
-// changes are guarded changes of rows, as the tasks' service makes them.
-type changes struct{ w *world }
+// fakeTasks implements [Tasks] with revision checks, but without side effects.
+type fakeTasks struct{ w *world }
 
-func (c changes) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
-	if c.w.away.Load() {
-		return store.Task{}, false, errAway
+func (c fakeTasks) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
+	if c.w.down.Load() {
+		return store.Task{}, false, errDown
 	}
 	return c.w.s.CreateTask(ctx, t)
 }
 
-func (c changes) Change(ctx context.Context, id string, decide func(*store.Task) error) (store.Task, error) {
+func (c fakeTasks) Change(ctx context.Context, id string, decide func(*store.Task) error) (store.Task, error) {
 	for {
-		if c.w.away.Load() {
-			return store.Task{}, errAway
+		if c.w.down.Load() {
+			return store.Task{}, errDown
 		}
 		t, ok, err := c.w.s.Task(ctx, id)
 		if err != nil {
@@ -255,21 +255,21 @@ func (c changes) Change(ctx context.Context, id string, decide func(*store.Task)
 	}
 }
 
-// place is presence as one gateway sees it.
-type place struct {
+// fakePresence is presence as one gateway sees it.
+type fakePresence struct {
 	w  *world
 	id string
 }
 
-func (p place) Held(name string) (held, certain bool) {
+func (p fakePresence) Held(name string) (held, certain bool) {
 	p.w.mu.Lock()
 	defer p.w.mu.Unlock()
 	return p.w.held[name], true
 }
 
-func (p place) Self() presence.Instance { return presence.Instance{ID: p.id} }
+func (p fakePresence) Self() presence.Instance { return presence.Instance{ID: p.id} }
 
-func (p place) Instances() (list []presence.Instance, certain bool) {
+func (p fakePresence) Instances() (list []presence.Instance, certain bool) {
 	p.w.mu.Lock()
 	defer p.w.mu.Unlock()
 	for id := range p.w.gateways {
@@ -278,25 +278,25 @@ func (p place) Instances() (list []presence.Instance, certain bool) {
 	return list, true
 }
 
-func (p place) Send(_, kind string, _ []byte) error {
+func (p fakePresence) Send(_, kind string, _ []byte) error {
 	p.w.mu.Lock()
-	heard := append([]func(presence.Notice){}, p.w.heard...)
+	listeners := append([]func(presence.Notice){}, p.w.listeners...)
 	p.w.mu.Unlock()
-	for _, f := range heard {
+	for _, f := range listeners {
 		f(presence.Notice{From: p.id, Kind: kind})
 	}
 	return nil
 }
 
-func (p place) Listen(_ string, f func(presence.Notice)) (stop func()) {
+func (p fakePresence) Listen(_ string, f func(presence.Notice)) (stop func()) {
 	p.w.mu.Lock()
 	defer p.w.mu.Unlock()
-	p.w.heard = append(p.w.heard, f)
+	p.w.listeners = append(p.w.listeners, f)
 	return func() {}
 }
 
-// starts returns the tasks that start an identity.
-func (w *world) starts(identity string) []store.Task {
+// launches returns the launches of an identity, newest first.
+func (w *world) launches(identity string) []store.Task {
 	w.t.Helper()
 	list, err := w.s.Tasks(context.Background(), store.TaskFilter{Launch: identity}, store.TaskPage{}, 100)
 	if err != nil {
@@ -305,17 +305,17 @@ func (w *world) starts(identity string) []store.Task {
 	return list
 }
 
-// orc is an orchestrator of a test.
-type orc struct {
+// testOrchestrator is an orchestrator that a test controls.
+type testOrchestrator struct {
 	w     *world
 	id    string
 	got   chan *aetherv1.TaskAssignment
 	leave func(bool)
 }
 
-func (w *world) orchestrator(s *Service, name string, profiles ...string) *orc {
+func (w *world) orchestrator(s *Service, name string, profiles ...string) *testOrchestrator {
 	got := make(chan *aetherv1.TaskAssignment, 4096)
-	o := w.orchestratorThat(s, name, func(a *aetherv1.TaskAssignment) bool {
+	o := w.orchestratorWith(s, name, func(a *aetherv1.TaskAssignment) bool {
 		got <- a
 		return true
 	}, profiles...)
@@ -323,10 +323,10 @@ func (w *world) orchestrator(s *Service, name string, profiles ...string) *orc {
 	return o
 }
 
-// orchestratorThat is one that is handed starts by a function. Without profiles
-// it has the usual one.
-func (w *world) orchestratorThat(s *Service, name string, assign func(*aetherv1.TaskAssignment) bool, profiles ...string) *orc {
-	o := &orc{w: w, id: "orc::test::" + name}
+// orchestratorWith adds an orchestrator with a custom Assign function. The default profile is
+// "process".
+func (w *world) orchestratorWith(s *Service, name string, assign func(*aetherv1.TaskAssignment) bool, profiles ...string) *testOrchestrator {
+	o := &testOrchestrator{w: w, id: "orc::test::" + name}
 	if len(profiles) == 0 {
 		profiles = []string{"process"}
 	}
@@ -337,24 +337,24 @@ func (w *world) orchestratorThat(s *Service, name string, assign func(*aetherv1.
 	return o
 }
 
-// gone ends the orchestrator's session.
-func (o *orc) gone(final bool) {
+// disconnect ends the orchestrator's session.
+func (o *testOrchestrator) disconnect(final bool) {
 	o.w.hold(o.id, false)
 	o.leave(final)
 }
 
-func (o *orc) next() *aetherv1.TaskAssignment {
+func (o *testOrchestrator) next() *aetherv1.TaskAssignment {
 	o.w.t.Helper()
 	select {
 	case a := <-o.got:
 		return a
-	case <-time.After(patience):
-		o.w.t.Fatalf("%s got nothing", o.id)
+	case <-time.After(hangGuard):
+		o.w.t.Fatalf("%s got no assignment", o.id)
 		return nil
 	}
 }
 
-func (o *orc) nothing(d time.Duration) {
+func (o *testOrchestrator) wantNone(d time.Duration) {
 	o.w.t.Helper()
 	select {
 	case a := <-o.got:
@@ -392,19 +392,19 @@ func eventually(t *testing.T, is func() bool, what string) {
 	t.Helper()
 	tick := time.NewTicker(5 * time.Millisecond)
 	defer tick.Stop()
-	for deadline := time.Now().Add(patience); !is(); <-tick.C {
+	for deadline := time.Now().Add(hangGuard); !is(); <-tick.C {
 		if time.Now().After(deadline) {
-			t.Fatalf("never: %s", what)
+			t.Fatalf("timed out waiting until: %s", what)
 		}
 	}
 }
 
-// state waits until the newest start of an identity is in a state.
+// state waits until the newest launch of an identity has a state and an attempt.
 func (w *world) state(identity string, want store.TaskState, attempt int32) store.Task {
 	w.t.Helper()
 	var last store.Task
 	eventually(w.t, func() bool {
-		if list := w.starts(identity); len(list) > 0 {
+		if list := w.launches(identity); len(list) > 0 {
 			last = list[0]
 		}
 		return last.State == want && last.Attempt == attempt

@@ -7,14 +7,14 @@ import (
 	"testing"
 )
 
-// Readers that follow on each other without a gap kept the write-ahead log
-// from beginning anew: it grew with every write for as long as they went on.
+// Overlapping readers must not keep the write-ahead log from restarting, or it would grow with
+// every write.
 func TestReadersDoNotGrowTheLog(t *testing.T) {
 	t.Parallel()
 	f, path := withTable(t)
 	write(t, f, "create table blobs (b blob)")
 	const step = 2 << 20
-	if err := f.SetFoldStep(step); err != nil {
+	if err := f.SetCheckpointStep(step); err != nil {
 		t.Fatal(err)
 	}
 	data := make([]byte, 64<<10)
@@ -33,12 +33,12 @@ func TestReadersDoNotGrowTheLog(t *testing.T) {
 			return nil
 		}
 		var n int
-		if err := tx.QueryRow("select count(*) from blobs").Scan(&n); err != nil { // its snapshot begins
+		if err := tx.QueryRow("select count(*) from blobs").Scan(&n); err != nil { // starts its snapshot
 			t.Error(err)
 		}
 		return tx
 	}
-	// One that never ends: nothing can be done, writes go on.
+	// An endless reader prevents the checkpoint, but writes continue.
 	old := reader()
 	for size() < step+step/2 {
 		write(t, f, "insert into blobs values ($1)", data)
@@ -48,7 +48,7 @@ func TestReadersDoNotGrowTheLog(t *testing.T) {
 	go func() {
 		defer close(stopped)
 		for next := reader(); old != nil && next != nil; old, next = next, reader() {
-			_ = old.Rollback() // next has begun: there is always one
+			_ = old.Rollback() // next has begun, so one reader is always open
 			select {
 			case <-stop:
 				_ = next.Rollback()

@@ -41,7 +41,7 @@ func copyFiles(t *testing.T, path string, suffixes ...string) string {
 	return to
 }
 
-// Such a copy once opened as a database without its newest commits.
+// Without the check, such a copy would open as a database that lacks its newest commits.
 func TestCopyWithoutItsLogIsRejected(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), "a.db")

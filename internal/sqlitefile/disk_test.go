@@ -14,8 +14,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A full disk fails the jobs that need room, and all jobs tell the truth about
-// what is stored; when there is room again, writing goes on.
+// A full disk fails the jobs that need space, and every job's result matches what is stored.
+// Writes succeed again once there is space.
 func TestFullDisk(t *testing.T) {
 	t.Parallel()
 	f, path := withTable(t)
@@ -48,7 +48,7 @@ func TestFullDisk(t *testing.T) {
 		}
 	}
 	if got := values(t, f); len(got) != want {
-		t.Errorf("%d jobs were confirmed, stored is %v", want, got)
+		t.Errorf("%d jobs were confirmed, but the file has %v", want, got)
 	}
 	if err := f.Err(); err != nil {
 		t.Errorf("a full disk is not a broken one: %v", err)
@@ -60,13 +60,12 @@ func TestFullDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := values(t, open(t, path)); len(got) != want+1 {
-		t.Errorf("stored is %v", got)
+		t.Errorf("the file has %v", got)
 	}
 }
 
-// When the system fails under a write, the file takes no more: nobody knows
-// what the next sync would bring to the disk. Opened anew it holds all that
-// was confirmed.
+// After an I/O error the file accepts no more writes, because the effect of the next sync is
+// unknown. When it is reopened, it has every confirmed write.
 func TestFailingDisk(t *testing.T) {
 	t.Parallel()
 	f, path := withTable(t)
@@ -81,13 +80,13 @@ func TestFailingDisk(t *testing.T) {
 	}
 	f = open(t, path)
 	if got := values(t, f); len(got) != 2 || got[0] != 1 || got[1] != 2 {
-		t.Errorf("stored is %v", got)
+		t.Errorf("the file has %v", got)
 	}
 	write(t, f, "insert into t values (3)")
 }
 
-// limitedChild writes until it may not make its files larger. It ends with
-// code 1 if that does not break the file.
+// limitedChild writes until it reaches a file size limit. It exits with code 1 unless the File
+// then reports ErrBroken.
 func limitedChild(path string) {
 	signal.Ignore(unix.SIGXFSZ)
 	f, err := sqlitefile.Open(path)
@@ -97,7 +96,7 @@ func limitedChild(path string) {
 	check(f.Write(ctx, insert(2)))
 	info, err := os.Stat(path + "-wal")
 	check(err)
-	limit := uint64(info.Size()) + 10_000 // a piece of a page
+	limit := uint64(info.Size()) + 10_000 // less than a page
 	check(unix.Setrlimit(unix.RLIMIT_FSIZE, &unix.Rlimit{Cur: limit, Max: limit}))
 	first, second := f.Write(ctx, insert(4)), f.Write(ctx, insert(5))
 	if !errors.Is(first, sqlitefile.ErrBroken) || !errors.Is(second, sqlitefile.ErrBroken) || !errors.Is(f.Err(), sqlitefile.ErrBroken) {

@@ -44,7 +44,7 @@ func TestReadersCannotWrite(t *testing.T) {
 	}
 }
 
-func TestSecondOpenIsRefused(t *testing.T) {
+func TestSecondOpenIsRejected(t *testing.T) {
 	t.Parallel()
 	f, path := withTable(t)
 	_, err := sqlitefile.Open(path)
@@ -60,7 +60,7 @@ func TestSecondOpenIsRefused(t *testing.T) {
 	open(t, path)
 }
 
-func TestSecondProcessIsRefused(t *testing.T) {
+func TestSecondProcessIsRejected(t *testing.T) {
 	t.Parallel()
 	_, path := withTable(t)
 	out, err := childCommand(path).Output()
@@ -69,7 +69,7 @@ func TestSecondProcessIsRefused(t *testing.T) {
 	}
 }
 
-func TestFilesAreTheOwnersOnly(t *testing.T) {
+func TestOnlyTheOwnerCanReadTheFiles(t *testing.T) {
 	t.Parallel()
 	_, path := withTable(t)
 	for _, name := range []string{path, path + "-wal", path + ".lock"} {
@@ -128,12 +128,12 @@ func TestClosed(t *testing.T) {
 		t.Errorf("Submit = %v", err)
 	}
 	if _, err := os.Stat(path + "-wal"); !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("the write-ahead log was not folded in: %v", err)
+		t.Errorf("the write-ahead log was not checkpointed: %v", err)
 	}
 }
 
-// A process that is killed in the middle of group commits has stored all that
-// it confirmed, and leaves no lock behind.
+// A process that is killed during group commits has stored every write that it confirmed, and
+// leaves no lock behind.
 func TestKilledProcess(t *testing.T) {
 	t.Parallel()
 	f, path := withTable(t)
@@ -159,8 +159,8 @@ func TestKilledProcess(t *testing.T) {
 	}
 }
 
-// runUntilKilled returns what a child confirmed before it was killed, n values
-// or some more.
+// runUntilKilled returns the values that a child confirmed before it was killed. There are at
+// least n.
 func runUntilKilled(t *testing.T, path string, n int) []int64 {
 	t.Helper()
 	cmd := childCommand(path)

@@ -15,7 +15,7 @@ import (
 // is killed.
 const childEnv = "SQLITEFILE_TEST_CHILD"
 
-// limitedEnv names the file of a child process that cannot make it larger.
+// limitedEnv names the file of a child process that has a file size limit.
 const limitedEnv = "SQLITEFILE_TEST_LIMITED"
 
 func TestMain(m *testing.M) {
@@ -30,7 +30,7 @@ func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)
 }
 
-// child writes rising numbers for ever and prints each that is confirmed.
+// child writes rising numbers until it is killed, and prints each confirmed one.
 func child(path string) {
 	f, err := sqlitefile.Open(path)
 	if err != nil {

@@ -18,8 +18,8 @@ func insert(v int64) func(*sqlitefile.Tx) error {
 	}
 }
 
-// hold occupies the writer until the returned function is called, so that
-// what is submitted meanwhile forms one batch.
+// hold occupies the writer until release is called, so that the jobs submitted meanwhile form
+// one batch.
 func hold(t *testing.T, f *sqlitefile.File) (release func()) {
 	t.Helper()
 	running, free, done := make(chan struct{}), make(chan struct{}), make(chan error, 1)
@@ -40,7 +40,7 @@ func hold(t *testing.T, f *sqlitefile.File) (release func()) {
 	}
 }
 
-func TestFailingJobLeavesItsNeighbours(t *testing.T) {
+func TestFailingJobDoesNotAffectItsBatch(t *testing.T) {
 	t.Parallel()
 	f, _ := withTable(t)
 	own := errors.New("own")
@@ -66,7 +66,7 @@ func TestFailingJobLeavesItsNeighbours(t *testing.T) {
 		if err := insert(11)(tx); err != nil {
 			return err
 		}
-		return own // its insert is undone
+		return own // its insert is rolled back
 	})
 	submit(2, insert(10)) // a duplicate
 	submit(3, insert(12))
@@ -147,7 +147,7 @@ func TestWriteCancelledBeforeItRuns(t *testing.T) {
 	}
 }
 
-// A write whose context ends while it runs tells how it came out.
+// A write whose context ends while it runs still returns its real outcome.
 func TestWriteCancelledWhileItRuns(t *testing.T) {
 	t.Parallel()
 	f, _ := withTable(t)
@@ -164,7 +164,7 @@ func TestWriteCancelledWhileItRuns(t *testing.T) {
 	}
 }
 
-func TestCloseFinishesWhatWasSubmitted(t *testing.T) {
+func TestCloseFinishesSubmittedJobs(t *testing.T) {
 	t.Parallel()
 	f, path := withTable(t)
 	release := hold(t, f)
@@ -190,13 +190,13 @@ func TestCloseFinishesWhatWasSubmitted(t *testing.T) {
 	}
 }
 
-// Submits that wait for room in the queue end when the file is closed.
+// Close unblocks the Submit calls that wait for room in the queue.
 func TestFullQueueAndClose(t *testing.T) {
 	t.Parallel()
 	f, _ := withTable(t)
 	release := hold(t, f)
 	const jobs = 1500
-	var submitted, refused, done int
+	var submitted, rejected, done int
 	var mu sync.Mutex
 	var all sync.WaitGroup
 	for range jobs {
@@ -208,7 +208,7 @@ func TestFullQueueAndClose(t *testing.T) {
 			case err == nil:
 				submitted++
 			case errors.Is(err, sqlitefile.ErrClosed):
-				refused++
+				rejected++
 			default:
 				t.Error(err)
 			}
@@ -221,8 +221,8 @@ func TestFullQueueAndClose(t *testing.T) {
 	if err := <-closed; err != nil {
 		t.Fatal(err)
 	}
-	if submitted+refused != jobs || done != submitted || refused == 0 {
-		t.Errorf("%d submitted, %d done, %d refused", submitted, done, refused)
+	if submitted+rejected != jobs || done != submitted || rejected == 0 {
+		t.Errorf("%d submitted, %d done, %d rejected", submitted, done, rejected)
 	}
 }
 
@@ -263,7 +263,7 @@ func TestExclusive(t *testing.T) {
 	write(t, f, "update t set w = v")
 }
 
-// More statement texts than the writer keeps prepared.
+// A job may use more distinct statements than the writer caches.
 func TestManyStatements(t *testing.T) {
 	t.Parallel()
 	f, _ := withTable(t)

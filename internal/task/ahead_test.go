@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// promptAgent is a worker whose first claim came in time.
+// promptAgent returns a worker whose first claim arrived within ClaimWait.
 func promptAgent(t *testing.T) *session {
 	t.Helper()
 	x := servingAgent(t, 4)

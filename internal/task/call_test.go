@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wireerr"
 )
 
-// ask makes a call of the boss to the agent.
+// ask creates a call from boss to agent.
 func ask(t *testing.T, s *Service, text, key string) string {
 	t.Helper()
 	r, err := s.CreateFor(context.Background(), boss, &aetherv1.CreateTaskRequest{
@@ -24,7 +24,7 @@ func ask(t *testing.T, s *Service, text, key string) string {
 
 func servingAgent(t *testing.T, concurrency uint32) *session {
 	t.Helper()
-	s, _ := still(t)
+	s, _ := newService(t)
 	x := join(s, "s1", "process")
 	x.serve(t, concurrency)
 	return x

@@ -32,7 +32,7 @@ const (
 	costTarget  = "tu::w::worker::1"
 )
 
-// meter is a [tables.DB] that counts statements and shows each query to inspect.
+// meter is a [tables.DB] that counts statements and passes each query to inspect.
 type meter struct {
 	tables.Writer // only Query and Exec are used
 	db            *sql.DB
@@ -91,7 +91,7 @@ func (m *meter) workload(t *testing.T) int {
 	net := rpc.NewPeers(leases, nil)
 	defer net.Close()
 	rows := tables.New(m, tables.Options{Now: time.Now})
-	s := New(Options{Store: rows, Router: &slowLog{}, Peers: net, Presence: leases, Sweep: time.Hour})
+	s := New(Options{Store: rows, Router: &fakeRouter{}, Peers: net, Presence: leases, Sweep: time.Hour})
 	defer s.Close()
 	s.uptime.since = time.Time{}
 	m.statements = 0

@@ -47,11 +47,11 @@ func (x *session) do(op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse
 // queueFor stores a task for the agent.
 func queueFor(t *testing.T, s *Service, attempts int32, spec Spec) string {
 	t.Helper()
-	made, _, err := s.Create(context.Background(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: attempts, Spec: spec.Encode()})
+	created, _, err := s.Create(context.Background(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: attempts, Spec: spec.Encode()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return made.ID
+	return created.ID
 }
 
 func wantState(t *testing.T, s *Service, id string, state store.TaskState, attempt int32) store.Task {
@@ -65,7 +65,7 @@ func wantState(t *testing.T, s *Service, id string, state store.TaskState, attem
 
 func TestNewProcessFailsTheAttemptOfACallAndInheritsOtherTasks(t *testing.T) {
 	t.Parallel()
-	s, _ := still(t)
+	s, _ := newService(t)
 	last, retried, plain := queueCall(t, s, 1), queueCall(t, s, 2), queueFor(t, s, 1, Spec{})
 	first := join(s, "s1", "process 1")
 	first.serve(t, 2)
@@ -101,7 +101,7 @@ func TestNewProcessFailsTheAttemptOfACallAndInheritsOtherTasks(t *testing.T) {
 
 func TestOperationIsAppliedOnceAndOnlyToItsAttempt(t *testing.T) {
 	t.Parallel()
-	s, _ := still(t)
+	s, _ := newService(t)
 	id := queueFor(t, s, 5, Spec{Retry: &Policy{Backoff: int32(aetherv1.BackoffStrategy_BACKOFF_STRATEGY_EXPLICIT_SCHEDULE), ScheduleMS: []int64{0}}})
 	x := join(s, "s1", "process")
 	fail := func(operation string, attempt int32) *aetherv1.TaskOperationResponse {
@@ -139,7 +139,7 @@ func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
 	} {
 		t.Run(c.meanwhile, func(t *testing.T) {
 			t.Parallel()
-			s, _ := still(t)
+			s, _ := newService(t)
 			id := queueFor(t, s, 3, Spec{})
 			x := join(s, "s1", "process")
 			claim := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id, OperationId: "a"}
@@ -173,7 +173,7 @@ func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
 
 func TestUnstartedTaskWaitsOnlyForAnExpectedReconnect(t *testing.T) {
 	t.Parallel()
-	s, _ := still(t)
+	s, _ := newService(t)
 	id := queueFor(t, s, 1, Spec{})
 	join(s, "s1", "").end(false)
 	wantState(t, s, id, store.TaskQueued, 1)
@@ -188,36 +188,36 @@ func TestUnstartedTaskWaitsOnlyForAnExpectedReconnect(t *testing.T) {
 	wantState(t, s, id, store.TaskQueued, 1)
 }
 
-// The second task used to get the id of the first, which was the active launch.
+// A task without an idempotency key must not be mistaken for its identity's active launch.
 func TestTasksWithoutAKeyAreDistinctDuringALaunch(t *testing.T) {
 	t.Parallel()
-	s, _ := still(t)
-	s.Use(idleStarter{}, nil)
+	s, _ := newService(t)
+	s.Use(idleLauncher{}, nil)
 	c := &Caller{Identity: "ag::w::boss::1", Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
 	ids := map[string]bool{}
 	for range 3 {
-		answer, err := s.CreateFor(context.Background(), c, &aetherv1.CreateTaskRequest{
+		response, err := s.CreateFor(context.Background(), c, &aetherv1.CreateTaskRequest{
 			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: agent,
 		})
 		if err != nil {
 			t.Fatal(err)
 		}
-		ids[answer.GetTaskId()] = true
+		ids[response.GetTaskId()] = true
 	}
 	if len(ids) != 3 {
 		t.Errorf("3 requests created %d tasks", len(ids))
 	}
 }
 
-// idleStarter accepts every launch and has no orchestrator.
-type idleStarter struct{ Launcher }
+// idleLauncher accepts every launch and has no orchestrator.
+type idleLauncher struct{ Launcher }
 
-func (idleStarter) Launchable(string, string) bool { return true }
-func (idleStarter) Launch(store.Task)              {}
+func (idleLauncher) Launchable(string, string) bool { return true }
+func (idleLauncher) Launch(store.Task)              {}
 
 func TestFindStrandedReportsATaskWithoutHolderOrDeadline(t *testing.T) {
 	t.Parallel()
-	s, _ := still(t)
+	s, _ := newService(t)
 	running, paused := queueFor(t, s, 1, Spec{}), queueFor(t, s, 1, Spec{})
 	x := join(s, "s1", "process")
 	x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: running})

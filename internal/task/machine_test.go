@@ -10,9 +10,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// wantTransitions is the life of a task as it was thought out: a row for each event,
-// a column for each state in the order of [States]. A dash is impossible; the
-// others are what follows, by its first letters.
+// wantTransitions specifies the state machine: a row for each event, and a column for each
+// state in the order of [States]. A cell has the first letters of the next state, or a dash for
+// an invalid transition.
 const wantTransitions = `
 event      queued assigned starting running w_input w_auth w_dep hibern compl failed canc rejec
 assigned   assig  -        -        -       -       -      -     -      -     -      -    -
@@ -22,8 +22,8 @@ completed  -      compl    compl    compl   -       -      -     -      -     - 
 failed     faile  faile    faile    faile   faile   faile  faile faile  -     -      -    -
 cancelled  cance  cance    cance    cance   cance   cance  cance cance  -     -      -    -
 rejected   rejec  rejec    rejec    -       -       -      -     -      -     -      -    -
-put_back   -      queue    queue    -       -       -      -     -      -     -      -    -
-tried_again queue queue    queue    queue   queue   queue  queue queue  -     -      -    -
+requeued   -      queue    queue    -       -       -      -     -      -     -      -    -
+next_try   queue  queue    queue    queue   queue   queue  queue queue  -     -      -    -
 paused     waiti  waiti    -        waiti   -       -      -     -      -     -      -    -
 w_input    -      waiti    waiti    waiti   -       -      -     -      -     -      -    -
 w_auth     -      waiti    waiti    waiti   -       -      -     -      -     -      -    -
@@ -33,7 +33,6 @@ resumed    -      -        -        -       runni   runni  runni queue  -     - 
 retried    -      -        -        -       -       -      -     -      queue queue  queue queue
 `
 
-// Every event in every state does what the table above says, and nothing else.
 func TestEveryEventInEveryState(t *testing.T) {
 	t.Parallel()
 	rows := strings.Split(strings.TrimSpace(wantTransitions), "\n")[1:]
@@ -61,23 +60,23 @@ func TestEveryEventInEveryState(t *testing.T) {
 				t.Errorf("%s of a task that is %s: %v, it is %s, want %s", e, from, err, after.State, cells[j])
 				continue
 			}
-			check(t, e, &before, &after, now)
+			checkInvariants(t, e, &before, &after, now)
 		}
 	}
 }
 
-// check are the properties of every transition.
-func check(t *testing.T, e Event, before, after *store.Task, now time.Time) {
+// checkInvariants checks the properties that hold after every transition.
+func checkInvariants(t *testing.T, e Event, before, after *store.Task, now time.Time) {
 	t.Helper()
 	over := after.State.Over()
 	if over != !after.EndedAt.IsZero() {
 		t.Errorf("%s: %s, ended at %v", e, after.State, after.EndedAt)
 	}
 	if (over || after.State == store.TaskQueued) && (after.TokenHash != "" || after.Holder != "") {
-		t.Errorf("%s: %s, and somebody holds it: %+v", e, after.State, after)
+		t.Errorf("%s: %s, but it still has a holder or a token: %+v", e, after.State, after)
 	}
 	if after.State == store.TaskQueued && after.AssignedTo != "" {
-		t.Errorf("%s: it is queued, and %s's", e, after.AssignedTo)
+		t.Errorf("%s: the queued task is still assigned to %s", e, after.AssignedTo)
 	}
 	more := int32(0)
 	if e == NextAttempt || e == Retry {
@@ -87,15 +86,14 @@ func check(t *testing.T, e Event, before, after *store.Task, now time.Time) {
 		t.Errorf("%s: attempt %d", e, after.Attempt)
 	}
 	if after.State == store.TaskRunning && after.StartedAt.IsZero() {
-		t.Errorf("%s: it runs and has not begun", e)
+		t.Errorf("%s: the running task has no start time", e)
 	}
 	if !after.ChangedAt.Equal(now) || after.Reason != "why" {
 		t.Errorf("%s: %+v", e, after)
 	}
 }
 
-// Each state goes back to where it was from a pause.
-func TestPauseGoesBack(t *testing.T) {
+func TestResumeRestoresThePausedState(t *testing.T) {
 	t.Parallel()
 	now := time.UnixMilli(1000)
 	for _, from := range []store.TaskState{store.TaskQueued, store.TaskAssigned, store.TaskRunning} {
@@ -107,12 +105,12 @@ func TestPauseGoesBack(t *testing.T) {
 			t.Errorf("%s: %v, %+v", from, err, x)
 		}
 		if from != store.TaskQueued && x.AssignedTo != "w" {
-			t.Errorf("%s: it is %q's", from, x.AssignedTo)
+			t.Errorf("%s: the task is assigned to %q", from, x.AssignedTo)
 		}
 	}
 }
 
-// An attempt that fails is followed by another one as long as there are some.
+// A failed attempt is retried until MaxAttempts is reached.
 func TestFailOrRetry(t *testing.T) {
 	t.Parallel()
 	now := time.UnixMilli(1_000_000)
@@ -150,8 +148,8 @@ func TestDelay(t *testing.T) {
 		{"longest", &Policy{Backoff: 2, InitialMS: 500, MaxMS: 700}, 2, 0, 700 * time.Millisecond},
 		{"jitter", &Policy{Backoff: 1, InitialMS: 1000, Jitter: 0.5}, 1, 0.5, 750 * time.Millisecond},
 		{"schedule", &Policy{Backoff: 3, ScheduleMS: []int64{5, 7}}, 2, 0, 7 * time.Millisecond},
-		{"behind the schedule", &Policy{Backoff: 3, ScheduleMS: []int64{5, 7}}, 9, 0, 7 * time.Millisecond},
-		{"a first above the longest", &Policy{Backoff: 1, InitialMS: 120_000}, 1, 0, 2 * time.Minute},
+		{"beyond the schedule", &Policy{Backoff: 3, ScheduleMS: []int64{5, 7}}, 9, 0, 7 * time.Millisecond},
+		{"initial delay above the default maximum", &Policy{Backoff: 1, InitialMS: 120_000}, 1, 0, 2 * time.Minute},
 	} {
 		if got := x.p.Delay(x.attempt, x.draw); got != x.want {
 			t.Errorf("%s: %v, want %v", x.name, got, x.want)

@@ -18,32 +18,31 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 )
 
-// slowLog is a message path whose log takes notices, and has them when the test
-// says so.
-type slowLog struct {
-	mu     sync.Mutex
-	told   []*aetherv1.ProgressUpdate
-	stored []func()
-	denies atomic.Bool // every send
+// fakeRouter records notices, and confirms them only when the test calls confirm.
+type fakeRouter struct {
+	mu      sync.Mutex
+	notices []*aetherv1.ProgressUpdate
+	stored  []func()
+	denies  atomic.Bool // denies every send
 }
 
-func (l *slowLog) Decide(*acl.Principal, address.Address) acl.Decision {
+func (l *fakeRouter) Decide(*acl.Principal, address.Address) acl.Decision {
 	return acl.Decision{Allowed: !l.denies.Load()}
 }
-func (l *slowLog) MaxPayload() int { return 1 << 20 }
+func (l *fakeRouter) MaxPayload() int { return 1 << 20 }
 
-func (l *slowLog) Notify(u *aetherv1.ProgressUpdate, stored func()) error {
+func (l *fakeRouter) Notify(u *aetherv1.ProgressUpdate, stored func()) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.told = append(l.told, u)
+	l.notices = append(l.notices, u)
 	if stored != nil {
 		l.stored = append(l.stored, stored)
 	}
 	return nil
 }
 
-// store has the log store all that it has taken.
-func (l *slowLog) store() {
+// confirm confirms all recorded notices.
+func (l *fakeRouter) confirm() {
 	l.mu.Lock()
 	stored := l.stored
 	l.stored = nil
@@ -53,8 +52,8 @@ func (l *slowLog) store() {
 	}
 }
 
-// still is a service whose sweep does not come, so that a test makes it itself.
-func still(t *testing.T) (*Service, *slowLog) {
+// newService returns a service without ticks, so that a test runs each sweep itself.
+func newService(t *testing.T) (*Service, *fakeRouter) {
 	t.Helper()
 	file := sqlitetest.Open(t, filepath.Join(t.TempDir(), "aether.db"))
 	t.Cleanup(func() { _ = file.Close() })
@@ -64,7 +63,7 @@ func still(t *testing.T) (*Service, *slowLog) {
 	}
 	t.Cleanup(func() { _ = db.Close() })
 	leases := local.New(nil)
-	l, net := &slowLog{}, rpc.NewPeers(leases, nil)
+	l, net := &fakeRouter{}, rpc.NewPeers(leases, nil)
 	s := New(Options{Store: db, Router: l, Peers: net, Presence: leases, Sweep: time.Hour})
 	t.Cleanup(func() {
 		s.Close()
@@ -73,20 +72,19 @@ func still(t *testing.T) (*Service, *slowLog) {
 	return s, l
 }
 
-// A gateway whose log had stalled took a notice for told
-// when it was handed over, and died or gave it up; nobody told the creator again.
-// What follows and is not worth telling does not hide it either.
+// A notice counts only when the log has confirmed it. Otherwise a gateway that dies with a
+// stalled log would lose it. A later change that needs no notice must not hide the pending one.
 func TestNoticeCountsOnceStored(t *testing.T) {
 	t.Parallel()
-	s, log := still(t)
+	s, router := newService(t)
 	ctx := context.Background()
-	made, _, err := s.Create(ctx, store.Task{Type: "t", Workspace: "w", Creator: "ag::w::i::boss", Mode: store.TaskPool, Implementation: "pool"})
+	created, _, err := s.Create(ctx, store.Task{Type: "t", Workspace: "w", Creator: "ag::w::i::boss", Mode: store.TaskPool, Implementation: "pool"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	move := func(events ...Event) store.Task {
 		t.Helper()
-		got, err := s.Change(ctx, made.ID, func(t *store.Task) error {
+		got, err := s.Change(ctx, created.ID, func(t *store.Task) error {
 			for _, e := range events {
 				if err := Move(t, e, "", time.Now()); err != nil {
 					return err
@@ -100,7 +98,7 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 		}
 		return got
 	}
-	untold := func() int {
+	pending := func() int {
 		t.Helper()
 		s.writeNotified(ctx)
 		list, err := s.o.Store.UnnotifiedTasks(ctx, time.Now().Add(time.Hour), 10)
@@ -110,33 +108,33 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 		return len(list)
 	}
 	move(Assign)
-	if untold() != 0 {
-		t.Error("an assignment is to be told")
+	if pending() != 0 {
+		t.Error("an assignment needs a notice")
 	}
 	move(Run)
-	if untold() != 1 {
-		t.Error("a notice counts as told before it is stored")
+	if pending() != 1 {
+		t.Error("a notice counts as sent before the log has confirmed it")
 	}
-	if _, err := s.Change(ctx, made.ID, func(t *store.Task) error { // its worker is away for a moment
+	if _, err := s.Change(ctx, created.ID, func(t *store.Task) error { // its worker disconnects briefly
 		t.DisconnectedAt = time.Now()
 		return nil
 	}); err != nil {
 		t.Fatal(err)
 	}
-	if untold() != 1 {
-		t.Error("a change that is not worth telling hides one that was not told")
+	if pending() != 1 {
+		t.Error("a change without a notice hides a pending notice")
 	}
-	s.sweepQueues(ctx) // too early: it is 15 s until it is told once more
-	if len(log.told) != 1 {
-		t.Errorf("told %d times", len(log.told))
+	s.sweepQueues(ctx) // renotifyAfter has not passed, so nothing is repeated
+	if len(router.notices) != 1 {
+		t.Errorf("%d notices", len(router.notices))
 	}
-	log.store()
+	router.confirm()
 	move(Complete)
-	log.store()
-	if untold() != 0 {
-		t.Error("the end is stored, and is to be told once more")
+	router.confirm()
+	if pending() != 0 {
+		t.Error("the confirmed notice of the end is still pending")
 	}
-	if n := len(log.told); n != 2 || log.told[1].GetState() != "completed" {
-		t.Errorf("%d notices, the last %v", n, log.told[n-1])
+	if n := len(router.notices); n != 2 || router.notices[1].GetState() != "completed" {
+		t.Errorf("%d notices, the last %v", n, router.notices[n-1])
 	}
 }

@@ -19,13 +19,13 @@ var boss = &Caller{Identity: "ag::w::boss::1", Session: "boss", Principal: acl.P
 // queueCall stores a call of the boss for the agent.
 func queueCall(t *testing.T, s *Service, attempts int32) string {
 	t.Helper()
-	made, _, err := s.Create(context.Background(), store.Task{
+	created, _, err := s.Create(context.Background(), store.Task{
 		Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: attempts, Creator: boss.Identity, Owner: boss.Identity, ContextID: "chat",
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return made.ID
+	return created.ID
 }
 
 func (x *session) serve(t *testing.T, concurrency uint32) {
@@ -39,7 +39,7 @@ func (x *session) serve(t *testing.T, concurrency uint32) {
 // runningCall returns a call in its first turn, and its worker.
 func runningCall(t *testing.T) (*session, string) {
 	t.Helper()
-	s, _ := still(t)
+	s, _ := newService(t)
 	id, x := queueCall(t, s, 1), join(s, "s1", "process")
 	x.serve(t, 1)
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id, Turn: 1}), "")

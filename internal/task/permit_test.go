@@ -22,13 +22,13 @@ func (managers) Effect(p *acl.Principal, action acl.Action, _ address.Address) (
 	return e
 }
 
-// Every operation of the protocol meets a task in every state. A principal that may not send to the
-// worker can only stop the task, and a stranger can do nothing.
+// Every operation is applied to a task in every state. A principal that may not send to the
+// worker can only stop the task, and one without a role can do nothing.
 func TestEveryOperationChecksItsPermission(t *testing.T) {
 	t.Parallel()
-	s, log := still(t)
+	s, router := newService(t)
 	s.o.Rules = managers{}
-	log.denies.Store(true)
+	router.denies.Store(true)
 	user, _ := address.Parse("us::manager::1")
 	stranger := &Caller{Identity: "ag::w::stranger::1", Principal: boss.Principal}
 	admin := &Caller{Identity: user.String(), Principal: acl.Principal{Kind: acl.User, Address: user, Workspace: "w"}}
@@ -86,12 +86,12 @@ func attempt(t *testing.T, s *Service, c *Caller, op aetherv1.TaskOperation_OpTy
 func TestInputIsCheckedAsASend(t *testing.T) {
 	t.Parallel()
 	d := newDialog(t, 1)
-	d.log.denies.Store(true)
+	d.router.denies.Store(true)
 	d.reply(0, "denied", wireerr.PermissionDenied)
-	d.log.denies.Store(false)
+	d.router.denies.Store(false)
 	d.reply(0, "allowed", "")
 	d.run("allowed")
-	d.log.denies.Store(true)
+	d.router.denies.Store(true)
 	interjection := replyOp(d.id, 0, "denied")
 	interjection.Interject = true
 	wantOp(t, d.s.Operate(t.Context(), boss, interjection), wireerr.PermissionDenied)
@@ -101,7 +101,7 @@ func TestInputIsCheckedAsASend(t *testing.T) {
 
 func TestSuccessorIsCheckedAsASend(t *testing.T) {
 	t.Parallel()
-	s, log := still(t)
+	s, router := newService(t)
 	s.o.Creator = func(string, string) (*acl.Principal, *wireerr.Error) { return &boss.Principal, nil }
 	ended, _, err := s.Create(t.Context(), store.Task{
 		Type: TypeA2A, Workspace: "w", Mode: store.TaskTargeted, Target: agent, Creator: boss.Identity, Owner: boss.Identity, State: store.TaskFailed,
@@ -109,7 +109,7 @@ func TestSuccessorIsCheckedAsASend(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	log.denies.Store(true)
+	router.denies.Store(true)
 	wantOp(t, s.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: ended.ID}), wireerr.PermissionDenied)
 	_, denied := s.OperatorMove(t.Context(), ended.ID, Retry, "")
 	wantError(t, "an operator's retry", denied, wireerr.PermissionDenied)

@@ -7,8 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// A page token is read as it was written, for its own list only, and nothing
-// else is taken for one.
+// A page token round-trips, and is valid only for its own list.
 func FuzzDecodePage(f *testing.F) {
 	mine, other := filterKey(&store.TaskFilter{Type: "a"}), filterKey(&store.TaskFilter{Type: "b"})
 	page := store.TaskPage{CreatedAt: time.UnixMilli(1_800_000_000_000), ID: "id"}
@@ -20,7 +19,7 @@ func FuzzDecodePage(f *testing.F) {
 		f.Fatal(got, err)
 	}
 	if _, err := decodePage(token, other); err == nil {
-		f.Fatal("the token of another list was taken")
+		f.Fatal("the token of another list was accepted")
 	}
 	f.Fuzz(func(t *testing.T, token string) {
 		got, err := decodePage(token, mine)

@@ -15,19 +15,19 @@ import (
 
 // dialog is a call, with its worker and its caller.
 type dialog struct {
-	t    *testing.T
-	s    *Service
-	x    *session
-	log  *slowLog
-	id   string
-	turn uint64
+	t      *testing.T
+	s      *Service
+	x      *session
+	router *fakeRouter
+	id     string
+	turn   uint64
 }
 
 // newDialog returns a call that has written "plan" and asks "team?".
 func newDialog(t *testing.T, attempts int32) *dialog {
 	t.Helper()
-	s, log := still(t)
-	d := &dialog{t: t, s: s, log: log, id: queueCall(t, s, attempts), x: join(s, "s1", "process")}
+	s, router := newService(t)
+	d := &dialog{t: t, s: s, router: router, id: queueCall(t, s, attempts), x: join(s, "s1", "process")}
 	d.x.serve(t, 1)
 	d.run("")
 	d.ask("team?", "pl", "an")

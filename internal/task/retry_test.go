@@ -11,7 +11,7 @@ import (
 
 func TestWorkerNamesTheDelayOfARetry(t *testing.T) {
 	t.Parallel()
-	s, _ := still(t)
+	s, _ := newService(t)
 	x := join(s, "s1", "process")
 	x.serve(t, 1)
 	fail := func(attempts int32, delayMS int64) string {

@@ -11,7 +11,7 @@ import (
 
 func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
 	t.Parallel()
-	s, _ := still(t)
+	s, _ := newService(t)
 	running, paused := queueFor(t, s, 1, Spec{}), queueFor(t, s, 1, Spec{})
 	queueFor(t, s, 1, Spec{}) // stays assigned
 	worker := join(s, "s1", "process 1")
@@ -46,7 +46,7 @@ func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
 
 func TestWorkerEndsItsAttemptAfterARestoreToAnEarlierOne(t *testing.T) {
 	t.Parallel()
-	s, _ := still(t)
+	s, _ := newService(t)
 	id := queueFor(t, s, 2, Spec{})
 	worker := join(s, "s1", "process 1")
 	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id})
@@ -56,7 +56,7 @@ func TestWorkerEndsItsAttemptAfterARestoreToAnEarlierOne(t *testing.T) {
 
 func TestAssignmentThatARestoreBringsBackIsRepeated(t *testing.T) {
 	t.Parallel()
-	s, _ := still(t)
+	s, _ := newService(t)
 	id := queueFor(t, s, 1, Spec{})
 	worker := join(s, "s1", "process 1")
 	<-worker.got

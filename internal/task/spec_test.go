@@ -5,8 +5,7 @@ import (
 	"testing"
 )
 
-// FuzzSpec: what a store gives back as a task's spec or what it waits for is read
-// as it would be written, or refused; showing it never fails.
+// Any stored spec or wait either round-trips or is rejected, and converting it never panics.
 func FuzzSpec(f *testing.F) {
 	for _, s := range []string{"", "{}", "null", "[]", `{"reason":1,"depends_on":["a"],"any":true,"timeout_at":-1}`, (&Spec{}).Encode(), (&Wait{Reason: 5, Wakers: []string{"x"}}).encode()} {
 		f.Add(s)

@@ -55,7 +55,7 @@ func TestUpgradeRecoversStrandedTasksAndCountsOpenOnes(t *testing.T) {
 	leases := local.New(nil)
 	net := rpc.NewPeers(leases, nil)
 	defer net.Close()
-	s := New(Options{Store: db, Router: &slowLog{}, Peers: net, Presence: leases})
+	s := New(Options{Store: db, Router: &fakeRouter{}, Peers: net, Presence: leases})
 	defer s.Close()
 	s.releaseOrphans(ctx)
 	if found, err := FindStranded(ctx, db, func(store.Task) bool { return false }); len(found) > 0 || err != nil {

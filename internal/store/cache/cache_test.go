@@ -17,9 +17,9 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// A copy is refreshed at the beginning, and then for each change of its
-// subjects, and not for others.
-func TestCopyFollows(t *testing.T) {
+// A cache is refreshed at the start and after each change of its subjects, but not for other
+// subjects.
+func TestCacheFollowsItsSubjects(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		var hub feed.Hub
@@ -47,21 +47,21 @@ func TestCopyFollows(t *testing.T) {
 		hub.Missed()
 		synctest.Wait()
 		if refreshed.Load() != begun+4 {
-			t.Error("not refreshed after something may have been missed")
+			t.Error("not refreshed after Missed")
 		}
 	})
 }
 
-// A copy that could not be refreshed is not known, and is tried again.
-func TestCopyRetries(t *testing.T) {
+// A cache is not known until a refresh succeeds, and it retries a failed one.
+func TestCacheRetriesAFailedRefresh(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		var hub feed.Hub
-		var away atomic.Bool
-		away.Store(true)
+		var down atomic.Bool
+		down.Store(true)
 		c := cache.Start(cache.Options{Feed: &hub, Refresh: func(context.Context) error {
-			if away.Load() {
-				return errors.New("away")
+			if down.Load() {
+				return errors.New("the store is down")
 			}
 			return nil
 		}})
@@ -69,22 +69,21 @@ func TestCopyRetries(t *testing.T) {
 		<-time.After(10 * time.Second)
 		select {
 		case <-c.Known():
-			t.Fatal("known, though it was never read")
+			t.Fatal("known before the first successful refresh")
 		default:
 		}
-		away.Store(false)
+		down.Store(false)
 		<-time.After(2 * time.Second)
 		select {
 		case <-c.Known():
 		default:
-			t.Fatal("not known 2 s after the store answers")
+			t.Fatal("not known 2 s after the store has recovered")
 		}
 	})
 }
 
-// A refresh that hangs ends after its time, and without a feed a copy is
-// refreshed all the same.
-func TestCopyWithoutFeed(t *testing.T) {
+// A refresh that hangs times out, and a cache without a feed polls.
+func TestCacheWithoutAFeedPolls(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		calls := 0

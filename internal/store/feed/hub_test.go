@@ -6,7 +6,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-func told(changed <-chan struct{}) bool {
+func signalled(changed <-chan struct{}) bool {
 	select {
 	case <-changed:
 		return true
@@ -18,35 +18,35 @@ func told(changed <-chan struct{}) bool {
 func TestHub(t *testing.T) {
 	t.Parallel()
 	var h Hub
-	h.Changed(store.SubjectRules) // nobody follows
+	h.Changed(store.SubjectRules) // without followers
 	rules, stopRules := h.Follow(store.SubjectRules, store.SubjectKeys)
 	all, stopAll := h.Follow()
 	defer stopAll()
-	if !told(rules) || !told(all) {
-		t.Fatal("a follower does not begin with a value")
+	if !signalled(rules) || !signalled(all) {
+		t.Fatal("a new follower got no first signal")
 	}
 	h.Changed()
-	if told(rules) || told(all) {
-		t.Fatal("told of nothing")
+	if signalled(rules) || signalled(all) {
+		t.Fatal("a change without subjects sent a signal")
 	}
 	h.Changed(store.SubjectMembers)
-	if told(rules) || !told(all) {
-		t.Fatal("told of another subject, or not of one of all")
+	if signalled(rules) || !signalled(all) {
+		t.Fatal("a change reached the wrong followers")
 	}
 	for range 3 {
 		h.Changed(store.SubjectMembers, store.SubjectKeys)
 	}
-	if !told(rules) || told(rules) {
-		t.Fatal("three changes that were not looked at are not one value")
+	if !signalled(rules) || signalled(rules) {
+		t.Fatal("three unread signals were not merged into one")
 	}
 	h.Missed()
-	if !told(rules) || !told(all) {
-		t.Fatal("not told that something may have been missed")
+	if !signalled(rules) || !signalled(all) {
+		t.Fatal("Missed did not signal all followers")
 	}
 	stopRules()
 	h.Changed(store.SubjectRules)
 	h.Missed()
-	if told(rules) || !told(all) {
-		t.Fatal("told after the end")
+	if signalled(rules) || !signalled(all) {
+		t.Fatal("stop did not end the signals of exactly one follower")
 	}
 }

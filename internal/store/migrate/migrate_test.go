@@ -63,7 +63,7 @@ func each(t *testing.T, test func(t *testing.T, engine migrate.Engine, db *sql.D
 	})
 }
 
-// schema returns what the database holds besides the table of versions.
+// schema describes the database's objects, except the version table.
 func schema(t *testing.T, engine migrate.Engine, db *sql.DB) []string {
 	t.Helper()
 	query := "select type || ' ' || name || ' ' || coalesce(sql, '') from sqlite_schema where tbl_name not like 'gateway_schema_version%' and name not like 'sqlite_%'"
@@ -124,7 +124,7 @@ func TestUpDownUp(t *testing.T) {
 		status(true)
 		first := schema(t, engine, db)
 		if len(first) == 0 {
-			t.Fatal("up made nothing")
+			t.Fatal("Up created nothing")
 		}
 		must(migrate.Up(ctx, engine, db)) // nothing to do
 		for range steps + 1 {             // the last one has nothing to do
@@ -142,7 +142,7 @@ func TestUpDownUp(t *testing.T) {
 	})
 }
 
-// Gateways that start together may all migrate.
+// Gateways that start together may all migrate concurrently.
 func TestUpTogether(t *testing.T) {
 	t.Parallel()
 	url := testservices.Postgres(t).URL()
@@ -158,8 +158,8 @@ func TestUpTogether(t *testing.T) {
 	all.Wait()
 }
 
-// A deployment of the first release is brought forward by two gateways that
-// start together, and loses no position; one step at a time it goes back.
+// A database can be downgraded one step at a time. Two concurrent gateways then upgrade the
+// first schema without losing a position.
 func TestFromTheFirstRelease(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -205,7 +205,7 @@ func TestFromTheFirstRelease(t *testing.T) {
 				})
 			}
 			all.Wait()
-		} else { // has its lock elsewhere: on the file
+		} else { // the file lock excludes a second SQLite process
 			must(migrate.Up(ctx, engine, db))
 		}
 		if got := version(); got != latest {
@@ -247,8 +247,8 @@ func TestUnknownEngine(t *testing.T) {
 	}
 }
 
-// The first release's pointers keep only their power to show a loss by retention. A downgrade
-// turns the index back into pointers.
+// After the upgrade, the first release's backlog pointers only detect a loss by retention. A
+// downgrade converts the index back into pointers.
 func TestBacklogPointersAreMigrated(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

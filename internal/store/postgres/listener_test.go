@@ -15,28 +15,28 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// patience is how long a test waits for what must come.
-const patience = testtier.HangGuard
+const hangGuard = testtier.HangGuard
 
-// sees waits until a follower of here has read that a user is ruled out there.
-func sees(t *testing.T, here, there *postgres.Store, changed <-chan struct{}, user string) (after time.Duration) {
+// changeAndAwait overrides a membership through there, and waits until a follower of here reads
+// it.
+func changeAndAwait(t *testing.T, here, there *postgres.Store, changed <-chan struct{}, user string) (after time.Duration) {
 	t.Helper()
 	ctx := context.Background()
 	if err := there.OverrideMembership(ctx, user, "w", store.OverrideOut); err != nil {
 		t.Fatal(err)
 	}
-	return reads(t, here, changed, user)
+	return awaitMembership(t, here, changed, user)
 }
 
-func reads(t *testing.T, here *postgres.Store, changed <-chan struct{}, user string) (after time.Duration) {
+func awaitMembership(t *testing.T, here *postgres.Store, changed <-chan struct{}, user string) (after time.Duration) {
 	t.Helper()
 	began := time.Now()
-	end := time.After(patience)
+	end := time.After(hangGuard)
 	for {
 		select {
 		case <-changed:
 		case <-end:
-			t.Fatal("the feed tells nothing")
+			t.Fatal("the feed sent no signal for the change")
 		}
 		if list, err := here.MembershipsOf(context.Background(), user); err == nil && len(list) == 1 {
 			return time.Since(began)
@@ -44,7 +44,7 @@ func reads(t *testing.T, here *postgres.Store, changed <-chan struct{}, user str
 	}
 }
 
-// What one gateway changes, another one is told of at once.
+// A change by one gateway is signalled to another.
 func TestFeedOfAnotherGateway(t *testing.T) {
 	t.Parallel()
 	url := withTables(t).URL()
@@ -52,17 +52,16 @@ func TestFeedOfAnotherGateway(t *testing.T) {
 	changed, stop := here.Follow(store.SubjectMembers)
 	defer stop()
 	for i := range 5 {
-		t.Log(sees(t, here, there, changed, fmt.Sprint("u", i)))
+		t.Log(changeAndAwait(t, here, there, changed, fmt.Sprint("u", i)))
 	}
 }
 
-// endListeners ends the connections that listen in a database, as a restart of
-// it would.
+// endListeners terminates a database's listening connections, as a restart would.
 func endListeners(t *testing.T, url string) {
 	t.Helper()
 	err := postgres.WithDB(context.Background(), url, func(ctx context.Context, db *sql.DB) error {
 		var ended int
-		for deadline := time.Now().Add(patience); ended == 0 && time.Now().Before(deadline); {
+		for deadline := time.Now().Add(hangGuard); ended == 0 && time.Now().Before(deadline); {
 			err := db.QueryRowContext(ctx, `select count(pg_terminate_backend(pid)) from pg_stat_activity
 				where datname = current_database() and application_name = 'aether-gateway changes'`).Scan(&ended)
 			if err != nil {
@@ -79,7 +78,7 @@ func endListeners(t *testing.T, url string) {
 	}
 }
 
-// A change that falls into a lost connection is told of all the same.
+// A change during the loss of the listening connection is still signalled.
 func TestFeedLosesItsConnection(t *testing.T) {
 	t.Parallel()
 	url := withTables(t).URL()
@@ -88,11 +87,11 @@ func TestFeedLosesItsConnection(t *testing.T) {
 	defer stop()
 	for i := range 5 {
 		endListeners(t, url)
-		t.Log(sees(t, here, there, changed, fmt.Sprint("u", i)))
+		t.Log(changeAndAwait(t, here, there, changed, fmt.Sprint("u", i)))
 	}
 }
 
-// So is one of while the database could not be reached, when it can be again.
+// A change made while the database is unreachable is signalled after the outage.
 func TestFeedBehindABlackHole(t *testing.T) {
 	t.Parallel()
 	db := withTables(t)
@@ -102,21 +101,21 @@ func TestFeedBehindABlackHole(t *testing.T) {
 	there := open(t, db.URL(), postgres.Options{})
 	changed, stop := here.Follow(store.SubjectMembers)
 	defer stop()
-	t.Log(sees(t, here, there, changed, "before"))
+	t.Log(changeAndAwait(t, here, there, changed, "before"))
 	proxy.Blackhole(true)
 	if err := there.OverrideMembership(context.Background(), "within", "w", store.OverrideOut); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := here.MembershipsOf(context.Background(), "within"); err == nil {
-		t.Fatal("the black hole lets through")
+		t.Fatal("a read succeeded through the black hole")
 	}
 	proxy.Blackhole(false)
 	proxy.Cut()
-	t.Log(reads(t, here, changed, "within"))
-	t.Log(sees(t, here, there, changed, "after"))
+	t.Log(awaitMembership(t, here, changed, "within"))
+	t.Log(changeAndAwait(t, here, there, changed, "after"))
 }
 
-// A database that is restarted tells again.
+// The feed recovers after a restart of the database.
 func TestFeedOfARestartedDatabase(t *testing.T) {
 	t.Parallel()
 	db := testservices.NewPostgres(t)
@@ -125,9 +124,9 @@ func TestFeedOfARestartedDatabase(t *testing.T) {
 	changed, stop := here.Follow(store.SubjectMembers)
 	defer stop()
 	for i := range 2 {
-		t.Log(sees(t, here, there, changed, fmt.Sprint("u", i)))
+		t.Log(changeAndAwait(t, here, there, changed, fmt.Sprint("u", i)))
 		db.Kill()
 		db.Start()
 	}
-	t.Log(sees(t, here, there, changed, "last"))
+	t.Log(changeAndAwait(t, here, there, changed, "last"))
 }

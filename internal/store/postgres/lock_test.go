@@ -10,9 +10,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// One gateway serves on a database; another may when it has gone, and the first
-// keeps its right over a restart of the database.
-func TestAlone(t *testing.T) {
+// Only one gateway holds the exclusive lock, even across a restart of the database. Another can
+// take it after the release.
+func TestExclusiveGatewayLock(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	db := testservices.NewPostgres(t)
@@ -23,7 +23,7 @@ func TestAlone(t *testing.T) {
 		t.Fatal(err)
 	}
 	if _, err := two.LockSingleGateway(ctx); !errors.Is(err, postgres.ErrDatabaseInUse) {
-		t.Fatalf("a second one got %v", err)
+		t.Fatalf("a second gateway got %v", err)
 	}
 	db.Kill()
 	db.Start()
@@ -40,27 +40,26 @@ func TestAlone(t *testing.T) {
 			}
 		}
 	}
-	// Whoever asks first after the restart has it, and the other one learns of
-	// it.
+	// The first gateway to ask after the restart gets the lock. If that is the second one, the
+	// first must report the loss.
 	if second, err := taken(two); err == nil {
 		select {
 		case <-first.Lost():
 		case <-time.After(30 * time.Second):
-			t.Fatal("the first gateway does not learn that it is not alone")
+			t.Fatal("the first gateway did not report the loss of its lock")
 		}
 		_ = second.Close()
 	}
 	_ = first.Close()
 	third, err := taken(two)
 	if err != nil {
-		t.Fatalf("the right was not given back: %v", err)
+		t.Fatalf("the lock was not released: %v", err)
 	}
 	_ = third.Close()
 }
 
-// Those that share their leases serve together, and exclude one that would be
-// alone; and the other way round.
-func TestAmong(t *testing.T) {
+// Shared locks coexist. A shared lock and an exclusive one exclude each other.
+func TestSharedGatewayLock(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	db := withTables(t)
@@ -75,15 +74,15 @@ func TestAmong(t *testing.T) {
 	}
 	_ = first.Close()
 	if _, err := one.LockSingleGateway(ctx); !errors.Is(err, postgres.ErrDatabaseInUse) {
-		t.Fatalf("one that is alone beside another: %v", err)
+		t.Fatalf("an exclusive lock beside a shared one: %v", err)
 	}
 	_ = second.Close()
-	alone, err := one.LockSingleGateway(ctx)
+	exclusive, err := one.LockSingleGateway(ctx)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if _, err := two.LockSharedGateway(ctx); !errors.Is(err, postgres.ErrDatabaseInUse) {
-		t.Fatalf("another beside one that is alone: %v", err)
+		t.Fatalf("a shared lock beside an exclusive one: %v", err)
 	}
-	_ = alone.Close()
+	_ = exclusive.Close()
 }

@@ -26,20 +26,20 @@ func execute(t *testing.T, url, statement string) {
 	}
 }
 
-func beAmong(t *testing.T, url string) *postgres.GatewayLock {
+func lockShared(t *testing.T, url string) *postgres.GatewayLock {
 	t.Helper()
-	right, err := open(t, url, postgres.Options{}).LockSharedGateway(t.Context())
+	lock, err := open(t, url, postgres.Options{}).LockSharedGateway(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() { _ = right.Close() })
-	return right
+	t.Cleanup(func() { _ = lock.Close() })
+	return lock
 }
 
-func TestMigrationRefusesWhileAGatewayServes(t *testing.T) {
+func TestMigrationFailsWhileAGatewayServes(t *testing.T) {
 	t.Parallel()
 	url := withTables(t).URL()
-	right := beAmong(t, url)
+	lock := lockShared(t, url)
 	if err := postgres.Migrate(t.Context(), url); err != nil {
 		t.Fatalf("without a pending migration: %v", err)
 	}
@@ -49,7 +49,7 @@ func TestMigrationRefusesWhileAGatewayServes(t *testing.T) {
 	if err := postgres.Migrate(t.Context(), url); !errors.Is(err, postgres.ErrEarlierRelease) || postgres.IsTransient(err) {
 		t.Fatalf("beside a gateway: %v", err)
 	}
-	_ = right.Close()
+	_ = lock.Close()
 	var starting sync.WaitGroup
 	for range 3 {
 		starting.Go(func() {
@@ -59,23 +59,23 @@ func TestMigrationRefusesWhileAGatewayServes(t *testing.T) {
 		})
 	}
 	starting.Wait()
-	beAmong(t, url)
+	lockShared(t, url)
 }
 
-func TestGatewayThatMissedAMigrationLosesItsRight(t *testing.T) {
+func TestGatewayThatMissedAMigrationLosesItsLock(t *testing.T) {
 	t.Parallel()
 	url := withTables(t).URL()
-	right := beAmong(t, url)
+	lock := lockShared(t, url)
 	execute(t, url, "insert into gateway_schema_version (version_id, is_applied) values (9999, true)")
 	execute(t, url, `select pg_terminate_backend(pid) from pg_locks
 		where locktype = 'advisory' and database = (select oid from pg_database where datname = current_database())`)
 	select {
-	case reason := <-right.Lost():
+	case reason := <-lock.Lost():
 		if schema, ok := errors.AsType[*store.SchemaError](reason); !ok || schema.Have != 9999 {
 			t.Errorf("the reason is %v", reason)
 		}
 	case <-time.After(testtier.HangGuard):
-		t.Fatal("the gateway keeps its right")
+		t.Fatal("the gateway keeps its lock")
 	}
 }
 
@@ -87,10 +87,10 @@ func TestSchemasAreSeparateDeployments(t *testing.T) {
 		if err := postgres.Migrate(t.Context(), url); err != nil {
 			t.Fatal(err)
 		}
-		right, err := open(t, url, postgres.Options{}).LockSingleGateway(t.Context())
+		lock, err := open(t, url, postgres.Options{}).LockSingleGateway(t.Context())
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(func() { _ = right.Close() })
+		t.Cleanup(func() { _ = lock.Close() })
 	}
 }

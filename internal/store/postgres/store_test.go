@@ -48,7 +48,7 @@ func withTables(t *testing.T) *testservices.Database {
 // open opens a store whose calls outlast a stalled machine, unless o has a timeout.
 func open(t *testing.T, url string, o postgres.Options) *postgres.Store {
 	t.Helper()
-	o.Timeout = cmp.Or(o.Timeout, patience)
+	o.Timeout = cmp.Or(o.Timeout, hangGuard)
 	s, err := postgres.Open(context.Background(), url, o)
 	if err != nil {
 		t.Fatal(err)
@@ -124,7 +124,7 @@ func TestSchemaVersions(t *testing.T) {
 	}
 }
 
-// The password is in no error, whatever is wrong with the URL or behind it.
+// No error contains the password, whether the URL is invalid or the connection fails.
 func TestErrorsHideThePassword(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -151,7 +151,7 @@ func TestErrorsHideThePassword(t *testing.T) {
 			t.Errorf("WithDB: %v", err)
 		}
 	}
-	// Not even when the database repeats it.
+	// This also holds if the server's message contains it.
 	url := strings.Replace(testservices.Postgres(t).URL(), "postgres@", "postgres:s3c%20ret@", 1)
 	err := postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error {
 		_, err := db.ExecContext(ctx, `select 1 from "s3c ret"`)
@@ -162,8 +162,7 @@ func TestErrorsHideThePassword(t *testing.T) {
 	}
 }
 
-// What keeps a gateway from its database is said in one line, by the database's
-// own word if it has one.
+// A failed connection is reported in one line, with the server's own message if there is one.
 func TestRefusedConnectionIsOneLine(t *testing.T) {
 	t.Parallel()
 	base := strings.Replace(testservices.Postgres(t).URL(), "127.0.0.1", "localhost", 1)
@@ -191,9 +190,9 @@ func closedPort(t *testing.T) string {
 	return port
 }
 
-// A refusal by what is in the tables is no lost connection: it was tried again, and
-// all connections of the pool were closed for it.
-func TestRefusalsKeepConnections(t *testing.T) {
+// A rejection by the store's own checks must not count as a lost connection, which would retry
+// the call and reset the pool.
+func TestRejectionsKeepConnections(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	url := withTables(t).URL()
@@ -214,7 +213,7 @@ func TestRefusalsKeepConnections(t *testing.T) {
 		return pids
 	}
 	before := connections()
-	rest := new(store.CooldownError)
+	cooldown := new(store.CooldownError)
 	for what, call := range map[string]func() error{
 		"the same rule": func() error {
 			_, added, err := s.AddRule(ctx, rule, 1)
@@ -230,11 +229,11 @@ func TestRefusalsKeepConnections(t *testing.T) {
 			err := s.RevokeAPIKey(ctx, "none", "o")
 			return wanted(err, errors.Is(err, store.ErrNotFound))
 		},
-		"a name that rests": func() error {
+		"a name in its cooldown": func() error {
 			_, _, err := s.CreateWorkspace(ctx, "v", "o")
 			_, deleteErr := s.DeleteWorkspace(ctx, "v")
 			_, _, again := s.CreateWorkspace(ctx, "v", "o")
-			return errors.Join(err, deleteErr, wanted(again, errors.As(again, &rest)))
+			return errors.Join(err, deleteErr, wanted(again, errors.As(again, &cooldown)))
 		},
 	} {
 		if err := call(); err != nil {
@@ -246,12 +245,12 @@ func TestRefusalsKeepConnections(t *testing.T) {
 	}
 }
 
-// wanted is nil for an error that is the one wanted.
+// wanted returns nil if is reports that err is the expected error.
 func wanted(err error, is bool) error {
 	if is {
 		return nil
 	}
-	return fmt.Errorf("not the refusal: %v", err)
+	return fmt.Errorf("unexpected result: %v", err)
 }
 
 // everyCall runs each method once and returns the errors by name.
@@ -312,8 +311,8 @@ func everyCall(s store.Store) map[string]error {
 	return errs
 }
 
-// openImpatient opens a store whose calls may take 300 ms. On a busy machine not
-// every login is as quick as that.
+// openImpatient opens a store with a timeout of 300 ms. It retries, because a login can be
+// slower on a busy machine.
 func openImpatient(t *testing.T, url string) *postgres.Store {
 	t.Helper()
 	var s *postgres.Store
@@ -329,8 +328,8 @@ func openImpatient(t *testing.T, url string) *postgres.Store {
 	return nil
 }
 
-// A database that hangs costs its callers the time of a call and no more; when
-// it goes on, so do they.
+// While the database hangs, each call fails after its timeout. Calls succeed again when it
+// continues.
 func TestHangingDatabase(t *testing.T) {
 	t.Parallel()
 	db := testservices.NewPostgres(t)
@@ -342,7 +341,7 @@ func TestHangingDatabase(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
-		// The second is said when it is noticed first that a connection gets no answer.
+		// The second text appears if the connection attempt times out first.
 		if text := err.Error(); !strings.Contains(text, "no response within 300ms") && !strings.Contains(text, "no connection as user") {
 			t.Errorf("%s: %v", name, err)
 		}
@@ -355,7 +354,7 @@ func TestHangingDatabase(t *testing.T) {
 	eventually(t, s)
 }
 
-// So does one that cannot be reached any more without a word.
+// The same holds if the network silently drops all packets.
 func TestBlackHole(t *testing.T) {
 	t.Parallel()
 	db := withTables(t)
@@ -373,8 +372,8 @@ func TestBlackHole(t *testing.T) {
 	eventually(t, s)
 }
 
-// eventually wants every call to succeed within a generous time. On a busy machine
-// one that goes on may take longer than an impatient store waits.
+// eventually retries until every call succeeds. On a busy machine a healthy database can exceed
+// a short timeout.
 func eventually(t *testing.T, s store.Store) {
 	t.Helper()
 	failed := map[string]error{}
@@ -396,8 +395,8 @@ func eventually(t *testing.T, s store.Store) {
 	t.Errorf("still failing: %v", failed)
 }
 
-// After a restart of the database the pool is full of dead connections; nobody
-// gets to see that.
+// After a restart of the database the pool holds only dead connections. No caller sees an error
+// from them.
 func TestRestartedDatabase(t *testing.T) {
 	t.Parallel()
 	db := testservices.NewPostgres(t)
@@ -423,7 +422,7 @@ func TestRestartedDatabase(t *testing.T) {
 	}
 }
 
-// A pool whose connections are all taken makes others wait, but not for ever.
+// Calls time out while the pool's connections are blocked, and succeed again afterwards.
 func TestExhaustedPool(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

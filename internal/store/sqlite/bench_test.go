@@ -10,8 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 )
 
-// BenchmarkCommit moves positions, as many in a call as a gateway has moved in
-// a second.
+// BenchmarkCommit commits batches of positions. A gateway makes one such call per second.
 func BenchmarkCommit(b *testing.B) {
 	for _, n := range []int{1, 100, 5000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {

@@ -85,10 +85,10 @@ func TestMovedAt(t *testing.T) {
 		}
 	}
 	commit("moved", 1)
-	commit("rests", 1)
+	commit("idle", 1)
 	now = time.UnixMilli(2000)
 	commit("moved", 2)
-	commit("rests", 1)
+	commit("idle", 1)
 	if n, err := s.ExpirePositions(ctx, time.UnixMilli(1000)); n != 0 || err != nil {
 		t.Errorf("%d, %v", n, err)
 	}
@@ -96,12 +96,11 @@ func TestMovedAt(t *testing.T) {
 		t.Errorf("%d, %v", n, err)
 	}
 	if _, ok, _ := s.Position(ctx, "moved", "a"); !ok {
-		t.Error("the moved one is gone")
+		t.Error("the position that moved has expired")
 	}
 }
 
-// The position of a session that begins or is touched is as new as that, also if
-// it did not move: what came after it is not older.
+// Beginning or touching a session renews its position, even if the position does not move.
 func TestPositionsLiveAsLongAsTheirSessions(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
@@ -120,7 +119,7 @@ func TestPositionsLiveAsLongAsTheirSessions(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, name := range []string{"rests", "begins", "touched", "another touched"} {
+	for _, name := range []string{"idle", "begins", "touched", "another touched"} {
 		must(s.BeginSession(ctx, store.Session{Identity: name, Address: "a", Epoch: 1}))
 		must(s.Commit(ctx, []store.Commit{{Identity: name, Address: "a", Position: 7, Epoch: 1}}))
 	}
@@ -179,7 +178,7 @@ func TestSchemaVersions(t *testing.T) {
 	}
 }
 
-func TestPingTellsOfAClosedFile(t *testing.T) {
+func TestPingReportsAClosedFile(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	file := openFile(t, t.TempDir()+"/gateway.db")

@@ -16,11 +16,11 @@ var auditTests = []test{
 	{"AuditPages", auditPages},
 	{"AuditFilters", auditFilters},
 	{"AuditOnce", auditOnce},
-	{"AuditRefusals", auditRefusals},
+	{"AuditRejections", auditRejections},
 	{"ExpireAudit", expireAudit},
 }
 
-// record is one that happened n seconds after a fixed time.
+// record returns an audit record n seconds after a fixed time.
 func record(n int, origin, kind, actor string) store.AuditRecord {
 	return store.AuditRecord{
 		AuditKey: store.AuditKey{At: time.UnixMilli(1_800_000_000_000 + int64(n)*1000), Origin: origin, Seq: uint64(n)},
@@ -28,14 +28,14 @@ func record(n int, origin, kind, actor string) store.AuditRecord {
 	}
 }
 
-func (b *bench) audit(records ...store.AuditRecord) {
+func (b *fixture) audit(records ...store.AuditRecord) {
 	b.t.Helper()
 	if err := b.s.RecordAudit(context.Background(), records); err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-func (b *bench) audited(f store.AuditFilter, limit int) []store.AuditRecord {
+func (b *fixture) audited(f store.AuditFilter, limit int) []store.AuditRecord {
 	b.t.Helper()
 	all, err := b.s.AuditRecords(context.Background(), f, limit)
 	if err != nil {
@@ -44,9 +44,8 @@ func (b *bench) audited(f store.AuditFilter, limit int) []store.AuditRecord {
 	return all
 }
 
-// auditPages: everything comes back, newest first, page by page; records of the
-// same moment are told apart.
-func auditPages(t *testing.T, b *bench) {
+// Paging returns every record once, newest first, even if records have the same time.
+func auditPages(t *testing.T, b *fixture) {
 	var in []store.AuditRecord
 	for i := range 1200 {
 		r := record(i/2, fmt.Sprint("origin", i%2), "refusal", "someone")
@@ -72,7 +71,7 @@ func auditPages(t *testing.T, b *bench) {
 	}
 }
 
-func auditFilters(t *testing.T, b *bench) {
+func auditFilters(t *testing.T, b *fixture) {
 	b.audit(record(0, "o", "connect", "a"), record(1, "o", "refusal", "a"), record(2, "o", "refusal", "b"))
 	for _, x := range []struct {
 		name string
@@ -84,7 +83,7 @@ func auditFilters(t *testing.T, b *bench) {
 		{"actor", store.AuditFilter{Actor: "a"}, 2},
 		{"both", store.AuditFilter{Kind: "refusal", Actor: "a"}, 1},
 		{"since", store.AuditFilter{Since: record(1, "", "", "").At}, 2},
-		{"nobody", store.AuditFilter{Actor: "' or 1=1 --"}, 0},
+		{"SQL in the actor", store.AuditFilter{Actor: "' or 1=1 --"}, 0},
 	} {
 		if got := b.audited(x.f, 10); len(got) != x.want {
 			t.Errorf("%s: %d records, want %d", x.name, len(got), x.want)
@@ -95,8 +94,8 @@ func auditFilters(t *testing.T, b *bench) {
 	}
 }
 
-// auditOnce: what is recorded again, after an answer was lost, is there once.
-func auditOnce(t *testing.T, b *bench) {
+// A record that is written again after a lost response is stored once.
+func auditOnce(t *testing.T, b *fixture) {
 	first, second := record(0, "o", "connect", "a"), record(1, "o", "connect", "a")
 	b.audit(first)
 	b.audit(first, second)
@@ -106,7 +105,7 @@ func auditOnce(t *testing.T, b *bench) {
 	}
 }
 
-func auditRefusals(t *testing.T, b *bench) {
+func auditRejections(t *testing.T, b *fixture) {
 	good := record(0, "o", "connect", "a")
 	for _, x := range []struct {
 		change func(*store.AuditRecord)
@@ -124,14 +123,14 @@ func auditRefusals(t *testing.T, b *bench) {
 		}
 	}
 	if got := b.audited(store.AuditFilter{}, 10); len(got) != 0 {
-		t.Errorf("something was done of a refused call: %v", got)
+		t.Errorf("a rejected call stored records: %v", got)
 	}
 	if _, err := b.s.AuditRecords(context.Background(), store.AuditFilter{Kind: "\xff"}, 1); !errors.Is(err, store.ErrText) {
 		t.Errorf("a filter: %v", err)
 	}
 }
 
-func expireAudit(t *testing.T, b *bench) {
+func expireAudit(t *testing.T, b *fixture) {
 	b.audit(record(0, "o", "connect", "a"), record(1, "o", "connect", "a"), record(2, "o", "connect", "a"))
 	n, err := b.s.ExpireAudit(context.Background(), record(2, "", "", "").At)
 	if err != nil || n != 2 {

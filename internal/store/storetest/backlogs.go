@@ -38,7 +38,7 @@ func segment(address string, first, last int64) store.Segment {
 	return store.Segment{Address: address, Workspace: "w", First: first, Last: last, Messages: last - first + 1, Data: []byte{0, byte(last), 0xff}}
 }
 
-func (b *bench) indexMark() store.IndexMark {
+func (b *fixture) indexMark() store.IndexMark {
 	b.t.Helper()
 	mark, err := b.s.IndexMark(b.t.Context(), 0)
 	if err != nil {
@@ -48,7 +48,7 @@ func (b *bench) indexMark() store.IndexMark {
 }
 
 // index advances the mark of partition 0, and returns the addresses of the stored segments.
-func (b *bench) index(segments ...store.Segment) []string {
+func (b *fixture) index(segments ...store.Segment) []string {
 	b.t.Helper()
 	from := b.indexMark()
 	to := from
@@ -62,7 +62,7 @@ func (b *bench) index(segments ...store.Segment) []string {
 }
 
 // indexed describes the index of an address, for example "range 1-4, 5-9".
-func (b *bench) indexed(address string) string {
+func (b *fixture) indexed(address string) string {
 	b.t.Helper()
 	backlog, err := b.s.Backlog(b.t.Context(), 0, address, -1, 100)
 	if err != nil {
@@ -78,21 +78,21 @@ func (b *bench) indexed(address string) string {
 	return strings.Join(parts, ", ")
 }
 
-func (b *bench) wantIndexed(address, want string) {
+func (b *fixture) wantIndexed(address, want string) {
 	b.t.Helper()
 	if got := b.indexed(address); got != want {
 		b.t.Errorf("the index of %s is %q, want %q", address, got, want)
 	}
 }
 
-func (b *bench) replay(address string, position, epoch uint64) {
+func (b *fixture) replay(address string, position, epoch uint64) {
 	b.t.Helper()
 	if err := b.s.ReplayPosition(b.t.Context(), at(address, address, position, epoch), "w"); err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-func (b *bench) setFloor(address string, floor int64) {
+func (b *fixture) setFloor(address string, floor int64) {
 	b.t.Helper()
 	err := b.s.ChangePool(b.t.Context(), address, &store.PoolState{Workspace: "w"}, func(p *store.PoolState, _ store.PoolRetries) error {
 		p.Floor = floor
@@ -103,7 +103,7 @@ func (b *bench) setFloor(address string, floor int64) {
 	}
 }
 
-func indexMarkMovesConditionally(t *testing.T, b *bench) {
+func indexMarkMovesConditionally(t *testing.T, b *fixture) {
 	ctx := t.Context()
 	first := store.IndexMark{Generation: 1, Position: -1}
 	next := store.IndexMark{Generation: 1, Position: 9, Checksum: 1 << 50, EntryMS: 3, Origin: 4, Gap: store.IndexGap{Reason: 1, First: 5, Last: 6, AtMS: 7}}
@@ -124,7 +124,7 @@ func indexMarkMovesConditionally(t *testing.T, b *bench) {
 		}
 	}
 	if _, err := b.s.AdvanceIndex(ctx, next, first, []store.Segment{segment("\xff", 1, 1)}, nil, farEnd); !errors.Is(err, store.ErrText) {
-		t.Errorf("an address that is no text: %v", err)
+		t.Errorf("an address with invalid text: %v", err)
 	}
 	if err := b.s.Close(); err != nil {
 		t.Fatal(err)
@@ -139,7 +139,7 @@ func indexMarkMovesConditionally(t *testing.T, b *bench) {
 	b.wantIndexed("a", "1-1, 5-5")
 }
 
-func oneIndexerWins(t *testing.T, b *bench) {
+func oneIndexerWins(t *testing.T, b *fixture) {
 	for range rounds {
 		from := b.indexMark()
 		var winner, winners atomic.Int64
@@ -164,7 +164,7 @@ func oneIndexerWins(t *testing.T, b *bench) {
 	}
 }
 
-func backlogPages(t *testing.T, b *bench) {
+func backlogPages(t *testing.T, b *fixture) {
 	b.index(segment("a", 30, 39), segment("a", 0, 9), segment("b", 10, 10), segment("a", 11, 19), segment("a", 20, 29))
 	got, err := b.s.Backlog(t.Context(), 0, "a", 12, 2)
 	want := store.Backlog{Mark: b.indexMark(), Segments: []store.Segment{
@@ -174,11 +174,11 @@ func backlogPages(t *testing.T, b *bench) {
 		t.Errorf("%v %s", err, diff)
 	}
 	if _, err := b.s.Backlog(t.Context(), 0, "a\x00", 0, 1); !errors.Is(err, store.ErrText) {
-		t.Errorf("an address that is no text: %v", err)
+		t.Errorf("an address with invalid text: %v", err)
 	}
 }
 
-func consumedSegmentsAreOmitted(t *testing.T, b *bench) {
+func consumedSegmentsAreOmitted(t *testing.T, b *fixture) {
 	b.commit(at("done", "done", 9, 1), at("partly", "partly", 8, 1), at("beyond", "beyond", farEnd+1, 1), at("zero", "zero", 0, 1), at("x", "other", 9, 1))
 	b.setFloor("tb::w::done", 9)
 	b.setFloor("tb::w::partly", 8)
@@ -195,7 +195,7 @@ func consumedSegmentsAreOmitted(t *testing.T, b *bench) {
 	b.wantIndexed("partly", "5-9")
 }
 
-func progressPrunesTheIndex(_ *testing.T, b *bench) {
+func progressPrunesTheIndex(_ *testing.T, b *fixture) {
 	for _, address := range []string{"a", "b", "tb::w::i"} {
 		b.index(segment(address, 1, 4), segment(address, 5, 9), segment(address, 10, 14))
 	}
@@ -210,7 +210,7 @@ func progressPrunesTheIndex(_ *testing.T, b *bench) {
 	b.wantIndexed("b", "1-4, 5-9, 10-14")
 }
 
-func replayAddsARange(_ *testing.T, b *bench) {
+func replayAddsARange(_ *testing.T, b *fixture) {
 	b.replay("a", 3, 1)
 	b.wantNone("a", "a")
 	b.commit(at("a", "a", 20, 2))
@@ -227,7 +227,7 @@ func replayAddsARange(_ *testing.T, b *bench) {
 	b.wantIndexed("a", "")
 }
 
-func resetIndex(t *testing.T, b *bench) {
+func resetIndex(t *testing.T, b *fixture) {
 	ctx := t.Context()
 	const many = 1100 // more than one step
 	commits := []store.Commit{at("low", "low", 3, 1), at("foreign", "foreign", 50, 1)}
@@ -278,7 +278,7 @@ func resetIndex(t *testing.T, b *bench) {
 	b.want("high0", "high0", 30, 1)
 }
 
-func commitOfAnEarlierGeneration(t *testing.T, b *bench) {
+func commitOfAnEarlierGeneration(t *testing.T, b *fixture) {
 	if _, err := b.s.AdvanceIndex(t.Context(), store.IndexMark{}, store.IndexMark{Partition: 1, Generation: 2}, nil, nil, farEnd); err != nil {
 		t.Fatal(err)
 	}
@@ -292,7 +292,7 @@ func commitOfAnEarlierGeneration(t *testing.T, b *bench) {
 	}
 }
 
-func backlogTotals(t *testing.T, b *bench) {
+func backlogTotals(t *testing.T, b *fixture) {
 	other := segment("d", 1, 1)
 	other.Workspace = "v"
 	b.index(segment("a", 1, 2), segment("a", 3, 5), segment("b", 1, 4), segment("tb::w::i", 1, 9), segment("known", 1, 1), other)
@@ -305,7 +305,7 @@ func backlogTotals(t *testing.T, b *bench) {
 	}
 }
 
-func expireBacklogs(t *testing.T, b *bench) {
+func expireBacklogs(t *testing.T, b *fixture) {
 	b.commit(at("a", "a", 5, 1))
 	b.replay("a", 1, 1)
 	b.index(segment("a", 6, 7))

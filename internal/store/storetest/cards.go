@@ -15,7 +15,7 @@ var cardTests = []test{
 	{"TasksByChangeAndPhase", tasksByChangeAndPhase},
 }
 
-func (b *bench) putCard(key store.CardKey, summary, document string) {
+func (b *fixture) putCard(key store.CardKey, summary, document string) {
 	b.t.Helper()
 	if _, err := b.s.PutCard(b.t.Context(), store.Card{CardKey: key, Summary: []byte(summary), Document: []byte(document), UpdatedBy: "tester"}); err != nil {
 		b.t.Fatal(err)
@@ -23,7 +23,7 @@ func (b *bench) putCard(key store.CardKey, summary, document string) {
 }
 
 // cardTexts returns each card's summary and document as one text.
-func (b *bench) cardTexts(cards []store.Card, err error) (texts []string) {
+func (b *fixture) cardTexts(cards []store.Card, err error) (texts []string) {
 	b.t.Helper()
 	if err != nil {
 		b.t.Fatal(err)
@@ -34,7 +34,7 @@ func (b *bench) cardTexts(cards []store.Card, err error) (texts []string) {
 	return texts
 }
 
-func cardsAreReplacedAndRemoved(t *testing.T, b *bench) {
+func cardsAreReplacedAndRemoved(t *testing.T, b *fixture) {
 	own := store.CardKey{Workspace: "shop", Implementation: "billing", Specifier: "1"}
 	b.putCard(own, "", "")
 	b.putCard(own, "own", "+document")
@@ -57,7 +57,7 @@ func cardsAreReplacedAndRemoved(t *testing.T, b *bench) {
 	}
 }
 
-func cardsAreListedByKey(t *testing.T, b *bench) {
+func cardsAreListedByKey(t *testing.T, b *fixture) {
 	announced := store.CardKey{Workspace: "shop", Implementation: "billing"}
 	b.putCard(store.CardKey{Workspace: "shop", Implementation: "billing", Specifier: "1"}, "e", "+document")
 	b.putCard(store.CardKey{Workspace: "shop", Implementation: "billing", Operator: true}, "d", "")
@@ -80,7 +80,7 @@ func cardsAreListedByKey(t *testing.T, b *bench) {
 	}
 }
 
-func tasksByChangeAndPhase(t *testing.T, b *bench) {
+func tasksByChangeAndPhase(t *testing.T, b *fixture) {
 	at := time.UnixMilli(1_700_000_000_000)
 	for i, x := range []store.Task{
 		{ID: "new", State: store.TaskQueued},

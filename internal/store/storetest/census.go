@@ -17,7 +17,7 @@ var censusTests = []test{
 	{"TasksByID", tasksByID},
 }
 
-func pendingSegments(t *testing.T, b *bench) {
+func pendingSegments(t *testing.T, b *fixture) {
 	b.index(segment("a", 1, 2), segment("a", 3, 5), segment("a", 6, 8), segment("b", 1, 4))
 	b.commit(at("a", "a", 4, 1), at("c", "c", 5, 1))
 	b.replay("c", 1, 1)
@@ -45,7 +45,7 @@ func pendingSegments(t *testing.T, b *bench) {
 	}
 }
 
-func countRetries(t *testing.T, b *bench) {
+func countRetries(t *testing.T, b *fixture) {
 	b.commit(at("a", "a", 4, 1), at("z", "z", 4, 1))
 	for _, address := range []string{"a", "unread", "tb::w::i", "z"} {
 		if err := b.s.ChangeRetries(t.Context(), store.LogRef{}, address, []store.Retry{{Position: 3}, {Position: 4}, {Position: 5}}, nil); err != nil {
@@ -64,10 +64,10 @@ func countRetries(t *testing.T, b *bench) {
 	}
 }
 
-func taskQueues(t *testing.T, b *bench) {
+func taskQueues(t *testing.T, b *fixture) {
 	running := task(0, "running")
 	running.State = store.TaskRunning
-	b.createTask(running, task(2, "second"), task(1, "first"), start(3, "launch", "ag::w::worker::1"))
+	b.createTask(running, task(2, "second"), task(1, "first"), launch(3, "launch", "ag::w::worker::1"))
 	got, err := b.s.TaskQueues(t.Context())
 	slices.SortFunc(got, func(a, b store.TaskQueue) int { return strings.Compare(a.Target, b.Target) })
 	want := []store.TaskQueue{
@@ -79,7 +79,7 @@ func taskQueues(t *testing.T, b *bench) {
 	}
 }
 
-func tasksByID(t *testing.T, b *bench) {
+func tasksByID(t *testing.T, b *fixture) {
 	b.createTask(task(3, "a"), task(2, "b"), task(1, "c"))
 	for after, want := range map[string][]string{"": {"c", "b"}, "b": {"a"}} {
 		got, err := b.s.Tasks(t.Context(), store.TaskFilter{ByID: true}, store.TaskPage{ID: after}, 2)

@@ -12,40 +12,39 @@ import (
 
 var feedTests = []test{
 	{"FollowBegins", followBegins},
-	{"FollowTells", followTells},
+	{"FollowSignalsChanges", followSignalsChanges},
 	{"FollowUnread", followUnread},
 	{"FollowStops", followStops},
 	{"FollowClosed", followClosed},
 }
 
-// patience is how long a test waits for what must come.
-const patience = testtier.HangGuard
+const hangGuard = testtier.HangGuard
 
-// await waits for a value of a feed.
+// await waits for a signal of a feed.
 func await(t *testing.T, changed <-chan struct{}) {
 	t.Helper()
 	select {
 	case <-changed:
-	case <-time.After(patience):
-		t.Fatal("the feed tells nothing")
+	case <-time.After(hangGuard):
+		t.Fatal("the feed sent no signal")
 	}
 }
 
-// seen waits until a follower that is told has read a change.
-func seen(t *testing.T, changed <-chan struct{}, there func() bool) {
+// awaitVisible waits until a read after a signal shows a change.
+func awaitVisible(t *testing.T, changed <-chan struct{}, visible func() bool) {
 	t.Helper()
-	for deadline := time.Now().Add(patience); ; {
+	for deadline := time.Now().Add(hangGuard); ; {
 		await(t, changed)
-		if there() {
+		if visible() {
 			return
 		}
 		if time.Now().After(deadline) {
-			t.Fatal("told, and never of what was changed")
+			t.Fatal("signals arrived, but the change never became visible")
 		}
 	}
 }
 
-func followBegins(t *testing.T, b *bench) {
+func followBegins(t *testing.T, b *fixture) {
 	for _, subjects := range [][]store.Subject{nil, {store.SubjectRules}, {store.SubjectMembers, store.SubjectKeys}} {
 		changed, stop := b.s.Follow(subjects...)
 		defer stop()
@@ -53,47 +52,47 @@ func followBegins(t *testing.T, b *bench) {
 	}
 }
 
-// What is told is visible to who asks then.
-func followTells(t *testing.T, b *bench) {
+// A change is visible to a read that follows its signal.
+func followSignalsChanges(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for _, subjects := range [][]store.Subject{nil, {store.SubjectMembers}, {store.SubjectRules, store.SubjectMembers}} {
 		changed, stop := b.s.Follow(subjects...)
 		await(t, changed)
 		user := fmt.Sprint("u", len(subjects))
 		b.learn(user, sec(1), "w")
-		seen(t, changed, func() bool {
+		awaitVisible(t, changed, func() bool {
 			list, err := b.s.MembershipsOf(ctx, user)
 			return err == nil && len(list) == 1
 		})
-		b.rule(user, "w", store.OverrideOut)
-		seen(t, changed, func() bool {
+		b.override(user, "w", store.OverrideOut)
+		awaitVisible(t, changed, func() bool {
 			list, err := b.s.Overrides(ctx, store.OverrideOut)
 			return err == nil && len(list) > 0 && list[len(list)-1].User == user
 		})
-		b.rule(user, "w", store.NoOverride)
+		b.override(user, "w", store.NoOverride)
 		stop()
 	}
 }
 
-// Nobody waits for a follower that does not look.
-func followUnread(t *testing.T, b *bench) {
+// Writers do not wait for a follower that ignores its channel.
+func followUnread(t *testing.T, b *fixture) {
 	changed, stop := b.s.Follow(store.SubjectMembers)
 	defer stop()
 	for i := range 50 {
-		b.rule("u", "w", store.Override(i%3))
+		b.override("u", "w", store.Override(i%3))
 	}
 	await(t, changed)
 }
 
-func followStops(_ *testing.T, b *bench) {
+func followStops(_ *testing.T, b *fixture) {
 	_, stop := b.s.Follow()
 	stop()
 	stop()
 	b.learn("u", sec(1), "w")
 }
 
-// A store that is closed tells nothing, and takes followers all the same.
-func followClosed(t *testing.T, b *bench) {
+// Follow and stop are safe on a closed store.
+func followClosed(t *testing.T, b *fixture) {
 	_, stop := b.s.Follow()
 	defer stop()
 	if err := b.s.Close(); err != nil {

@@ -16,7 +16,7 @@ import (
 
 var grantTests = []test{
 	{"Grants", grants},
-	{"GrantRefusals", grantRefusals},
+	{"GrantRejections", grantRejections},
 	{"GrantLists", grantLists},
 	{"GrantLimit", grantLimit},
 	{"RenewGrant", renewGrant},
@@ -30,11 +30,11 @@ var grantTests = []test{
 
 const manyGrants = 1000
 
-// grantTimes leaves out what the store's own clock has set.
+// grantTimes ignores the times that the store sets.
 var grantTimes = cmp.Options{cmpopts.EquateEmpty(), cmpopts.IgnoreFields(store.Grant{}, "CreatedAt", "RenewedAt", "RevokedAt")}
 
-// grant is one of user u for agent a, good for an hour and renewable for two.
-func (b *bench) grant(id string, change func(*store.Grant)) store.Grant {
+// grant returns a grant of user u to agent a, valid for an hour and renewable for two.
+func (b *fixture) grant(id string, change func(*store.Grant)) store.Grant {
 	now := b.now().Truncate(time.Millisecond)
 	g := store.Grant{
 		ID: id, RootID: id, SubjectType: "user", SubjectID: "u", DelegateType: "agent", DelegateID: "ag::w::i::a", IssuedBy: "us::u::w",
@@ -46,19 +46,19 @@ func (b *bench) grant(id string, change func(*store.Grant)) store.Grant {
 	return g
 }
 
-// below derives a grant from another one.
-func (b *bench) below(parent, id string) store.Grant {
+// derived returns a grant that is derived from parent.
+func (b *fixture) derived(parent, id string) store.Grant {
 	return b.grant(id, func(g *store.Grant) { g.ParentID, g.RootID, g.Depth = parent, "root of "+parent, 1 })
 }
 
-func (b *bench) addGrants(list ...store.Grant) {
+func (b *fixture) addGrants(list ...store.Grant) {
 	b.t.Helper()
 	if err := b.s.AddGrants(context.Background(), list, manyGrants); err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-func (b *bench) oneGrant(id string) store.Grant {
+func (b *fixture) oneGrant(id string) store.Grant {
 	b.t.Helper()
 	g, ok, err := b.s.Grant(context.Background(), id)
 	if err != nil || !ok {
@@ -67,7 +67,7 @@ func (b *bench) oneGrant(id string) store.Grant {
 	return g
 }
 
-func (b *bench) grantChanges(after store.Cursor, limit int) (ids []string, next store.Cursor) {
+func (b *fixture) grantChanges(after store.Cursor, limit int) (ids []string, next store.Cursor) {
 	b.t.Helper()
 	list, next, err := b.s.GrantChanges(context.Background(), after, limit)
 	if err != nil {
@@ -79,24 +79,24 @@ func (b *bench) grantChanges(after store.Cursor, limit int) (ids []string, next 
 	return ids, next
 }
 
-func (b *bench) revokeGrants(want int, ids ...string) {
+func (b *fixture) revokeGrants(want int, ids ...string) {
 	b.t.Helper()
 	if n, err := b.s.RevokeGrants(context.Background(), ids, "op", "why"); n != want || err != nil {
 		b.t.Errorf("revoking %v: %d, %v, want %d", ids, n, err, want)
 	}
 }
 
-func grants(t *testing.T, b *bench) {
+func grants(t *testing.T, b *fixture) {
 	if _, ok, err := b.s.Grant(context.Background(), "none"); ok || err != nil {
-		t.Errorf("a grant that is none: %v, %v", ok, err)
+		t.Errorf("an unknown grant: %v, %v", ok, err)
 	}
 	first := b.grant("a", func(g *store.Grant) {
-		g.AudienceType, g.AudienceID, g.Workspaces = "session", "s", []string{"w", "v", odd[1]}
+		g.AudienceType, g.AudienceID, g.Workspaces = "session", "s", []string{"w", "v", oddStrings[1]}
 	})
-	second := b.below("a", "b")
+	second := b.derived("a", "b")
 	b.addGrants(first)
 	b.addGrants(second)
-	b.addGrants(b.grant("a", func(g *store.Grant) { g.Terms = "changed" })) // a call may be repeated
+	b.addGrants(b.grant("a", func(g *store.Grant) { g.Terms = "changed" })) // a retry changes nothing
 	for _, want := range []store.Grant{first, second} {
 		got := b.oneGrant(want.ID)
 		if diff := cmp.Diff(want, got, grantTimes); diff != "" {
@@ -116,7 +116,7 @@ func grants(t *testing.T, b *bench) {
 	}
 }
 
-func grantRefusals(t *testing.T, b *bench) {
+func grantRejections(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for _, bad := range []string{"a\x00b", "\xff"} {
 		for what, change := range map[string]func(*store.Grant){
@@ -142,12 +142,12 @@ func grantRefusals(t *testing.T, b *bench) {
 	b.addGrants(b.grant("revoked", nil), b.grant("expired", func(g *store.Grant) { g.ExpiresAt = b.now().Add(-time.Second) }))
 	b.revokeGrants(1, "revoked")
 	for _, parent := range []string{"none", "revoked", "expired"} {
-		if err := b.s.AddGrants(ctx, []store.Grant{b.grant("good", nil), b.below(parent, "x")}, manyGrants); !errors.Is(err, store.ErrNotFound) {
+		if err := b.s.AddGrants(ctx, []store.Grant{b.grant("good", nil), b.derived(parent, "x")}, manyGrants); !errors.Is(err, store.ErrNotFound) {
 			t.Errorf("derived from %s: %v, want ErrNotFound", parent, err)
 		}
 	}
 	if _, ok, _ := b.s.Grant(ctx, "good"); ok {
-		t.Error("a part of a refused call was done")
+		t.Error("a rejected call stored a grant")
 	}
 	if err := b.s.AddGrants(ctx, nil, 0); err != nil {
 		t.Errorf("no grants: %v", err)
@@ -159,7 +159,7 @@ func grantRefusals(t *testing.T, b *bench) {
 	}
 }
 
-func grantLists(t *testing.T, b *bench) {
+func grantLists(t *testing.T, b *fixture) {
 	for i := range 5 {
 		b.addGrants(b.grant(fmt.Sprint("u", i), func(g *store.Grant) { g.DelegateID = fmt.Sprint("ag::w::i::", i%2) }))
 		b.later.Add(int64(time.Second))
@@ -205,7 +205,7 @@ func grantLists(t *testing.T, b *bench) {
 	}
 }
 
-func grantLimit(t *testing.T, b *bench) {
+func grantLimit(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	add := func(id, user string) error {
 		return b.s.AddGrants(ctx, []store.Grant{b.grant(id, func(g *store.Grant) { g.SubjectID = user })}, 3)
@@ -219,32 +219,32 @@ func grantLimit(t *testing.T, b *bench) {
 		t.Errorf("one too many: %v", err)
 	}
 	if _, ok, _ := b.s.Grant(ctx, "4"); ok {
-		t.Error("it was stored all the same")
+		t.Error("the rejected grant was stored")
 	}
 	if err := add("5", "v"); err != nil {
 		t.Errorf("of another subject: %v", err)
 	}
 	b.revokeGrants(1, "1")
 	if err := add("4", "u"); !errors.Is(err, store.ErrFull) {
-		t.Errorf("at once after one was revoked: %v", err)
+		t.Errorf("right after a revocation: %v", err)
 	}
 	b.later.Add(int64(store.GrantRetention + time.Second))
 	if err := add("4", "u"); err != nil {
-		t.Errorf("when that is long ago: %v", err)
+		t.Errorf("after GrantRetention: %v", err)
 	}
 	if _, ok, _ := b.s.Grant(ctx, "1"); ok {
-		t.Error("what made room is there")
+		t.Error("the ended grant was not deleted")
 	}
 }
 
-func renewGrant(t *testing.T, b *bench) {
+func renewGrant(t *testing.T, b *fixture) {
 	now := b.now().Truncate(time.Millisecond)
 	b.addGrants(
 		b.grant("a", nil),
 		b.grant("revoked", nil),
 		b.grant("expired", func(g *store.Grant) { g.ExpiresAt = now.Add(-time.Second) }),
 	)
-	b.addGrants(b.below("a", "b"))
+	b.addGrants(b.derived("a", "b"))
 	b.revokeGrants(1, "revoked")
 	for _, c := range []struct {
 		id    string
@@ -273,10 +273,10 @@ func renewGrant(t *testing.T, b *bench) {
 	}
 }
 
-func revokeGrants(t *testing.T, b *bench) {
+func revokeGrants(t *testing.T, b *fixture) {
 	b.addGrants(b.grant("a", nil), b.grant("other", nil))
-	b.addGrants(b.below("a", "b"), b.below("a", "c"))
-	b.addGrants(b.below("b", "d"))
+	b.addGrants(b.derived("a", "b"), b.derived("a", "c"))
+	b.addGrants(b.derived("b", "d"))
 	_, cursor := b.grantChanges(0, 100)
 	b.revokeGrants(0, "none")
 	b.revokeGrants(2, "b")
@@ -300,12 +300,12 @@ func revokeGrants(t *testing.T, b *bench) {
 	}
 }
 
-func revokeGrantsOf(t *testing.T, b *bench) {
+func revokeGrantsOf(t *testing.T, b *fixture) {
 	of := func(id string) store.Grant {
 		return b.grant(id, func(g *store.Grant) { g.AudienceType, g.AudienceID = "task", id })
 	}
 	b.addGrants(of("1"), of("2"))
-	b.addGrants(b.below("1", "3"))
+	b.addGrants(b.derived("1", "3"))
 	if n, err := b.s.RevokeGrantsOf(context.Background(), "task", "1", "", "it is over"); n != 2 || err != nil {
 		t.Errorf("%d, %v", n, err)
 	}
@@ -314,7 +314,7 @@ func revokeGrantsOf(t *testing.T, b *bench) {
 	}
 }
 
-func delegateGrants(t *testing.T, b *bench) {
+func delegateGrants(t *testing.T, b *fixture) {
 	of := func(id, task string) store.Grant {
 		return b.grant(id, func(g *store.Grant) {
 			g.AudienceType, g.AudienceID, g.DelegateType, g.DelegateID = "task", task, "", ""
@@ -334,8 +334,8 @@ func delegateGrants(t *testing.T, b *bench) {
 	}
 }
 
-// With a workspace go the grants that name it, and what derives from them.
-func grantsOfWorkspace(t *testing.T, b *bench) {
+// Deleting a workspace revokes the grants that name it, and those derived from them.
+func grantsOfWorkspace(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for _, name := range []string{"w", "v", "W"} {
 		if _, _, err := b.s.CreateWorkspace(ctx, name, "op"); err != nil {
@@ -346,7 +346,7 @@ func grantsOfWorkspace(t *testing.T, b *bench) {
 		return b.grant(id, func(g *store.Grant) { g.Workspaces = workspaces })
 	}
 	b.addGrants(in("one", "w"), in("two", "v", "w"), in("other", "v"), in("case", "W"), in("longer", "ww", "x::w"), in("none"))
-	below := b.below("two", "below")
+	below := b.derived("two", "below")
 	below.Workspaces = []string{"v"}
 	b.addGrants(below)
 	if deleted, err := b.s.DeleteWorkspace(ctx, "w"); !deleted || err != nil {
@@ -359,7 +359,7 @@ func grantsOfWorkspace(t *testing.T, b *bench) {
 	}
 }
 
-func expireGrants(t *testing.T, b *bench) {
+func expireGrants(t *testing.T, b *fixture) {
 	b.addGrants(
 		b.grant("over", func(g *store.Grant) { g.ExpiresAt = b.now().Add(-time.Hour) }),
 		b.grant("on", nil), b.grant("revoked", nil),
@@ -376,16 +376,15 @@ func expireGrants(t *testing.T, b *bench) {
 	b.oneGrant("on")
 }
 
-// Of a grant that is revoked while others derive from it nothing is left that
-// holds.
-func raceOfDerivation(t *testing.T, b *bench) {
+// No derived grant stays valid if its parent is revoked concurrently.
+func raceOfDerivation(t *testing.T, b *fixture) {
 	b.addGrants(b.grant("a", nil))
 	var wg sync.WaitGroup
 	var made atomic.Int64
 	for i := range 8 {
 		wg.Go(func() {
 			for j := range 4 {
-				err := b.s.AddGrants(context.Background(), []store.Grant{b.below("a", fmt.Sprint(i, "-", j))}, manyGrants)
+				err := b.s.AddGrants(context.Background(), []store.Grant{b.derived("a", fmt.Sprint(i, "-", j))}, manyGrants)
 				switch {
 				case err == nil:
 					made.Add(1)
@@ -403,9 +402,9 @@ func raceOfDerivation(t *testing.T, b *bench) {
 	wg.Wait()
 	list, total, err := b.s.Grants(context.Background(), store.GrantFilter{}, 0, 100)
 	if err != nil || total != 0 {
-		t.Errorf("%d grants hold: %v, %v", total, list, err)
+		t.Errorf("%d grants are valid: %v, %v", total, list, err)
 	}
 	if _, total, _ := b.s.Grants(context.Background(), store.GrantFilter{Ended: true}, 0, 100); total != int(made.Load())+1 {
-		t.Errorf("%d are stored, %d were made", total, made.Load())
+		t.Errorf("%d are stored, %d were added", total, made.Load())
 	}
 }

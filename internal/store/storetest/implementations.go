@@ -19,11 +19,11 @@ var implementationTests = []test{
 	{"PutAndRemoveImplementations", putAndRemoveImplementations},
 	{"ImplementationTexts", implementationTexts},
 	{"ImplementationsEndWithTheirWorkspace", implementationsEnd},
-	{"ImplementationsAreTold", implementationsAreTold},
+	{"ImplementationsAreSignalled", implementationsAreSignalled},
 	{"RaceOfImplementations", raceOfImplementations},
 }
 
-func (b *bench) put(i store.Implementation) store.Implementation {
+func (b *fixture) put(i store.Implementation) store.Implementation {
 	b.t.Helper()
 	got, err := b.s.PutImplementation(context.Background(), i)
 	if err != nil || time.Since(got.CreatedAt).Abs() > time.Hour {
@@ -33,7 +33,7 @@ func (b *bench) put(i store.Implementation) store.Implementation {
 }
 
 // wantImplementations checks the entries and returns their version.
-func (b *bench) wantImplementations(want ...store.Implementation) int64 {
+func (b *fixture) wantImplementations(want ...store.Implementation) int64 {
 	b.t.Helper()
 	got, version, err := b.s.Implementations(context.Background())
 	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty()); err != nil || diff != "" {
@@ -45,7 +45,7 @@ func (b *bench) wantImplementations(want ...store.Implementation) int64 {
 	return version
 }
 
-func noImplementations(t *testing.T, b *bench) {
+func noImplementations(t *testing.T, b *fixture) {
 	if v := b.wantImplementations(); v != 0 {
 		t.Errorf("version %d", v)
 	}
@@ -57,7 +57,7 @@ func noImplementations(t *testing.T, b *bench) {
 	}
 }
 
-func putAndRemoveImplementations(t *testing.T, b *bench) {
+func putAndRemoveImplementations(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	everywhere := b.put(store.Implementation{Name: "echo", Profile: "p", CreatedBy: "ops"})
 	here := b.put(store.Implementation{
@@ -78,7 +78,7 @@ func putAndRemoveImplementations(t *testing.T, b *bench) {
 	b.wantImplementations(everywhere)
 }
 
-func implementationTexts(t *testing.T, b *bench) {
+func implementationTexts(t *testing.T, b *fixture) {
 	for _, bad := range []string{"\xff", "a\x00b"} {
 		for _, i := range []store.Implementation{
 			{Name: bad}, {Workspace: bad}, {Profile: bad}, {CreatedBy: bad}, {Params: map[string]string{bad: ""}}, {Params: map[string]string{"": bad}}, {Overridable: []string{bad}},
@@ -94,7 +94,7 @@ func implementationTexts(t *testing.T, b *bench) {
 	b.wantImplementations()
 }
 
-func implementationsEnd(t *testing.T, b *bench) {
+func implementationsEnd(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	if _, _, err := b.s.CreateWorkspace(ctx, "w", "ops"); err != nil {
 		t.Fatal(err)
@@ -108,7 +108,7 @@ func implementationsEnd(t *testing.T, b *bench) {
 	b.wantImplementations(everywhere, other)
 }
 
-func implementationsAreTold(t *testing.T, b *bench) {
+func implementationsAreSignalled(t *testing.T, b *fixture) {
 	changed, stop := b.s.Follow(store.SubjectImplementations)
 	defer stop()
 	<-changed
@@ -116,11 +116,11 @@ func implementationsAreTold(t *testing.T, b *bench) {
 	select {
 	case <-changed:
 	case <-time.After(testtier.HangGuard):
-		t.Error("nobody was told")
+		t.Error("the feed sent no signal")
 	}
 }
 
-func raceOfImplementations(t *testing.T, b *bench) {
+func raceOfImplementations(t *testing.T, b *fixture) {
 	const n = 20
 	var all sync.WaitGroup
 	for i := range n {

@@ -22,19 +22,19 @@ var keyTests = []test{
 	{"KeyChanges", keyChanges},
 	{"ExpireKeys", expireKeys},
 	{"KeyTexts", keyTexts},
-	{"KeysLast", keysLast},
+	{"KeysSurviveReopen", keysSurviveReopen},
 	{"RaceOfKeys", raceOfKeys},
-	{"KeysAreTold", keysAreTold},
+	{"KeysAreSignalled", keysAreSignalled},
 }
 
-// written leaves out the times that the store's own clock has set.
-var written = cmp.Options{cmpopts.EquateEmpty(), cmpopts.IgnoreFields(store.APIKey{}, "CreatedAt", "RevokedAt"), cmpopts.IgnoreFields(store.Revocation{}, "At")}
+// ignoreStoreTimes ignores the times that the store sets.
+var ignoreStoreTimes = cmp.Options{cmpopts.EquateEmpty(), cmpopts.IgnoreFields(store.APIKey{}, "CreatedAt", "RevokedAt"), cmpopts.IgnoreFields(store.Revocation{}, "At")}
 
 func key(id string) store.APIKey {
 	return store.APIKey{ID: id, Name: "name of " + id, Salt: []byte{0, 1, 255}, Hash: []byte(id), Claims: `{"kind":"agent"}`, CreatedBy: "op", ExpiresAt: sec(9)}
 }
 
-func (b *bench) createKey(keys ...store.APIKey) {
+func (b *fixture) createKey(keys ...store.APIKey) {
 	b.t.Helper()
 	for _, k := range keys {
 		if err := b.s.CreateAPIKey(context.Background(), k); err != nil {
@@ -43,16 +43,16 @@ func (b *bench) createKey(keys ...store.APIKey) {
 	}
 }
 
-func (b *bench) keys() []store.APIKey {
+func (b *fixture) keys() []store.APIKey {
 	b.t.Helper()
 	all, err := b.s.APIKeys(context.Background())
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	// In pages they are the same ones.
+	// Paging must return the same keys.
 	var paged []store.APIKey
-	for place := (store.KeyCursor{}); ; {
-		page, err := b.s.APIKeysAfter(context.Background(), place, 2)
+	for cursor := (store.KeyCursor{}); ; {
+		page, err := b.s.APIKeysAfter(context.Background(), cursor, 2)
 		if err != nil || len(page) > 2 {
 			b.t.Fatalf("a page of 2 has %d keys: %v", len(page), err)
 		}
@@ -61,15 +61,15 @@ func (b *bench) keys() []store.APIKey {
 		}
 		paged = append(paged, page...)
 		last := page[len(page)-1]
-		place = store.KeyCursor{CreatedAt: last.CreatedAt, ID: last.ID}
+		cursor = store.KeyCursor{CreatedAt: last.CreatedAt, ID: last.ID}
 	}
 	if diff := cmp.Diff(all, paged, cmpopts.EquateEmpty()); diff != "" {
-		b.t.Errorf("in pages the keys are others:\n%s", diff)
+		b.t.Errorf("paging returned different keys:\n%s", diff)
 	}
 	return all
 }
 
-func (b *bench) keysChanged(after store.Cursor, limit int) ([]store.APIKey, store.Cursor) {
+func (b *fixture) keysChanged(after store.Cursor, limit int) ([]store.APIKey, store.Cursor) {
 	b.t.Helper()
 	list, next, err := b.s.APIKeyChanges(context.Background(), after, limit)
 	if err != nil {
@@ -78,7 +78,7 @@ func (b *bench) keysChanged(after store.Cursor, limit int) ([]store.APIKey, stor
 	return list, next
 }
 
-func noKeys(t *testing.T, b *bench) {
+func noKeys(t *testing.T, b *fixture) {
 	if all := b.keys(); len(all) != 0 {
 		t.Errorf("keys %v", all)
 	}
@@ -86,7 +86,7 @@ func noKeys(t *testing.T, b *bench) {
 		t.Errorf("changes %v, next %v", list, next)
 	}
 	if err := b.s.RevokeAPIKey(context.Background(), "k", "op"); !errors.Is(err, store.ErrNotFound) {
-		t.Errorf("revoked what is not there: %v", err)
+		t.Errorf("revoking an unknown key: %v", err)
 	}
 	if err := b.s.UseAPIKeys(context.Background(), []store.KeyUse{{ID: "k", At: sec(1)}}); err != nil {
 		t.Error(err)
@@ -96,16 +96,16 @@ func noKeys(t *testing.T, b *bench) {
 	}
 }
 
-func createKeys(t *testing.T, b *bench) {
+func createKeys(t *testing.T, b *fixture) {
 	before := time.Now().Add(-time.Minute)
 	lasting := key("b")
 	lasting.ExpiresAt = time.Time{}
 	b.createKey(key("a"), lasting)
 	again := key("a")
 	again.Hash, again.Name = []byte("another"), "another"
-	b.createKey(again) // a repeat changes nothing
+	b.createKey(again) // a retry changes nothing
 	all := b.keys()
-	if diff := cmp.Diff([]store.APIKey{key("a"), lasting}, all, written); diff != "" {
+	if diff := cmp.Diff([]store.APIKey{key("a"), lasting}, all, ignoreStoreTimes); diff != "" {
 		t.Error(diff)
 	}
 	for _, k := range all {
@@ -115,8 +115,8 @@ func createKeys(t *testing.T, b *bench) {
 	}
 }
 
-// A name belongs to one good key at a time, also if several gateways make some.
-func keysOfOneName(t *testing.T, b *bench) {
+// A name belongs to one valid key at a time, even under concurrent creation.
+func keysOfOneName(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	called := func(id string) store.APIKey {
 		k := key(id)
@@ -128,9 +128,9 @@ func keysOfOneName(t *testing.T, b *bench) {
 	b.createKey(over, called("a"))
 	var taken *store.NameError
 	if err := b.s.CreateAPIKey(ctx, called("b")); !errors.As(err, &taken) || *taken != (store.NameError{Name: "name", ID: "a"}) {
-		t.Errorf("a second good one: %v", err)
+		t.Errorf("a second valid key: %v", err)
 	}
-	b.createKey(called("a")) // a repeat
+	b.createKey(called("a")) // a retry
 	if err := b.s.RevokeAPIKey(ctx, "a", "op"); err != nil {
 		t.Fatal(err)
 	}
@@ -148,12 +148,12 @@ func keysOfOneName(t *testing.T, b *bench) {
 	}
 	together(fns...)
 	if n := made.Load(); n != 1 {
-		t.Errorf("%d good keys of one name", n)
+		t.Errorf("%d valid keys with one name", n)
 	}
-	b.createKey(called("a"), over) // repeats of what is over
+	b.createKey(called("a"), over) // retries of a revoked and an expired key
 }
 
-func revokeKeys(t *testing.T, b *bench) {
+func revokeKeys(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	b.createKey(key("a"), key("b"))
 	for _, by := range []string{"op", "another"} {
@@ -167,7 +167,7 @@ func revokeKeys(t *testing.T, b *bench) {
 	}
 }
 
-func useKeys(t *testing.T, b *bench) {
+func useKeys(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	b.createKey(key("a"), key("b"))
 	_, next := b.keysChanged(0, 10)
@@ -183,11 +183,11 @@ func useKeys(t *testing.T, b *bench) {
 		t.Errorf("keys %+v", all)
 	}
 	if list, _ := b.keysChanged(next, 10); len(list) != 0 {
-		t.Errorf("a use is a change: %v", list)
+		t.Errorf("a use was numbered as a change: %v", list)
 	}
 }
 
-func keyChanges(t *testing.T, b *bench) {
+func keyChanges(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for _, bad := range []store.Cursor{1, -1} {
 		if _, _, err := b.s.APIKeyChanges(ctx, bad, 1); !errors.Is(err, store.ErrCursor) {
@@ -196,11 +196,11 @@ func keyChanges(t *testing.T, b *bench) {
 	}
 	b.createKey(key("a"), key("b"), key("c"))
 	first, next := b.keysChanged(0, 2)
-	if diff := cmp.Diff([]store.APIKey{key("a"), key("b")}, first, written); diff != "" {
+	if diff := cmp.Diff([]store.APIKey{key("a"), key("b")}, first, ignoreStoreTimes); diff != "" {
 		t.Error(diff)
 	}
 	second, next := b.keysChanged(next, 2)
-	if diff := cmp.Diff([]store.APIKey{key("c")}, second, written); diff != "" {
+	if diff := cmp.Diff([]store.APIKey{key("c")}, second, ignoreStoreTimes); diff != "" {
 		t.Error(diff)
 	}
 	if err := b.s.RevokeAPIKey(ctx, "a", "op"); err != nil {
@@ -215,7 +215,7 @@ func keyChanges(t *testing.T, b *bench) {
 	}
 }
 
-func expireKeys(t *testing.T, b *bench) {
+func expireKeys(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	over, never := key("1 over"), key("2 never")
 	over.ExpiresAt, never.ExpiresAt = time.Unix(1000, 0), time.Time{}
@@ -232,14 +232,14 @@ func expireKeys(t *testing.T, b *bench) {
 	if n, err := b.s.ExpireAPIKeys(ctx, time.Now().Add(time.Hour)); n != 1 || err != nil {
 		t.Errorf("%d, %v", n, err)
 	}
-	if diff := cmp.Diff([]store.APIKey{never, key("3 good")}, b.keys(), written); diff != "" {
+	if diff := cmp.Diff([]store.APIKey{never, key("3 good")}, b.keys(), ignoreStoreTimes); diff != "" {
 		t.Error(diff)
 	}
 }
 
-func keyTexts(t *testing.T, b *bench) {
+func keyTexts(t *testing.T, b *fixture) {
 	ctx := context.Background()
-	for _, text := range odd {
+	for _, text := range oddStrings {
 		k := key(text)
 		k.Name, k.CreatedBy, k.Claims = text, text, text
 		b.createKey(k)
@@ -247,8 +247,8 @@ func keyTexts(t *testing.T, b *bench) {
 			t.Error(err)
 		}
 	}
-	if n := len(b.keys()); n != len(odd) {
-		t.Errorf("%d of %d", n, len(odd))
+	if n := len(b.keys()); n != len(oddStrings) {
+		t.Errorf("%d of %d", n, len(oddStrings))
 	}
 	for _, bad := range []string{"a\x00b", "\xff"} {
 		for what, change := range map[string]func(*store.APIKey){
@@ -272,7 +272,7 @@ func keyTexts(t *testing.T, b *bench) {
 	}
 }
 
-func keysLast(t *testing.T, b *bench) {
+func keysSurviveReopen(t *testing.T, b *fixture) {
 	b.createKey(key("a"))
 	_, next := b.keysChanged(0, 10)
 	if err := b.s.Close(); err != nil {
@@ -281,14 +281,13 @@ func keysLast(t *testing.T, b *bench) {
 	b.s = b.open()
 	b.createKey(key("b"))
 	list, _ := b.keysChanged(next, 10)
-	if diff := cmp.Diff([]store.APIKey{key("b")}, list, written); diff != "" {
+	if diff := cmp.Diff([]store.APIKey{key("b")}, list, ignoreStoreTimes); diff != "" {
 		t.Error(diff)
 	}
 }
 
-// Of keys that several gateways create and revoke at the same time, a reader
-// misses none.
-func raceOfKeys(t *testing.T, b *bench) {
+// A reader of changes misses no key that is created and revoked concurrently.
+func raceOfKeys(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	const gateways, each = 4, 8
 	var fns []func()
@@ -324,20 +323,20 @@ func raceOfKeys(t *testing.T, b *bench) {
 	together(fns...)
 }
 
-// keysAreTold: who follows keys is told of each change of keys and revocations.
-func keysAreTold(t *testing.T, b *bench) {
+// The feed signals each change of keys and revocations.
+func keysAreSignalled(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	changed, stop := b.s.Follow(store.SubjectKeys)
 	defer stop()
 	await(t, changed)
 	b.createKey(key("a"))
-	seen(t, changed, func() bool { return len(b.keys()) == 1 })
+	awaitVisible(t, changed, func() bool { return len(b.keys()) == 1 })
 	if err := b.s.RevokeAPIKey(ctx, "a", "op"); err != nil {
 		t.Fatal(err)
 	}
-	seen(t, changed, func() bool { return !b.keys()[0].RevokedAt.IsZero() })
+	awaitVisible(t, changed, func() bool { return !b.keys()[0].RevokedAt.IsZero() })
 	b.revoke(store.Revocation{What: store.RevokedToken, ID: "x"})
-	seen(t, changed, func() bool {
+	awaitVisible(t, changed, func() bool {
 		list, _ := b.revoked(0, 10)
 		return len(list) == 1
 	})

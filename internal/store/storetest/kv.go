@@ -17,17 +17,17 @@ import (
 
 var kvTests = []test{
 	{"KVPutGetDelete", kvPutGetDelete},
-	{"KVSpacesAreApart", kvSpacesAreApart},
+	{"KVSpacesAreDistinct", kvSpacesAreDistinct},
 	{"KVExpires", kvExpires},
 	{"KVListsInOrder", kvListsInOrder},
 	{"KVListPages", kvListPages},
 	{"KVSnapshot", kvSnapshot},
 	{"KVAccounts", kvAccounts},
-	{"KVRefusals", kvRefusals},
+	{"KVRejections", kvRejections},
 	{"KVPurge", kvPurge},
 	{"KVOfDeletedWorkspaces", kvOfDeletedWorkspaces},
 	{"RaceOfKVCounters", raceOfKVCounters},
-	{"RaceOfKVMakers", raceOfKVMakers},
+	{"RaceOfKVWriters", raceOfKVWriters},
 }
 
 var (
@@ -35,7 +35,7 @@ var (
 	kvAnyCount = store.KVAccount{Name: "w"}
 )
 
-func (b *bench) putKV(space store.KVSpace, key, value string, expires time.Time) {
+func (b *fixture) putKV(space store.KVSpace, key, value string, expires time.Time) {
 	b.t.Helper()
 	err := b.s.ChangeKV(context.Background(), space, key, kvAnyCount, func(time.Time, *store.KVRow) (store.KVChange, error) {
 		return store.KVChange{Verb: store.KVPut, Value: []byte(value), ExpiresAt: expires}, nil
@@ -45,7 +45,7 @@ func (b *bench) putKV(space store.KVSpace, key, value string, expires time.Time)
 	}
 }
 
-func (b *bench) deleteKV(space store.KVSpace, key string) {
+func (b *fixture) deleteKV(space store.KVSpace, key string) {
 	b.t.Helper()
 	err := b.s.ChangeKV(context.Background(), space, key, kvAnyCount, func(time.Time, *store.KVRow) (store.KVChange, error) {
 		return store.KVChange{Verb: store.KVDelete}, nil
@@ -55,9 +55,9 @@ func (b *bench) deleteKV(space store.KVSpace, key string) {
 	}
 }
 
-// wantKV checks a key by reading it and by the look that a change gets; "" is
-// none.
-func (b *bench) wantKV(space store.KVSpace, key, value string) {
+// wantKV checks a key through both GetKV and ChangeKV. An empty value means that the key is
+// absent.
+func (b *fixture) wantKV(space store.KVSpace, key, value string) {
 	b.t.Helper()
 	row, ok, err := b.s.GetKV(context.Background(), space, key)
 	if err != nil || ok != (value != "") || string(row.Value) != value {
@@ -65,7 +65,7 @@ func (b *bench) wantKV(space store.KVSpace, key, value string) {
 	}
 	err = b.s.ChangeKV(context.Background(), space, key, kvAnyCount, func(_ time.Time, row *store.KVRow) (store.KVChange, error) {
 		if (row != nil) != (value != "") || row != nil && string(row.Value) != value {
-			b.t.Errorf("a change of %q is shown %v, want %.40q", key, row, value)
+			b.t.Errorf("a change of %q gets %v, want %.40q", key, row, value)
 		}
 		return store.KVChange{}, nil
 	})
@@ -74,7 +74,7 @@ func (b *bench) wantKV(space store.KVSpace, key, value string) {
 	}
 }
 
-func (b *bench) wantKVCount(account string, keys, bytes int64) {
+func (b *fixture) wantKVCount(account string, keys, bytes int64) {
 	b.t.Helper()
 	gotKeys, gotBytes, err := b.s.CountKV(context.Background(), account)
 	if err != nil || gotKeys != keys || gotBytes != bytes {
@@ -82,7 +82,7 @@ func (b *bench) wantKVCount(account string, keys, bytes int64) {
 	}
 }
 
-func kvPutGetDelete(t *testing.T, b *bench) {
+func kvPutGetDelete(t *testing.T, b *fixture) {
 	b.wantKV(kvHere, "k", "")
 	before := b.now().Add(-time.Second)
 	b.putKV(kvHere, "k", "one", time.Time{})
@@ -103,7 +103,7 @@ func kvPutGetDelete(t *testing.T, b *bench) {
 	b.deleteKV(kvHere, "k")
 	b.deleteKV(kvHere, "k")
 	b.wantKV(kvHere, "k", "")
-	// An empty value is one; a form comes back.
+	// An empty value differs from an absent key, and the form is stored.
 	err = b.s.ChangeKV(context.Background(), kvHere, "e", kvAnyCount, func(time.Time, *store.KVRow) (store.KVChange, error) {
 		return store.KVChange{Verb: store.KVPut, Value: []byte{}, Form: 7}, nil
 	})
@@ -112,7 +112,7 @@ func kvPutGetDelete(t *testing.T, b *bench) {
 	}
 }
 
-func kvSpacesAreApart(_ *testing.T, b *bench) {
+func kvSpacesAreDistinct(_ *testing.T, b *fixture) {
 	spaces := []store.KVSpace{
 		kvHere,
 		{Workspace: "w", Scope: 2, Implementation: "j"},
@@ -135,7 +135,7 @@ func kvSpacesAreApart(_ *testing.T, b *bench) {
 	b.wantKV(spaces[0], "k", "of 0")
 }
 
-func kvExpires(t *testing.T, b *bench) {
+func kvExpires(t *testing.T, b *fixture) {
 	b.putKV(kvHere, "soon", "1", b.now().Add(time.Minute))
 	b.putKV(kvHere, "later", "2", b.now().Add(time.Hour))
 	b.putKV(kvHere, "never", "3", time.Time{})
@@ -154,7 +154,7 @@ func kvExpires(t *testing.T, b *bench) {
 	if err != nil || len(snapshot[0]) != 2 {
 		t.Errorf("a snapshot has %v, %v", snapshot, err)
 	}
-	// It is made anew in its place, and is not removed with the old one.
+	// A put replaces the expired key, and ExpireKV does not delete the new one.
 	b.putKV(kvHere, "soon", "new", b.now().Add(time.Hour))
 	b.wantKV(kvHere, "soon", "new")
 	b.wantKVCount("w", 3, 3*store.KVStep)
@@ -164,7 +164,7 @@ func kvExpires(t *testing.T, b *bench) {
 	}
 	b.wantKVCount("w", 1, store.KVStep)
 	b.wantKV(kvHere, "never", "3")
-	// More than one round.
+	// One call deletes many keys.
 	for i := range 40 {
 		b.putKV(kvHere, fmt.Sprint("x", i), "x", b.now().Add(time.Second))
 	}
@@ -177,7 +177,7 @@ func kvExpires(t *testing.T, b *bench) {
 }
 
 // keysOf lists all keys with a prefix, in pages.
-func (b *bench) keysOf(prefix string, limit int, size int64) (keys []string, pages int) {
+func (b *fixture) keysOf(prefix string, limit int, size int64) (keys []string, pages int) {
 	b.t.Helper()
 	for after := ""; ; {
 		rows, more, err := b.s.ListKV(context.Background(), kvHere, prefix, after, limit, size)
@@ -195,7 +195,7 @@ func (b *bench) keysOf(prefix string, limit int, size int64) (keys []string, pag
 	}
 }
 
-func kvListsInOrder(t *testing.T, b *bench) {
+func kvListsInOrder(t *testing.T, b *fixture) {
 	keys := []string{
 		"a", "a b", "a%b", "a_b", "aXb", "a\\b", "a/1", "a/2", "a/10", "A/1", "é", "e\u0301", "Z", "z", "~", "\U0010FFFF", "a\U0010FFFF", "a\U0010FFFFx",
 		"\ud7ff", "\ue000", " ", "\n",
@@ -229,7 +229,7 @@ func kvListsInOrder(t *testing.T, b *bench) {
 	}
 }
 
-func kvListPages(t *testing.T, b *bench) {
+func kvListPages(t *testing.T, b *fixture) {
 	for i := range 10 {
 		b.putKV(kvHere, fmt.Sprint("k", i), strings.Repeat("v", 100*i), time.Time{})
 	}
@@ -245,7 +245,7 @@ func kvListPages(t *testing.T, b *bench) {
 	}
 }
 
-func kvSnapshot(t *testing.T, b *bench) {
+func kvSnapshot(t *testing.T, b *fixture) {
 	global := store.KVSpace{Scope: 1, Implementation: "i"}
 	for i := range 3 {
 		b.putKV(kvHere, fmt.Sprint("w", i), strings.Repeat("v", 98), time.Time{})
@@ -293,7 +293,7 @@ func kvSnapshot(t *testing.T, b *bench) {
 	}
 }
 
-func kvAccounts(t *testing.T, b *bench) {
+func kvAccounts(t *testing.T, b *fixture) {
 	put := func(space store.KVSpace, key string, size int, account store.KVAccount, want error) {
 		t.Helper()
 		err := b.s.ChangeKV(context.Background(), space, key, account, func(time.Time, *store.KVRow) (store.KVChange, error) {
@@ -311,10 +311,10 @@ func kvAccounts(t *testing.T, b *bench) {
 	b.wantKVCount("a", 2, 2*store.KVStep)
 	put(kvHere, "1", 2*store.KVStep+1, few, nil)
 	put(kvHere, "2", store.KVStep+1, few, store.ErrFull)
-	put(kvHere, "2", store.KVStep-1, few, nil) // it grows, and counts the same
+	put(kvHere, "2", store.KVStep-1, few, nil) // it grows within the same step
 	b.wantKVCount("a", 2, 4*store.KVStep)
-	// What is there stays with its account, whoever changes it, and may become
-	// less beyond the limit.
+	// A key stays with the account that created it. It may shrink while the account is over its
+	// limit.
 	put(kvHere, "1", 3*store.KVStep, store.KVAccount{Name: "b"}, nil)
 	b.wantKVCount("a", 2, 5*store.KVStep)
 	b.wantKVCount("b", 0, 0)
@@ -330,7 +330,7 @@ func kvAccounts(t *testing.T, b *bench) {
 	b.wantKVCount("a", 2, 2*store.KVStep)
 }
 
-func kvRefusals(t *testing.T, b *bench) {
+func kvRejections(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	put := func(time.Time, *store.KVRow) (store.KVChange, error) { return store.KVChange{Verb: store.KVPut}, nil }
 	for _, bad := range []string{"a\x00b", "\xff"} {
@@ -347,7 +347,7 @@ func kvRefusals(t *testing.T, b *bench) {
 			}
 		}
 	}
-	// An error of the change comes back as it is and undoes all.
+	// The callback's error is returned, and rolls the change back.
 	b.putKV(kvHere, "k", "v", time.Time{})
 	no := errors.New("no")
 	err := b.s.ChangeKV(ctx, kvHere, "k", kvAnyCount, func(time.Time, *store.KVRow) (store.KVChange, error) {
@@ -360,12 +360,12 @@ func kvRefusals(t *testing.T, b *bench) {
 	canceled, cancel := context.WithCancel(ctx)
 	cancel()
 	if err := b.s.ChangeKV(canceled, kvHere, "k", kvAnyCount, put); err == nil || errors.Is(err, store.ErrUncertain) {
-		t.Errorf("a change that was given up before it began: %v", err)
+		t.Errorf("a change with a cancelled context: %v", err)
 	}
 	b.wantKV(kvHere, "k", "v")
 }
 
-func kvPurge(t *testing.T, b *bench) {
+func kvPurge(t *testing.T, b *fixture) {
 	mine := []store.KVSpace{{Scope: 5, Owner: "o"}, {Workspace: "w", Scope: 6, Implementation: "i", Owner: "o"}, {Workspace: "x", Scope: 9, Owner: "o"}}
 	for _, space := range mine {
 		b.putKV(space, "k", "v", time.Time{})
@@ -375,7 +375,7 @@ func kvPurge(t *testing.T, b *bench) {
 	b.putKV(kvHere, "k", "v", time.Time{})
 	b.putKV(store.KVSpace{Scope: 5, Owner: "p"}, "k", "v", time.Time{})
 	if n, err := b.s.PurgeKV(context.Background(), ""); n != 0 || err != nil {
-		t.Errorf("nobody had %d, %v", n, err)
+		t.Errorf("an empty owner purged %d keys, %v", n, err)
 	}
 	if n, err := b.s.PurgeKV(context.Background(), "o"); n != 3 || err != nil {
 		t.Errorf("purged %d, %v", n, err)
@@ -387,7 +387,7 @@ func kvPurge(t *testing.T, b *bench) {
 	b.wantKVCount("w", 2, 2*store.KVStep)
 }
 
-func kvOfDeletedWorkspaces(t *testing.T, b *bench) {
+func kvOfDeletedWorkspaces(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	other := store.KVSpace{Workspace: "wx", Scope: 2, Implementation: "i"}
 	global := store.KVSpace{Scope: 1, Implementation: "i"}
@@ -415,9 +415,8 @@ func kvOfDeletedWorkspaces(t *testing.T, b *bench) {
 	b.wantKVCount("w", 2, 2*store.KVStep)
 }
 
-// Fifty at once, of whom some make the key and some find it, and none counts
-// too few.
-func raceOfKVCounters(t *testing.T, b *bench) {
+// Fifty concurrent increments, some of which race to create the key, lose no update.
+func raceOfKVCounters(t *testing.T, b *fixture) {
 	var wg sync.WaitGroup
 	for range 50 {
 		wg.Go(func() {
@@ -438,9 +437,8 @@ func raceOfKVCounters(t *testing.T, b *bench) {
 	b.wantKVCount("w", 1, store.KVStep)
 }
 
-// Those who make, remove and expire keys of one account at the same time leave
-// its count right, and do not lock each other out.
-func raceOfKVMakers(t *testing.T, b *bench) {
+// Concurrent creation, deletion and expiry keep an account's totals exact, and do not deadlock.
+func raceOfKVWriters(t *testing.T, b *fixture) {
 	var wg sync.WaitGroup
 	made := make([]int, 8)
 	for i := range made {

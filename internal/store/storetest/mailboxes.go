@@ -11,8 +11,8 @@ import (
 
 var mailboxTests = []test{{"MailAddresses", mailAddresses}, {"WaitingAddresses", waitingAddresses}}
 
-// mailAddresses: positions and backlogs, each address once, in order, page by page.
-func mailAddresses(t *testing.T, b *bench) {
+// MailAddresses lists each address with a position or a backlog once, in order.
+func mailAddresses(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	b.commit(at("a", "ag::w::i::1", 1, 1), at("b", "ag::w::i::1", 1, 1), at("c", "ag::w::i::3", 1, 1), at("d", "us::u::1", 1, 1))
 	b.index(segment("ag::w::i::1", 2, 2), segment("ag::w::i::2", 1, 1), segment("ag::w::i::2", 2, 2), segment("ag::w%", 1, 1), segment("tb::w::i", 1, 1))
@@ -30,16 +30,17 @@ func mailAddresses(t *testing.T, b *bench) {
 	} {
 		got, err := b.s.MailAddresses(ctx, x.prefix, x.after, x.limit)
 		if err != nil || !slices.Equal(got, x.want) {
-			t.Errorf("%q behind %q: %q, %v, want %q", x.prefix, x.after, got, err, x.want)
+			t.Errorf("%q after %q: %q, %v, want %q", x.prefix, x.after, got, err, x.want)
 		}
 	}
 	if _, err := b.s.MailAddresses(ctx, "\xff", "", 1); !errors.Is(err, store.ErrText) {
-		t.Errorf("a prefix that is no text: %v", err)
+		t.Errorf("a prefix with invalid text: %v", err)
 	}
 }
 
-// waitingAddresses: exclusive addresses with a range, an unconsumed segment or a retry.
-func waitingAddresses(t *testing.T, b *bench) {
+// WaitingAddresses lists the exclusive addresses with a range, an unconsumed segment or a
+// retry.
+func waitingAddresses(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	b.index(segment("ag::w::i::2", 1, 1), segment("ag::w::i::2", 2, 2), segment("ag::w::i::3", 1, 1), segment("us::u::1", 1, 1), segment("tb::w::i", 1, 1))
 	b.begin("ag::w::i::4", "ag::w::i::4", 1)
@@ -60,10 +61,10 @@ func waitingAddresses(t *testing.T, b *bench) {
 	} {
 		got, err := b.s.WaitingAddresses(ctx, x.prefix, x.after, x.limit)
 		if err != nil || !slices.Equal(got, x.want) {
-			t.Errorf("%q behind %q: %q, %v, want %q", x.prefix, x.after, got, err, x.want)
+			t.Errorf("%q after %q: %q, %v, want %q", x.prefix, x.after, got, err, x.want)
 		}
 	}
 	if _, err := b.s.WaitingAddresses(ctx, "\xff", "", 1); !errors.Is(err, store.ErrText) {
-		t.Errorf("a prefix that is no text: %v", err)
+		t.Errorf("a prefix with invalid text: %v", err)
 	}
 }

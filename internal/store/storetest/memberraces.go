@@ -11,9 +11,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// Tokens of one user on several gateways, and an operator, at the same time:
-// the latest time is left, and the ruling.
-func raceOfTokens(t *testing.T, b *bench) {
+// Concurrent tokens and overrides of one user leave the latest expiry and the last override.
+func raceOfTokens(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	var fns []func()
 	for g := range 5 {
@@ -38,12 +37,12 @@ func raceOfTokens(t *testing.T, b *bench) {
 	})
 	together(fns...)
 	b.wantMemberships("u", in("u", "a", sec(49)), in("u", "b", sec(49)),
-		ruled(in("u", "c", sec(49)), store.OverrideOut), in("u", "d", sec(49)))
+		overridden(in("u", "c", sec(49)), store.OverrideOut), in("u", "d", sec(49)))
 }
 
-// A reader that follows the changes while many are made misses none: numbers
-// become visible in their order.
-func raceOfChanges(t *testing.T, b *bench) {
+// A reader of changes misses none during concurrent writes, because numbers become visible in
+// order.
+func raceOfChanges(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	const writers, users = 6, 12
 	var writing atomic.Int64
@@ -57,7 +56,7 @@ func raceOfChanges(t *testing.T, b *bench) {
 				if err := b.s.LearnMembership(ctx, user, []string{fmt.Sprint("w", w), "all"}, sec(int64(w*100+r))); err != nil {
 					t.Error(err)
 				}
-				if err := b.s.OverrideMembership(ctx, user, "ruled", store.Override((r+w)%3)); err != nil {
+				if err := b.s.OverrideMembership(ctx, user, "overridden", store.Override((r+w)%3)); err != nil {
 					t.Error(err)
 				}
 			}

@@ -17,49 +17,48 @@ import (
 var memberTests = []test{
 	{"NoMembership", noMembership},
 	{"LaterTokenWins", laterTokenWins},
-	{"RulingsBeatTokens", rulingsBeatTokens},
-	{"RuledLists", ruledLists},
+	{"OverridesBeatTokens", overridesBeatTokens},
+	{"OverrideLists", overrideLists},
 	{"MemberTexts", memberTexts},
-	{"MemberRefusals", memberRefusals},
+	{"MemberRejections", memberRejections},
 	{"ManyWorkspaces", manyWorkspaces},
 	{"Changes", changes},
 	{"ChangesInPages", changesInPages},
 	{"ForeignCursor", foreignCursor},
 	{"ExpireMemberships", expireMemberships},
-	{"MembersLast", membersLast},
+	{"MembersSurviveReopen", membersSurviveReopen},
 	{"MembersCancelled", membersCancelled},
 	{"RaceOfTokens", raceOfTokens},
 	{"RaceOfChanges", raceOfChanges},
 }
 
-// The times of tokens, in Unix seconds; far off, because the suite does not set
-// the clock.
+// sec returns a time far in the future, because the store uses the real clock.
 func sec(s int64) time.Time { return time.Unix(4_000_000_000+s, 0) }
 
 func in(user, workspace string, until time.Time) store.Membership {
 	return store.Membership{User: user, Workspace: workspace, Until: until}
 }
 
-func ruled(m store.Membership, r store.Override) store.Membership {
+func overridden(m store.Membership, r store.Override) store.Membership {
 	m.Override = r
 	return m
 }
 
-func (b *bench) learn(user string, until time.Time, workspaces ...string) {
+func (b *fixture) learn(user string, until time.Time, workspaces ...string) {
 	b.t.Helper()
 	if err := b.s.LearnMembership(context.Background(), user, workspaces, until); err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-func (b *bench) rule(user, workspace string, r store.Override) {
+func (b *fixture) override(user, workspace string, r store.Override) {
 	b.t.Helper()
 	if err := b.s.OverrideMembership(context.Background(), user, workspace, r); err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-func (b *bench) wantMemberships(user string, want ...store.Membership) {
+func (b *fixture) wantMemberships(user string, want ...store.Membership) {
 	b.t.Helper()
 	got, err := b.s.MembershipsOf(context.Background(), user)
 	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty()); err != nil || diff != "" {
@@ -67,8 +66,8 @@ func (b *bench) wantMemberships(user string, want ...store.Membership) {
 	}
 }
 
-// changed returns all changes after a cursor and the next one.
-func (b *bench) changed(after store.Cursor, limit int) ([]store.Membership, store.Cursor) {
+// changed returns a page of membership changes and the next cursor.
+func (b *fixture) changed(after store.Cursor, limit int) ([]store.Membership, store.Cursor) {
 	b.t.Helper()
 	list, next, err := b.s.MembershipChanges(context.Background(), after, limit)
 	if err != nil {
@@ -77,14 +76,14 @@ func (b *bench) changed(after store.Cursor, limit int) ([]store.Membership, stor
 	return list, next
 }
 
-func noMembership(t *testing.T, b *bench) {
+func noMembership(t *testing.T, b *fixture) {
 	b.learn("u", sec(1)) // no workspace
 	b.learn("u", time.Time{}, "w")
 	b.learn("u", time.UnixMilli(0), "w")
 	b.wantMemberships("u")
 	for _, r := range []store.Override{store.OverrideIn, store.OverrideOut, store.NoOverride} {
 		if list, err := b.s.Overrides(context.Background(), r); err != nil || len(list) != 0 {
-			t.Errorf("Ruled(%v): %v, %v", r, list, err)
+			t.Errorf("Overrides(%v): %v, %v", r, list, err)
 		}
 	}
 	if list, next := b.changed(0, 10); len(list) != 0 || next != 0 {
@@ -92,7 +91,7 @@ func noMembership(t *testing.T, b *bench) {
 	}
 }
 
-func laterTokenWins(_ *testing.T, b *bench) {
+func laterTokenWins(_ *testing.T, b *fixture) {
 	b.learn("u", sec(50), "w", "v")
 	b.learn("u", sec(40), "w")
 	b.wantMemberships("u", in("u", "v", sec(50)), in("u", "w", sec(50)))
@@ -104,27 +103,26 @@ func laterTokenWins(_ *testing.T, b *bench) {
 	b.wantMemberships("u", in("u", "v", sec(50)), in("u", "w", sec(60)), in("u", "x", sec(70).Add(time.Millisecond)))
 }
 
-// What an operator removed stays removed, whatever tokens say, until it is
-// ruled otherwise.
-func rulingsBeatTokens(t *testing.T, b *bench) {
+// An override takes precedence over tokens until it is changed.
+func overridesBeatTokens(t *testing.T, b *fixture) {
 	b.learn("u", sec(50), "w")
-	b.rule("u", "w", store.OverrideOut)
+	b.override("u", "w", store.OverrideOut)
 	b.learn("u", sec(90), "w")
-	b.wantMemberships("u", ruled(in("u", "w", sec(90)), store.OverrideOut))
-	b.rule("u", "w", store.OverrideIn)
-	b.wantMemberships("u", ruled(in("u", "w", sec(90)), store.OverrideIn))
-	b.rule("u", "w", store.NoOverride)
+	b.wantMemberships("u", overridden(in("u", "w", sec(90)), store.OverrideOut))
+	b.override("u", "w", store.OverrideIn)
+	b.wantMemberships("u", overridden(in("u", "w", sec(90)), store.OverrideIn))
+	b.override("u", "w", store.NoOverride)
 	b.wantMemberships("u", in("u", "w", sec(90)))
-	// Out before the first token, and in without any.
-	b.rule("v", "w", store.OverrideOut)
-	b.rule("v", "x", store.OverrideIn)
+	// An override also works before the first token, and without any.
+	b.override("v", "w", store.OverrideOut)
+	b.override("v", "x", store.OverrideIn)
 	b.learn("v", sec(1), "w")
-	b.wantMemberships("v", ruled(in("v", "w", sec(1)), store.OverrideOut), ruled(in("v", "x", time.Time{}), store.OverrideIn))
+	b.wantMemberships("v", overridden(in("v", "w", sec(1)), store.OverrideOut), overridden(in("v", "x", time.Time{}), store.OverrideIn))
 
 	for _, test := range []struct {
-		ruling store.Override
-		at     time.Time
-		want   bool
+		override store.Override
+		at       time.Time
+		want     bool
 	}{
 		{store.NoOverride, sec(49), true},
 		{store.NoOverride, sec(50), false},
@@ -133,61 +131,61 @@ func rulingsBeatTokens(t *testing.T, b *bench) {
 		{store.OverrideOut, sec(49), false},
 		{store.Override(9), sec(49), false},
 	} {
-		if got := ruled(in("u", "w", sec(50)), test.ruling).Member(test.at); got != test.want {
-			t.Errorf("ruling %v at %v: %v", test.ruling, test.at, got)
+		if got := overridden(in("u", "w", sec(50)), test.override).Member(test.at); got != test.want {
+			t.Errorf("override %v at %v: %v", test.override, test.at, got)
 		}
 	}
 }
 
-func ruledLists(t *testing.T, b *bench) {
-	b.rule("u", "w", store.OverrideOut)
-	b.rule("a", "w", store.OverrideOut)
-	b.rule("z", "v", store.OverrideOut)
-	b.rule("z", "w", store.OverrideIn)
-	b.rule("gone", "w", store.OverrideOut)
-	b.rule("gone", "w", store.NoOverride)
+func overrideLists(t *testing.T, b *fixture) {
+	b.override("u", "w", store.OverrideOut)
+	b.override("a", "w", store.OverrideOut)
+	b.override("z", "v", store.OverrideOut)
+	b.override("z", "w", store.OverrideIn)
+	b.override("gone", "w", store.OverrideOut)
+	b.override("gone", "w", store.NoOverride)
 	b.learn("u", sec(5), "w")
 	for r, want := range map[store.Override][]store.Membership{
 		store.OverrideOut: {
-			ruled(in("z", "v", time.Time{}), store.OverrideOut), ruled(in("a", "w", time.Time{}), store.OverrideOut),
-			ruled(in("u", "w", sec(5)), store.OverrideOut),
+			overridden(in("z", "v", time.Time{}), store.OverrideOut), overridden(in("a", "w", time.Time{}), store.OverrideOut),
+			overridden(in("u", "w", sec(5)), store.OverrideOut),
 		},
-		store.OverrideIn: {ruled(in("z", "w", time.Time{}), store.OverrideIn)},
+		store.OverrideIn: {overridden(in("z", "w", time.Time{}), store.OverrideIn)},
 	} {
 		got, err := b.s.Overrides(context.Background(), r)
 		if diff := cmp.Diff(want, got); err != nil || diff != "" {
-			t.Errorf("Ruled(%v): %v %s", r, err, diff)
+			t.Errorf("Overrides(%v): %v %s", r, err, diff)
 		}
 	}
 }
 
-func memberTexts(t *testing.T, b *bench) {
-	for n, text := range odd {
+func memberTexts(t *testing.T, b *fixture) {
+	for n, text := range oddStrings {
 		b.learn(text, sec(int64(n)), "w")
 	}
-	b.learn("u", sec(1), odd...)
-	for n, text := range odd {
+	b.learn("u", sec(1), oddStrings...)
+	for n, text := range oddStrings {
 		b.wantMemberships(text, in(text, "w", sec(int64(n))))
 	}
 	list, err := b.s.MembershipsOf(context.Background(), "u")
-	if err != nil || len(list) != len(odd) {
-		t.Errorf("%d of %d, %v", len(list), len(odd), err)
+	if err != nil || len(list) != len(oddStrings) {
+		t.Errorf("%d of %d, %v", len(list), len(oddStrings), err)
 	}
 	if !slices.IsSortedFunc(list, func(a, b store.Membership) int { return strings.Compare(a.Workspace, b.Workspace) }) {
 		t.Error("not by workspace")
 	}
 }
 
-func memberRefusals(t *testing.T, b *bench) {
+func memberRejections(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for _, bad := range []string{"a\x00b", "\xff"} {
 		_, err := b.s.MembershipsOf(ctx, bad)
 		for what, err := range map[string]error{
-			"user":          b.s.LearnMembership(ctx, bad, []string{"w"}, sec(1)),
-			"workspace":     b.s.LearnMembership(ctx, "u", []string{"w", bad}, sec(1)),
-			"MembershipsOf": err,
-			"ruled user":    b.s.OverrideMembership(ctx, bad, "w", store.OverrideIn),
-			"ruled in":      b.s.OverrideMembership(ctx, "u", bad, store.OverrideIn),
+			"user":               b.s.LearnMembership(ctx, bad, []string{"w"}, sec(1)),
+			"workspace":          b.s.LearnMembership(ctx, "u", []string{"w", bad}, sec(1)),
+			"MembershipsOf":      err,
+			"override user":      b.s.OverrideMembership(ctx, bad, "w", store.OverrideIn),
+			"override workspace": b.s.OverrideMembership(ctx, "u", bad, store.OverrideIn),
 		} {
 			if !errors.Is(err, store.ErrText) {
 				t.Errorf("%s %q: %v, want ErrText", what, bad, err)
@@ -196,16 +194,16 @@ func memberRefusals(t *testing.T, b *bench) {
 	}
 	for _, r := range []store.Override{-1, store.OverrideOut + 1} {
 		if err := b.s.OverrideMembership(ctx, "u", "w", r); !errors.Is(err, store.ErrOverride) {
-			t.Errorf("RuleMembership %d: %v", r, err)
+			t.Errorf("OverrideMembership %d: %v", r, err)
 		}
 		if _, err := b.s.Overrides(ctx, r); !errors.Is(err, store.ErrOverride) {
-			t.Errorf("Ruled %d: %v", r, err)
+			t.Errorf("Overrides %d: %v", r, err)
 		}
 	}
 	b.wantMemberships("u")
 }
 
-func manyWorkspaces(t *testing.T, b *bench) {
+func manyWorkspaces(t *testing.T, b *fixture) {
 	const n = 1200
 	workspaces := make([]string, n)
 	for i := range workspaces {
@@ -231,40 +229,40 @@ func manyWorkspaces(t *testing.T, b *bench) {
 	}
 }
 
-func changes(t *testing.T, b *bench) {
+func changes(t *testing.T, b *fixture) {
 	b.learn("u", sec(5), "w")
 	b.learn("v", sec(6), "w")
 	list, first := b.changed(0, 10)
 	if diff := cmp.Diff([]store.Membership{in("u", "w", sec(5)), in("v", "w", sec(6))}, list); diff != "" {
 		t.Error(diff)
 	}
-	// What says nothing new is no change.
+	// A write without new information is no change.
 	b.learn("u", sec(5), "w")
 	b.learn("u", sec(4), "w")
-	b.rule("u", "w", store.NoOverride)
+	b.override("u", "w", store.NoOverride)
 	if list, next := b.changed(first, 10); len(list) != 0 || next != first {
 		t.Errorf("changes %v, next %v", list, next)
 	}
-	// Of several changes of one the last is seen, in its place.
-	b.rule("u", "w", store.OverrideOut)
+	// Several changes of one membership appear once, at the position of the last.
+	b.override("u", "w", store.OverrideOut)
 	b.learn("v", sec(9), "w")
-	b.rule("u", "w", store.OverrideIn)
+	b.override("u", "w", store.OverrideIn)
 	list, second := b.changed(first, 10)
-	want := []store.Membership{in("v", "w", sec(9)), ruled(in("u", "w", sec(5)), store.OverrideIn)}
+	want := []store.Membership{in("v", "w", sec(9)), overridden(in("u", "w", sec(5)), store.OverrideIn)}
 	if diff := cmp.Diff(want, list); diff != "" {
 		t.Error(diff)
 	}
 	if list, _ := b.changed(second, 10); len(list) != 0 {
 		t.Errorf("changes %v", list)
 	}
-	// A ruling that is taken back is told as such.
-	b.rule("u", "w", store.NoOverride)
+	// Clearing an override is a change.
+	b.override("u", "w", store.NoOverride)
 	if list, _ := b.changed(second, 10); !cmp.Equal(list, []store.Membership{in("u", "w", sec(5))}) {
 		t.Errorf("changes %v", list)
 	}
 }
 
-func changesInPages(t *testing.T, b *bench) {
+func changesInPages(t *testing.T, b *fixture) {
 	for i := range 10 {
 		b.learn(fmt.Sprint("u", i), sec(1), "v", "w")
 	}
@@ -293,7 +291,7 @@ func changesInPages(t *testing.T, b *bench) {
 	}
 }
 
-func foreignCursor(t *testing.T, b *bench) {
+func foreignCursor(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for _, bad := range []store.Cursor{1, -1} {
 		if _, _, err := b.s.MembershipChanges(ctx, bad, 1); !errors.Is(err, store.ErrCursor) {
@@ -305,7 +303,7 @@ func foreignCursor(t *testing.T, b *bench) {
 	if _, _, err := b.s.MembershipChanges(ctx, next+1, 1); !errors.Is(err, store.ErrCursor) {
 		t.Errorf("%v, want ErrCursor", err)
 	}
-	// A cursor lasts longer than what it has seen.
+	// A cursor stays valid after its last row has expired.
 	b.learn("v", time.Unix(1000, 0), "w")
 	_, next = b.changed(next, 1)
 	if n, err := b.s.ExpireMemberships(ctx, time.Now().Add(time.Hour)); n != 1 || err != nil {
@@ -316,17 +314,17 @@ func foreignCursor(t *testing.T, b *bench) {
 	}
 }
 
-func expireMemberships(t *testing.T, b *bench) {
+func expireMemberships(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	past := time.Unix(1000, 0)
 	b.learn("valid", sec(1), "w")
 	b.learn("over", past, "w")
 	b.learn("out", past, "w")
-	b.rule("out", "w", store.OverrideOut)
-	b.rule("in", "w", store.OverrideIn)
-	b.rule("unruled", "w", store.OverrideIn)
-	b.rule("unruled", "w", store.NoOverride)
-	// A change is kept for those who have not seen it yet.
+	b.override("out", "w", store.OverrideOut)
+	b.override("in", "w", store.OverrideIn)
+	b.override("cleared", "w", store.OverrideIn)
+	b.override("cleared", "w", store.NoOverride)
+	// A recent change is kept for the readers that have not seen it yet.
 	if n, err := b.s.ExpireMemberships(ctx, time.Now().Add(-time.Hour)); n != 0 || err != nil {
 		t.Errorf("%d, %v", n, err)
 	}
@@ -334,38 +332,38 @@ func expireMemberships(t *testing.T, b *bench) {
 		t.Errorf("%d, %v", n, err)
 	}
 	b.wantMemberships("over")
-	b.wantMemberships("unruled")
+	b.wantMemberships("cleared")
 	b.wantMemberships("valid", in("valid", "w", sec(1)))
-	b.wantMemberships("out", ruled(in("out", "w", past), store.OverrideOut))
-	b.wantMemberships("in", ruled(in("in", "w", time.Time{}), store.OverrideIn))
+	b.wantMemberships("out", overridden(in("out", "w", past), store.OverrideOut))
+	b.wantMemberships("in", overridden(in("in", "w", time.Time{}), store.OverrideIn))
 }
 
-func membersLast(t *testing.T, b *bench) {
+func membersSurviveReopen(t *testing.T, b *fixture) {
 	b.learn("u", sec(1), "w")
-	b.rule("u", "v", store.OverrideOut)
+	b.override("u", "v", store.OverrideOut)
 	_, next := b.changed(0, 10)
 	if err := b.s.Close(); err != nil {
 		t.Fatal(err)
 	}
 	b.s = b.open()
-	b.wantMemberships("u", ruled(in("u", "v", time.Time{}), store.OverrideOut), in("u", "w", sec(1)))
+	b.wantMemberships("u", overridden(in("u", "v", time.Time{}), store.OverrideOut), in("u", "w", sec(1)))
 	b.learn("x", sec(1), "w")
 	if list, _ := b.changed(next, 10); !cmp.Equal(list, []store.Membership{in("x", "w", sec(1))}) {
 		t.Errorf("changes %v", list)
 	}
 }
 
-func membersCancelled(t *testing.T, b *bench) {
+func membersCancelled(t *testing.T, b *fixture) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	_, ofErr := b.s.MembershipsOf(ctx, "u")
-	_, ruledErr := b.s.Overrides(ctx, store.OverrideOut)
+	_, overridesErr := b.s.Overrides(ctx, store.OverrideOut)
 	_, _, changesErr := b.s.MembershipChanges(ctx, 0, 1)
 	_, expireErr := b.s.ExpireMemberships(ctx, time.Now())
 	for what, err := range map[string]error{
 		"LearnMembership":    b.s.LearnMembership(ctx, "u", []string{"w"}, sec(1)),
 		"OverrideMembership": b.s.OverrideMembership(ctx, "u", "w", store.OverrideIn),
-		"MembershipsOf":      ofErr, "Overrides": ruledErr, "MembershipChanges": changesErr, "ExpireMemberships": expireErr,
+		"MembershipsOf":      ofErr, "Overrides": overridesErr, "MembershipChanges": changesErr, "ExpireMemberships": expireErr,
 	} {
 		if !errors.Is(err, context.Canceled) {
 			t.Errorf("%s: %v, want context.Canceled", what, err)

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-func messageIDs(t *testing.T, b *bench) {
+func messageIDs(t *testing.T, b *fixture) {
 	ctx := t.Context()
 	must := func(err error) {
 		t.Helper()

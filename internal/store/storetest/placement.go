@@ -12,19 +12,19 @@ import (
 var placementTests = []test{
 	{"PlacementIsSetOnce", placementIsSetOnce},
 	{"PlacementIsReplaced", placementIsReplaced},
-	{"PlacementRefusals", placementRefusals},
+	{"PlacementRejections", placementRejections},
 	{"RaceOfPlacements", raceOfPlacements},
 	{"RaceOfReplacements", raceOfReplacements},
 }
 
-func (b *bench) settle(fingerprint, want string) {
+func (b *fixture) settle(fingerprint, want string) {
 	b.t.Helper()
 	if got, err := b.s.SettlePlacement(context.Background(), fingerprint); err != nil || got != want {
 		b.t.Errorf("SettlePlacement(%q) = %q, %v, want %q", fingerprint, got, err, want)
 	}
 }
 
-func (b *bench) replace(from, to string, want bool) {
+func (b *fixture) replace(from, to string, want bool) {
 	b.t.Helper()
 	if got, err := b.s.ReplacePlacement(context.Background(), from, to); err != nil || got != want {
 		b.t.Errorf("ReplacePlacement(%q, %q) = %v, %v, want %v", from, to, got, err, want)
@@ -32,7 +32,7 @@ func (b *bench) replace(from, to string, want bool) {
 }
 
 // Delivery rule C9.
-func placementIsSetOnce(t *testing.T, b *bench) {
+func placementIsSetOnce(t *testing.T, b *fixture) {
 	b.settle("p4-r0-aa", "p4-r0-aa")
 	b.settle("p8-r0-bb", "p4-r0-aa")
 	b.settle("p4-r0-aa", "p4-r0-aa")
@@ -43,7 +43,7 @@ func placementIsSetOnce(t *testing.T, b *bench) {
 	b.settle("p8-r0-bb", "p4-r0-aa")
 }
 
-func placementIsReplaced(_ *testing.T, b *bench) {
+func placementIsReplaced(_ *testing.T, b *fixture) {
 	b.replace("", "p8", false) // there is none
 	b.settle("p4", "p4")
 	b.replace("p5", "p8", false)
@@ -54,7 +54,7 @@ func placementIsReplaced(_ *testing.T, b *bench) {
 	b.settle("p4", "p8")
 }
 
-func placementRefusals(t *testing.T, b *bench) {
+func placementRejections(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	_, settleErr := b.s.SettlePlacement(ctx, "a\x00")
 	_, fromErr := b.s.ReplacePlacement(ctx, "\xff", "a")
@@ -74,8 +74,8 @@ func placementRefusals(t *testing.T, b *bench) {
 	b.settle("odd 日本語 '\"", "odd 日本語 '\"")
 }
 
-// Gateways of several placements that start together all get the same one.
-func raceOfPlacements(t *testing.T, b *bench) {
+// Gateways that start together with different placements all get the same one.
+func raceOfPlacements(t *testing.T, b *fixture) {
 	const gateways = 8
 	got := make([]string, gateways)
 	fns := make([]func(), gateways)
@@ -97,8 +97,8 @@ func raceOfPlacements(t *testing.T, b *bench) {
 	b.settle("another", got[0])
 }
 
-// Of two operators one wins.
-func raceOfReplacements(t *testing.T, b *bench) {
+// Of concurrent replacements exactly one succeeds.
+func raceOfReplacements(t *testing.T, b *fixture) {
 	b.settle("p1", "p1")
 	const operators = 6
 	won := make([]bool, operators)

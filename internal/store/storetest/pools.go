@@ -40,7 +40,7 @@ func equals(t *testing.T, got, want any) {
 
 func keepPool(*store.PoolState, store.PoolRetries) error { return nil }
 
-func poolKeepsEveryField(t *testing.T, b *bench) {
+func poolKeepsEveryField(t *testing.T, b *fixture) {
 	ctx := t.Context()
 	if err := b.s.ChangePool(ctx, poolAddress, nil, keepPool); !errors.Is(err, store.ErrNotFound) {
 		t.Fatalf("an absent pool: %v", err)
@@ -68,7 +68,7 @@ func poolKeepsEveryField(t *testing.T, b *bench) {
 	equals(t, counts, map[string]int64{"w": 1})
 }
 
-func poolChangesAreSerial(t *testing.T, b *bench) {
+func poolChangesAreSerial(t *testing.T, b *fixture) {
 	var wg sync.WaitGroup
 	for range 8 {
 		wg.Go(func() {
@@ -87,7 +87,7 @@ func poolChangesAreSerial(t *testing.T, b *bench) {
 	equals(t, p.Floor, int64(108))
 }
 
-func failedPoolChangeIsUndone(t *testing.T, b *bench) {
+func failedPoolChangeIsUndone(t *testing.T, b *fixture) {
 	err := b.s.ChangePool(t.Context(), poolAddress, &store.PoolState{}, func(_ *store.PoolState, r store.PoolRetries) error {
 		return errors.Join(r.Change([]store.Retry{{Position: 1}}, nil), errors.New("stop"))
 	})
@@ -103,7 +103,7 @@ func failedPoolChangeIsUndone(t *testing.T, b *bench) {
 	}
 }
 
-func poolRetriesAreSelected(t *testing.T, b *bench) {
+func poolRetriesAreSelected(t *testing.T, b *fixture) {
 	rows := []store.Retry{{Position: 1, DueMS: 300}, {Position: 2, DueMS: 100}, {Position: 3}, {Position: 4}, {Position: 5, DueMS: 200, Holder: "h"}}
 	var due, held []store.Retry
 	var summary store.RetrySummary
@@ -124,7 +124,7 @@ func poolRetriesAreSelected(t *testing.T, b *bench) {
 	equals(t, p.Version, int64(1))
 }
 
-func retriesAreKept(t *testing.T, b *bench) {
+func retriesAreKept(t *testing.T, b *fixture) {
 	const address = "ag::w::i::a"
 	ctx := t.Context()
 	full := store.Retry{Position: 7, Nacks: 1, Crashes: 2, Suspicion: 2, Loss: 3, Delivered: true, Sender: 1<<32 - 1, DueMS: 9, Holder: "h", Consumer: "c"}
@@ -146,7 +146,7 @@ func retriesAreKept(t *testing.T, b *bench) {
 	}
 }
 
-func commitPastRetries(t *testing.T, b *bench) {
+func commitPastRetries(t *testing.T, b *fixture) {
 	var asked []int64
 	commit := func(position, epoch uint64, retry store.Retry) error {
 		return b.s.CommitPast(t.Context(), at("a", "a", position, epoch), func(stored int64) []store.Retry {
@@ -167,7 +167,7 @@ func commitPastRetries(t *testing.T, b *bench) {
 	equals(t, got, []store.Retry{{Position: 3}, {Position: 7}})
 }
 
-func onlyUnusedPoolsExpire(t *testing.T, b *bench) {
+func onlyUnusedPoolsExpire(t *testing.T, b *fixture) {
 	for address, p := range map[string]*store.PoolState{
 		"tb::w::durable": {Durable: true}, "tb::w::member": {Members: []store.PoolMember{{Gateway: "a"}}}, "tb::w::unused": {},
 	} {
@@ -182,7 +182,7 @@ func onlyUnusedPoolsExpire(t *testing.T, b *bench) {
 	}
 }
 
-func poolsEndWithWorkspace(t *testing.T, b *bench) {
+func poolsEndWithWorkspace(t *testing.T, b *fixture) {
 	ctx := t.Context()
 	_, _, err := b.s.CreateWorkspace(ctx, "w", "test")
 	succeeds(t, err)

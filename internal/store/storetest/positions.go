@@ -22,12 +22,12 @@ var positionTests = []test{
 	{"NeverFalls", neverFalls},
 	{"Epochs", epochs},
 	{"Rewind", rewind},
-	{"KeysAreApart", keysAreApart},
+	{"PositionKeysAreDistinct", positionKeysAreDistinct},
 	{"RepeatsInOneCall", repeatsInOneCall},
 	{"EpochsInOneCall", epochsInOneCall},
 	{"Ranges", ranges},
 	{"OddTexts", oddTexts},
-	{"RefusedTexts", refusedTexts},
+	{"RejectedTexts", rejectedTexts},
 	{"PositionsOf", positionsOf},
 	{"PrefixIsLiteral", prefixIsLiteral},
 	{"LargeBatch", largeBatch},
@@ -39,7 +39,7 @@ var positionTests = []test{
 	{"Ping", ping},
 }
 
-func noPosition(t *testing.T, b *bench) {
+func noPosition(t *testing.T, b *fixture) {
 	b.wantNone("us::u", "us::u")
 	if all := b.of("us::u"); len(all) != 0 {
 		t.Errorf("PositionsOf = %+v", all)
@@ -52,13 +52,13 @@ func noPosition(t *testing.T, b *bench) {
 }
 
 // Delivery rule C1: "none" differs from 0.
-func zeroIsAPosition(_ *testing.T, b *bench) {
+func zeroIsAPosition(_ *testing.T, b *fixture) {
 	b.commit(at("us::u", "us::u", 0, 0))
 	b.want("us::u", "us::u", 0, 0)
 	b.wantNone("us::v", "us::v")
 }
 
-func neverFalls(_ *testing.T, b *bench) {
+func neverFalls(_ *testing.T, b *fixture) {
 	b.commit(at("i", "a", 10, 5))
 	b.want("i", "a", 10, 5)
 	b.commit(at("i", "a", 9, 5))
@@ -71,7 +71,7 @@ func neverFalls(_ *testing.T, b *bench) {
 
 // An older epoch is fenced; a newer one is stored even if its position would
 // fall, and the position stays.
-func epochs(_ *testing.T, b *bench) {
+func epochs(_ *testing.T, b *fixture) {
 	b.commit(at("i", "a", 10, 5))
 	b.commit(at("i", "a", 20, 4))
 	b.want("i", "a", 10, 5)
@@ -85,9 +85,9 @@ func epochs(_ *testing.T, b *bench) {
 	b.want("i", "a", 30, 9)
 }
 
-// Delivery rule C2: a position in a log that is gone is lowered, but not by one
-// who has lost the address; from there on it rises again.
-func rewind(t *testing.T, b *bench) {
+// A rewind lowers a position, unless its epoch is stale (delivery rule C2). The position can
+// rise again afterwards.
+func rewind(t *testing.T, b *fixture) {
 	b.commit(at("i", "a", 10, 5), at("j", "a", 10, 5), at("k", "a", 10, 5))
 	rewind := func(to ...store.Commit) {
 		t.Helper()
@@ -95,11 +95,11 @@ func rewind(t *testing.T, b *bench) {
 			t.Fatal(err)
 		}
 	}
-	rewind(at("i", "a", 3, 5), at("j", "a", 3, 4), at("k", "a", 20, 5), at("nobody", "a", 3, 5))
+	rewind(at("i", "a", 3, 5), at("j", "a", 3, 4), at("k", "a", 20, 5), at("unknown", "a", 3, 5))
 	b.want("i", "a", 3, 5)
 	b.want("j", "a", 10, 5)
 	b.want("k", "a", 10, 5)
-	b.wantNone("nobody", "a")
+	b.wantNone("unknown", "a")
 	rewind(at("i", "a", 3, 5))
 	rewind()
 	b.commit(at("i", "a", 4, 5))
@@ -111,7 +111,7 @@ func rewind(t *testing.T, b *bench) {
 	}
 }
 
-func keysAreApart(_ *testing.T, b *bench) {
+func positionKeysAreDistinct(_ *testing.T, b *fixture) {
 	b.commit(at("i", "a", 1, 1), at("i", "b", 2, 2), at("j", "a", 3, 3), at("ia", "", 4, 4), at("", "ia", 5, 5))
 	b.want("i", "a", 1, 1)
 	b.want("i", "b", 2, 2)
@@ -122,22 +122,22 @@ func keysAreApart(_ *testing.T, b *bench) {
 	b.wantNone("I", "a")
 }
 
-func repeatsInOneCall(_ *testing.T, b *bench) {
+func repeatsInOneCall(_ *testing.T, b *fixture) {
 	b.commit(at("i", "a", 5, 1), at("j", "a", 1, 1), at("i", "a", 9, 1), at("i", "a", 7, 1), at("i", "a", 9, 1))
 	b.want("i", "a", 9, 1)
 	b.want("j", "a", 1, 1)
 }
 
-// The same key under several epochs in one call is judged as if each had come
-// alone, the oldest first.
-func epochsInOneCall(_ *testing.T, b *bench) {
+// Commits of one key with several epochs apply as if they were separate calls, oldest epoch
+// first.
+func epochsInOneCall(_ *testing.T, b *fixture) {
 	b.commit(at("i", "a", 5, 5), at("j", "a", 5, 5))
 	b.commit(at("i", "a", 8, 7), at("i", "a", 10, 6), at("j", "a", 8, 7), at("j", "a", 20, 4))
 	b.want("i", "a", 10, 7)
 	b.want("j", "a", 8, 7) // epoch 4 was fenced already
 }
 
-func ranges(t *testing.T, b *bench) {
+func ranges(t *testing.T, b *fixture) {
 	const top = math.MaxInt64
 	b.commit(at("i", "a", top, top))
 	b.want("i", "a", top, top)
@@ -151,28 +151,28 @@ func ranges(t *testing.T, b *bench) {
 		}
 	}
 	b.wantNone("j", "a")
-	b.wantNone("k", "a") // nothing of a refused call is done
+	b.wantNone("k", "a") // a rejected call stores nothing
 }
 
-var odd = []string{
+var oddStrings = []string{
 	"", " ", "'", `"`, `\`, "''; drop table positions; --", "$1", "%", "_", "ünï", "日本語", "\U0001F600",
 	"e\u0301", "\u00e9", "\u200b", "a\nb\tc", "\x01", "\u007f", "{a,b}", "NULL", "null", "ag::ws::x", strings.Repeat("x", 2000),
 	"\U0010FFFF", "\uFFFD", "🧵" + strings.Repeat("é", 300), "trailing ", "Trailing ",
 }
 
-func oddTexts(_ *testing.T, b *bench) {
+func oddTexts(_ *testing.T, b *fixture) {
 	var commits []store.Commit
-	for n, text := range odd {
+	for n, text := range oddStrings {
 		commits = append(commits, at(text, "a", uint64(n), 1), at("i", text, uint64(n), 1))
 	}
 	b.commit(commits...)
-	for n, text := range odd {
+	for n, text := range oddStrings {
 		b.want(text, "a", uint64(n), 1)
 		b.want("i", text, uint64(n), 1)
 	}
 }
 
-func refusedTexts(t *testing.T, b *bench) {
+func rejectedTexts(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for _, bad := range []string{"a\x00b", "\x00", "\xff", "a\xc3", "\xed\xa0\x80"} {
 		for _, c := range []store.Commit{at(bad, "a", 1, 1), at("i", bad, 1, 1)} {
@@ -197,7 +197,7 @@ func refusedTexts(t *testing.T, b *bench) {
 	b.wantNone("k", "a")
 }
 
-func positionsOf(t *testing.T, b *bench) {
+func positionsOf(t *testing.T, b *fixture) {
 	b.commit(at("i", "b", 2, 1), at("i", "a", 1, 1), at("i", "B", 4, 1), at("i", "é", 3, 1), at("ii", "a", 9, 1))
 	want := []store.Position{
 		{Identity: "i", Address: "B", Position: 4, Epoch: 1},
@@ -210,8 +210,8 @@ func positionsOf(t *testing.T, b *bench) {
 	}
 }
 
-func prefixIsLiteral(t *testing.T, b *bench) {
-	addresses := slices.Concat(odd, []string{
+func prefixIsLiteral(t *testing.T, b *fixture) {
+	addresses := slices.Concat(oddStrings, []string{
 		"event::", "event::a", "event::a::b", "event:", "event", "events::a", "Event::a", "event::%", "event::_",
 		"event::\U0010FFFF", "event:;", "a%b", "a%", "axb", "a_b", "ayb", `a\b`, "a\uD7FFx", "a\uE000x",
 	})
@@ -236,7 +236,7 @@ func prefixIsLiteral(t *testing.T, b *bench) {
 	}
 }
 
-func largeBatch(t *testing.T, b *bench) {
+func largeBatch(t *testing.T, b *fixture) {
 	const n = 5000
 	commits := make([]store.Commit, n)
 	for i := range commits {
@@ -260,9 +260,9 @@ func largeBatch(t *testing.T, b *bench) {
 	}
 }
 
-// Commits of the same keys, in different orders, at the same time: none fails,
-// the highest is left.
-func concurrentCommits(t *testing.T, b *bench) {
+// Concurrent commits of the same keys in different orders all succeed, and the highest position
+// remains.
+func concurrentCommits(t *testing.T, b *fixture) {
 	const writers, rounds, keys = 8, 15, 40
 	var all sync.WaitGroup
 	for w := range writers {
@@ -287,7 +287,7 @@ func concurrentCommits(t *testing.T, b *bench) {
 	}
 }
 
-func cancelledContext(t *testing.T, b *bench) {
+func cancelledContext(t *testing.T, b *fixture) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	check := func(what string, err error) {
@@ -308,7 +308,7 @@ func cancelledContext(t *testing.T, b *bench) {
 	b.wantNone("i", "a")
 }
 
-func expire(t *testing.T, b *bench) {
+func expire(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	b.commit(at("i", "a", 1, 1), at("j", "a", 2, 1))
 	if n, err := b.s.ExpirePositions(ctx, time.Now().Add(-time.Hour)); n != 0 || err != nil {
@@ -323,7 +323,7 @@ func expire(t *testing.T, b *bench) {
 	b.want("i", "a", 0, 0)
 }
 
-func expireMany(t *testing.T, b *bench) {
+func expireMany(t *testing.T, b *fixture) {
 	const n = 5100
 	commits := make([]store.Commit, n)
 	for i := range commits {
@@ -335,7 +335,7 @@ func expireMany(t *testing.T, b *bench) {
 	}
 }
 
-func reopen(t *testing.T, b *bench) {
+func reopen(t *testing.T, b *fixture) {
 	b.commit(at("i", "a", 10, 5))
 	if err := b.s.Close(); err != nil {
 		t.Fatal(err)
@@ -347,7 +347,7 @@ func reopen(t *testing.T, b *bench) {
 	b.want("i", "b", 1, 1)
 }
 
-func ping(t *testing.T, b *bench) {
+func ping(t *testing.T, b *fixture) {
 	if err := b.s.Ping(context.Background()); err != nil {
 		t.Error(err)
 	}

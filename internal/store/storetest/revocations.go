@@ -13,12 +13,12 @@ import (
 var revocationTests = []test{
 	{"Revoke", revoke},
 	{"RevokeAgain", revokeAgain},
-	{"RevokeRefusals", revokeRefusals},
+	{"RevokeRejections", revokeRejections},
 	{"RevocationChanges", revocationChanges},
 	{"ExpireRevocations", expireRevocations},
 }
 
-func (b *bench) revoke(list ...store.Revocation) {
+func (b *fixture) revoke(list ...store.Revocation) {
 	b.t.Helper()
 	for _, r := range list {
 		if err := b.s.Revoke(context.Background(), r); err != nil {
@@ -27,7 +27,7 @@ func (b *bench) revoke(list ...store.Revocation) {
 	}
 }
 
-func (b *bench) revoked(after store.Cursor, limit int) ([]store.Revocation, store.Cursor) {
+func (b *fixture) revoked(after store.Cursor, limit int) ([]store.Revocation, store.Cursor) {
 	b.t.Helper()
 	list, next, err := b.s.RevocationChanges(context.Background(), after, limit)
 	if err != nil {
@@ -36,7 +36,7 @@ func (b *bench) revoked(after store.Cursor, limit int) ([]store.Revocation, stor
 	return list, next
 }
 
-func revoke(t *testing.T, b *bench) {
+func revoke(t *testing.T, b *fixture) {
 	if list, next := b.revoked(0, 10); len(list) != 0 || next != 0 {
 		t.Errorf("changes %v, next %v", list, next)
 	}
@@ -49,7 +49,7 @@ func revoke(t *testing.T, b *bench) {
 	}
 	b.revoke(want...)
 	list, _ := b.revoked(0, 10)
-	if diff := cmp.Diff(want, list, written); diff != "" {
+	if diff := cmp.Diff(want, list, ignoreStoreTimes); diff != "" {
 		t.Error(diff)
 	}
 	for _, r := range list {
@@ -59,7 +59,7 @@ func revoke(t *testing.T, b *bench) {
 	}
 }
 
-func revokeAgain(t *testing.T, b *bench) {
+func revokeAgain(t *testing.T, b *fixture) {
 	one := func(before, until time.Time, reason string) store.Revocation {
 		return store.Revocation{What: store.RevokedSubject, ID: "s", Before: before, Until: until, Reason: reason}
 	}
@@ -72,13 +72,13 @@ func revokeAgain(t *testing.T, b *bench) {
 	} {
 		b.revoke(step.stored)
 		list, _ := b.revoked(0, 10)
-		if diff := cmp.Diff([]store.Revocation{step.want}, list, written); diff != "" {
+		if diff := cmp.Diff([]store.Revocation{step.want}, list, ignoreStoreTimes); diff != "" {
 			t.Errorf("after %q: %s", step.stored.Reason, diff)
 		}
 	}
 }
 
-func revokeRefusals(t *testing.T, b *bench) {
+func revokeRejections(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	good := store.Revocation{What: store.RevokedToken, ID: "x"}
 	for _, what := range []store.Revoked{"", "Token", "tokens"} {
@@ -115,8 +115,8 @@ func revokeRefusals(t *testing.T, b *bench) {
 	}
 }
 
-func revocationChanges(t *testing.T, b *bench) {
-	for _, text := range odd[1:] {
+func revocationChanges(t *testing.T, b *fixture) {
+	for _, text := range oddStrings[1:] {
 		b.revoke(store.Revocation{What: store.RevokedToken, ID: text, Reason: text, By: text})
 	}
 	var seen []string
@@ -130,16 +130,16 @@ func revocationChanges(t *testing.T, b *bench) {
 			break
 		}
 	}
-	if diff := cmp.Diff(odd[1:], seen); diff != "" {
+	if diff := cmp.Diff(oddStrings[1:], seen); diff != "" {
 		t.Error(diff)
 	}
-	b.revoke(store.Revocation{What: store.RevokedToken, ID: odd[1], Reason: "again"})
+	b.revoke(store.Revocation{What: store.RevokedToken, ID: oddStrings[1], Reason: "again"})
 	if list, _ := b.revoked(cursor, 10); len(list) != 1 || list[0].Reason != "again" {
 		t.Errorf("changes %v", list)
 	}
 }
 
-func expireRevocations(t *testing.T, b *bench) {
+func expireRevocations(t *testing.T, b *fixture) {
 	b.revoke(
 		store.Revocation{What: store.RevokedToken, ID: "over", Until: time.Unix(1000, 0)},
 		store.Revocation{What: store.RevokedToken, ID: "on", Until: sec(1)},

@@ -20,9 +20,9 @@ var ruleTests = []test{
 	{"SameRule", sameRule},
 	{"RulesLimit", rulesLimit},
 	{"RuleTexts", ruleTexts},
-	{"RuleRefusals", ruleRefusals},
-	{"RulesAreTold", rulesAreTold},
-	{"RulesLast", rulesLast},
+	{"RuleRejections", ruleRejections},
+	{"RulesAreSignalled", rulesAreSignalled},
+	{"RulesSurviveReopen", rulesSurviveReopen},
 	{"RulesCancelled", rulesCancelled},
 	{"RaceOfRules", raceOfRules},
 }
@@ -33,7 +33,7 @@ func denies(principal, address string) store.Rule {
 	return store.Rule{Effect: "deny", Principal: principal, Action: "send", Address: address, Grammar: "strict", CreatedBy: "op", Note: "why"}
 }
 
-func (b *bench) addRule(r store.Rule) store.Rule {
+func (b *fixture) addRule(r store.Rule) store.Rule {
 	b.t.Helper()
 	got, added, err := b.s.AddRule(context.Background(), r, manyRules)
 	if err != nil || !added || got.ID <= 0 || time.Since(got.CreatedAt).Abs() > time.Hour {
@@ -43,7 +43,7 @@ func (b *bench) addRule(r store.Rule) store.Rule {
 }
 
 // wantRules checks the rules and returns their version.
-func (b *bench) wantRules(want ...store.Rule) int64 {
+func (b *fixture) wantRules(want ...store.Rule) int64 {
 	b.t.Helper()
 	got, version, err := b.s.Rules(context.Background())
 	if diff := cmp.Diff(want, got, cmpopts.EquateEmpty()); err != nil || diff != "" {
@@ -55,7 +55,7 @@ func (b *bench) wantRules(want ...store.Rule) int64 {
 	return version
 }
 
-func noRules(t *testing.T, b *bench) {
+func noRules(t *testing.T, b *fixture) {
 	if v := b.wantRules(); v != 0 {
 		t.Errorf("version %d", v)
 	}
@@ -65,7 +65,7 @@ func noRules(t *testing.T, b *bench) {
 	b.wantRules()
 }
 
-func addAndRemoveRules(t *testing.T, b *bench) {
+func addAndRemoveRules(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	versions := []int64{b.wantRules()}
 	one := b.addRule(denies("ag::w::i::s", "ga::w"))
@@ -95,8 +95,8 @@ func addAndRemoveRules(t *testing.T, b *bench) {
 	}
 }
 
-// Who added a rule and why does not make it another one.
-func sameRule(t *testing.T, b *bench) {
+// CreatedBy and Note do not distinguish rules.
+func sameRule(t *testing.T, b *fixture) {
 	one := b.addRule(denies("p", "a"))
 	version := b.wantRules(one)
 	again := denies("p", "a")
@@ -126,7 +126,7 @@ func sameRule(t *testing.T, b *bench) {
 	b.wantRules(list...)
 }
 
-func rulesLimit(t *testing.T, b *bench) {
+func rulesLimit(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	one, two := b.addRule(denies("p", "1")), b.addRule(denies("p", "2"))
 	for _, limit := range []int{-1, 0, 1, 2} {
@@ -147,10 +147,10 @@ func rulesLimit(t *testing.T, b *bench) {
 	}
 }
 
-// Names that look like statements or paths are texts.
-func ruleTexts(_ *testing.T, b *bench) {
+// Strings that look like SQL or paths are stored verbatim.
+func ruleTexts(_ *testing.T, b *fixture) {
 	var list []store.Rule
-	for _, text := range append([]string{"'); drop table rules; --", "../../etc/passwd", "%s"}, odd...) {
+	for _, text := range append([]string{"'); drop table rules; --", "../../etc/passwd", "%s"}, oddStrings...) {
 		r := denies(text, text+"x")
 		r.Action, r.Grammar, r.CreatedBy, r.Note = text, text, text, text
 		list = append(list, b.addRule(r))
@@ -158,7 +158,7 @@ func ruleTexts(_ *testing.T, b *bench) {
 	b.wantRules(list...)
 }
 
-func ruleRefusals(t *testing.T, b *bench) {
+func ruleRejections(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for _, bad := range []string{"a\x00b", "\xff"} {
 		for _, change := range []func(*store.Rule){
@@ -186,8 +186,8 @@ func ruleRefusals(t *testing.T, b *bench) {
 	b.wantRules()
 }
 
-// Who follows rules is told of each change, by any gateway.
-func rulesAreTold(t *testing.T, b *bench) {
+// The feed signals each change of the rules.
+func rulesAreSignalled(t *testing.T, b *fixture) {
 	changed, stop := b.s.Follow(store.SubjectRules)
 	defer stop()
 	await(t, changed)
@@ -198,14 +198,14 @@ func rulesAreTold(t *testing.T, b *bench) {
 		}
 	}
 	one := b.addRule(denies("p", "a"))
-	seen(t, changed, has(1))
+	awaitVisible(t, changed, has(1))
 	if _, _, err := b.s.RemoveRule(context.Background(), one.ID); err != nil {
 		t.Fatal(err)
 	}
-	seen(t, changed, has(0))
+	awaitVisible(t, changed, has(0))
 }
 
-func rulesLast(_ *testing.T, b *bench) {
+func rulesSurviveReopen(_ *testing.T, b *fixture) {
 	one := b.addRule(denies("p", "a"))
 	if err := b.s.Close(); err != nil {
 		b.t.Fatal(err)
@@ -214,7 +214,7 @@ func rulesLast(_ *testing.T, b *bench) {
 	b.wantRules(one, b.addRule(denies("p", "b")))
 }
 
-func rulesCancelled(t *testing.T, b *bench) {
+func rulesCancelled(t *testing.T, b *fixture) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	_, _, addErr := b.s.AddRule(ctx, denies("p", "a"), manyRules)
@@ -228,9 +228,8 @@ func rulesCancelled(t *testing.T, b *bench) {
 	}
 }
 
-// Of many that add at once no more than the limit get in, and who reads a
-// version has all that it counts.
-func raceOfRules(t *testing.T, b *bench) {
+// Concurrent additions do not exceed the limit, and a list is at least as new as its version.
+func raceOfRules(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	const each, limit = 8, 20
 	var got, full atomic.Int64
@@ -260,6 +259,6 @@ func raceOfRules(t *testing.T, b *bench) {
 	})
 	together(fns...)
 	if got.Load() != limit || full.Load() != 4*each-limit {
-		t.Errorf("%d were added, %d refused", got.Load(), full.Load())
+		t.Errorf("%d were added, %d rejected", got.Load(), full.Load())
 	}
 }

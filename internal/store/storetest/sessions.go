@@ -16,7 +16,7 @@ import (
 var sessionTests = []test{
 	{"BeginFences", beginFences},
 	{"ResumeReturnsTheState", resumeReturnsTheState},
-	{"SessionRefusals", sessionRefusals},
+	{"SessionRejections", sessionRejections},
 	{"ManySessions", manySessions},
 	{"CountSessions", countSessions},
 	{"ExpireSessions", expireSessions},
@@ -29,21 +29,21 @@ func session(identity, address string, epoch uint64) store.Session {
 	return store.Session{Identity: identity, Address: address, Workspace: "ws", Epoch: epoch}
 }
 
-func (b *bench) begin(identity, address string, epoch uint64) {
+func (b *fixture) begin(identity, address string, epoch uint64) {
 	b.t.Helper()
 	if err := b.s.BeginSession(context.Background(), session(identity, address, epoch)); err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-func (b *bench) touch(sessions ...store.Session) {
+func (b *fixture) touch(sessions ...store.Session) {
 	b.t.Helper()
 	if err := b.s.TouchSessions(context.Background(), sessions); err != nil {
 		b.t.Fatal(err)
 	}
 }
 
-func resumeReturnsTheState(t *testing.T, b *bench) {
+func resumeReturnsTheState(t *testing.T, b *fixture) {
 	resumes := func(epoch uint64, want store.Resumption) {
 		t.Helper()
 		if got, err := b.s.ResumeSession(t.Context(), session("i", "a", epoch)); err != nil || !reflect.DeepEqual(got, want) {
@@ -66,8 +66,8 @@ func resumeReturnsTheState(t *testing.T, b *bench) {
 	}
 }
 
-// From the beginning of a session on nothing of an older one is stored.
-func beginFences(t *testing.T, b *bench) {
+// After a session has begun, the writes of older epochs are ignored.
+func beginFences(t *testing.T, b *fixture) {
 	fenced := func(epoch uint64) {
 		t.Helper()
 		if err := b.s.BeginSession(context.Background(), session("i", "a", epoch)); !errors.Is(err, store.ErrFenced) {
@@ -85,7 +85,7 @@ func beginFences(t *testing.T, b *bench) {
 	fenced(7)
 	b.commit(at("i", "a", 4, 8))
 	b.want("i", "a", 4, 8)
-	// A position alone fences, too: its record may have expired.
+	// A position also fences without a session record, which may have expired.
 	b.commit(at("i", "a", 5, 9))
 	fenced(8)
 	if _, err := b.s.ExpireSessions(context.Background(), time.Now().Add(time.Hour)); err != nil {
@@ -96,9 +96,9 @@ func beginFences(t *testing.T, b *bench) {
 	b.begin("i", "a", 9)
 }
 
-func sessionRefusals(t *testing.T, b *bench) {
+func sessionRejections(t *testing.T, b *fixture) {
 	ctx := context.Background()
-	refused := func(what string, err, want error) {
+	rejected := func(what string, err, want error) {
 		t.Helper()
 		if !errors.Is(err, want) {
 			t.Errorf("%s: %v, want %v", what, err, want)
@@ -106,15 +106,15 @@ func sessionRefusals(t *testing.T, b *bench) {
 	}
 	for _, bad := range []string{"a\x00b", "\xff"} {
 		for _, s := range []store.Session{session(bad, "a", 1), session("i", bad, 1), {Identity: "i", Address: "a", Workspace: bad}} {
-			refused("BeginSession", b.s.BeginSession(ctx, s), store.ErrText)
+			rejected("BeginSession", b.s.BeginSession(ctx, s), store.ErrText)
 		}
-		refused("TouchSessions", b.s.TouchSessions(ctx, []store.Session{session(bad, "a", 1)}), store.ErrText)
+		rejected("TouchSessions", b.s.TouchSessions(ctx, []store.Session{session(bad, "a", 1)}), store.ErrText)
 	}
-	refused("BeginSession", b.s.BeginSession(ctx, session("i", "a", math.MaxInt64+1)), store.ErrRange)
-	refused("TouchSessions", b.s.TouchSessions(ctx, []store.Session{session("i", "a", math.MaxUint64)}), store.ErrRange)
+	rejected("BeginSession", b.s.BeginSession(ctx, session("i", "a", math.MaxInt64+1)), store.ErrRange)
+	rejected("TouchSessions", b.s.TouchSessions(ctx, []store.Session{session("i", "a", math.MaxUint64)}), store.ErrRange)
 }
 
-func manySessions(t *testing.T, b *bench) {
+func manySessions(t *testing.T, b *fixture) {
 	const n = 1700
 	commits, sessions := make([]store.Commit, n), make([]store.Session, n)
 	for i := range commits {
@@ -130,7 +130,7 @@ func manySessions(t *testing.T, b *bench) {
 	}
 }
 
-func countSessions(t *testing.T, b *bench) {
+func countSessions(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	if counts, err := b.s.CountSessions(ctx); err != nil || len(counts) != 0 {
 		t.Errorf("%v, %v", counts, err)
@@ -146,7 +146,7 @@ func countSessions(t *testing.T, b *bench) {
 	}
 }
 
-func expireSessions(t *testing.T, b *bench) {
+func expireSessions(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	b.begin("i", "a", 5)
 	b.begin("j", "a", 1)
@@ -160,7 +160,7 @@ func expireSessions(t *testing.T, b *bench) {
 	b.want("i", "a", 9, 5)
 }
 
-func sessionsCancelled(t *testing.T, b *bench) {
+func sessionsCancelled(t *testing.T, b *fixture) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	_, expireErr := b.s.ExpireSessions(ctx, time.Now())
@@ -176,8 +176,8 @@ func sessionsCancelled(t *testing.T, b *bench) {
 	}
 }
 
-// Of sessions that begin at the same time, the one with the newest epoch is the last.
-func raceOfBegins(t *testing.T, b *bench) {
+// Of sessions that begin concurrently, the newest epoch wins.
+func raceOfBegins(t *testing.T, b *fixture) {
 	const epochs = 6
 	for r := range rounds {
 		identity := fmt.Sprint("i", r)
@@ -196,7 +196,7 @@ func raceOfBegins(t *testing.T, b *bench) {
 }
 
 // Commits and touches of the same sessions, in different orders, do not deadlock.
-func raceOfCommitsAndTouches(t *testing.T, b *bench) {
+func raceOfCommitsAndTouches(t *testing.T, b *fixture) {
 	const n = 40
 	var fns []func()
 	for w := range 6 {

@@ -19,28 +19,27 @@ var storedTests = []test{
 	{"StoredIsReplaced", storedIsReplaced},
 	{"StoredNeverFalls", storedNeverFalls},
 	{"StoredOfAnotherWidth", storedOfAnotherWidth},
-	{"StoredRefusals", storedRefusals},
-	{"StoredByMany", storedByMany},
+	{"StoredRejections", storedRejections},
+	{"StoredWithManyRows", storedWithManyRows},
 	{"RaceOfSavers", raceOfSavers},
 }
 
-// anybody is later than every save: whoever has saved, and whenever, this one
-// may.
-func anybody() time.Time { return time.Now().Add(time.Hour) }
+// anyTime returns a notSince that is later than every save, so that it prevents none.
+func anyTime() time.Time { return time.Now().Add(time.Hour) }
 
 func row(slot int64, workspace string, bytes int64) store.StoredBytes {
 	return store.StoredBytes{Slot: slot, Workspace: workspace, Bytes: bytes, First: uint64(slot * 100), Last: uint64(slot*100 + 99)}
 }
 
-func (b *bench) saveStored(position uint64, oldest int64, want bool, rows ...store.StoredBytes) {
+func (b *fixture) saveStored(position uint64, oldest int64, want bool, rows ...store.StoredBytes) {
 	b.t.Helper()
-	got, err := b.s.SaveStored(context.Background(), 1, store.StoredUsage{Width: time.Minute, Position: position, Rows: rows}, oldest, anybody())
+	got, err := b.s.SaveStored(context.Background(), 1, store.StoredUsage{Width: time.Minute, Position: position, Rows: rows}, oldest, anyTime())
 	if err != nil || got != want {
 		b.t.Fatalf("SaveStored at %d = %v, %v, want %v", position, got, err, want)
 	}
 }
 
-func (b *bench) wantStored(position uint64, rows ...store.StoredBytes) {
+func (b *fixture) wantStored(position uint64, rows ...store.StoredBytes) {
 	b.t.Helper()
 	u, ok, err := b.s.LoadStored(context.Background(), 1)
 	if err != nil || !ok {
@@ -54,7 +53,7 @@ func (b *bench) wantStored(position uint64, rows ...store.StoredBytes) {
 	}
 }
 
-func storedIsReplaced(t *testing.T, b *bench) {
+func storedIsReplaced(t *testing.T, b *fixture) {
 	if _, ok, err := b.s.LoadStored(context.Background(), 1); ok || err != nil {
 		t.Errorf("an empty store: %v, %v", ok, err)
 	}
@@ -78,7 +77,7 @@ func storedIsReplaced(t *testing.T, b *bench) {
 	b.wantStored(3, row(9, "a", 1))
 }
 
-func storedNeverFalls(_ *testing.T, b *bench) {
+func storedNeverFalls(_ *testing.T, b *fixture) {
 	b.saveStored(10, 0, true, row(1, "a", 5))
 	b.saveStored(10, 0, false, row(1, "a", 6))
 	b.saveStored(9, 0, false, row(1, "a", 4))
@@ -89,10 +88,10 @@ func storedNeverFalls(_ *testing.T, b *bench) {
 	b.wantStored(10, row(1, "a", 5))
 }
 
-func storedOfAnotherWidth(t *testing.T, b *bench) {
+func storedOfAnotherWidth(t *testing.T, b *fixture) {
 	b.saveStored(10, 0, true, row(1, "a", 5), row(70, "a", 5))
 	u := store.StoredUsage{Width: time.Hour, Position: 11, Rows: []store.StoredBytes{row(1, "a", 10)}}
-	if saved, err := b.s.SaveStored(context.Background(), 1, u, 0, anybody()); !saved || err != nil {
+	if saved, err := b.s.SaveStored(context.Background(), 1, u, 0, anyTime()); !saved || err != nil {
 		t.Fatal(saved, err)
 	}
 	b.wantStored(11, row(1, "a", 10))
@@ -101,23 +100,23 @@ func storedOfAnotherWidth(t *testing.T, b *bench) {
 	}
 }
 
-func storedRefusals(t *testing.T, b *bench) {
+func storedRejections(t *testing.T, b *fixture) {
 	for what, u := range map[string]store.StoredUsage{
 		"position": {Position: math.MaxInt64 + 1},
 		"offset":   {Position: 1, Rows: []store.StoredBytes{{Last: math.MaxInt64 + 1}}},
 		"text":     {Position: 1, Rows: []store.StoredBytes{{Workspace: "a\x00"}}},
 	} {
-		_, err := b.s.SaveStored(context.Background(), 1, u, 0, anybody())
+		_, err := b.s.SaveStored(context.Background(), 1, u, 0, anyTime())
 		if !errors.Is(err, store.ErrRange) && !errors.Is(err, store.ErrText) {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
 	if _, ok, err := b.s.LoadStored(context.Background(), 1); ok || err != nil {
-		t.Errorf("something was done: %v", err)
+		t.Errorf("a rejected call stored counts: %v", err)
 	}
 }
 
-func storedByMany(_ *testing.T, b *bench) {
+func storedWithManyRows(_ *testing.T, b *fixture) {
 	var rows []store.StoredBytes
 	for i := range 2000 {
 		rows = append(rows, row(int64(i/1000), fmt.Sprintf("w%03d", i%1000), int64(i)))
@@ -126,12 +125,12 @@ func storedByMany(_ *testing.T, b *bench) {
 	b.wantStored(5, rows...)
 }
 
-func raceOfSavers(_ *testing.T, b *bench) {
+func raceOfSavers(_ *testing.T, b *fixture) {
 	var wg sync.WaitGroup
 	for i := range 16 {
 		wg.Go(func() {
 			u := store.StoredUsage{Width: time.Minute, Position: uint64(i + 1), Rows: []store.StoredBytes{row(1, "a", int64(i+1)), row(1, "b", int64(i+1))}}
-			if _, err := b.s.SaveStored(context.Background(), 1, u, 0, anybody()); err != nil {
+			if _, err := b.s.SaveStored(context.Background(), 1, u, 0, anyTime()); err != nil {
 				b.t.Error(err)
 			}
 		})

@@ -1,7 +1,6 @@
-// Package storetest is the conformance suite of the store: what
-// [store.Store] promises, as tests that each engine runs.
+// Package storetest is the conformance suite that each engine of [store.Store] runs.
 //
-// It uses the interface only, and refuses nothing that the interface allows.
+// It uses only the interface, and accepts every behaviour that the interface allows.
 package storetest
 
 import (
@@ -15,20 +14,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Engine makes databases of one engine for the suite.
+// Engine creates databases for the suite.
 type Engine struct {
-	// New makes an empty, migrated database that lives as long as the test and
-	// returns how to open it. Open is called again after the store that it
-	// returned was closed, and fails the test if it cannot. What it opens is
-	// closed with the test, also if the suite has done so.
-	// now is the store's clock.
+	// New creates an empty, migrated database for the life of the test, and returns a function
+	// that opens it with the clock now. The suite may close the store and call open again. open
+	// must fail the test on an error. The engine closes each store at the end of the test, even
+	// if the suite has closed it.
 	New func(t *testing.T, now func() time.Time) (open func() store.Store)
 }
 
-// test is one promise.
+// test is one case of the suite.
 type test struct {
 	name string
-	run  func(*testing.T, *bench)
+	run  func(*testing.T, *fixture)
 }
 
 // Run runs the suite.
@@ -36,7 +34,7 @@ func Run(t *testing.T, e Engine) {
 	for _, test := range slices.Concat(positionTests, backlogTests, censusTests, sessionTests, memberTests, keyTests, revocationTests, ruleTests, implementationTests, cardTests, grantTests, placementTests, feedTests, auditTests, storedTests, kvTests, workspaceTests, mailboxTests, poolTests, taskTests, taskEventTests, usageTests) {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			b := &bench{t: t}
+			b := &fixture{t: t}
 			b.open = e.New(t, b.now)
 			b.s = b.open()
 			test.run(t, b)
@@ -44,17 +42,17 @@ func Run(t *testing.T, e Engine) {
 	}
 }
 
-// bench is one database under test.
-type bench struct {
+// fixture is one database under test.
+type fixture struct {
 	t     *testing.T
 	open  func() store.Store
 	s     store.Store
-	later atomic.Int64 // by how much the store's clock is ahead, in ns
+	later atomic.Int64 // how far the store's clock is ahead, in ns
 }
 
-func (b *bench) now() time.Time { return time.Now().Add(time.Duration(b.later.Load())) }
+func (b *fixture) now() time.Time { return time.Now().Add(time.Duration(b.later.Load())) }
 
-func (b *bench) commit(commits ...store.Commit) {
+func (b *fixture) commit(commits ...store.Commit) {
 	b.t.Helper()
 	if err := b.s.Commit(context.Background(), commits); err != nil {
 		b.t.Fatal(err)
@@ -62,7 +60,7 @@ func (b *bench) commit(commits ...store.Commit) {
 }
 
 // want checks a position through both ways of reading one.
-func (b *bench) want(identity, address string, position, epoch uint64) {
+func (b *fixture) want(identity, address string, position, epoch uint64) {
 	b.t.Helper()
 	got, ok, err := b.s.Position(context.Background(), identity, address)
 	if err != nil {
@@ -82,14 +80,14 @@ func (b *bench) want(identity, address string, position, epoch uint64) {
 	b.t.Errorf("PositionsOf(%q) has no %q", identity, address)
 }
 
-func (b *bench) wantNone(identity, address string) {
+func (b *fixture) wantNone(identity, address string) {
 	b.t.Helper()
 	if got, ok, err := b.s.Position(context.Background(), identity, address); ok || err != nil {
 		b.t.Errorf("Position(%q, %q) = %d, %v, %v, want none", identity, address, got, ok, err)
 	}
 }
 
-func (b *bench) of(identity string) []store.Position {
+func (b *fixture) of(identity string) []store.Position {
 	b.t.Helper()
 	all, err := b.s.PositionsOf(context.Background(), identity)
 	if err != nil {
@@ -98,7 +96,7 @@ func (b *bench) of(identity string) []store.Position {
 	return all
 }
 
-func (b *bench) under(prefix string) []store.Position {
+func (b *fixture) under(prefix string) []store.Position {
 	b.t.Helper()
 	all, err := b.s.PositionsUnder(context.Background(), prefix)
 	if err != nil {
@@ -111,10 +109,10 @@ func at(identity, address string, position, epoch uint64) store.Commit {
 	return store.Commit{Identity: identity, Address: address, Position: position, Epoch: epoch}
 }
 
-// rounds is how often a race is run.
+// rounds is how often a race is repeated.
 const rounds = 8
 
-// together runs functions at the same time, and waits for them.
+// together runs functions concurrently and waits for them.
 func together(fns ...func()) {
 	start := make(chan struct{})
 	var all sync.WaitGroup

@@ -30,8 +30,8 @@ var taskEventTests = []test{
 	{"AwaitedTasks", awaitedTasks},
 }
 
-// following makes the text events that follow a task's last event.
-func (b *bench) following(id string, texts ...string) (events []store.TaskEvent) {
+// following returns text events that follow a task's last event.
+func (b *fixture) following(id string, texts ...string) (events []store.TaskEvent) {
 	b.t.Helper()
 	e, ok, err := b.s.LastTaskEvent(context.Background(), id, "")
 	if err != nil || !ok {
@@ -44,7 +44,7 @@ func (b *bench) following(id string, texts ...string) (events []store.TaskEvent)
 	return events
 }
 
-func (b *bench) appendEvents(batches ...[]store.TaskEvent) []bool {
+func (b *fixture) appendEvents(batches ...[]store.TaskEvent) []bool {
 	b.t.Helper()
 	stored, err := b.s.AppendTaskEvents(context.Background(), batches)
 	if err != nil {
@@ -54,7 +54,7 @@ func (b *bench) appendEvents(batches ...[]store.TaskEvent) []bool {
 }
 
 // history returns a task's events as "attempt kind name data", and checks their seqs.
-func (b *bench) history(id string) (lines []string) {
+func (b *fixture) history(id string) (lines []string) {
 	b.t.Helper()
 	pages, err := b.s.ReadTaskEvents(context.Background(), []store.TaskCursor{{TaskID: id}}, 1000, 1<<20)
 	if err != nil {
@@ -69,14 +69,14 @@ func (b *bench) history(id string) (lines []string) {
 	return lines
 }
 
-func (b *bench) wantHistory(id string, want ...string) {
+func (b *fixture) wantHistory(id string, want ...string) {
 	b.t.Helper()
 	if got := b.history(id); !slices.Equal(got, want) {
 		b.t.Errorf("the events of %s are %q, want %q", id, got, want)
 	}
 }
 
-func transitionsStoreStatusEvents(_ *testing.T, b *bench) {
+func transitionsStoreStatusEvents(_ *testing.T, b *fixture) {
 	b.createTask(task(0, "a"))
 	b.change("a", func(t *store.Task) { t.State = store.TaskAssigned })
 	b.change("a", func(t *store.Task) { t.State = store.TaskRunning })
@@ -86,7 +86,7 @@ func transitionsStoreStatusEvents(_ *testing.T, b *bench) {
 	b.wantHistory("a", "1 status queued", "1 status running", "2 reset", `2 status queued bröken\x`, "2 status paused")
 }
 
-func appendFollowsTheLastEvent(t *testing.T, b *bench) {
+func appendFollowsTheLastEvent(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"), task(1, "b"))
 	fresh, stale := b.following("a", "x", "\x00"), b.following("b", "1", "2", "3")
 	b.change("b", func(t *store.Task) { t.State = store.TaskCancelled })
@@ -103,7 +103,7 @@ func appendFollowsTheLastEvent(t *testing.T, b *bench) {
 	b.wantHistory("b", "1 status queued", "1 status cancelled")
 }
 
-func appendsRaceWithTransitions(t *testing.T, b *bench) {
+func appendsRaceWithTransitions(t *testing.T, b *fixture) {
 	const rounds = 30
 	b.createTask(task(0, "a"))
 	appended := 0
@@ -123,7 +123,7 @@ func appendsRaceWithTransitions(t *testing.T, b *bench) {
 	}
 }
 
-func updateWithEventsIsAtomic(t *testing.T, b *bench) {
+func updateWithEventsIsAtomic(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"))
 	update := func(x store.Task, events []store.TaskEvent, want bool) {
 		t.Helper()
@@ -141,7 +141,7 @@ func updateWithEventsIsAtomic(t *testing.T, b *bench) {
 	b.wantHistory("a", "1 status queued", "1 text first", "1 text second", "1 text last", "1 status completed")
 }
 
-func eventPagesAreBounded(t *testing.T, b *bench) {
+func eventPagesAreBounded(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"))
 	b.appendEvents(b.following("a", "2", "3", "4", strings.Repeat("5", 5000), "6", "7"))
 	cursors := []store.TaskCursor{{TaskID: "a"}, {TaskID: "a", After: 3}, {TaskID: "none"}, {TaskID: "a", After: 4}, {TaskID: "a", After: 7}}
@@ -155,7 +155,7 @@ func eventPagesAreBounded(t *testing.T, b *bench) {
 	}
 }
 
-func eventsExpireWithTheirTask(t *testing.T, b *bench) {
+func eventsExpireWithTheirTask(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	wantBytes := func(least, most int64) {
 		t.Helper()
@@ -180,7 +180,7 @@ func eventsExpireWithTheirTask(t *testing.T, b *bench) {
 	b.wantHistory("b", "1 status queued")
 }
 
-func callKeysCountPerOwner(t *testing.T, b *bench) {
+func callKeysCountPerOwner(t *testing.T, b *fixture) {
 	for _, c := range [][4]string{{"a", "us::u::1", "us::u::", "a"}, {"b", "us::u::2", "us::u::", "a"}, {"c", "us::u::2", "", "c"}, {"d", "us::v::1", "us::v::", "d"}} {
 		x := task(0, c[0])
 		x.Creator, x.Owner, x.IdempotencyKey = c[1], c[2], "key"
@@ -191,7 +191,7 @@ func callKeysCountPerOwner(t *testing.T, b *bench) {
 }
 
 // SaveTasks may add status events in another way than UpdateTask does.
-func savedTransitionsStoreTheSameEvents(t *testing.T, b *bench) {
+func savedTransitionsStoreTheSameEvents(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	changes := map[string]func(*store.Task){
 		"assigned": func(x *store.Task) { x.State = store.TaskAssigned },
@@ -228,7 +228,7 @@ func savedTransitionsStoreTheSameEvents(t *testing.T, b *bench) {
 	b.wantHistory("togetherassigned", b.history("alonerunning")...)
 }
 
-func savedTasksHaveTheirOwnResults(t *testing.T, b *bench) {
+func savedTasksHaveTheirOwnResults(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	keyed := func(id string) store.Task {
 		x := task(0, id)
@@ -294,7 +294,7 @@ func savedTasksHaveTheirOwnResults(t *testing.T, b *bench) {
 }
 
 // Each transaction creates tasks and ends those of the round before, in two workspaces.
-func concurrentSavesKeepTheCounts(t *testing.T, b *bench) {
+func concurrentSavesKeepTheCounts(t *testing.T, b *fixture) {
 	const size = 6
 	ctx := context.Background()
 	gateway := func(name string) func() {
@@ -324,7 +324,7 @@ func concurrentSavesKeepTheCounts(t *testing.T, b *bench) {
 	}
 }
 
-func awaitedTasks(t *testing.T, b *bench) {
+func awaitedTasks(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	err := errors.Join(b.s.WaitTask(ctx, "first", []string{"a", "c"}), b.s.WaitTask(ctx, "second", []string{"a", "d"}))
 	got, readErr := b.s.AwaitedTasks(ctx, []string{"a", "b", "c"})

@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func queuedTasks(t *testing.T, b *bench) {
+func queuedTasks(t *testing.T, b *fixture) {
 	low, old, young, later, over, other := task(0, "low"), task(1, "old"), task(2, "young"), task(3, "later"), task(4, "over"), task(5, "other")
 	old.Priority, young.Priority, later.DueAt, over.State, other.Implementation = 40, 40, sec(1), store.TaskAssigned, "x"
 	b.createTask(low, old, young, later, over, other)
@@ -68,7 +68,7 @@ func queuedTasks(t *testing.T, b *bench) {
 	}
 }
 
-func openTasks(t *testing.T, b *bench) {
+func openTasks(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	want := func(want int) {
 		t.Helper()
@@ -98,7 +98,7 @@ func openTasks(t *testing.T, b *bench) {
 	want(2)
 }
 
-func dueTasks(t *testing.T, b *bench) {
+func dueTasks(t *testing.T, b *fixture) {
 	a, c, d := task(0, "a"), task(0, "c"), task(0, "d")
 	a.DueAt, c.DueAt = sec(20), sec(10)
 	b.createTask(a, c, d)
@@ -114,11 +114,11 @@ func dueTasks(t *testing.T, b *bench) {
 	}
 }
 
-func toldTasks(t *testing.T, b *bench) {
+func markNotified(t *testing.T, b *fixture) {
 	ctx := context.Background()
-	told := task(0, "told")
-	told.NotifiedRev = 1
-	b.createTask(told, task(1, "untold"))
+	notified := task(0, "notified")
+	notified.NotifiedRev = 1
+	b.createTask(notified, task(1, "pending"))
 	before := task(100, "").CreatedAt
 	want := func(want ...string) {
 		t.Helper()
@@ -127,21 +127,21 @@ func toldTasks(t *testing.T, b *bench) {
 			t.Error(diff, err)
 		}
 	}
-	want("untold")
-	b.change("told", func(x *store.Task) { x.State = store.TaskRunning })
-	want("told", "untold")
-	for _, rev := range []int64{2, 1} { // an older one changes nothing
-		if err := b.s.MarkNotified(ctx, map[string]int64{"told": rev}); err != nil {
+	want("pending")
+	b.change("notified", func(x *store.Task) { x.State = store.TaskRunning })
+	want("notified", "pending")
+	for _, rev := range []int64{2, 1} { // an older revision changes nothing
+		if err := b.s.MarkNotified(ctx, map[string]int64{"notified": rev}); err != nil {
 			t.Error(err)
 		}
 	}
-	want("untold")
-	if x := b.task("told"); x.NotifiedRev != 2 || x.Rev != 2 {
+	want("pending")
+	if x := b.task("notified"); x.NotifiedRev != 2 || x.Rev != 2 {
 		t.Errorf("%+v", x)
 	}
 }
 
-func taskWaiters(t *testing.T, b *bench) {
+func taskWaiters(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for id, on := range map[string][]string{"w1": {"a", "b", "a"}, "w2": {"a"}, "w3": {"c"}} {
 		if err := b.s.WaitTask(ctx, id, on); err != nil {
@@ -166,7 +166,7 @@ func taskWaiters(t *testing.T, b *bench) {
 	want("c", "", "w1", "w3")
 }
 
-func beatTasks(t *testing.T, b *bench) {
+func beatTasks(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"), task(0, "c"))
 	for _, beats := range [][]store.TaskBeat{
 		{{ID: "a", At: sec(5)}, {ID: "none", At: sec(5)}, {ID: "a", At: sec(3)}}, {{ID: "a", At: sec(4)}},
@@ -178,14 +178,14 @@ func beatTasks(t *testing.T, b *bench) {
 	if a, c := b.task("a"), b.task("c"); !a.HeartbeatAt.Equal(sec(5)) || !c.HeartbeatAt.IsZero() || a.Rev != 1 {
 		t.Errorf("%+v, %+v", a, c)
 	}
-	// A change does not undo a beat that came between.
+	// UpdateTask does not overwrite a heartbeat.
 	b.change("a", func(x *store.Task) { x.HeartbeatAt = sec(1) })
 	if a := b.task("a"); !a.HeartbeatAt.Equal(sec(5)) {
 		t.Errorf("%+v", a)
 	}
 }
 
-func expireTasks(t *testing.T, b *bench) {
+func expireTasks(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	over, fresh := task(0, "over"), task(0, "fresh")
 	over.EndedAt, fresh.EndedAt = sec(1), sec(3)
@@ -206,7 +206,7 @@ func expireTasks(t *testing.T, b *bench) {
 	}
 }
 
-func purgeTasks(t *testing.T, b *bench) {
+func purgeTasks(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	if _, _, err := b.s.CreateWorkspace(ctx, "w", "op"); err != nil {
 		t.Fatal(err)
@@ -238,9 +238,9 @@ func purgeTasks(t *testing.T, b *bench) {
 	b.wantHistory("other", "1 status queued")
 }
 
-func taskTexts(t *testing.T, b *bench) {
+func taskTexts(t *testing.T, b *fixture) {
 	ctx := context.Background()
-	for i, text := range odd {
+	for i, text := range oddStrings {
 		x := task(i, fmt.Sprint(i))
 		x.Type, x.Creator, x.IdempotencyKey, x.Spec, x.Reason, x.ContextID = text, text, text, text, text, text
 		b.createTask(x)
@@ -260,7 +260,7 @@ func taskTexts(t *testing.T, b *bench) {
 		_, waitErr := b.s.TaskWaiters(ctx, bad, "", 1)
 		for what, err := range map[string]error{
 			"task": taskErr, "list": listErr, "page": pageErr, "waiters": waitErr, "wait": b.s.WaitTask(ctx, "a", []string{bad}),
-			"beat": b.s.BeatTasks(ctx, []store.TaskBeat{{ID: bad}}), "told": b.s.MarkNotified(ctx, map[string]int64{bad: 1}),
+			"beat": b.s.BeatTasks(ctx, []store.TaskBeat{{ID: bad}}), "notified": b.s.MarkNotified(ctx, map[string]int64{bad: 1}),
 		} {
 			if !errors.Is(err, store.ErrText) {
 				t.Errorf("%s %q: %v", what, bad, err)

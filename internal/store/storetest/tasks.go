@@ -17,10 +17,10 @@ import (
 var taskTests = []test{
 	{"NoTasks", noTasks},
 	{"CreateTask", createTask},
-	{"TaskOnce", taskOnce},
+	{"TaskKeyIsUnique", taskKeyIsUnique},
 	{"RaceOfTaskKeys", raceOfTaskKeys},
-	{"OneStart", oneStart},
-	{"RaceOfStarts", raceOfStarts},
+	{"OneLaunch", oneLaunch},
+	{"RaceOfLaunches", raceOfLaunches},
 	{"UpdateTask", updateTask},
 	{"RaceOfUpdates", raceOfUpdates},
 	{"TaskTokens", taskTokens},
@@ -30,7 +30,7 @@ var taskTests = []test{
 	{"QueuedTasks", queuedTasks},
 	{"OpenTasks", openTasks},
 	{"DueTasks", dueTasks},
-	{"MarkNotified", toldTasks},
+	{"MarkNotified", markNotified},
 	{"TaskWaiters", taskWaiters},
 	{"BeatTasks", beatTasks},
 	{"ExpireTasks", expireTasks},
@@ -38,7 +38,7 @@ var taskTests = []test{
 	{"TaskTexts", taskTexts},
 }
 
-// task is one that was created n seconds after a fixed time.
+// task returns a queued pool task that was created n seconds after a fixed time.
 func task(n int, id string) store.Task {
 	at := time.UnixMilli(1_800_000_000_000 + int64(n)*1000)
 	return store.Task{
@@ -47,7 +47,7 @@ func task(n int, id string) store.Task {
 	}
 }
 
-func start(n int, id, target string) store.Task {
+func launch(n int, id, target string) store.Task {
 	t := task(n, id)
 	t.Mode, t.Target, t.Launch = store.TaskStart, target, target
 	return t
@@ -55,7 +55,7 @@ func start(n int, id, target string) store.Task {
 
 var emptyTasks = cmpopts.EquateEmpty()
 
-func (b *bench) createTask(tasks ...store.Task) {
+func (b *fixture) createTask(tasks ...store.Task) {
 	b.t.Helper()
 	for _, t := range tasks {
 		if _, created, err := b.s.CreateTask(context.Background(), t); err != nil || !created {
@@ -64,7 +64,7 @@ func (b *bench) createTask(tasks ...store.Task) {
 	}
 }
 
-func (b *bench) task(id string) store.Task {
+func (b *fixture) task(id string) store.Task {
 	b.t.Helper()
 	t, ok, err := b.s.Task(context.Background(), id)
 	if err != nil || !ok {
@@ -73,8 +73,8 @@ func (b *bench) task(id string) store.Task {
 	return t
 }
 
-// change updates a task that nobody else changes.
-func (b *bench) change(id string, f func(*store.Task)) store.Task {
+// change updates a task that has no concurrent writer.
+func (b *fixture) change(id string, f func(*store.Task)) store.Task {
 	b.t.Helper()
 	t := b.task(id)
 	f(&t)
@@ -85,7 +85,7 @@ func (b *bench) change(id string, f func(*store.Task)) store.Task {
 	return t
 }
 
-func (b *bench) listed(f store.TaskFilter) []string {
+func (b *fixture) listed(f store.TaskFilter) []string {
 	b.t.Helper()
 	all, err := b.s.Tasks(context.Background(), f, store.TaskPage{}, 100)
 	if err != nil {
@@ -106,7 +106,7 @@ func ids(tasks []store.Task) []string {
 	return list
 }
 
-func noTasks(t *testing.T, b *bench) {
+func noTasks(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	if _, ok, err := b.s.Task(ctx, "none"); ok || err != nil {
 		t.Error(ok, err)
@@ -126,8 +126,8 @@ func noTasks(t *testing.T, b *bench) {
 	}
 }
 
-// everything of a task comes back, but what a list leaves out.
-func createTask(t *testing.T, b *bench) {
+// Every field round-trips. Only TaskPayload returns the payload.
+func createTask(t *testing.T, b *fixture) {
 	want := task(1, "a")
 	want.Target, want.ParentID, want.RootID, want.ContextID, want.CorrelationID, want.IdempotencyKey = "ag::w::i::s", "p", "r", "c", "co", "k"
 	want.Class, want.Priority, want.Spec, want.Payload = 2, 40, `{"a":"ü"}`, []byte{0, 1, 255}
@@ -158,8 +158,8 @@ func createTask(t *testing.T, b *bench) {
 	}
 }
 
-// taskOnce: one key of one creator in one workspace is one task.
-func taskOnce(t *testing.T, b *bench) {
+// An idempotency key is unique per creator and workspace.
+func taskKeyIsUnique(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	first := task(0, "a")
 	first.IdempotencyKey, first.Payload = "k", []byte("p")
@@ -170,16 +170,16 @@ func taskOnce(t *testing.T, b *bench) {
 	if err != nil || created || got.ID != "a" {
 		t.Errorf("%v, %v, %v", got.ID, created, err)
 	}
-	// An insertion whose answer was lost.
+	// A retry after a lost response reports the task as created.
 	if got, created, err = b.s.CreateTask(ctx, first); err != nil || !created || got.ID != "a" {
 		t.Errorf("%v, %v, %v", got.ID, created, err)
 	}
 	other, elsewhere := second, second
 	other.Creator, elsewhere.ID, elsewhere.Workspace = "ag::w::boss::2", "c", "v"
-	b.createTask(other, elsewhere, task(2, "d"), task(3, "e")) // no key: any number
+	b.createTask(other, elsewhere, task(2, "d"), task(3, "e")) // tasks without a key never conflict
 }
 
-func raceOfTaskKeys(t *testing.T, b *bench) {
+func raceOfTaskKeys(t *testing.T, b *fixture) {
 	var mu sync.Mutex
 	won, seen := 0, map[string]bool{}
 	var fns []func()
@@ -205,35 +205,35 @@ func raceOfTaskKeys(t *testing.T, b *bench) {
 	}
 }
 
-// oneStart: a start that has not ended keeps others away, until it has.
-func oneStart(t *testing.T, b *bench) {
+// An identity has at most one active launch.
+func oneLaunch(t *testing.T, b *fixture) {
 	ctx := context.Background()
-	b.createTask(start(0, "a", "ag::w::i::1"), start(0, "other", "ag::w::i::2"))
-	got, created, err := b.s.CreateTask(ctx, start(1, "b", "ag::w::i::1"))
+	b.createTask(launch(0, "a", "ag::w::i::1"), launch(0, "other", "ag::w::i::2"))
+	got, created, err := b.s.CreateTask(ctx, launch(1, "b", "ag::w::i::1"))
 	if err != nil || created || got.ID != "a" {
 		t.Errorf("%v, %v, %v", got.ID, created, err)
 	}
 	b.change("a", func(x *store.Task) { x.State, x.EndedAt = store.TaskFailed, sec(1) })
-	b.createTask(start(2, "c", "ag::w::i::1"))
-	// The first cannot come back beside it.
+	b.createTask(launch(2, "c", "ag::w::i::1"))
+	// The first launch cannot be reopened while another is active.
 	back := b.task("a")
 	back.State, back.EndedAt = store.TaskQueued, time.Time{}
 	if _, done, err := b.s.UpdateTask(ctx, back); done || !errors.Is(err, store.ErrActive) {
-		t.Errorf("a second start came back: %v, %v", done, err)
+		t.Errorf("reopening a launch beside an active one: %v, %v", done, err)
 	}
 	b.change("c", func(x *store.Task) { x.State, x.EndedAt = store.TaskCompleted, sec(1) })
 	if _, done, err := b.s.UpdateTask(ctx, back); !done || err != nil {
-		t.Errorf("the start did not come back: %v, %v", done, err)
+		t.Errorf("reopening the only launch: %v, %v", done, err)
 	}
 }
 
-func raceOfStarts(t *testing.T, b *bench) {
+func raceOfLaunches(t *testing.T, b *fixture) {
 	var mu sync.Mutex
 	won := 0
 	var fns []func()
 	for i := range 24 {
 		fns = append(fns, func() {
-			_, created, err := b.s.CreateTask(context.Background(), start(i, fmt.Sprint(i), fmt.Sprint("ag::w::i::", i%2)))
+			_, created, err := b.s.CreateTask(context.Background(), launch(i, fmt.Sprint(i), fmt.Sprint("ag::w::i::", i%2)))
 			if err != nil {
 				t.Error(err)
 			}
@@ -246,11 +246,11 @@ func raceOfStarts(t *testing.T, b *bench) {
 	}
 	atOnce(fns...)
 	if won != 2 {
-		t.Errorf("%d starts of 2 identities", won)
+		t.Errorf("%d launches of 2 identities", won)
 	}
 }
 
-// atOnce runs functions at the same time and waits for them.
+// atOnce runs functions concurrently and waits for them.
 func atOnce(fns ...func()) {
 	var wg sync.WaitGroup
 	for _, f := range fns {
@@ -259,7 +259,7 @@ func atOnce(fns ...func()) {
 	wg.Wait()
 }
 
-func updateTask(t *testing.T, b *bench) {
+func updateTask(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	created := task(0, "a")
 	created.Payload = []byte("p")
@@ -284,7 +284,7 @@ func updateTask(t *testing.T, b *bench) {
 	if _, done, err := b.s.UpdateTask(ctx, old); done || err != nil {
 		t.Errorf("an old revision was changed: %v, %v", done, err)
 	}
-	// What never changes stays.
+	// UpdateTask ignores the immutable fields.
 	odd := got
 	odd.Creator, odd.Spec, odd.Mode, odd.Payload = "x", "x", store.TaskSelf, nil
 	if _, done, err := b.s.UpdateTask(ctx, odd); !done || err != nil {
@@ -298,8 +298,8 @@ func updateTask(t *testing.T, b *bench) {
 	}
 }
 
-// raceOfUpdates: of 50 that change one revision one succeeds.
-func raceOfUpdates(t *testing.T, b *bench) {
+// Of 50 concurrent updates of one revision, exactly one succeeds.
+func raceOfUpdates(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"))
 	at := b.task("a")
 	var mu sync.Mutex
@@ -322,11 +322,11 @@ func raceOfUpdates(t *testing.T, b *bench) {
 	}
 	atOnce(fns...)
 	if len(winners) != 1 || b.task("a").AssignedTo != winners[0] {
-		t.Errorf("winners %v, it is %s's", winners, b.task("a").AssignedTo)
+		t.Errorf("winners %v, assigned to %s", winners, b.task("a").AssignedTo)
 	}
 }
 
-func taskTokens(t *testing.T, b *bench) {
+func taskTokens(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	b.createTask(task(0, "a"), task(0, "b"))
 	b.change("a", func(x *store.Task) { x.TokenHash = "h1" })
@@ -341,9 +341,9 @@ func taskTokens(t *testing.T, b *bench) {
 	}
 }
 
-// taskPages: everything comes, page by page, the newest first; tasks of the same
-// moment are told apart, and what is created meanwhile is on no later page.
-func taskPages(t *testing.T, b *bench) {
+// Paging returns every task once, newest first, even if tasks have the same time. A task
+// created meanwhile is on no later page.
+func taskPages(t *testing.T, b *fixture) {
 	var want []string
 	for i := range 25 {
 		id := fmt.Sprintf("%02d", i)
@@ -370,7 +370,7 @@ func taskPages(t *testing.T, b *bench) {
 	}
 }
 
-func taskFilters(t *testing.T, b *bench) {
+func taskFilters(t *testing.T, b *fixture) {
 	a, c, d, e := task(0, "a"), task(1, "c"), task(2, "d"), task(3, "e")
 	a.Class, a.Priority, a.ContextID, a.CorrelationID = 1, 30, "ctx", "cor"
 	c.ParentID, c.RootID, c.Type, c.Target, c.Mode, c.Workspace = "a", "a", "other", "ag::w::i::1", store.TaskTargeted, "v"
@@ -425,8 +425,8 @@ func taskFilters(t *testing.T, b *bench) {
 	}
 }
 
-// tasksOfOthers: who has nothing to do with a task does not see it.
-func tasksOfOthers(t *testing.T, b *bench) {
+// SeenBy, Subjects and Around match only the tasks of the given principals.
+func tasksOfOthers(t *testing.T, b *fixture) {
 	mine, given, behalf, foreign := task(0, "mine"), task(1, "given"), task(2, "behalf"), task(3, "foreign")
 	mine.Creator, given.Creator, behalf.Creator, foreign.Creator = "us::u::1", "x", "x", "us::u2::1"
 	given.AssignedTo, foreign.Target = "us::u::2", "us::u3::1"
@@ -441,7 +441,7 @@ func tasksOfOthers(t *testing.T, b *bench) {
 		{"all windows", store.TaskFilter{SeenBy: []string{"us::u::"}}, []string{"given", "mine"}},
 		{"and as a subject", store.TaskFilter{SeenBy: []string{"us::u::"}, Subjects: [][2]string{{"user", "u"}}}, []string{"behalf", "given", "mine"}},
 		{"a subject only", store.TaskFilter{Subjects: [][2]string{{"user", "u"}, {"user", "z"}}}, []string{"behalf"}},
-		{"nobody", store.TaskFilter{SeenBy: []string{"us::"}, Type: "none"}, nil},
+		{"no match", store.TaskFilter{SeenBy: []string{"us::"}, Type: "none"}, nil},
 		{"around its creator", store.TaskFilter{Around: "us::u::1"}, []string{"mine"}},
 		{"around all windows", store.TaskFilter{Around: "us::u3::"}, []string{"foreign"}},
 		{"around its worker", store.TaskFilter{Around: "us::u::2"}, []string{"given"}},

@@ -22,7 +22,7 @@ var usageTests = []test{
 }
 
 // usage returns a workspace's usage, which both ways of reading must agree on.
-func (b *bench) usage(workspace string) store.WorkspaceUsage {
+func (b *fixture) usage(workspace string) store.WorkspaceUsage {
 	b.t.Helper()
 	one, err := b.s.UsageOf(b.t.Context(), workspace)
 	if err != nil {
@@ -34,14 +34,14 @@ func (b *bench) usage(workspace string) store.WorkspaceUsage {
 	return one
 }
 
-func (b *bench) wantUsage(workspace string, kind store.UsageKind, want int64) {
+func (b *fixture) wantUsage(workspace string, kind store.UsageKind, want int64) {
 	b.t.Helper()
 	if got := b.usage(workspace)[kind]; got != want {
 		b.t.Errorf("%s has %d bytes of %s, want %d", workspace, got, kind, want)
 	}
 }
 
-func tasksCountUntilTheyExpire(t *testing.T, b *bench) {
+func tasksCountUntilTheyExpire(t *testing.T, b *fixture) {
 	alone, saved, other := task(0, "a"), task(1, "b"), task(2, "c")
 	alone.Payload, alone.ContextID, alone.CorrelationID, alone.IdempotencyKey = make([]byte, 100_000), "cöntext", "correlation", "key"
 	saved.Payload, saved.Spec, other.Workspace = make([]byte, 3000), `{"metadata":{"k":"vä"}}`, "other"
@@ -72,7 +72,7 @@ func tasksCountUntilTheyExpire(t *testing.T, b *bench) {
 	b.wantUsage("other", store.UsageTasks, other.Size())
 }
 
-func inputsOfAQueuedCallCount(t *testing.T, b *bench) {
+func inputsOfAQueuedCallCount(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"))
 	for range 2 {
 		events := b.following("a", strings.Repeat("x", 5000))
@@ -92,7 +92,7 @@ func inputsOfAQueuedCallCount(t *testing.T, b *bench) {
 	b.wantUsage("w", store.UsageTaskEvents, 2*store.TaskEventOverhead)
 }
 
-func repeatedOutputCounts(t *testing.T, b *bench) {
+func repeatedOutputCounts(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"))
 	r := store.TaskRestart{Task: b.task("a"), Output: []store.TaskEvent{{Kind: store.EventText, Data: make([]byte, 5000), At: sec(1), Written: 1}}}
 	r.Task.Attempt++
@@ -102,7 +102,7 @@ func repeatedOutputCounts(t *testing.T, b *bench) {
 	b.wantUsage("w", store.UsageTaskEvents, 3*store.TaskEventOverhead+r.Output[0].Size())
 }
 
-func keysCountForTheirWorkspaceOrWriter(t *testing.T, b *bench) {
+func keysCountForTheirWorkspaceOrWriter(t *testing.T, b *fixture) {
 	put := func(space store.KVSpace, account, writer string, size int, expires time.Time) {
 		t.Helper()
 		err := b.s.ChangeKV(t.Context(), space, "k", store.KVAccount{Name: account, Writer: writer}, func(time.Time, *store.KVRow) (store.KVChange, error) {
@@ -130,7 +130,7 @@ func keysCountForTheirWorkspaceOrWriter(t *testing.T, b *bench) {
 	}
 }
 
-func cardsAndGrantsCount(t *testing.T, b *bench) {
+func cardsAndGrantsCount(t *testing.T, b *fixture) {
 	card := store.Card{CardKey: store.CardKey{Workspace: "w", Implementation: "i"}, Summary: []byte("summary"), Document: []byte("document")}
 	b.putCard(card.CardKey, "a longer summary than the next", "")
 	b.putCard(card.CardKey, string(card.Summary), string(card.Document))
@@ -155,7 +155,7 @@ func cardsAndGrantsCount(t *testing.T, b *bench) {
 }
 
 // The writers charge two workspaces in opposite orders, and move one key between them.
-func concurrentWritersKeepTheCountsExact(t *testing.T, b *bench) {
+func concurrentWritersKeepTheCountsExact(t *testing.T, b *fixture) {
 	const writers, rounds = 8, 5
 	ctx, spaces := t.Context(), []string{"w", "other"}
 	grant, card := b.grant("", nil), store.Card{Summary: []byte("summary")}

@@ -26,7 +26,7 @@ func commitIn(log store.LogRef, address string) store.Commit {
 
 // writeAll makes one write of each kind, by the readers 1 to 5. It returns the errors of the two that
 // report an earlier generation.
-func (b *bench) writeAll(generation int64) (retries, pool error) {
+func (b *fixture) writeAll(generation int64) (retries, pool error) {
 	b.t.Helper()
 	ctx, row := b.t.Context(), []store.Retry{{Position: 5}}
 	b.commit(commitIn(logOf(generation, 1, 10), "one"))
@@ -42,7 +42,7 @@ func (b *bench) writeAll(generation int64) (retries, pool error) {
 	return retries, pool
 }
 
-func (b *bench) wantWitnesses(want ...store.LogRef) {
+func (b *fixture) wantWitnesses(want ...store.LogRef) {
 	b.t.Helper()
 	got, err := b.s.Witnesses(b.t.Context(), 0)
 	slices.SortFunc(got, func(x, y store.Witness) int { return cmp.Compare(x.Reader, y.Reader) })
@@ -51,7 +51,7 @@ func (b *bench) wantWitnesses(want ...store.LogRef) {
 	}
 }
 
-func (b *bench) wantRetryCounts(want map[string]int) {
+func (b *fixture) wantRetryCounts(want map[string]int) {
 	b.t.Helper()
 	for address, n := range want {
 		if rows, err := b.s.Retries(b.t.Context(), address); err != nil || len(rows) != n {
@@ -60,7 +60,7 @@ func (b *bench) wantRetryCounts(want map[string]int) {
 	}
 }
 
-func positionsStoreTheirWitness(t *testing.T, b *bench) {
+func positionsStoreTheirWitness(t *testing.T, b *fixture) {
 	b.index()
 	succeeds(t, errors.Join(b.writeAll(1)))
 	b.commit(commitIn(logOf(1, 1, 9), "lower"), commitIn(logOf(1, 1, 9), "lower too"))
@@ -72,7 +72,7 @@ func positionsStoreTheirWitness(t *testing.T, b *bench) {
 	b.wantWitnesses(logOf(1, 1, 10), logOf(1, 4, 40), logOf(1, 5, 50))
 }
 
-func earlierGenerationChangesNothing(t *testing.T, b *bench) {
+func earlierGenerationChangesNothing(t *testing.T, b *fixture) {
 	_, err := b.s.AdvanceIndex(t.Context(), store.IndexMark{}, store.IndexMark{Generation: 2}, nil, nil, farEnd)
 	succeeds(t, err)
 	if retries, pool := b.writeAll(1); !errors.Is(retries, store.ErrOtherLog) || !errors.Is(pool, store.ErrOtherLog) {
@@ -85,7 +85,7 @@ func earlierGenerationChangesNothing(t *testing.T, b *bench) {
 	}
 }
 
-func resetLowersPoolsAndRetries(t *testing.T, b *bench) {
+func resetLowersPoolsAndRetries(t *testing.T, b *fixture) {
 	ctx := t.Context()
 	b.index()
 	succeeds(t, errors.Join(b.writeAll(1)))

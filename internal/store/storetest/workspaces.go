@@ -16,41 +16,41 @@ var workspaceTests = []test{
 	{"NoWorkspace", noWorkspace},
 	{"WorkspaceIsCreatedOnce", workspaceIsCreatedOnce},
 	{"WorkspaceIsDeleted", workspaceIsDeleted},
-	{"WorkspaceRests", workspaceRests},
+	{"WorkspaceNameHasACooldown", workspaceNameHasACooldown},
 	{"WorkspaceChanges", workspaceChanges},
 	{"WorkspaceTexts", workspaceTexts},
-	{"WorkspaceRefusals", workspaceRefusals},
-	{"WorkspaceTakesItsMembers", workspaceTakesItsMembers},
-	{"WorkspaceTakesNoRulings", workspaceTakesNoRulings},
-	{"WorkspaceTakesItsRules", workspaceTakesItsRules},
+	{"WorkspaceRejections", workspaceRejections},
+	{"DeletionClearsMemberships", deletionClearsMemberships},
+	{"DeletedWorkspaceRejectsOverrides", deletedWorkspaceRejectsOverrides},
+	{"DeletionRemovesRules", deletionRemovesRules},
 	{"WorkspaceIsPurged", workspaceIsPurged},
 	{"WorkspaceExpires", workspaceExpires},
-	{"WorkspacesLast", workspacesLast},
+	{"WorkspacesSurviveReopen", workspacesSurviveReopen},
 	{"MembershipsInPages", membershipsInPages},
 	{"RaceOfWorkspaces", raceOfWorkspaces},
 }
 
-func (b *bench) create(name string, era uint32) store.Workspace {
+func (b *fixture) create(name string, generation uint32) store.Workspace {
 	b.t.Helper()
 	before := b.now().Truncate(time.Millisecond)
 	w, created, err := b.s.CreateWorkspace(context.Background(), name, "operator")
 	if err != nil || !created {
 		b.t.Fatalf("%q was not created: %v", name, err)
 	}
-	if w.Name != name || w.Generation != era || w.CreatedBy != "operator" || w.CreatedAt.Before(before) || !w.Exists() {
+	if w.Name != name || w.Generation != generation || w.CreatedBy != "operator" || w.CreatedAt.Before(before) || !w.Exists() {
 		b.t.Errorf("created %+v", w)
 	}
 	return w
 }
 
-func (b *bench) delete(name string, want bool) {
+func (b *fixture) delete(name string, want bool) {
 	b.t.Helper()
 	if deleted, err := b.s.DeleteWorkspace(context.Background(), name); err != nil || deleted != want {
 		b.t.Fatalf("DeleteWorkspace(%q) = %v, %v", name, deleted, err)
 	}
 }
 
-func (b *bench) wantWorkspaces(names ...string) {
+func (b *fixture) wantWorkspaces(names ...string) {
 	b.t.Helper()
 	list, err := b.s.Workspaces(context.Background())
 	if err != nil {
@@ -65,10 +65,10 @@ func (b *bench) wantWorkspaces(names ...string) {
 	}
 }
 
-// rest lets the name of a deleted workspace rest.
-func (b *bench) rest() { b.later.Add(int64(store.WorkspaceCooldown)) }
+// passCooldown advances the store's clock by WorkspaceCooldown.
+func (b *fixture) passCooldown() { b.later.Add(int64(store.WorkspaceCooldown)) }
 
-func noWorkspace(t *testing.T, b *bench) {
+func noWorkspace(t *testing.T, b *fixture) {
 	b.wantWorkspaces()
 	b.delete("w", false)
 	list, next, err := b.s.WorkspaceChanges(context.Background(), 0, 10)
@@ -80,7 +80,7 @@ func noWorkspace(t *testing.T, b *bench) {
 	}
 }
 
-func workspaceIsCreatedOnce(t *testing.T, b *bench) {
+func workspaceIsCreatedOnce(t *testing.T, b *fixture) {
 	first := b.create("w", 0)
 	b.create("v", 0)
 	again, created, err := b.s.CreateWorkspace(context.Background(), "w", "another")
@@ -90,7 +90,7 @@ func workspaceIsCreatedOnce(t *testing.T, b *bench) {
 	b.wantWorkspaces("v", "w")
 }
 
-func workspaceIsDeleted(_ *testing.T, b *bench) {
+func workspaceIsDeleted(_ *testing.T, b *fixture) {
 	b.create("w", 0)
 	b.create("v", 0)
 	b.delete("w", true)
@@ -98,24 +98,24 @@ func workspaceIsDeleted(_ *testing.T, b *bench) {
 	b.wantWorkspaces("v")
 }
 
-// A name can be used again when it has rested, in a new era.
-func workspaceRests(t *testing.T, b *bench) {
+// After its cooldown, a name can be reused in a new generation.
+func workspaceNameHasACooldown(t *testing.T, b *fixture) {
 	ctx := context.Background()
-	for era := range uint32(3) {
-		b.create("w", era)
+	for generation := range uint32(3) {
+		b.create("w", generation)
 		b.delete("w", true)
-		var rest *store.CooldownError
-		if _, _, err := b.s.CreateWorkspace(ctx, "w", "o"); !errors.As(err, &rest) {
-			t.Fatalf("%v, want RestError", err)
-		} else if rest.Name != "w" || rest.After <= 0 || rest.After > store.WorkspaceCooldown {
-			t.Errorf("%+v", rest)
+		var cooldown *store.CooldownError
+		if _, _, err := b.s.CreateWorkspace(ctx, "w", "o"); !errors.As(err, &cooldown) {
+			t.Fatalf("%v, want CooldownError", err)
+		} else if cooldown.Name != "w" || cooldown.After <= 0 || cooldown.After > store.WorkspaceCooldown {
+			t.Errorf("%+v", cooldown)
 		}
 		b.wantWorkspaces()
-		b.rest()
+		b.passCooldown()
 	}
 }
 
-func workspaceChanges(t *testing.T, b *bench) {
+func workspaceChanges(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	changes := func(after store.Cursor, limit int) ([]store.Workspace, store.Cursor) {
 		t.Helper()
@@ -134,19 +134,19 @@ func workspaceChanges(t *testing.T, b *bench) {
 		t.Fatal(err)
 	}
 	if list, _ := changes(first, 10); len(list) != 0 {
-		t.Errorf("what says nothing new is a change: %v", list)
+		t.Errorf("creating an existing workspace was a change: %v", list)
 	}
 	b.delete("v", true)
 	list, second := changes(first, 10)
 	if len(list) != 1 || list[0].Name != "v" || list[0].Exists() || list[0].Generation != 0 {
-		t.Errorf("the deletion is told as %v", list)
+		t.Errorf("the deletion is reported as %v", list)
 	}
-	b.rest()
+	b.passCooldown()
 	b.create("v", 1)
 	b.create("x", 0)
 	page, third := changes(second, 1)
 	if len(page) != 1 || page[0].Name != "v" || page[0].Generation != 1 || !page[0].Exists() {
-		t.Errorf("the new era is told as %v", page)
+		t.Errorf("the new generation is reported as %v", page)
 	}
 	if page, _ = changes(third, 1); len(page) != 1 || page[0].Name != "x" {
 		t.Errorf("the next page is %v", page)
@@ -159,8 +159,8 @@ func workspaceChanges(t *testing.T, b *bench) {
 }
 
 // Names shaped like SQL, patterns or paths are just names.
-func workspaceTexts(t *testing.T, b *bench) {
-	names := append([]string{"'; drop table workspaces; --", "../../etc/passwd", "w%", "a:b"}, odd...)
+func workspaceTexts(t *testing.T, b *fixture) {
+	names := append([]string{"'; drop table workspaces; --", "../../etc/passwd", "w%", "a:b"}, oddStrings...)
 	for _, name := range names {
 		b.create(name, 0)
 	}
@@ -173,7 +173,7 @@ func workspaceTexts(t *testing.T, b *bench) {
 	b.wantWorkspaces()
 }
 
-func workspaceRefusals(t *testing.T, b *bench) {
+func workspaceRejections(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	for _, bad := range []string{"a\x00b", "\xff"} {
 		_, _, name := b.s.CreateWorkspace(ctx, bad, "o")
@@ -202,20 +202,20 @@ func workspaceRefusals(t *testing.T, b *bench) {
 	b.wantWorkspaces()
 }
 
-// A deleted workspace has no members and no rulings, and is told of as that.
-func workspaceTakesItsMembers(t *testing.T, b *bench) {
+// Deleting a workspace clears its memberships and overrides, and reports that as changes.
+func deletionClearsMemberships(t *testing.T, b *fixture) {
 	b.create("w", 0)
 	b.learn("token", sec(5), "w", "other")
-	b.rule("in", "w", store.OverrideIn)
-	b.rule("out", "w", store.OverrideOut)
-	b.rule("out", "other", store.OverrideOut)
+	b.override("in", "w", store.OverrideIn)
+	b.override("out", "w", store.OverrideOut)
+	b.override("out", "other", store.OverrideOut)
 	_, next := b.changed(0, 10)
 	b.delete("w", true)
 	b.wantMemberships("token", in("token", "other", sec(5)), in("token", "w", time.Time{}))
-	b.wantMemberships("out", ruled(in("out", "other", time.Time{}), store.OverrideOut), in("out", "w", time.Time{}))
+	b.wantMemberships("out", overridden(in("out", "other", time.Time{}), store.OverrideOut), in("out", "w", time.Time{}))
 	list, _ := b.changed(next, 10)
 	if len(list) != 3 {
-		t.Errorf("told of %v", list)
+		t.Errorf("the changes are %v", list)
 	}
 	for _, m := range list {
 		if m.Workspace != "w" || m.Member(sec(0)) || m.Override != store.NoOverride {
@@ -224,24 +224,24 @@ func workspaceTakesItsMembers(t *testing.T, b *bench) {
 	}
 }
 
-// Nobody is ruled in, or out, in a workspace that was deleted: the ruling would be
-// there when its name is used again.
-func workspaceTakesNoRulings(t *testing.T, b *bench) {
+// A deleted workspace accepts no override, which would otherwise survive into a new workspace
+// of the same name.
+func deletedWorkspaceRejectsOverrides(t *testing.T, b *fixture) {
 	b.create("w", 0)
 	b.delete("w", true)
 	for _, r := range []store.Override{store.OverrideIn, store.OverrideOut, store.NoOverride} {
 		if err := b.s.OverrideMembership(context.Background(), "u", "w", r); !errors.Is(err, store.ErrNotFound) {
-			t.Errorf("ruled %v: %v", r, err)
+			t.Errorf("override %v: %v", r, err)
 		}
 	}
 	b.wantMemberships("u")
-	b.rest()
+	b.passCooldown()
 	b.create("w", 1)
-	b.rule("u", "w", store.OverrideIn)
+	b.override("u", "w", store.OverrideIn)
 }
 
-// The rules that name a deleted workspace go with it, and no others.
-func workspaceTakesItsRules(_ *testing.T, b *bench) {
+// Deleting a workspace deletes exactly the rules that name it.
+func deletionRemovesRules(_ *testing.T, b *fixture) {
 	b.create("w", 0)
 	for _, address := range []string{"ag::w::i::s", "ga::w", "tb::w::*", "uw::u::w", "event::w", "metric::w", "ag::w"} {
 		b.addRule(denies("*", address))
@@ -267,7 +267,7 @@ func workspaceTakesItsRules(_ *testing.T, b *bench) {
 	b.wantRules(kept...)
 }
 
-func workspaceIsPurged(t *testing.T, b *bench) {
+func workspaceIsPurged(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	gone := []string{"ag::w::i::s", "tu::w::i::s", "ta::w::i::s", "event::w"}
 	kept := []string{"ag::w:x::i::s", "ag::v::w::w", "ag::w2::i::s", "us::w::1", "event::w2", "event::w:x", "sv::w::s", "event::*/0"}
@@ -292,7 +292,7 @@ func workspaceIsPurged(t *testing.T, b *bench) {
 			t.Errorf("%d rows removed, %v, want %d", n, err, want)
 		}
 	}
-	look := func(addresses []string, want bool) {
+	check := func(addresses []string, want bool) {
 		t.Helper()
 		for _, a := range addresses {
 			_, position, err := b.s.Position(ctx, a, a)
@@ -304,26 +304,26 @@ func workspaceIsPurged(t *testing.T, b *bench) {
 	fill(gone)
 	fill(kept)
 	purge(0)
-	look(gone, true)
+	check(gone, true)
 	b.delete("w", true)
 	purge(int64(4 * len(gone)))
-	look(gone, false)
-	look(kept, true)
-	// A gateway that had not heard of it.
+	check(gone, false)
+	check(kept, true)
+	// A gateway that has not seen the deletion writes again.
 	fill(gone[:1])
-	b.rest()
+	b.passCooldown()
 	purge(4)
 	fill(gone[:1])
-	purge(0) // it has rested
-	look(gone[:1], true)
+	purge(0) // the last purge followed the cooldown
+	check(gone[:1], true)
 	b.create("w", 1)
-	look(gone[:1], false) // not even what came after that
+	check(gone[:1], false) // recreating the workspace purges the late rows
 	fill(gone)
 	purge(0)
-	look(gone, true)
+	check(gone, true)
 }
 
-func workspaceExpires(t *testing.T, b *bench) {
+func workspaceExpires(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	expire := func(before time.Time, want int64) {
 		t.Helper()
@@ -335,8 +335,8 @@ func workspaceExpires(t *testing.T, b *bench) {
 	b.create("v", 0)
 	b.delete("w", true)
 	far := b.now().Add(24 * time.Hour)
-	expire(far, 0) // it is not purged
-	b.rest()
+	expire(far, 0) // it is not purged yet
+	b.passCooldown()
 	if _, err := b.s.PurgeWorkspaces(ctx); err != nil {
 		t.Fatal(err)
 	}
@@ -346,7 +346,7 @@ func workspaceExpires(t *testing.T, b *bench) {
 	b.wantWorkspaces("v", "w")
 }
 
-func workspacesLast(t *testing.T, b *bench) {
+func workspacesSurviveReopen(t *testing.T, b *fixture) {
 	b.create("w", 0)
 	b.create("v", 0)
 	b.delete("v", true)
@@ -355,15 +355,15 @@ func workspacesLast(t *testing.T, b *bench) {
 	}
 	b.s = b.open()
 	b.wantWorkspaces("w")
-	b.rest()
+	b.passCooldown()
 	b.create("v", 1)
 }
 
-func membershipsInPages(t *testing.T, b *bench) {
+func membershipsInPages(t *testing.T, b *fixture) {
 	for i := range 5 {
 		b.learn(fmt.Sprint("u", i), sec(1), "w", "v")
 	}
-	b.rule("u2", "w", store.OverrideOut)
+	b.override("u2", "w", store.OverrideOut)
 	var got []string
 	for after := ""; ; {
 		page, err := b.s.MembershipsIn(context.Background(), "w", after, 2)
@@ -386,23 +386,22 @@ func membershipsInPages(t *testing.T, b *bench) {
 	}
 }
 
-// Of several gateways that create a workspace, and of those that delete one,
-// one does; users who learn that they are members meanwhile are members of the
-// one or of the other.
-func raceOfWorkspaces(t *testing.T, b *bench) {
+// Of concurrent creations, and of concurrent deletions, exactly one succeeds. Concurrent
+// membership writes do not fail.
+func raceOfWorkspaces(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	const gateways = 6
-	for era := range uint32(2) {
+	for generation := range uint32(2) {
 		made := make([]bool, gateways)
 		fns := make([]func(), gateways)
 		for g := range fns {
 			fns[g] = func() {
 				w, created, err := b.s.CreateWorkspace(ctx, "w", fmt.Sprint("g", g))
-				if err != nil || w.Generation != era {
+				if err != nil || w.Generation != generation {
 					t.Errorf("%+v, %v", w, err)
 				}
 				made[g] = created
-				if err := b.s.LearnMembership(ctx, fmt.Sprint("u", g), []string{"w", "v"}, sec(int64(era))); err != nil {
+				if err := b.s.LearnMembership(ctx, fmt.Sprint("u", g), []string{"w", "v"}, sec(int64(generation))); err != nil {
 					t.Error(err)
 				}
 			}
@@ -415,7 +414,7 @@ func raceOfWorkspaces(t *testing.T, b *bench) {
 				if gone[g], err = b.s.DeleteWorkspace(ctx, "w"); err != nil {
 					t.Error(err)
 				}
-				if err := b.s.LearnMembership(ctx, fmt.Sprint("v", g), []string{"w", "v"}, sec(int64(era))); err != nil {
+				if err := b.s.LearnMembership(ctx, fmt.Sprint("v", g), []string{"w", "v"}, sec(int64(generation))); err != nil {
 					t.Error(err)
 				}
 			}
@@ -433,6 +432,6 @@ func raceOfWorkspaces(t *testing.T, b *bench) {
 		if creators != 1 || deleters != 1 {
 			t.Errorf("%d created it, %d deleted it", creators, deleters)
 		}
-		b.rest()
+		b.passCooldown()
 	}
 }

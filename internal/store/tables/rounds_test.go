@@ -23,7 +23,7 @@ func TestRounds(t *testing.T) {
 		{"sorted by key", []store.Commit{c("y", 1, 1), c("x", 2, 1)}, [][]store.Commit{{c("x", 2, 1), c("y", 1, 1)}}},
 		{"the higher wins", []store.Commit{c("x", 2, 1), c("x", 9, 1), c("x", 3, 1)}, [][]store.Commit{{c("x", 9, 1)}}},
 		{
-			"epochs take turns",
+			"each epoch has its own round",
 			[]store.Commit{c("x", 5, 3), c("y", 1, 1), c("x", 7, 2), c("x", 8, 2)},
 			[][]store.Commit{{c("x", 8, 2), c("y", 1, 1)}, {c("x", 5, 3)}},
 		},
@@ -35,7 +35,7 @@ func TestRounds(t *testing.T) {
 	}
 }
 
-func TestRoundsRefuses(t *testing.T) {
+func TestRoundsRejectInvalidCommits(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
 		commit store.Commit

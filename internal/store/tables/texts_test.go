@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestBehind(t *testing.T) {
+func TestPrefixEnd(t *testing.T) {
 	t.Parallel()
 	for prefix, want := range map[string]string{
 		"ag::":              "ag:;",
@@ -20,30 +20,29 @@ func TestBehind(t *testing.T) {
 		"q\U0010FFFF\u07ff": "q\U0010FFFF\u0800",
 	} {
 		if got, ok := prefixEnd(prefix); !ok || got != want {
-			t.Errorf("Behind(%q) = %q, %v, want %q", prefix, got, ok, want)
+			t.Errorf("prefixEnd(%q) = %q, %v, want %q", prefix, got, ok, want)
 		}
 	}
 	for _, prefix := range []string{"", "\U0010FFFF", "\U0010FFFF\U0010FFFF"} {
 		if got, ok := prefixEnd(prefix); ok {
-			t.Errorf("Behind(%q) = %q", prefix, got)
+			t.Errorf("prefixEnd(%q) = %q", prefix, got)
 		}
 	}
 }
 
-// Between a prefix and what is behind it lie exactly the texts that begin
-// with it.
-func TestBehindIsABound(t *testing.T) {
+// The strings from a prefix up to its prefixEnd are exactly those with the prefix.
+func TestPrefixEndBoundsThePrefix(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		runes := rapid.SampledFrom([]rune{'a', ':', '%', 0x7f, 0x80, 0x7ff, 0x800, 0xD7FF, 0xE000, 0xFFFF, 0x10000, utf8.MaxRune})
 		prefix := rapid.StringOfN(runes, 0, 3, -1).Draw(t, "prefix")
 		text := rapid.StringOfN(runes, 0, 5, -1).Draw(t, "text")
-		behind, ok := prefixEnd(prefix)
-		if ok && !utf8.ValidString(behind) {
-			t.Fatalf("%q is not valid", behind)
+		end, ok := prefixEnd(prefix)
+		if ok && !utf8.ValidString(end) {
+			t.Fatalf("%q is not valid", end)
 		}
-		if within := text >= prefix && (!ok || text < behind); within != strings.HasPrefix(text, prefix) {
-			t.Fatalf("%q, prefix %q, behind %q: within = %v", text, prefix, behind, within)
+		if within := text >= prefix && (!ok || text < end); within != strings.HasPrefix(text, prefix) {
+			t.Fatalf("%q, prefix %q, end %q: within = %v", text, prefix, end, within)
 		}
 	})
 }

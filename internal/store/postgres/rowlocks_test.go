@@ -21,8 +21,8 @@ type rival struct {
 	tx *sql.Tx
 }
 
-// interleave lets a rival begin a transaction with a statement, starts call,
-// waits until that waits for the rival, and lets the rival commit.
+// interleave runs statement in a rival's transaction and starts call. When call blocks on the
+// rival's lock, the rival commits.
 func interleave(t *testing.T, url, statement string, call func() error) {
 	t.Helper()
 	err := postgres.WithDB(context.Background(), url, func(ctx context.Context, db *sql.DB) error {
@@ -47,9 +47,9 @@ func interleave(t *testing.T, url, statement string, call func() error) {
 	}
 }
 
-// untilBlocked asks until n connections wait for a lock in this database.
+// untilBlocked polls until n connections wait for a lock in this database.
 func (r *rival) untilBlocked(ctx context.Context, n int, done <-chan error) error {
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, hangGuard)
 	defer cancel()
 	for waiting := 0; waiting < n; {
 		select {
@@ -66,8 +66,8 @@ func (r *rival) untilBlocked(ctx context.Context, n int, done <-chan error) erro
 	return nil
 }
 
-// An indexer that waits for another one judges the mark that the other has left.
-func TestWaitingIndexerLooksAgain(t *testing.T) {
+// An indexer that waits for another one compares against the mark that the other has committed.
+func TestWaitingIndexerRechecksTheMark(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	url := withTables(t).URL()
@@ -99,8 +99,8 @@ func exec(t *testing.T, url, statement string) {
 	}
 }
 
-// A session that waits for the beginning of a newer one is fenced.
-func TestBeginningsWait(t *testing.T) {
+// A session that waits while a newer one begins is fenced.
+func TestWaitingSessionIsFenced(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	url := withTables(t).URL()
@@ -138,8 +138,8 @@ func TestResumeSeesTheCommitThatItWaitedFor(t *testing.T) {
 	})
 }
 
-// What is renewed while its expiry waits for it stays.
-func TestExpiryLooksAgain(t *testing.T) {
+// A row that is renewed while the expiry waits for its lock is not deleted.
+func TestExpirySparesARenewedRow(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	url := withTables(t).URL()
@@ -172,8 +172,8 @@ func TestExpiryLooksAgain(t *testing.T) {
 	}
 }
 
-// Changes of memberships wait for each other, so that none becomes visible
-// behind one with a higher number.
+// Changes of memberships are serialised, so that none becomes visible after one with a higher
+// number.
 func TestChangesBecomeVisibleInOrder(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()

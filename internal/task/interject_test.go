@@ -8,7 +8,7 @@ import (
 
 func TestAnInterjectionIsNotTheInputOfTheNextTurn(t *testing.T) {
 	t.Parallel()
-	s, _ := still(t)
+	s, _ := newService(t)
 	id, x := queueCall(t, s, 3), join(s, "s1", "process")
 	say := func(text string) {
 		t.Helper()
