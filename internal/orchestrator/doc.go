@@ -17,9 +17,9 @@
 // An attempt fails if the worker misses the start deadline or does not reconnect within the
 // grace window ([Service.Due]), or if the orchestrator declines it or disconnects. If attempts
 // remain, the launch returns to the queue and its token becomes invalid. The next attempt
-// follows a backoff, or starts at once if the orchestrator was lost. It prefers an orchestrator
-// that has not failed the launch. After the last attempt the launch fails, and so do the tasks
-// that are queued for its identity.
+// follows a backoff, or starts at once if the orchestrator was lost. After a missed deadline or
+// a disconnect, it prefers another orchestrator. After the last attempt the launch fails. If it
+// carried no work of its own, the tasks that are queued for its identity fail too.
 //
 // A failed launch, or several launches that consume nothing, begin a cooldown. The old backlog
 // does not launch the identity during the cooldown, but a new message does.

@@ -39,7 +39,8 @@ func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
 	if own, err := task.DecodeSpec(t.Spec); err == nil {
 		spec.Overrides = own.Overrides
 	}
-	if spec.ReadAt, err = s.readAt(ctx, t.Target); err != nil {
+	spec.ReadAt, err = s.readAt(ctx, t.Target)
+	if err != nil {
 		return err
 	}
 	if _, err = s.createLaunch(ctx, a, t.Creator, spec); errors.Is(err, errBudget) {

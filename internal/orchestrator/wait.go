@@ -18,10 +18,10 @@ const (
 	launchPoll = time.Second
 )
 
-// LaunchAndWait launches an offline identity for a request that is not stored, and waits until it is
-// connected, for at most the start deadline. The caller has checked the permission to send. Like a
-// new message, it ignores the cooldown. The launch continues after ctx has ended. An error that is
-// meant for the caller is a [*wireerr.Error].
+// LaunchAndWait launches an offline identity for a request that is not stored, and waits until
+// it is connected, for at most the start deadline. The caller has checked the permission to
+// send. Like a new message, it ignores the cooldown. The launch continues after ctx has ended.
+// An error that is meant for the caller is a [*wireerr.Error].
 func (s *Service) LaunchAndWait(ctx context.Context, a address.Address, caller string) error {
 	if _, _, ok := s.launchable(a.String()); !ok {
 		return wireerr.New(wireerr.Unavailable, "%s is offline, and its implementation is not registered for on-demand launch", a)

@@ -6,8 +6,8 @@ import (
 )
 
 var (
-	// ErrRange rejects a number that no engine can store, such as a position or epoch above
-	// 2^63-1. The call has changed nothing.
+	// ErrRange rejects a value outside its range, such as a position or epoch above 2^63-1. The
+	// call has changed nothing.
 	ErrRange = errors.New("store: a number exceeds 2^63-1")
 	// ErrText rejects a string that is not valid UTF-8 or contains a zero byte. The call has
 	// changed nothing.

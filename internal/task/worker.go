@@ -229,8 +229,8 @@ func (w *Worker) room(mode store.TaskMode, calls bool) int {
 	return maxTargeted - c.used
 }
 
-// declines reports whether the worker has no room for a task that may be queued. It records a
-// refusal, so that the next free slot serves the queues. The caller holds workers.mu.
+// declines reports whether the worker has no room for a task that may be queued. It records
+// that, so that the next free slot serves the queues. The caller holds workers.mu.
 func (w *Worker) declines(mode store.TaskMode, calls bool) bool {
 	if w.room(mode, calls) > 0 {
 		return false

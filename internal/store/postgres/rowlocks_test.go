@@ -28,7 +28,8 @@ func interleave(t *testing.T, url, statement string, call func() error) {
 	err := postgres.WithDB(context.Background(), url, func(ctx context.Context, db *sql.DB) error {
 		r := &rival{t: t, db: db}
 		var err error
-		if r.tx, err = db.BeginTx(ctx, nil); err != nil {
+		r.tx, err = db.BeginTx(ctx, nil)
+		if err != nil {
 			return err
 		}
 		defer func() { _ = r.tx.Rollback() }()
@@ -214,7 +215,8 @@ func TestRetriedSaveRecognisesTheCommitThatItWaitedFor(t *testing.T) {
 
 	err := postgres.WithDB(t.Context(), db.URL(), func(ctx context.Context, db *sql.DB) (err error) {
 		r := &rival{t: t, db: db}
-		if r.tx, err = db.BeginTx(ctx, nil); err != nil {
+		r.tx, err = db.BeginTx(ctx, nil)
+		if err != nil {
 			return err
 		}
 		defer func() { _ = r.tx.Rollback() }()
