@@ -37,6 +37,13 @@ func (x *Index) AwaitLog(ctx context.Context) (store.LogRef, error) {
 	}
 }
 
+// Has reports whether the present log has the entry that a witness names. A restored store can use a
+// generation again, so a position that was kept outside the store needs this check.
+func (x *Index) Has(ctx context.Context, w store.Witness) (bool, error) {
+	found, _, err := x.findEntry(ctx, w.Position, w.Checksum, false)
+	return found, err
+}
+
 // audit reports whether the log has the witnesses of all stored positions. If not, it begins a
 // reset. The mark matches the log, and the caller has the turn.
 func (x *Index) audit(ctx context.Context, at verified) (matches bool, err error) {

@@ -373,6 +373,29 @@ func TestWatermarkOfALostLogIsIgnored(t *testing.T) {
 	})
 }
 
+// The restored store does not notice the loss, so the generation does not tell the two logs apart.
+func TestWatermarkOfALostLogIsIgnoredAfterARestore(t *testing.T) {
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		a, c := w.agent("a", client(0)), w.consumer(consumerAgent, "c")
+		kept, restore := w.entries(), w.store.backUp()
+		a.stores(c.name, series("cached", 20)...)
+		c.catchesUp(series("cached", 20)...)
+		w.flush()
+		left := c.sub.watermark().encode()
+		w.kill(a, c)
+		restore()
+		w.powerFails(kept)
+
+		w.agent("a", client(0)).stores(consumerAgent, series("new", 30)...)
+		w.settled()
+		w.flush()
+		c = w.consumer(consumerAgent, "c", func(r *Reads) { r.Watermark = left })
+		c.consumes(series("new", 30)...)
+		time.Sleep(10 * time.Second)
+		c.gotGap(consumerAgent)
+	})
+}
+
 func TestStoreRestoredToBeforeALossSkipsNothing(t *testing.T) {
 	t.Parallel()
 	for name, afterwards := range map[string]func(w *world, a *session){

@@ -30,7 +30,7 @@ func (s *Subscription) begin(ctx context.Context, key string, p *partition) (sta
 	if err != nil {
 		return startPoint{}, fmt.Errorf("begin a session on %s: %w", key, err)
 	}
-	position, known, err := s.resumePosition(ctx, key, from, log)
+	position, known, err := s.resumePosition(ctx, p, key, from, log)
 	if err != nil {
 		return startPoint{}, fmt.Errorf("position of %s: %w", key, err)
 	}

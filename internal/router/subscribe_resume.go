@@ -28,22 +28,33 @@ func (s *Subscription) inherit() {
 
 // resumePosition returns the position at which the session resumes (delivery rule L4): the
 // inherited one if that is exact, and otherwise the higher of the inherited and the committed one.
-// It commits an inherited position that the store lacks, with the predecessor's witness (C11). The session has already begun in the
-// store, which fences the predecessor (C1).
-func (s *Subscription) resumePosition(ctx context.Context, key string, from store.Resumption, log store.LogRef) (position uint64, known bool, err error) {
+// An inherited position that the store lacks counts only if the log has its witness (C11). The
+// session has already begun in the store, which fences the predecessor (C1).
+func (s *Subscription) resumePosition(ctx context.Context, p *partition, key string, from store.Resumption, log store.LogRef) (position uint64, known bool, err error) {
 	position, known = from.Position, from.Known
 	m, ok := s.inherited[key]
 	if !ok || m.position == none || m.log.Generation != log.Generation || known && !s.reads.Exact && uint64(m.position) <= position {
 		return position, known, nil
 	}
-	stored := known && uint64(m.position) <= position
-	position = uint64(m.position)
-	if stored {
-		return position, true, nil
+	if known && uint64(m.position) <= position {
+		return uint64(m.position), true, nil
 	}
+	if m.log.Reader == log.Reader || p.hasWitness(ctx, m.log.Witness) {
+		position, known = uint64(m.position), true
+	}
+	// The witness is stored in any case: if the log lacks it, the next audit reports the loss.
 	m.log.Partition = log.Partition
 	err = s.r.store.Commit(ctx, []store.Commit{{Identity: key, Address: key, Position: position, Epoch: s.reads.Lease.Epoch, Log: m.log}})
-	return position, true, err
+	return position, known, err
+}
+
+// hasWitness reports whether the log has a witness. A failed lookup counts as no, which causes
+// redeliveries and no loss.
+func (p *partition) hasWitness(ctx context.Context, w store.Witness) bool {
+	ctx, cancel := context.WithTimeout(ctx, p.r.lookupTimeout())
+	defer cancel()
+	found, _ := p.index.Has(ctx, w)
+	return found
 }
 
 // watermark returns the session's progress in each address.
