@@ -171,7 +171,8 @@ func TestEveryRPCIsGuarded(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
 	defer cancel()
 	call := func(method, token string, encoded []byte) *status.Status {
-		ctx := ctx
+		ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
+		defer cancel()
 		if token != "" {
 			ctx = metadata.AppendToOutgoingContext(ctx, "authorization", "Bearer "+token)
 		}

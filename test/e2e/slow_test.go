@@ -19,6 +19,9 @@ func TestOneSlowReader(t *testing.T) {
 	const (
 		ws   = "row8"
 		pace = 2 * time.Millisecond // 500 in a second
+		// The sender stays at most this many messages ahead of the readers. On a slow machine they
+		// would otherwise overflow the topic's buffer, and lose messages as the manual allows.
+		ahead = 500
 	)
 	if !testtier.Bounds() {
 		testtier.OnlyLong(t, "test/sim/limits.TestBlockedSubscriberDelaysNoOther")
@@ -37,6 +40,7 @@ func TestOneSlowReader(t *testing.T) {
 		var mu sync.Mutex
 		sent := make([]time.Time, count)
 		var late []time.Duration
+		received := make([]int, count) // by message
 		var reading sync.WaitGroup
 		for _, p := range who {
 			reading.Go(func() {
@@ -53,6 +57,7 @@ func TestOneSlowReader(t *testing.T) {
 					}
 					mu.Lock()
 					late = append(late, now.Sub(sent[n]))
+					received[n]++
 					mu.Unlock()
 				}
 			})
@@ -62,6 +67,11 @@ func TestOneSlowReader(t *testing.T) {
 		for n := range count {
 			<-tick.C
 			mu.Lock()
+			for n >= ahead && received[n-ahead] < len(who) && !t.Failed() {
+				mu.Unlock()
+				<-tick.C
+				mu.Lock()
+			}
 			sent[n] = time.Now()
 			mu.Unlock()
 			if err := sender.send(chat("ga::"+ws, fmt.Sprintf("%s %d %s", name, n, fill))); err != nil {
