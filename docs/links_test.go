@@ -39,13 +39,16 @@ func TestDanglingLinksAreReported(t *testing.T) {
 	}
 }
 
-func TestReadmeListsEveryPage(t *testing.T) {
+func TestIndexListsEveryPage(t *testing.T) {
 	t.Parallel()
-	readme := read(t, "../README.md")
+	index := read(t, "README.md")
 	for _, page := range glob(t, "*.md", "*/*.md") {
-		if !strings.Contains(readme, "](docs/"+page+")") {
-			t.Errorf("README.md does not link to docs/%s", page)
+		if page != "README.md" && !strings.Contains(index, "]("+page+")") {
+			t.Errorf("docs/README.md does not link to %s", page)
 		}
+	}
+	if !strings.Contains(read(t, "../README.md"), "](docs/README.md") {
+		t.Error("README.md does not link to docs/README.md")
 	}
 }
 

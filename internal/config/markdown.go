@@ -25,7 +25,7 @@ func Markdown() string {
 		k := &table[i]
 		fmt.Fprintf(&b, "| `%s` | %s | %s | %s | %s |\n", k.Name, k.Type, k.defaultCell(), k.rangeCell(), k.docCell())
 	}
-	b.WriteString(reading + bounds)
+	b.WriteString(reading)
 	b.WriteString("\n## Example file for `serve`\n\n" +
 		"```yaml\n" + Example + "```\n")
 	return b.String()
@@ -60,26 +60,6 @@ The first release read some of this input differently. Where a deployment depend
 | ´streams.partitions´ or ´streams.placement´ with a leading zero | the placement of the stored messages |
 | a value that is valid only in its former reading | that reading |
 `, "´", "`")
-
-// bounds is the page's section on the protocol's fixed limits.
-const bounds = `
-## Fixed limits
-
-These limits are the same on every gateway and cannot be configured.
-
-| item | limit |
-| --- | --- |
-| frame | 4 MiB; a larger frame ends the stream |
-| address | 256 characters, 128 bytes per segment |
-| message id, request id | 64 bytes, 128 bytes |
-| message metadata | 64 keys, 16 KiB in total |
-| subject | 256 bytes, 20 segments |
-| metric | 1,024 entries, 64 metadata keys |
-| individual acknowledgements per frame | 10,000 |
-| token | 16 KiB |
-| configuration file | 1 MiB, nested 64 levels deep |
-| sends per session that wait for a pool lookup or for the log to be read back | 8,192, 8 MiB; further sends get a retryable error |
-`
 
 // Example is a complete file for serve, checked by a test.
 const Example = `grpc_addr: 0.0.0.0:50051

@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// scenario is a row of the table in docs/build/sdks.md. One SDK plays all roles that it tests.
+// scenario is a row of the table in docs/reference/conformance.md. One SDK plays all roles that it tests.
 type scenario struct {
 	run   func(*world)
 	shows string
@@ -132,9 +132,9 @@ func TestDocsListTheScenariosOfEachSDK(t *testing.T) {
 		}
 		table.WriteString("\n")
 	}
-	page, err := os.ReadFile("../../docs/build/sdks.md")
+	page, err := os.ReadFile("../../docs/reference/conformance.md")
 	must(t, err)
 	if !strings.Contains(string(page), table.String()+"\n") {
-		t.Errorf("docs/build/sdks.md must have this table:\n%s", &table)
+		t.Errorf("docs/reference/conformance.md must have this table:\n%s", &table)
 	}
 }

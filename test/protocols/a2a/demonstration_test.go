@@ -14,15 +14,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// TestDemonstration runs the README's script with free ports and programs that are already built.
+// TestDemonstration runs the script of docs/integrate/join.md, with free ports and built programs.
 func TestDemonstration(t *testing.T) {
 	t.Parallel()
 	testtier.SkipShort(t)
-	readme, err := os.ReadFile("../../../README.md")
+	page, err := os.ReadFile("../../../docs/integrate/join.md")
 	must(t, err)
-	blocks := regexp.MustCompile("(?s)```sh\nmake build && scripts/go.sh build -o bin/ ./examples/a2a-poet\n(.*?)```.*?```text\n(.*?)```").FindStringSubmatch(string(readme))
+	blocks := regexp.MustCompile("(?s)```sh\nmake build && scripts/go.sh build -o bin/ ./examples/a2a-poet\n(.*?)```.*?```text\n(.*?)```").FindStringSubmatch(string(page))
 	if blocks == nil {
-		t.Fatal("the README has no demonstration")
+		t.Fatal("the page has no demonstration")
 	}
 	dir, http, server := t.TempDir(), freeAddr(t), freeAddr(t)
 	must(t, os.Mkdir(filepath.Join(dir, "bin"), 0o700))
