@@ -25,14 +25,17 @@ type (
 )
 
 // base is a client of the base protocol: it has no flow control and cannot cancel.
-type base struct{ *gatewaytest.Peer }
+type base struct {
+	*gatewaytest.Peer
+	t *testing.T
+}
 
 func (s *site) base(g *gatewaytest.Gateway, name string) base {
 	init := gatewaytest.AgentInit("shop", name, "1")
 	init.Delivery = nil
 	p := gatewaytest.MustDial(s.t, g.Addr, g.AgentToken("shop", name), init)
 	s.awaitOnline("ag::shop::" + name + "::1")
-	return base{p}
+	return base{p, s.t}
 }
 
 func (b base) send(frame any) {
@@ -60,6 +63,9 @@ func (b base) response() *response {
 func (b base) body() (data []byte) {
 	b.Until(func(m *down) bool {
 		data = append(data, m.GetProxyHttpBodyChunk().GetData()...)
+		if err := m.GetProxyHttpResponse().GetError(); err != nil {
+			b.t.Fatalf("the call failed after %d bytes: %v", len(data), err)
+		}
 		return m.GetProxyHttpBodyChunk().GetFin()
 	})
 	return data
