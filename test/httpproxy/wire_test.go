@@ -59,16 +59,19 @@ func (b base) response() *response {
 	return b.Until(func(m *down) bool { return m.GetProxyHttpResponse() != nil }).GetProxyHttpResponse()
 }
 
-// body reads chunks up to the last one.
+// body reads chunks up to the last one. The wait is limited for each frame, because a large body
+// takes many round trips.
 func (b base) body() (data []byte) {
-	b.Until(func(m *down) bool {
-		data = append(data, m.GetProxyHttpBodyChunk().GetData()...)
+	for {
+		m := b.Until(func(*down) bool { return true })
 		if err := m.GetProxyHttpResponse().GetError(); err != nil {
 			b.t.Fatalf("the call failed after %d bytes: %v", len(data), err)
 		}
-		return m.GetProxyHttpBodyChunk().GetFin()
-	})
-	return data
+		data = append(data, m.GetProxyHttpBodyChunk().GetData()...)
+		if m.GetProxyHttpBodyChunk().GetFin() {
+			return data
+		}
+	}
 }
 
 func (b base) sendBody(id string, isRequest bool, data []byte) {
