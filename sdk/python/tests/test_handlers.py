@@ -66,7 +66,7 @@ async def test_any_exception_fails_only_its_job(world, handler):
     assert (await user.send(world.pool, "", track="first")).outcome == "acked"
 
 
-async def test_any_exception_leaves_the_notice_handler_running(world):
+async def test_any_exception_but_an_exit_leaves_the_notice_handler_running(world):
     agent, user, seen = await world.agent(), await world.user(), asyncio.Queue()
 
     @agent.on_notice
@@ -76,7 +76,7 @@ async def test_any_exception_leaves_the_notice_handler_running(world):
             task = type("Work", (), {"text": task.payload.decode(), "attempt": 1})
             await coroutine(task)
 
-    for text in [*RAISED, "cancels and waits", "cancels and returns", "last"]:
+    for text in [*RAISED.keys() - {"SystemExit"}, "cancels and waits", "cancels and returns", ""]:
         await user.tasks.create(text, target=agent.address)
         assert await seen.get() == text
 
@@ -167,6 +167,7 @@ async def handle(call, background=[]):
 async def main():
     client = await aether.connect(agent=os.environ["AGENT"])
     client.serve(handle)
+    client.on_notice(lambda n: isinstance(n, aether.notices.TaskAssigned) and sys.exit(6))
     await client.run()
 
 signal.signal(signal.SIGTERM, lambda *_: sys.exit(3))
@@ -193,6 +194,13 @@ async def test_an_exit_in_a_task_fails_the_call_while_its_handler_runs(world):
     assert await (await user.call(world.agent_address(), "")).text() == "done"
     await user.call(world.agent_address(), "leave")
     assert await process.wait() == 4
+
+
+async def test_a_notice_handler_can_end_the_program(world):
+    process, user = await start_exiting(world), await world.user()
+    assert await (await user.call(world.agent_address(), "")).text() == "done"
+    await user.tasks.create("", target=world.agent_address())
+    assert await process.wait() == 6
 
 
 @pytest.mark.parametrize(

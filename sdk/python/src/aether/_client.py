@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import threading
 from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Iterable
 from types import TracebackType
 from typing import Any, TypeAlias, TypeVar, Unpack, overload
@@ -413,7 +414,10 @@ class Client:
                         await _threads.invoke(handler, notice)
                 return
             except BaseException as error:
-                if self._connection.is_interruption(error):
+                # A program may exit at a notice. In another thread, that would only end the loop.
+                on_main = threading.current_thread() is threading.main_thread()
+                exits = on_main and isinstance(error, SystemExit)
+                if exits or self._connection.is_interruption(error):
                     raise
                 task.uncancel()
                 log.exception("the notice handler failed")
