@@ -1,6 +1,5 @@
-// Package faultproxy is a TCP proxy on 127.0.0.1 whose faults a test switches
-// on and off while connections run through it: cut, refused, black-holed and
-// delayed connections.
+// Package faultproxy is a TCP proxy on 127.0.0.1 with faults that a test can switch on and off at
+// any time. It can cut, refuse, black-hole and delay connections.
 //
-// Only tests import this package; it knows nothing of the gateway.
+// Only tests import this package. It imports nothing of the gateway.
 package faultproxy

@@ -12,9 +12,9 @@ import (
 type link struct {
 	proxy  *Proxy
 	client *net.TCPConn
-	ctx    context.Context // done: the link was reset
+	ctx    context.Context // done when the link is reset
 	cancel context.CancelFunc
-	idle   *time.Timer // resets the link when nothing passes for idles; may be nil
+	idle   *time.Timer // resets the link after idles without traffic; may be nil
 	idles  time.Duration
 
 	mu     sync.Mutex
@@ -27,8 +27,7 @@ func newLink(p *Proxy, client *net.TCPConn) *link {
 	return l
 }
 
-// reset ends the link from outside; run does the rest. The proxy's mutex is
-// held.
+// reset aborts the link, and run cleans up. The caller holds the proxy's mutex.
 func (l *link) reset() {
 	l.cancel()
 	abort(l.client)
@@ -37,10 +36,10 @@ func (l *link) reset() {
 	if l.server != nil {
 		abort(l.server)
 	}
-	l.proxy.changed.Broadcast() // wakes who waits for the end of a black hole
+	l.proxy.changed.Broadcast() // wakes goroutines that are blocked in a black hole
 }
 
-// run dials the target and carries bytes both ways until both ways have ended.
+// run dials the target and copies bytes in both directions until both have ended.
 func (l *link) run() {
 	defer l.proxy.running.Done()
 	defer func() {
@@ -64,7 +63,7 @@ func (l *link) run() {
 	l.server = server
 	l.mu.Unlock()
 	if l.ctx.Err() != nil {
-		abort(server) // reset came while we dialled and did not see it
+		abort(server) // reset ran during the dial and missed this connection
 		return
 	}
 	ways := sync.WaitGroup{}
@@ -84,19 +83,18 @@ func (l *link) passable(direction int) bool {
 	return l.ctx.Err() == nil
 }
 
-// parcel is what one read returned, and when it is due. Without bytes it is the
-// end of that direction.
+// parcel is the result of one read and the time at which to forward it. A parcel without bytes
+// marks EOF.
 type parcel struct {
 	bytes []byte
 	due   time.Time
 }
 
-// carry moves bytes in one direction through a delay line: a reader stamps what
-// it takes, a writer waits until each parcel is due. So parcels wait side by
-// side, and latency costs no throughput.
+// carry copies bytes in one direction through a delay queue. The reader stamps each parcel, and the
+// writer waits until it is due. The delays overlap, so latency does not reduce throughput.
 func (l *link) carry(direction int, to, from *net.TCPConn) {
-	// Full: the reader waits, and TCP holds the sender back. 4096 parcels of
-	// at most 32 KiB are what a fast sender puts into a second.
+	// When the queue is full, the reader blocks and TCP applies backpressure. 4096 parcels of at
+	// most 32 KiB hold about one second of a fast sender's traffic.
 	line := make(chan parcel, 4096)
 	reader := sync.WaitGroup{}
 	reader.Go(func() {
@@ -117,7 +115,7 @@ func (l *link) carry(direction int, to, from *net.TCPConn) {
 
 func (l *link) read(direction int, from io.Reader, line chan<- parcel) {
 	buf := make([]byte, 32<<10)
-	for l.passable(direction) { // a black hole takes no more than what it was reading
+	for l.passable(direction) { // a black hole lets only the pending read finish
 		n, err := from.Read(buf)
 		l.proxy.mu.Lock()
 		due := time.Now().Add(l.proxy.delay[direction])
@@ -134,14 +132,14 @@ func (l *link) read(direction int, from io.Reader, line chan<- parcel) {
 		}
 		if err != nil {
 			l.proxy.mu.Lock()
-			l.reset() // a reset on one side is one on the other
+			l.reset() // propagate the reset to the other side
 			l.proxy.mu.Unlock()
 			return
 		}
 	}
 }
 
-// write delivers parcels when they are due. It returns false if it could not.
+// write forwards each parcel when it is due. It returns false on failure.
 func (l *link) write(direction int, to *net.TCPConn, line <-chan parcel) bool {
 	timer := time.NewTimer(0)
 	defer timer.Stop()

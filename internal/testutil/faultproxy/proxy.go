@@ -21,7 +21,7 @@ type Proxy struct {
 	refuse   bool
 	hole     [2]bool          // by direction
 	delay    [2]time.Duration // by direction
-	idle     time.Duration    // 0: for ever
+	idle     time.Duration    // 0: no idle timeout
 	links    map[*link]struct{}
 	accepted int
 
@@ -51,7 +51,7 @@ func New(tb testing.TB, target string) *Proxy {
 	return p
 }
 
-// Addr returns where clients connect to, "127.0.0.1:port".
+// Addr returns the address that clients dial, "127.0.0.1:port".
 func (p *Proxy) Addr() string { return p.listener.Addr().String() }
 
 // Redirect sends new connections to another target, as a changed DNS name does.
@@ -60,8 +60,8 @@ func (p *Proxy) Redirect(target string) { p.target.Store(&target) }
 // Port returns the port of Addr.
 func (p *Proxy) Port() int { return p.listener.Addr().(*net.TCPAddr).Port }
 
-// Cut resets all connections there are, on both sides. What was on its way is
-// lost. New connections are welcome.
+// Cut resets both sides of all open connections. Data in flight is lost. The proxy still accepts
+// new connections.
 func (p *Proxy) Cut() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -70,18 +70,17 @@ func (p *Proxy) Cut() {
 	}
 }
 
-// Refuse makes the proxy reset each new connection at once, or not. Those that
-// there are go on.
+// Refuse sets whether the proxy resets each new connection immediately. Open connections are not
+// affected.
 func (p *Proxy) Refuse(on bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.refuse = on
 }
 
-// Blackhole makes the proxy pass nothing in either direction, also no end of a
-// connection, while all connections stay open and new ones are accepted. What
-// arrives meanwhile waits, up to the buffers of TCP, and is passed on when the
-// fault is switched off.
+// Blackhole sets whether the proxy stops forwarding in both directions, EOF included. Connections
+// stay open, and new ones are accepted. Data queues up to the size of the TCP buffers, and is
+// forwarded when the fault is switched off.
 func (p *Proxy) Blackhole(on bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -98,12 +97,11 @@ func (p *Proxy) HoldDown(on bool) {
 	p.changed.Broadcast()
 }
 
-// DelayUp adds d to the way of each byte from the clients to the target; 0 ends
-// it. Order and throughput stay as they are. What is on its way keeps its old
-// delay, and what follows does not overtake it.
+// DelayUp adds latency d from the clients to the target; 0 removes it. Order and throughput are not
+// affected. Data in flight keeps its old delay, and later data does not overtake it.
 func (p *Proxy) DelayUp(d time.Duration) { p.setDelay(up, d) }
 
-// DelayDown does the same on the way from the target to the clients.
+// DelayDown is like [Proxy.DelayUp] for the direction from the target to the clients.
 func (p *Proxy) DelayDown(d time.Duration) { p.setDelay(down, d) }
 
 func (p *Proxy) setDelay(direction int, d time.Duration) {
@@ -112,24 +110,22 @@ func (p *Proxy) setDelay(direction int, d time.Duration) {
 	p.delay[direction] = d
 }
 
-// Idle makes the proxy a middle-box that resets a connection through which
-// nothing has passed for d, in whichever direction; 0 ends it. It holds for
-// connections that begin after it.
+// Idle makes the proxy reset a connection after d without traffic in either direction, as a
+// middlebox does; 0 disables the timeout. It applies only to later connections.
 func (p *Proxy) Idle(d time.Duration) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.idle = d
 }
 
-// Count returns how many connections there are.
+// Count returns the number of open connections.
 func (p *Proxy) Count() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return len(p.links)
 }
 
-// Accepted returns how many connections there have ever been, refused ones
-// included.
+// Accepted returns the total number of connections so far, refused ones included.
 func (p *Proxy) Accepted() int {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -157,7 +153,7 @@ func (p *Proxy) accept() {
 		if errors.Is(err, net.ErrClosed) {
 			return
 		}
-		if err != nil { // out of descriptors, or the client is gone again
+		if err != nil { // out of descriptors, or the client has disconnected
 			time.Sleep(time.Millisecond)
 			continue
 		}
@@ -187,7 +183,7 @@ func (p *Proxy) begin(client *net.TCPConn) {
 	go l.run()
 }
 
-// abort closes with a reset instead of an orderly end.
+// abort closes a connection with RST instead of FIN.
 func abort(conn *net.TCPConn) {
 	_ = conn.SetLinger(0)
 	_ = conn.Close()

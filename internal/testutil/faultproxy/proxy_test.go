@@ -19,13 +19,14 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// patience ends a test that would hang; short is how long nothing must happen.
+// patience is the timeout for an expected event. short is how long a test watches for an unexpected
+// one.
 const (
 	patience = testtier.HangGuard
 	short    = 50 * time.Millisecond
 )
 
-// target is a server whose connections the test gets one by one.
+// target is a server that hands each accepted connection to the test.
 type target struct {
 	listener net.Listener
 	conns    chan *net.TCPConn
@@ -101,7 +102,7 @@ func expect(t *testing.T, c net.Conn, text string) {
 	}
 }
 
-// expectSilence expects that nothing arrives for a short while, no end either.
+// expectSilence expects neither data nor EOF for a short time.
 func expectSilence(t *testing.T, c net.Conn) {
 	t.Helper()
 	if err := c.SetReadDeadline(time.Now().Add(short)); err != nil {
@@ -122,7 +123,7 @@ func expectReset(t *testing.T, c net.Conn) {
 	}
 }
 
-// expectRefusal expects a new connection to be reset, be it while it is made.
+// expectRefusal expects a new connection to be reset, during or after the dial.
 func expectRefusal(t *testing.T, p *Proxy) {
 	t.Helper()
 	c, err := net.DialTimeout("tcp4", p.Addr(), patience)
@@ -139,8 +140,8 @@ func expectRefusal(t *testing.T, p *Proxy) {
 	expectReset(t, c)
 }
 
-// awaitCount waits until the proxy has seen the connections that were made: the
-// kernel accepts them before.
+// awaitCount waits until the proxy counts n connections. A dial returns earlier, when the kernel
+// accepts.
 func awaitCount(t *testing.T, p *Proxy, n int) {
 	t.Helper()
 	tick := time.NewTicker(time.Millisecond)
@@ -247,8 +248,8 @@ func TestBlackhole(t *testing.T) {
 	}
 }
 
-// A black hole must hold a sender back, as a network does, instead of taking
-// all that it has.
+// A black hole applies backpressure, as a network does. It must not buffer all of the sender's
+// data.
 func TestBlackholeFills(t *testing.T) {
 	t.Parallel()
 	s := newTarget(t)
@@ -276,7 +277,7 @@ func TestBlackholeCutAndClose(t *testing.T) {
 	expectReset(t, client)
 	expectReset(t, server)
 	expectReset(t, waiting)
-	connect(t, p) // is there when the test ends: Close must not hang
+	connect(t, p) // still open when the test ends: Close must not hang
 }
 
 func TestHoldDown(t *testing.T) {
@@ -318,8 +319,8 @@ func TestDelay(t *testing.T) {
 			}
 			pass(t, to, from, "the other way is not delayed")
 
-			// Many parcels wait side by side: a sleep for each would take
-			// 16 MiB / 32 KiB × 100 ms = 51 s.
+			// The delays must overlap: one sleep per parcel would take 16 MiB / 32 KiB × 100 ms =
+			// 51 s.
 			sent := make([]byte, 16<<20)
 			_, _ = rand.Read(sent)
 			began = time.Now()
@@ -339,7 +340,7 @@ func TestDelay(t *testing.T) {
 				t.Errorf("16 MiB took %v: the delay costs throughput", took)
 			}
 
-			// What follows a change does not overtake what is on its way.
+			// Data sent after a change of the delay does not overtake data in flight.
 			if _, err := from.Write([]byte("first")); err != nil {
 				t.Fatal(err)
 			}
@@ -352,7 +353,7 @@ func TestDelay(t *testing.T) {
 	}
 }
 
-// A connection that is used now and then stays, one that is not is reset.
+// A connection with occasional traffic stays open, and an idle one is reset.
 func TestIdle(t *testing.T) {
 	t.Parallel()
 	s := newTarget(t)

@@ -7,9 +7,8 @@ import (
 	"testing"
 )
 
-// Accept serves each connection that comes to a listener, in a goroutine of its
-// own, until the test ends. Then it closes the connections and waits for all
-// of them to return.
+// Accept serves each connection of a listener in its own goroutine until the test ends. It then
+// closes the connections and waits for the goroutines.
 func Accept(tb testing.TB, l net.Listener, serve func(net.Conn)) {
 	tb.Helper()
 	ctx, cancel := context.WithCancel(context.Background())

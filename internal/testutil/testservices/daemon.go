@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// DaemonOptions say how to start a [Daemon].
+// DaemonOptions configure a [Daemon].
 type DaemonOptions struct {
 	// Program is a path, or a name in PATH or /usr/sbin.
 	Program string

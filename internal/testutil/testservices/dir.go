@@ -10,9 +10,9 @@ import (
 
 const dirPrefix = "aether-testservices-"
 
-// root is the directory of this test binary's services. The open, locked file
-// in it tells later runs that it is in use; the kernel drops the lock with the
-// process, so that a crashed run's directory is found and removed.
+// root is the directory of this test binary's services. A locked file in it shows other runs that
+// it is in use. The kernel releases the lock when the process ends, so a later run can detect and
+// remove the directory of a crashed one.
 var root struct {
 	sync.Mutex
 	path string
@@ -46,7 +46,7 @@ func makeRoot() error {
 		os.RemoveAll(path)
 		return err
 	}
-	// Another user (postgres) has to reach what lies below.
+	// The postgres user needs access to the subdirectories.
 	if err := os.Chmod(path, 0o755); err != nil {
 		lock.Close()
 		os.RemoveAll(path)
@@ -81,8 +81,8 @@ func lockDir(path string) (*os.File, error) {
 	return f, nil
 }
 
-// sweep removes what crashed test binaries left in dir. A directory without a
-// lock file is one that is being made just now; it stays.
+// sweep removes the directories that crashed test binaries left in dir. It keeps a directory
+// without a lock file, because another run is still creating it.
 func sweep(dir string) {
 	found, err := filepath.Glob(filepath.Join(dir, dirPrefix+"*"))
 	if err != nil {

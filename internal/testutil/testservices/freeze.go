@@ -8,9 +8,9 @@ import (
 	"time"
 )
 
-// Freeze stops a process with SIGSTOP and returns when all its threads stand. The
-// signal alone promises nothing: the thread that is to take it may wait for a core,
-// and until then the others go on serving.
+// Freeze sends SIGSTOP to a process and waits until all its threads have stopped. Sending the
+// signal is not enough: the thread that handles it may be waiting for a core while the others keep
+// serving.
 func Freeze(tb testing.TB, pid int) {
 	tb.Helper()
 	err := syscall.Kill(pid, syscall.SIGSTOP)
@@ -22,7 +22,7 @@ func Freeze(tb testing.TB, pid int) {
 	}
 }
 
-// frozen names a thread of a process that still runs, if there is one.
+// frozen returns an error that names a running thread of the process, or nil if all have stopped.
 func frozen(pid int) error {
 	files, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", pid))
 	if err != nil {

@@ -15,13 +15,12 @@ var (
 	mainRuns atomic.Bool
 
 	sharedMu    sync.Mutex
-	sharedStops []func() // how to end the shared services, newest last
+	sharedStops []func() // stop the shared services; newest last
 )
 
-// Main runs the tests and returns the exit code for os.Exit. When they are done
-// it ends the shared services and removes their directories; then, if all went
-// well, it fails the run when goroutines are left over (goleak). The options go
-// to goleak.
+// Main runs the tests and returns the exit code for os.Exit. It then stops the shared services and
+// removes their directories. If the tests passed, it checks for leaked goroutines with goleak and
+// the given options.
 func Main(m *testing.M, options ...goleak.Option) int {
 	mainRuns.Store(true)
 	code := m.Run()
@@ -41,9 +40,8 @@ func Main(m *testing.M, options ...goleak.Option) int {
 	return 0
 }
 
-// lastGoroutines is how long goroutines may take to end: that of a Redis client
-// which could not connect sleeps for a second before it sees that the client
-// is closed.
+// lastGoroutines is how long goroutines may take to exit. A Redis client that failed to connect
+// sleeps for a second before it notices that it is closed.
 const lastGoroutines = 5 * time.Second
 
 func leaked(options []goleak.Option) (err error) {
@@ -55,7 +53,7 @@ func leaked(options []goleak.Option) (err error) {
 	return err
 }
 
-// needMain fails a test that uses a shared service nobody would end.
+// needMain fails a test that uses a shared service without [Main], which stops those services.
 func needMain(tb testing.TB) {
 	tb.Helper()
 	if !mainRuns.Load() {
@@ -78,10 +76,10 @@ func stopShared() {
 	sharedStops = nil
 }
 
-// missing is the message for a program that is not installed.
+// missing returns the error for a program that is not installed.
 func missing(program string) error {
 	return fmt.Errorf("%s is not installed on this machine: run scripts/deps.sh", program)
 }
 
-// attempts is how often a service is started, each time on other ports.
+// attempts is the maximum number of tries to start a service. Each try uses new ports.
 const attempts = 4

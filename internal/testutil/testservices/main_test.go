@@ -15,7 +15,7 @@ func TestMain(m *testing.M) {
 	os.Exit(Main(m))
 }
 
-// failure is a testing.TB that notes why it was failed.
+// failure is a testing.TB that records its failure message.
 type failure struct {
 	testing.TB
 	message string
@@ -32,7 +32,7 @@ func (f *failure) Fatalf(format string, args ...any) {
 	f.Fatal(fmt.Sprintf(format, args...))
 }
 
-// failing runs do on a test of its own and returns why it failed, "" if not.
+// failing runs do with a separate testing.TB and returns the failure message, or "" if it passed.
 func failing(t *testing.T, do func(testing.TB)) string {
 	t.Helper()
 	f := &failure{TB: t}
@@ -45,7 +45,7 @@ func failing(t *testing.T, do func(testing.TB)) string {
 	return f.message
 }
 
-// A machine without the servers must fail the tests and say what helps.
+// On a machine without the servers, the tests fail and explain how to install them.
 func TestMissingPrograms(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Setenv("PATH", t.TempDir())

@@ -45,10 +45,9 @@ func unused(port int) bool {
 	return err == nil && l.Close() == nil
 }
 
-// freeRange reserves n consecutive TCP ports of 127.0.0.1 and returns the first.
-// It keeps out of the range from which the kernel takes ports for outgoing
-// connections: a client that redials a server it has lost could otherwise be
-// given the server's port and, dialling itself, connect.
+// freeRange reserves n consecutive TCP ports of 127.0.0.1 and returns the first. It avoids the
+// kernel's ephemeral port range. Otherwise a client that redials a dead server could be assigned
+// the server's port and connect to itself.
 func freeRange(n int) (int, error) {
 	low, high := 10240, ephemeralStart()
 	if high-low < 2000 {
@@ -68,9 +67,8 @@ func freeRange(n int) (int, error) {
 
 func freePort() (int, error) { return freeRange(1) }
 
-// FreePort returns a TCP port of 127.0.0.1 that is unused and that no other call
-// in any running test binary is given, for a program of the test that has to
-// come back on the same port.
+// FreePort returns an unused TCP port of 127.0.0.1. No other call in any running test binary
+// returns the same port, so a program can restart on it.
 func FreePort(tb testing.TB) int {
 	tb.Helper()
 	return FreePortRange(tb, 1)

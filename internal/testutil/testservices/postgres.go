@@ -22,14 +22,13 @@ import (
 
 const postgresStartLimit = 3 * time.Minute
 
-// Database is one database of a private PostgreSQL server. Its methods fail the
-// test that made it when something goes wrong, so they are for the test's own
-// goroutine.
+// Database is one database of a private PostgreSQL server. Its methods fail the test that created
+// it on error, so call them only from that test's goroutine.
 type Database struct {
 	tb      testing.TB
 	cluster *cluster
 	name    string
-	own     bool // the cluster is this test's
+	own     bool // this test owns the cluster
 }
 
 // cluster is one PostgreSQL server.
@@ -37,7 +36,7 @@ type cluster struct {
 	dir  string
 	bin  string
 	port int
-	cred *syscall.Credential // who it runs as; nil: who runs the tests
+	cred *syscall.Credential // the server's user; nil: the user that runs the tests
 
 	mu     sync.Mutex
 	server *process
@@ -53,18 +52,17 @@ var sharedCluster struct {
 	err     error
 }
 
-// Postgres returns a new, empty database on the server that all tests of this
-// binary share; the first call starts it. The database is dropped when the test
-// ends, also if somebody is still connected.
+// Postgres returns a new, empty database on the server that all tests of this binary share. The
+// first call starts the server. The database is dropped when the test ends, even if clients are
+// still connected.
 func Postgres(tb testing.TB) *Database {
 	tb.Helper()
 	return sharedDatabase(tb, sharedServer(tb), "template1")
 }
 
-// PostgresLike returns a new database as [Postgres] does, with everything in it
-// that prepare puts into an empty one. It is called for the first database only,
-// with the address of one that the others are copied from, and must leave no
-// connection; each test binary has one prepare.
+// PostgresLike is like [Postgres], but copies the database from a template. Only the first call
+// runs prepare, with the URL of the empty template, so all calls in a test binary must pass the
+// same function. prepare must close all its connections.
 func PostgresLike(tb testing.TB, prepare func(url string) error) *Database {
 	tb.Helper()
 	c := sharedServer(tb)
@@ -109,8 +107,8 @@ func sharedDatabase(tb testing.TB, c *cluster, template string) *Database {
 	return d
 }
 
-// NewPostgres starts a server for this test alone, which may kill, stop and
-// start it, with one empty database. It ends with the test.
+// NewPostgres starts a private server with one empty database. The test may kill, stop and restart
+// it. The server ends with the test.
 func NewPostgres(tb testing.TB) *Database {
 	tb.Helper()
 	testtier.SkipShort(tb)
@@ -145,7 +143,7 @@ func (d *Database) URL() string { return d.cluster.url(d.name) }
 // Port returns the server's port on 127.0.0.1.
 func (d *Database) Port() int { return d.cluster.port }
 
-// Kill ends the server and all its helpers with SIGKILL. Its data stays.
+// Kill ends the server and its child processes with SIGKILL. The data is kept.
 func (d *Database) Kill() {
 	d.tb.Helper()
 	c := d.ownCluster()
@@ -155,11 +153,11 @@ func (d *Database) Kill() {
 	}
 }
 
-// Stop freezes the server and all its helpers with SIGSTOP: connections stay
-// open, queries hang.
+// Stop freezes the server and its child processes with SIGSTOP. Connections stay open, and queries
+// hang.
 func (d *Database) Stop() { d.tb.Helper(); d.signal(syscall.SIGSTOP) }
 
-// Cont lets a stopped server go on.
+// Cont resumes a stopped server.
 func (d *Database) Cont() { d.tb.Helper(); d.signal(syscall.SIGCONT) }
 
 func (d *Database) signal(s syscall.Signal) {
@@ -171,8 +169,7 @@ func (d *Database) signal(s syscall.Signal) {
 	}
 }
 
-// Start starts a killed server again, on the same data and port, and returns
-// when it answers.
+// Start restarts a killed server with the same data and port, and waits until it responds.
 func (d *Database) Start() {
 	d.tb.Helper()
 	c := d.ownCluster()
@@ -237,7 +234,7 @@ func findPostgres() (string, error) {
 	return filepath.Dir(path), nil
 }
 
-// postgresUser says whose rights the server takes: PostgreSQL refuses root.
+// postgresUser returns the user that the server runs as. PostgreSQL does not run as root.
 func postgresUser() (*syscall.Credential, error) {
 	if os.Geteuid() != 0 {
 		return nil, nil

@@ -25,7 +25,7 @@ func TestPostgres(t *testing.T) {
 	t.Logf("two databases after %v", time.Since(began))
 	for _, d := range []*Database{first, second} {
 		if err := query(t.Context(), d, "CREATE TABLE things (id bigint)"); err != nil {
-			t.Fatal(err) // would fail for the second if both were one
+			t.Fatal(err) // the second would fail if both were the same database
 		}
 	}
 }
@@ -59,5 +59,5 @@ func TestPostgresFaults(t *testing.T) {
 	if err := query(t.Context(), d, "INSERT INTO things VALUES (2)"); err != nil {
 		t.Fatal(err)
 	}
-	d.Stop() // the end of a stopped server must not hang
+	d.Stop() // cleaning up a stopped server must not hang
 }

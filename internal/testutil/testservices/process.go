@@ -18,13 +18,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// IgnoreServices makes goleak overlook the goroutines that hold running
-// services. Only tests that call goleak while a service runs need it.
+// IgnoreServices makes goleak ignore the goroutines of running services. Only tests that call
+// goleak while a service runs need it.
 func IgnoreServices() goleak.Option {
 	return goleak.IgnoreAnyFunction("github.com/aether-gateway/gateway/internal/testutil/testservices.(*process).run")
 }
 
-// command says how to start a process.
+// command describes how to start a process.
 type command struct {
 	path string
 	args []string
@@ -57,7 +57,7 @@ func start(c command) (*process, error) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{
 		Credential: c.cred,
 		Pdeathsig:  syscall.SIGKILL,
-		Setpgid:    true, // so that its helpers are killed with it
+		Setpgid:    true, // so that its children are killed with it
 	}
 	p := &process{log: c.log, done: make(chan struct{})}
 	started := make(chan error, 1)
@@ -68,9 +68,9 @@ func start(c command) (*process, error) {
 	return p, nil
 }
 
-// run starts the child and reaps it. The parent of a child is a thread, not a
-// process: Pdeathsig fires when that thread ends. So this goroutine keeps its
-// thread for as long as the child lives, and takes it along afterwards.
+// run starts the child and reaps it. Pdeathsig fires when the thread that started the child exits,
+// not the process. This goroutine therefore stays locked to its thread while the child lives, and
+// the thread exits with it.
 func (p *process) run(cmd *exec.Cmd, started chan<- error) {
 	runtime.LockOSThread()
 	if err := cmd.Start(); err != nil {
@@ -95,14 +95,14 @@ func (p *process) signal(s syscall.Signal) error {
 	return p.await(testtier.HangGuard, func() error { return frozen(p.pid) })
 }
 
-// signalTree sends s to the child and its children. PostgreSQL gives each of
-// its processes a group of its own, so the group does not reach them.
+// signalTree sends s to the child and its children. Signalling the process group is not enough,
+// because PostgreSQL puts each process in its own group.
 func (p *process) signalTree(s syscall.Signal) error {
 	if err := p.signal(s); err != nil {
 		return err
 	}
 	for _, child := range children(p.pid) {
-		_ = syscall.Kill(child, s) // gone already is fine
+		_ = syscall.Kill(child, s) // it may have exited already
 	}
 	return nil
 }
@@ -128,25 +128,25 @@ func children(pid int) []int {
 // kill ends the child and its process group with SIGKILL and waits for it.
 func (p *process) kill() {
 	if !p.exited() {
-		_ = syscall.Kill(-p.pid, syscall.SIGKILL) // gone already is fine
+		_ = syscall.Kill(-p.pid, syscall.SIGKILL) // it may have exited already
 	}
 	<-p.done
 }
 
-// killTree ends the child and its children with SIGKILL, and waits for all. The
-// children are not ours to reap: they are gone when the kernel has freed what
-// they held.
+// killTree kills the child and its children with SIGKILL, and waits for all of them. This process
+// cannot reap the grandchildren, so they count as ended once the kernel has released their
+// resources.
 func (p *process) killTree() error {
 	if p.exited() {
 		return nil
 	}
-	if err := p.signal(syscall.SIGSTOP); err != nil { // so that it starts no more
+	if err := p.signal(syscall.SIGSTOP); err != nil { // so that it forks no more children
 		return err
 	}
 	orphans := children(p.pid)
 	p.kill()
 	for _, pid := range orphans {
-		_ = syscall.Kill(pid, syscall.SIGKILL) // gone already is fine
+		_ = syscall.Kill(pid, syscall.SIGKILL) // it may have exited already
 	}
 	return poll(testtier.HangGuard, nil, func() error {
 		for _, pid := range orphans {
@@ -165,7 +165,7 @@ func stateOf(file string) byte {
 	if err != nil {
 		return 0
 	}
-	// The name in brackets may hold anything; a space and the state follow it.
+	// The name in parentheses may contain any character. A space and the state follow it.
 	after := b[bytes.LastIndexByte(b, ')')+1:]
 	if len(after) < 2 {
 		return 0
@@ -173,7 +173,7 @@ func stateOf(file string) byte {
 	return after[1]
 }
 
-// terminate asks the child to end by s, and kills it if it takes too long.
+// terminate sends s to the child, and kills it if it does not exit in time.
 func (p *process) terminate(s syscall.Signal, patience time.Duration) {
 	_ = p.signal(s)
 	t := time.NewTimer(patience)
@@ -194,8 +194,7 @@ func (p *process) exited() bool {
 	}
 }
 
-// errExited says that the service ended before it was ready; another port may
-// help.
+// errExited means that the service exited before it was ready. A retry on another port may succeed.
 var errExited = errors.New("ended before it was ready")
 
 // await polls ready until it returns nil. It gives up when the child ends

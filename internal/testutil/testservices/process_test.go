@@ -14,12 +14,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// state returns the letter by which the kernel describes a process.
+// state returns the kernel's state letter for a process.
 func state(pid int) byte { return stateOf(fmt.Sprintf("/proc/%d/stat", pid)) }
 
-// TestCrash kills a test binary that runs one of each and looks whether
-// anything outlives it. A shell between the binary and the Erlang VM, or an
-// epmd that made itself a daemon, would.
+// TestCrash kills a test binary that runs one service of each kind, and checks that no process
+// outlives it. A shell between the binary and the Erlang VM would survive, and so would a
+// daemonised epmd.
 func TestCrash(t *testing.T) {
 	t.Parallel()
 	testtier.SkipShort(t)
@@ -79,7 +79,7 @@ func TestCrash(t *testing.T) {
 	}
 }
 
-// openUp lets other users pass through a test's temporary directory.
+// openUp lets other users traverse a test's temporary directory.
 func openUp(t *testing.T, dir string) {
 	t.Helper()
 	for ; dir != os.TempDir() && dir != "/"; dir = filepath.Dir(dir) {

@@ -15,25 +15,23 @@ import (
 // clusterNodes is the size of a cluster: one node may be lost.
 const clusterNodes = 3
 
-// RabbitCluster is a private RabbitMQ cluster of three nodes, on each of which
-// every stream has a replica. It belongs to one test, which may kill, stop and
-// start its nodes by the methods of Node. Its methods are for the test's own
-// goroutine.
+// RabbitCluster is a private RabbitMQ cluster of three nodes. Every stream has a replica on each
+// node. The cluster belongs to one test, which may kill, stop and restart the nodes through
+// [RabbitCluster.Node]. Call its methods only from that test's goroutine.
 type RabbitCluster struct {
 	tb    testing.TB
-	names *Broker // holds the epmd of all nodes; it is no node
+	names *Broker // runs the epmd for all nodes; not a node itself
 	nodes []*Broker
 
 	mu     sync.Mutex
 	formed bool // all nodes have been up together
 }
 
-// NewRabbitCluster starts a cluster for this test alone, which takes some 15 s.
+// NewRabbitCluster starts a private cluster, which takes about 15 s.
 //
-// A client of a cluster dials the addresses that its nodes advertise. If
-// advertise is not nil it is called with each node's port before the node
-// starts, and returns the port on 127.0.0.1 that the node advertises instead,
-// that of a proxy say.
+// Clients dial the addresses that the nodes advertise. If advertise is not nil, it is called with
+// each node's port before the node starts. It returns the port on 127.0.0.1 to advertise instead,
+// such as a proxy's.
 func NewRabbitCluster(tb testing.TB, advertise func(port int) int) *RabbitCluster {
 	tb.Helper()
 	testtier.SkipShort(tb)
@@ -89,7 +87,7 @@ func (c *RabbitCluster) create(script, epmd string, advertise func(int) int) err
 			return err
 		}
 		c.nodes = append(c.nodes, b)
-		// The first node founds the cluster, and each other one joins it.
+		// The first node creates the cluster, and the others join it.
 		err := b.configure("testservices"+fmt.Sprint(b.epmdPort),
 			"cluster_formation.peer_discovery_backend = classic_config",
 			"cluster_formation.classic_config.nodes.1 = "+c.nodes[0].node,
@@ -104,7 +102,7 @@ func (c *RabbitCluster) create(script, epmd string, advertise func(int) int) err
 			return fmt.Errorf("node %d: %w", i, err)
 		}
 	}
-	// A stream gets replicas on the nodes that are there when it is made.
+	// A stream gets replicas only on the nodes that are members when it is created.
 	err = poll(brokerStartLimit, nil, func() error { return probe(c.nodes[0].streamPort) })
 	if err != nil {
 		return err
@@ -121,9 +119,9 @@ func (c *RabbitCluster) create(script, epmd string, advertise func(int) int) err
 	return nil
 }
 
-// joined tells whether a node that is up holds a replica of the probe's stream,
-// and so of every stream, and knows its leader. With too few nodes to elect one
-// that is not asked for.
+// joined returns nil if a running node knows the probe stream's leader and holds a replica of it,
+// and so of every stream. Before the cluster has formed, or without a majority to elect a leader,
+// it only checks that the node accepts connections.
 func (c *RabbitCluster) joined(b *Broker) error {
 	c.mu.Lock()
 	formed := c.formed
@@ -157,9 +155,9 @@ func (c *RabbitCluster) joined(b *Broker) error {
 // Nodes returns how many nodes the cluster has.
 func (c *RabbitCluster) Nodes() int { return len(c.nodes) }
 
-// Node returns one of them, the first is 0. Start of a node returns when it
-// serves a replica again, provided that a majority runs. After a loss of all
-// nodes the one that was lost last is to be started first: others wait for it.
+// Node returns node i, counted from 0. If a majority is running, the node's Start waits until it
+// serves a replica again. After all nodes were lost, first start the one that was lost last,
+// because the others wait for it.
 func (c *RabbitCluster) Node(i int) *Broker { return c.nodes[i] }
 
 // URLs returns the addresses of all nodes for a stream client, at the ports
@@ -172,8 +170,8 @@ func (c *RabbitCluster) URLs() string {
 	return strings.Join(list, ",")
 }
 
-// Leader returns the number of the node that leads a stream, as the first
-// running node tells that knows one. It waits for an election.
+// Leader returns the index of the node that leads a stream, according to the first running node
+// that knows a leader. It waits for an election.
 func (c *RabbitCluster) Leader(stream string) int {
 	c.tb.Helper()
 	leader := -1
@@ -202,7 +200,7 @@ func (c *RabbitCluster) Leader(stream string) int {
 	return leader
 }
 
-// running tells whether the node's process has not ended.
+// running reports whether the node's process is alive.
 func (b *Broker) running() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// A cluster loses the node that leads a stream: another one leads, what was
-// stored is there, and the lost node comes back as a replica.
+// When a stream's leader is lost, another node takes over and keeps the stored messages. The lost
+// node rejoins as a replica.
 func TestRabbitCluster(t *testing.T) {
 	testtier.OnlyLong(t, "test/e2e.TestLeaderKilled")
 	t.Parallel()
@@ -51,7 +51,7 @@ func TestRabbitCluster(t *testing.T) {
 	c.Node(paused).Stop()
 	c.Node(paused).Cont()
 
-	// The nodes lead different streams: a client must find its way.
+	// Different nodes lead different streams, so the client must find each leader.
 	env, err := stream.NewEnvironment(stream.NewEnvironmentOptions().SetUris([]string{c.Node(0).URL(), c.Node(1).URL()}))
 	if err != nil {
 		t.Fatal(err)

@@ -17,13 +17,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// brokerStartLimit is generous: a start takes about 5 s on an idle machine, and
-// several minutes on one that has ten times more work than processors.
+// brokerStartLimit is generous. A node starts in about 5 s on an idle machine, but needs several
+// minutes on one that is overloaded tenfold.
 const brokerStartLimit = 10 * time.Minute
 
-// Broker is a private RabbitMQ node with the stream plugin. Its methods fail
-// the test that made it when something goes wrong, so they are for the test's
-// own goroutine.
+// Broker is a private RabbitMQ node with the stream plugin. Its methods fail the test that created
+// it on error, so call them only from that test's goroutine.
 type Broker struct {
 	tb     testing.TB // nil: shared
 	dir    string
@@ -35,10 +34,10 @@ type Broker struct {
 	streamPort, amqpPort, distPort, epmdPort int
 	advertisedPort                           int // 0: streamPort
 
-	cluster *RabbitCluster // nil: a node alone
+	cluster *RabbitCluster // nil: standalone node
 
 	mu     sync.Mutex
-	names  *process // epmd, the name server that a node insists on
+	names  *process // epmd, the name server that every node needs
 	beam   *process
 	booted int64 // length of the log when the node was last started
 }
@@ -49,8 +48,8 @@ var sharedBroker struct {
 	err    error
 }
 
-// RabbitMQ returns the node that all tests of this binary share; the first call
-// starts it. Tests keep apart by stream names of their own.
+// RabbitMQ returns the node that all tests of this binary share. The first call starts it. Each
+// test must use its own stream names.
 func RabbitMQ(tb testing.TB) *Broker {
 	tb.Helper()
 	testtier.SkipShort(tb)
@@ -67,8 +66,8 @@ func RabbitMQ(tb testing.TB) *Broker {
 	return sharedBroker.broker
 }
 
-// NewBroker starts a node for this test alone, which may kill, stop and start
-// it. settings are further lines of its rabbitmq.conf. It ends with the test.
+// NewBroker starts a private node, with settings as extra lines of its rabbitmq.conf. The test may
+// kill, stop and restart it. The node ends with the test.
 func NewBroker(tb testing.TB, settings ...string) *Broker {
 	tb.Helper()
 	testtier.SkipShort(tb)
@@ -92,11 +91,10 @@ func NewBroker(tb testing.TB, settings ...string) *Broker {
 	return b
 }
 
-// upMark ends what a node prints when it starts: that it is up, and the number
-// of plugins.
+// upMark is part of the last line of a node's startup output, which reports the number of plugins.
 const upMark = "completed with"
 
-// said returns what the node has logged since it was last up.
+// said returns the end of the node's log since it last finished starting.
 func (b *Broker) said() string {
 	log, err := os.ReadFile(b.path("console.log"))
 	if err != nil {
@@ -110,10 +108,9 @@ func (b *Broker) said() string {
 	return tail(after)
 }
 
-// settled tells whether the node would survive a kill. For a second after its
-// first stream was declared it would not: the name of the coordinator of
-// streams is then in memory only, and a node that comes back without it has no
-// stream available, ever.
+// settled returns nil if the node would survive a kill. For a second after the first stream is
+// declared, the stream coordinator's name exists only in memory. A node that restarts without it
+// never serves a stream again.
 func (b *Broker) settled() error {
 	files, err := filepath.Glob(b.path("mnesia/*/coordination/*/names.dets"))
 	if err != nil {
@@ -146,8 +143,8 @@ func (b *Broker) PID() int {
 	return b.beam.pid
 }
 
-// Holds reports whether a segment file of the node contains a text. It tells a message that the
-// broker has lost from one that a reader has skipped.
+// Holds reports whether a segment file of the node contains a text. It distinguishes a message that
+// the broker has lost from one that a reader has skipped.
 func (b *Broker) Holds(text string) (bool, error) {
 	files, err := filepath.Glob(b.path("mnesia/*/stream/*/*.segment"))
 	if err != nil {
@@ -162,7 +159,7 @@ func (b *Broker) Holds(text string) (bool, error) {
 	return false, nil
 }
 
-// Kill ends the node with SIGKILL and returns when it is gone. Its data stays.
+// Kill ends the node with SIGKILL and waits for it to exit. The data is kept.
 func (b *Broker) Kill() {
 	b.own().Helper()
 	b.mu.Lock()
@@ -170,10 +167,10 @@ func (b *Broker) Kill() {
 	b.beam.kill()
 }
 
-// Stop freezes the node with SIGSTOP: connections stay open, nothing moves.
+// Stop freezes the node with SIGSTOP. Connections stay open, and requests hang.
 func (b *Broker) Stop() { b.own().Helper(); b.signal(syscall.SIGSTOP) }
 
-// Cont lets a stopped node go on.
+// Cont resumes a stopped node.
 func (b *Broker) Cont() { b.own().Helper(); b.signal(syscall.SIGCONT) }
 
 func (b *Broker) signal(s syscall.Signal) {
@@ -185,10 +182,9 @@ func (b *Broker) signal(s syscall.Signal) {
 	}
 }
 
-// Start starts a killed node again, on the same data and ports, and returns
-// when it serves a stream. Each other stream may take a moment longer: its
-// clients are told that it is not available or that it has no leader yet. Who
-// measures from there waits with AwaitStreams.
+// Start restarts a killed node with the same data and ports, and waits until it serves one stream.
+// Other streams may be unavailable or leaderless for a moment longer. A test that measures recovery
+// should also call [Broker.AwaitStreams].
 func (b *Broker) Start() {
 	b.own().Helper()
 	b.mu.Lock()
@@ -248,7 +244,7 @@ func findRabbitMQ() (script, epmd string, err error) {
 	return script, epmd, nil
 }
 
-// create makes directory and configuration, and starts epmd and the node.
+// create writes the directory and the configuration, and starts epmd and the node.
 func (b *Broker) create(settings []string) error {
 	dir, err := newDir("rabbitmq")
 	if err != nil {
@@ -268,8 +264,8 @@ func (b *Broker) create(settings []string) error {
 	return b.boot()
 }
 
-// startNames starts epmd: a node that finds none starts one as a daemon, which
-// would outlive it.
+// startNames starts epmd. Otherwise the node would start one as a daemon, which would outlive the
+// test.
 func (b *Broker) startNames() error {
 	var err error
 	b.names, err = start(command{
@@ -291,8 +287,8 @@ func (b *Broker) startNames() error {
 
 func (b *Broker) path(name string) string { return filepath.Join(b.dir, name) }
 
-// configure writes the node's files. Nodes of one cluster share a cookie; more
-// are further lines of the configuration.
+// configure writes the node's files, with more as extra configuration lines. The nodes of a cluster
+// share a cookie.
 func (b *Broker) configure(cookie string, more ...string) error {
 	b.cookie = cookie
 	if b.advertisedPort == 0 {
@@ -362,12 +358,12 @@ func (b *Broker) env() []string {
 		"RABBITMQ_GENERATED_CONFIG_DIR=" + b.path("config"),
 		"RABBITMQ_PLUGINS_DIR=" + b.path("plugins"),
 		"RABBITMQ_ENABLED_PLUGINS_FILE=" + b.path("enabled_plugins"),
-		// Makes the script exec the VM instead of watching over it: the child
-		// is then the VM itself, and not a shell whose children outlive it.
+		// Make the script exec the VM instead of supervising it. The child is then the VM itself,
+		// not a shell whose children outlive it.
 		"RABBITMQ_ALLOW_INPUT=1",
 		"RABBITMQ_SERVER_START_ARGS=-noinput +B i " + schedulers(),
-		// Distribution must not be open to other machines. Segments are as short as
-		// docker-compose.yml has them.
+		// Keep Erlang distribution closed to other machines. Limit segments as docker-compose.yml
+		// does.
 		"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-kernel inet_dist_use_interface {127,0,0,1} -osiris max_segment_size_chunks 8192 -pa " + b.path("apps"),
 	}
 }
@@ -382,8 +378,8 @@ func (b *Broker) boot() error {
 	var err error
 	b.beam, err = start(command{
 		path: "/bin/sh",
-		// The VM walks through all descriptors it might have at every fork:
-		// minutes where a container allows a thousand million of them.
+		// The VM iterates over all possible descriptors at every fork. That takes minutes in a
+		// container that allows a billion of them.
 		args: []string{"-c", `n=$(ulimit -n); if [ "$n" = unlimited ] || [ "$n" -gt 65536 ]; then ulimit -n 65536; fi; exec "$0"`, b.script},
 		env:  append(b.env(), "ERL_AFLAGS="+preload),
 		dir:  b.dir,
@@ -398,8 +394,8 @@ func (b *Broker) boot() error {
 	return nil
 }
 
-// ready tells whether the node has said that it is up, which it does after the
-// plugins' listeners, and serves a stream.
+// ready returns nil if the node has logged that it is up and serves a stream. The node logs that
+// after the plugins' listeners have started.
 func (b *Broker) ready() error {
 	log, err := os.ReadFile(b.path("console.log"))
 	if err != nil {

@@ -12,9 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// publish stores one message and waits for its confirm. A node that was just
-// started has the leader of one stream before that of another, so it tries again
-// for a while.
+// publish stores one message and waits for its confirm. It retries for a while, because the streams
+// of a restarted node get their leaders one at a time.
 func publish(t *testing.T, b *Broker, name string) {
 	t.Helper()
 	if err := poll(testtier.HangGuard, nil, func() error { return tryPublish(b.URL(), name) }); err != nil {
@@ -113,5 +112,5 @@ func TestBrokerFaults(t *testing.T) {
 	b.Cont()
 	publish(t, b, "kept")
 
-	b.Stop() // the end of a stopped node must not hang
+	b.Stop() // cleaning up a stopped node must not hang
 }

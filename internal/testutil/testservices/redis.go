@@ -18,9 +18,8 @@ import (
 
 const redisStartLimit = 20 * time.Second
 
-// RedisServer is a private Redis server without persistence. Its methods fail
-// the test that made it when something goes wrong, so they are for the test's
-// own goroutine.
+// RedisServer is a private Redis server without persistence. Its methods fail the test that created
+// it on error, so call them only from that test's goroutine.
 type RedisServer struct {
 	tb     testing.TB
 	dir    string
@@ -31,8 +30,8 @@ type RedisServer struct {
 	server *process
 }
 
-// Redis starts a server for this test alone, which takes some milliseconds; the
-// test may kill, stop and start it. It ends with the test.
+// Redis starts a private server, which takes a few milliseconds. The test may kill, stop and
+// restart it. The server ends with the test.
 func Redis(tb testing.TB) *RedisServer {
 	tb.Helper()
 	binary, err := exec.LookPath("redis-server")
@@ -59,17 +58,17 @@ func (r *RedisServer) URL() string { return "redis://" + r.Addr() + "/0" }
 // Addr returns host and port.
 func (r *RedisServer) Addr() string { return loopback(r.port) }
 
-// Kill ends the server with SIGKILL: its data is gone, as it keeps none.
+// Kill ends the server with SIGKILL. All data is lost.
 func (r *RedisServer) Kill() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.server.kill()
 }
 
-// Stop freezes the server with SIGSTOP: connections stay open, nothing answers.
+// Stop freezes the server with SIGSTOP. Connections stay open, and commands hang.
 func (r *RedisServer) Stop() { r.tb.Helper(); r.signal(syscall.SIGSTOP) }
 
-// Cont lets a stopped server go on.
+// Cont resumes a stopped server.
 func (r *RedisServer) Cont() { r.tb.Helper(); r.signal(syscall.SIGCONT) }
 
 func (r *RedisServer) signal(s syscall.Signal) {
@@ -81,7 +80,7 @@ func (r *RedisServer) signal(s syscall.Signal) {
 	}
 }
 
-// Start starts a killed server again on the same port, empty.
+// Start restarts a killed server on the same port, without data.
 func (r *RedisServer) Start() {
 	r.tb.Helper()
 	r.mu.Lock()

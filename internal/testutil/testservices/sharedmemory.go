@@ -8,10 +8,10 @@ import (
 	"syscall"
 )
 
-// releaseSharedMemory removes the System V segment that a killed PostgreSQL
-// server leaves behind: some bytes by which it would know that it is running,
-// but the machine has only so many of them. The server notes its key and id in
-// a file, which it removes when it ends in order.
+// releaseSharedMemory removes the System V segment that a killed PostgreSQL server leaves behind.
+// The server uses the small segment to detect a running instance, and the machine allows only a
+// limited number of segments. The server records the key and id in a file, which it removes on a
+// clean shutdown.
 func releaseSharedMemory(data string) {
 	b, err := os.ReadFile(filepath.Join(data, "postmaster.pid"))
 	if err != nil {
@@ -30,8 +30,8 @@ func releaseSharedMemory(data string) {
 	if err != nil {
 		return
 	}
-	// Ids are used again only after very many others; still, a segment that
-	// somebody is attached to is another server's by now.
+	// The kernel rarely reuses an id. If a process is attached, however, the segment now belongs to
+	// another server.
 	if attached(id) {
 		return
 	}
@@ -40,7 +40,7 @@ func releaseSharedMemory(data string) {
 
 const ipcRemove = 0 // IPC_RMID
 
-// attached tells whether a process uses a segment, by the kernel's table.
+// attached reports whether a process uses a segment, according to the kernel's table.
 func attached(id int) bool {
 	b, err := os.ReadFile("/proc/sysvipc/shm")
 	if err != nil {

@@ -9,12 +9,11 @@ import (
 	"time"
 )
 
-// probeStream is a stream that the harness keeps on each node. That it has a
-// leader means that the node serves streams: the listener accepts connections
-// a second or more before.
+// probeStream is a stream that the harness keeps on each node. Once it has a leader, the node
+// serves streams. The listener accepts connections a second or more before that.
 const probeStream = "testservices"
 
-// What the probe needs of the stream protocol.
+// The subset of the stream protocol that the probe uses.
 const (
 	keyCreate           = 13
 	keyMetadata         = 15
@@ -29,8 +28,8 @@ const (
 	codeStreamUnknown = 2
 )
 
-// probe makes sure that the probe stream exists and has a leader. It speaks the
-// protocol itself, as a client library retries, logs and starts goroutines.
+// probe ensures that the probe stream exists and has a leader. It implements the protocol itself,
+// because a client library retries, logs and starts goroutines.
 func probe(port int) error {
 	p, err := newProber(port)
 	if err != nil {
@@ -59,9 +58,8 @@ func probe(port int) error {
 	return nil
 }
 
-// AwaitStreams waits until the node serves all of these streams:
-// each has a leader. After Start that comes one by one, and how soon is the
-// node's own affair.
+// AwaitStreams waits until each of the named streams has a leader. After Start, the streams recover
+// one at a time, at a pace that the test cannot control.
 func (b *Broker) AwaitStreams(names ...string) {
 	b.own().Helper()
 	b.mu.Lock()
@@ -133,15 +131,15 @@ func (p *prober) open() error {
 	if err != nil {
 		return err
 	}
-	if err := p.send(keyTune|keyResponse, limits); err != nil { // the broker's limits will do
+	if err := p.send(keyTune|keyResponse, limits); err != nil { // accept the broker's limits
 		return err
 	}
 	_, err = p.call(keyOpen, text(nil, "/"))
 	return err
 }
 
-// streamState is what a node knows of a stream: who serves it, by the ports
-// that the nodes advertise.
+// streamState is a node's view of a stream. It identifies the leader and the replicas by their
+// advertised ports.
 type streamState struct {
 	code     uint16
 	leader   int // 0: none
@@ -185,7 +183,7 @@ func parseStreamState(b []byte) (streamState, error) {
 	return s, nil
 }
 
-// call sends a request and returns what follows the code of its response.
+// call sends a request and returns the response's bytes after the response code.
 func (p *prober) call(key uint16, body ...[]byte) ([]byte, error) {
 	p.id++
 	body = append([][]byte{binary.BigEndian.AppendUint32(nil, p.id)}, body...)
@@ -219,7 +217,7 @@ func (p *prober) send(key uint16, body ...[]byte) error {
 	return err
 }
 
-// await reads frames up to one with the key and returns what follows its head.
+// await reads frames until one has the key, and returns its bytes after the header.
 func (p *prober) await(key uint16) ([]byte, error) {
 	for {
 		var head [8]byte // size, key, version
