@@ -19,7 +19,7 @@ func (p *peer) nacks(id uint64, requeue bool) {
 	p.acknowledgeFrame(&aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{{DeliveryId: id, Reason: "not now", Requeue: requeue}}})
 }
 
-// Delivery stops at max_unacked and goes on as acknowledgements come.
+// Delivery stops at max_unacked and resumes as acks arrive.
 func testWindow(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -34,8 +34,8 @@ func testWindow(t *testing.T, g *gateway) {
 			got = append(got, receiver.read())
 		}
 	}
-	// A broadcast passes the closed window: what comes before it is all that
-	// was let out.
+	// A broadcast bypasses the full window, so any message that arrives before it exceeded the
+	// window.
 	closed := func() {
 		t.Helper()
 		sender.stored("ga::"+ws, "pass")
@@ -54,7 +54,7 @@ func testWindow(t *testing.T, g *gateway) {
 	receiver.acknowledgeFrame(&aetherv1.DeliveryAck{Ids: []uint64{14, 9, 6}})
 	take(3)
 	closed()
-	receiver.nacks(5, false) // without requeue it is done
+	receiver.nacks(5, false) // a nack without requeue settles the message
 	take(1)
 	closed()
 	receiver.acks(18)
@@ -68,8 +68,8 @@ func testWindow(t *testing.T, g *gateway) {
 	wantFresh(t, got)
 }
 
-// The committed position stays below what is not acknowledged: single
-// acknowledgements beyond a hole do not lose it.
+// The committed position stays below the first unacknowledged message, even if later ones are
+// acknowledged individually.
 func testHoles(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -88,7 +88,7 @@ func testHoles(t *testing.T, g *gateway) {
 	for _, m := range receiver.until("last") {
 		again = append(again, string(m.GetPayload()))
 	}
-	// Number 4 is not done; what lies above it may come again, below it not.
+	// Message 4 is unacknowledged. Later messages may be redelivered, but earlier ones may not.
 	for _, text := range []string{"m 4", "m 7", "m 8", "m 9"} {
 		if !slices.Contains(again, text) {
 			t.Errorf("%q was not acknowledged and does not come again: %q", text, again)
@@ -104,8 +104,8 @@ func testHoles(t *testing.T, g *gateway) {
 	}
 }
 
-// A nacked message is redelivered, flagged, until its 20th attempt; then it is done.
-// Others do not wait for it. The consumer asks for a short delay after the first nacks.
+// A nacked message is redelivered with the flag set, up to its 20th attempt. It does not block
+// other messages. The consumer asks for a short delay after the first nacks.
 func testNack(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -142,8 +142,7 @@ func testNack(t *testing.T, g *gateway) {
 		}
 		receiver.acknowledgeFrame(&aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{nack}})
 	}
-	// Twenty deliveries are all: it counts as done, so that also the next session
-	// does not get it.
+	// After twenty deliveries the message is settled, so the next session does not get it either.
 	sender.stored(to.name, "after")
 	m := receiver.read()
 	if string(m.GetPayload()) != "after" {
@@ -156,8 +155,7 @@ func testNack(t *testing.T, g *gateway) {
 	wantTexts(t, receiver.until("last"), nil)
 }
 
-// A nacked message that has not come again when the session ends comes in the
-// next one.
+// A nacked message that is still pending when the session ends is redelivered in the next session.
 func testNackAndLeave(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -177,8 +175,7 @@ func testNackAndLeave(t *testing.T, g *gateway) {
 	wantTexts(t, receiver.until("last"), nil)
 }
 
-// Acknowledgements that make no sense are refused, one by one, and the stream
-// goes on.
+// Each invalid ack gets an error, and the stream stays open.
 func testBadAcks(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -206,12 +203,12 @@ func testBadAcks(t *testing.T, g *gateway) {
 	for range sent {
 		receiver.read()
 	}
-	// From the future.
+	// A delivery id that has not been issued yet.
 	bad(&aetherv1.DeliveryAck{UpTo: 7})
 	bad(&aetherv1.DeliveryAck{UpTo: 1 << 63})
 	bad(&aetherv1.DeliveryAck{Ids: []uint64{7}})
 	bad(nack(1_000_000))
-	// A repeat has no effect and no answer: the next error is that of the last frame.
+	// A duplicate ack has no effect and no response, so the next error belongs to the last frame.
 	receiver.acks(2)
 	for _, repeat := range []*aetherv1.DeliveryAck{
 		{UpTo: 2},
@@ -231,7 +228,7 @@ func testBadAcks(t *testing.T, g *gateway) {
 	if e := receiver.errorOf(code); !strings.Contains(e.GetMessage(), "not a pool job") {
 		t.Errorf("a repeat was answered with %v", e)
 	}
-	// None of that counted as an acknowledgement: 3 and 6 come again.
+	// None of those frames counted as an ack, so 3 and 6 are redelivered.
 	receiver.leaves()
 	receiver = connect(t, g, to)
 	sender.stored(to.name, "last")
@@ -242,7 +239,7 @@ func testBadAcks(t *testing.T, g *gateway) {
 		}
 	}
 
-	// Who chose AUTO has nothing to acknowledge.
+	// A client in AUTO mode has nothing to acknowledge.
 	for name, mode := range map[string]option{"auto": auto, "plain": plain} {
 		p := connect(t, g, agent(ws, "i", name), mode)
 		sender.stored(p.name(), "m")

@@ -12,12 +12,11 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Every bad send gets one typed error with its request id, the stream goes on,
-// and nothing of it is stored.
+// Every bad send gets one typed error with its request id and is not stored. The stream stays open.
 func testBadSends(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
-	p := connect(t, g, bridge(ws, "b")) // may send everywhere: what is refused is refused for its form
+	p := connect(t, g, bridge(ws, "b")) // may send anywhere, so only validation rejects a send
 
 	long := strings.Repeat("x", 128)
 	for _, topic := range []string{
@@ -34,7 +33,7 @@ func testBadSends(t *testing.T, g *gateway) {
 	} {
 		p.refused("ERR_INVALID_TOPIC", chat(topic, "bad"))
 	}
-	// The longest that are good.
+	// The longest valid addresses.
 	for _, topic := range []string{"sv::" + long + "::" + long[:122], "ga::" + strings.Repeat("\u00e4", 64), "ag::" + ws + "::i::a:b", "ag::" + ws + "::i::é\u00df"} {
 		p.accepted(chat(topic, "good"))
 	}
@@ -92,7 +91,7 @@ func testBadSends(t *testing.T, g *gateway) {
 	})
 	check(t, p.send(m))
 	p.errorOf("ERR_INVALID_ARGUMENT")
-	// Errors come also to who did not ask for a receipt.
+	// A sender that requested no receipt still gets errors.
 	check(t, p.send(chat("nonsense", "bad")))
 	p.errorOf("ERR_INVALID_TOPIC")
 
@@ -123,7 +122,7 @@ func testBadSends(t *testing.T, g *gateway) {
 	}
 }
 
-// Frames that the gateway cannot use are answered; the stream goes on.
+// An unusable frame gets an error, and the stream stays open.
 func testBadFrames(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	p := connect(t, g, agent(ws, "i", "s"))
@@ -158,7 +157,7 @@ func testBadFrames(t *testing.T, g *gateway) {
 	}
 }
 
-// A message id that was used is stored once, with one answer for each attempt.
+// Sends with the same message id are stored once, and each gets a response.
 func testRepeats(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -176,7 +175,7 @@ func testRepeats(t *testing.T, g *gateway) {
 		}
 	}
 	sender.refused("ERR_INVALID_ARGUMENT", withID(to.name, "one", "another text"))
-	// Pipelined, while the first is on its way.
+	// Pipelined retries, while the first send is in flight.
 	var requests []string
 	for range 10 {
 		m := withID(to.name, "two", "second")
@@ -197,8 +196,7 @@ func testRepeats(t *testing.T, g *gateway) {
 	if firsts != 1 {
 		t.Errorf("%d of 10 sends with one id are called the first", firsts)
 	}
-	// The id belongs to the sender and the address; it lives longer than a
-	// connection.
+	// A message id is scoped to the sender and the address, and outlives the connection.
 	other := connect(t, g, agent(ws, "i", "other"))
 	if other.accepted(withID(to.name, "one", "of another")).GetDuplicate() {
 		t.Error("another sender's id counts as a repeat")
@@ -219,7 +217,7 @@ func testRepeats(t *testing.T, g *gateway) {
 	}
 }
 
-// A message that is too old when its turn comes is not delivered any more.
+// A message that expires before delivery is not delivered.
 func testExpiredMessages(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")

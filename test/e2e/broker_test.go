@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// Confirms, and what the broker sends back, are held 300 ms while sessions
-// join: live deliveries come before their confirm, and order is kept.
+// A proxy delays the broker's responses, confirms included, by 300 ms while sessions connect. Live
+// deliveries arrive before their confirm, and stay in order.
 func testHeldConfirms(t *testing.T, f *faults) {
 	const hold, joins = 300 * time.Millisecond, 3
 	ws := workspace(t)
@@ -73,9 +73,9 @@ func testHeldConfirms(t *testing.T, f *faults) {
 
 	arrived := map[string]time.Time{}
 	last, lively, repeats := 0, 0, 0
-	// follow takes the next number of a session: the one after the last, or,
-	// for the first of a session, one that is not further: what the log had
-	// not shown within a second when the session before it ended comes again.
+	// follow checks that a message has the next number. A session may also start at an earlier
+	// number: a message is redelivered if it had not appeared in the log within a second of the
+	// previous session's end.
 	follow := func(m *aetherv1.IncomingMessage, first bool) {
 		t.Helper()
 		text := string(m.GetPayload())
@@ -94,8 +94,8 @@ func testHeldConfirms(t *testing.T, f *faults) {
 		}
 	}
 	for range joins {
-		// What comes without a position is handed over live: at first what
-		// waited for the tail to catch up, then at once.
+		// A message without a position is a live delivery. The first ones were queued until the
+		// tail caught up; later ones are immediate.
 		receiver := connect(t, f.gateway, to, client(2000))
 		for live, n := 0, 0; live < 250; n++ {
 			m := receiver.read()
@@ -127,7 +127,7 @@ func testHeldConfirms(t *testing.T, f *faults) {
 	if early == 0 || early < 90 && testtier.Bounds() {
 		t.Errorf("%d of 100 live deliveries came well before their receipt", early)
 	}
-	// What was sent after the last one left is waiting; what was read is not.
+	// The backlog holds the messages sent after the last session ended, and not those already read.
 	receiver := connect(t, f.gateway, to)
 	sender.stored(to.name, "last")
 	receiver.acked = 1

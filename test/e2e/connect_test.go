@@ -11,8 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// One identity has one session; the second claimant is told, and the first
-// goes on.
+// An identity has one session. A second connection gets an error, and the first continues.
 func testDuplicateIdentity(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	sender := connect(t, g, user(ws+"-sender", "w", ws))
@@ -78,7 +77,7 @@ func testResume(t *testing.T, g *gateway) {
 	wantTexts(t, next.until("last"), numbered("m", 5, 10))
 }
 
-// The first frames come in their order, and say what a client may rely on.
+// The first frames arrive in a fixed order, and state what a client may rely on.
 func testGreeting(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -118,19 +117,19 @@ func testGreeting(t *testing.T, g *gateway) {
 			t.Error("a user got a ConfigSnapshot")
 		}
 	}
-	// Heartbeats are answered, and come by themselves.
+	// The gateway answers heartbeats, and also sends its own.
 	check(t, p.stream.Send(&up{Payload: &aetherv1.UpstreamMessage_Heartbeat{Heartbeat: &aetherv1.Heartbeat{SentAtMs: 1}}}))
 	p.beats(3)
 }
 
-// refusal opens a stream by hand and returns the status with which it ends.
+// refusal sends raw frames on a new stream and returns the stream's final status.
 func refusal(t *testing.T, g *gateway, md []string, frames ...*up) *status.Status {
 	t.Helper()
 	w := open(t, g.grpc, md...)
 	defer w.cut()
 	for _, f := range frames {
 		if w.stream.Send(f) != nil {
-			break // it has ended; the status tells
+			break // the stream has ended; its status has the reason
 		}
 	}
 	return w.end()
@@ -179,8 +178,8 @@ func testBadBeginnings(t *testing.T, g *gateway) {
 	}
 }
 
-// A credential that is missing, bad, or does not prove the claim is refused
-// before anything else happens.
+// The gateway first checks the credential, and denies one that is missing, invalid or for another
+// identity.
 func testCredentials(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	id := agent(ws, "i", "s")
@@ -197,7 +196,7 @@ func testCredentials(t *testing.T, g *gateway) {
 	}
 	good := forge(func(*forged) {})
 
-	// Every place for a token works, the scheme is optional.
+	// The token is accepted in every supported place, and the scheme is optional.
 	for name, places := range map[string][2]map[string]string{
 		"authorization": {bearer(good)}, "without scheme": {{"authorization": good}}, "lower case": {{"authorization": "bearer " + good}},
 		"bearer_token": {{"bearer_token": good}}, "metadata": {{}, bearer(good)}, "the same twice": {bearer(good), bearer(good)},
@@ -260,7 +259,7 @@ func testCredentials(t *testing.T, g *gateway) {
 		wantStatus(t, place, refusal(t, g, nil, with(map[string]string{place: "abc"})), codes.Unauthenticated)
 	}
 
-	// Credentials that disagree: neither is chosen.
+	// The gateway does not choose between conflicting credentials.
 	different := forge(func(f *forged) { f.claims["jti"] = "2" })
 	disagree := codes.InvalidArgument
 	wantStatus(t, "metadata and init disagree", refusal(t, g, []string{"authorization", "Bearer " + different}, with(bearer(good))), disagree)
@@ -268,7 +267,7 @@ func testCredentials(t *testing.T, g *gateway) {
 	wantStatus(t, "two in init", refusal(t, g, nil, with(map[string]string{"authorization": good, "bearer_token": different})), disagree)
 	wantStatus(t, "good in metadata, bad in init", refusal(t, g, []string{"authorization", "Bearer " + good}, with(bearer("bad"))), disagree)
 
-	// A good token proves what it says and nothing more.
+	// A valid token proves only the identity in its claims.
 	for name, claim := range map[string]identity{
 		"another workspace": agent(ws+"-2", "i", "s"), "another implementation": agent(ws, "j", "s"), "prefix of its workspace": agent(ws[:3], "i", "s"),
 		"a unique task": uniqueTask(ws, "i", "s"), "a task": task(ws, "i"), "a user": user("i", "s", ws), "an engine": engine("i", ws), "a metrics bridge": metricsBridge("i"),

@@ -12,10 +12,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// A database that is killed or cut off without a word: sessions and
-// their deliveries go on, new sessions are refused with an error that
-// may pass, and when it is back, what was acknowledged meanwhile counts, and
-// nothing has piled up.
+// The database is killed or silently cut off. Sessions and their deliveries continue, and new
+// sessions get a retryable error. After recovery, acks from the outage are committed, and no
+// resources have leaked.
 func TestDatabaseOutages(t *testing.T) {
 	t.Parallel()
 	database := testservices.NewPostgres(t)
@@ -48,7 +47,7 @@ func databaseOutage(t *testing.T, f *faults, on, off func(), reason string) {
 	receiver.acks(50)
 	receiver.synced()
 	was := f.footprint(t)
-	was.connections = 10 // the pool's eight at most, the one that listens, and the one that holds the right to be alone
+	was.connections = 10 // at most eight in the pool, one listener, one for the single-gateway lock
 
 	on()
 	healed := false
@@ -70,7 +69,7 @@ func databaseOutage(t *testing.T, f *faults, on, off func(), reason string) {
 		for range 20 {
 			receiver.read()
 		}
-		receiver.beats(1) // seconds, in each of which positions are to be committed
+		receiver.beats(1) // one beat a second; a position commit is due in each
 	}
 	receiver.acks(150)
 	receiver.synced()
@@ -101,7 +100,7 @@ func databaseOutage(t *testing.T, f *faults, on, off func(), reason string) {
 	f.awaitFootprint(t, was, 5)
 	connect(t, f.gateway, agent(ws, "i", "new"))
 	receiver.synced()
-	receiver.beats(3) // positions are committed about once in a second
+	receiver.beats(3) // positions are committed about once a second
 	receiver.cut()
 	receiver = reconnect(t, f.gateway, to)
 	sender.stored(to.name, "last")

@@ -8,16 +8,15 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// fairly asks for turns between the senders of a kind of address.
+// fairly requests fair queuing between the senders of an address kind.
 func fairly(kind string) option {
 	return func(i *aetherv1.InitConnection) {
 		i.Delivery.Filters = append(i.Delivery.Filters, &aetherv1.TopicFilter{TopicPrefix: kind, Fair: true})
 	}
 }
 
-// A reader that asked for turns and does not keep up with one who floods gets all
-// that the others send, before the rest of the flood, and is told exactly how
-// much of the flood it has missed.
+// A slow reader with fair queuing gets all messages of the quiet senders before the rest of a
+// flood. Gap notices report the exact number of flood messages dropped.
 func testFair(t *testing.T, g *gateway) {
 	const flood, others, each = 1200, 5, 10
 	ws := workspace(t)
@@ -33,7 +32,7 @@ func testFair(t *testing.T, g *gateway) {
 		connect(t, g, agent(ws, "i", fmt.Sprint("quiet", i)), client(1)).stored(topic, numbered("q", 1, each)...)
 	}
 	got, told, flooded := map[string]int{}, 0, 0
-	last := 0 // of the flood, before the last of the others
+	last := 0 // flood messages received before the last quiet message
 	for len(got) < others || got[noisy.name()]+told < flood {
 		frame, err := slow.await(func(m *down) bool { return m.GetMsg() != nil || m.GetGap() != nil })
 		check(t, err)

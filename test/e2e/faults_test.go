@@ -9,12 +9,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// faults are scenarios that need a gateway of their own, one after the other:
-// they kill it, or what it stands on.
+// faults is the fixture for scenarios that kill the gateway or its backends. They need their own
+// gateway and run sequentially.
 type faults struct {
 	*gateway
 	broker *testservices.Broker // nil under dev
-	proxy  *faultproxy.Proxy    // before the broker; nil under dev
+	proxy  *faultproxy.Proxy    // in front of the broker; nil under dev
 }
 
 func TestDevFaults(t *testing.T) {
@@ -34,7 +34,7 @@ func TestServeFaults(t *testing.T) {
 // revive starts the killed broker and waits until it serves the gateway's streams.
 func (f *faults) revive() {
 	f.broker.Start()
-	placement := streams.Placement{Partitions: 4} // the default, which all gateways here have
+	placement := streams.Placement{Partitions: 4} // the default, which all test gateways use
 	names := []string{streams.DeadLetterStream}
 	for i := range placement.Count() {
 		names = append(names, placement.StreamName(i))

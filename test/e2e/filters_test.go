@@ -6,16 +6,15 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// takes asks for some subjects of a kind of address.
+// takes sets a subject filter for an address kind.
 func takes(kind string, subjects ...string) option {
 	return func(i *aetherv1.InitConnection) {
 		i.Delivery.Filters = append(i.Delivery.Filters, &aetherv1.TopicFilter{TopicPrefix: kind, Subjects: subjects})
 	}
 }
 
-// Readers get what their filters take, of what is shared and, from the log and
-// live, of events; what an engine's filter leaves out does not come again to the
-// next one, and holds nothing up.
+// Filters apply to broadcasts and to events, both live and from the log. An event that an engine
+// filters out blocks nothing, and is not redelivered to the next engine.
 func testFilters(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	sender := connect(t, g, agent(ws, "i", "s"))

@@ -14,9 +14,9 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// One agent floods what ten others send a little to, on two gateways. A reader
-// with turns, who does not keep up, gets all of the others', the same number of
-// bytes of each, and is told exactly how much of the flood it has missed.
+// On two gateways, one agent floods an address while ten other senders send a little. A slow reader
+// with fair queuing gets all messages of the ten, with the same byte count for each. Gap notices
+// report the exact number of flood messages dropped.
 func testFloods(t *testing.T, d *two) {
 	ws := workspace(t)
 	t.Run("ga", func(t *testing.T) {
@@ -43,22 +43,22 @@ func testFloods(t *testing.T, d *two) {
 	})
 }
 
-// flooding is a reader of an address, and how messages to it are made and read.
+// flooding holds the reader of a flooded address, the functions for its messages, and its counts.
 type flooding struct {
 	reader  *peer
 	topic   string
 	message func(text string) *aetherv1.SendMessage
 	text    func(*aetherv1.IncomingMessage) string
 
-	bytes   map[string]int // by sender, without the one who floods
-	came    int            // of the flood
-	dropped uint64         // that the reader was told of
+	bytes   map[string]int // by sender, except the flooding one
+	came    int            // flood messages received
+	dropped uint64         // total of the gap notices
 }
 
 const (
 	floodRounds = 4
-	// A round of the flood is less than a reader's queue holds, so that it can
-	// only push out what was there before the others' messages of the round.
+	// One round of the flood fits in a reader's queue, so it can evict only messages older than the
+	// quiet senders' messages of that round.
 	floodEach, floodSize = 200, 4000
 	floodOthers          = 10
 )
@@ -78,7 +78,7 @@ func (f *flooding) run(t *testing.T, d *two, loud identity, quiet func(int) iden
 	for round := range floodRounds {
 		var all sync.WaitGroup
 		all.Go(func() { noisy.pours(f.message, floodEach, flood) })
-		for i, p := range others { // half of them in one piece, half in two
+		for i, p := range others { // half of them send one message, half send two
 			all.Go(func() { p.pours(f.message, 1+i%2, strings.Repeat("q", 1000/(1+i%2))) })
 		}
 		all.Wait()
@@ -106,7 +106,7 @@ func (f *flooding) run(t *testing.T, d *two, loud identity, quiet func(int) iden
 	f.reader.leaves()
 }
 
-// least is what the one has of whom least has come.
+// least returns the smallest byte count of any quiet sender.
 func (f *flooding) least() int {
 	least := floodRounds * floodSize
 	for _, n := range f.bytes {
@@ -135,8 +135,7 @@ func (f *flooding) read(t *testing.T, noisy string) {
 	f.came++
 }
 
-// pours sends a text several times, all on their way at once, and waits until
-// all are stored.
+// pours sends a text n times, pipelined, and waits until all are stored.
 func (p *peer) pours(message func(string) *aetherv1.SendMessage, n int, text string) {
 	p.tb.Helper()
 	requests := make([]string, n)
@@ -157,8 +156,7 @@ func (p *peer) pours(message func(string) *aetherv1.SendMessage, n int, text str
 	}
 }
 
-// narrow connects a peer whose transport takes no more than 64 KiB before it is
-// read.
+// narrow connects a peer whose transport buffers at most 64 KiB of unread data.
 func narrow(t *testing.T, g *gateway, id identity, options ...option) *peer {
 	t.Helper()
 	conn, err := grpc.NewClient("passthrough:///"+g.grpc, grpc.WithTransportCredentials(insecure.NewCredentials()),

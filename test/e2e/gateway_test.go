@@ -7,19 +7,18 @@ import (
 	"time"
 )
 
-// gateway is a deployment: a gateway and what it keeps its data in. Its
-// process may be killed and started again.
+// gateway is a deployment: a gateway and its storage. Its process may be killed and restarted.
 type gateway struct {
 	mode     string // "dev" or "serve"
 	env      []string
 	args     []string
-	browsers *sync.Map  // unless nil, users come as browsers do; the tests in which one did
+	browsers *sync.Map  // if set, users connect as browsers; records the tests that did so
 	*process            // the running one
-	past     []*process // those that were killed or stopped
+	past     []*process // killed or stopped processes
 }
 
-// common are settings of every gateway here: no limits, for tests send as fast
-// as they can, and heartbeats that a test can wait for.
+// common holds the settings of every test gateway: no limits, because tests send at full speed, and
+// a short heartbeat interval.
 var common = []string{
 	"AETHER_RATE_MESSAGES=0", "AETHER_RATE_BYTES=0", "AETHER_ADMISSION_RATE=0",
 	"AETHER_SESSION_HEARTBEAT_INTERVAL=1s", "AETHER_WORKSPACES_AUTO_CREATE=true",
@@ -76,8 +75,8 @@ func (g *gateway) begin(tb testing.TB) {
 	})
 }
 
-// restart starts a process on the data that the present one, which has ended,
-// has left. Its ports are others.
+// restart starts a new process on the data of the previous one, which must have ended. The ports
+// change.
 func (g *gateway) restart() {
 	g.tb.Helper()
 	g.past = append(g.past, g.process)
@@ -91,7 +90,7 @@ func (g *gateway) kill() {
 	g.grpc, g.http = "", ""
 }
 
-// ready asks /readyz.
+// ready reports whether /readyz succeeds.
 func (g *gateway) ready() bool {
 	client := http.Client{Timeout: patience, Transport: &http.Transport{DisableKeepAlives: true}}
 	r, err := client.Get("http://" + g.http + "/readyz")
@@ -102,7 +101,7 @@ func (g *gateway) ready() bool {
 	return r.StatusCode == http.StatusOK
 }
 
-// awaitReady waits until /readyz says so, or not.
+// awaitReady waits until /readyz reports the given state.
 func (g *gateway) awaitReady(tb testing.TB, ready bool) {
 	tb.Helper()
 	if !eventually(patience, func() bool { return g.ready() == ready }) {
@@ -110,7 +109,7 @@ func (g *gateway) awaitReady(tb testing.TB, ready bool) {
 	}
 }
 
-// eventually asks until the answer is yes, and says whether it came in time.
+// eventually polls a condition and reports whether it became true in time.
 func eventually(within time.Duration, yes func() bool) bool {
 	tick := time.NewTicker(20 * time.Millisecond)
 	defer tick.Stop()

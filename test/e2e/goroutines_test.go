@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// goroutines are a gateway's goroutines by their stacks.
+// goroutines counts a gateway's goroutines by stack.
 type goroutines map[string]int
 
 var (
@@ -16,14 +16,14 @@ var (
 	stackFrame   = regexp.MustCompile(`^#\t0x[0-9a-f]+\t(\S+?)\+0x[0-9a-f]+\s+\S*?([^/\s]+:\d+)$`)
 )
 
-// goroutines asks the operators' port, which [withOps] has opened.
+// goroutines reads the profile from the ops port. It needs [withOps].
 func (g *gateway) goroutines(tb testing.TB) goroutines {
 	tb.Helper()
 	return parseGoroutines(g.opsGet(tb, "/debug/goroutines"))
 }
 
-// parseGoroutines reads a profile in the form that counts equal stacks. A stack
-// is written with the function that began the goroutine first.
+// parseGoroutines parses a profile that groups identical stacks. Each stack in the result starts
+// with the goroutine's entry function.
 func parseGoroutines(profile string) goroutines {
 	all := goroutines{}
 	for record := range strings.SplitSeq(profile, "\n\n") {
@@ -45,9 +45,9 @@ func parseGoroutines(profile string) goroutines {
 	return all
 }
 
-// lasting counts those that do not come and go: all but the pumps of sessions,
-// of which a session has one from something that it sends, and be it a
-// heartbeat, to the next lull. More than one is too many.
+// lasting counts the long-lived goroutines. It leaves out one pump per session, because a pump runs
+// only from an outgoing frame, even a heartbeat, until the session is idle. Any further pump counts
+// as a leak.
 func (g goroutines) lasting() (n int) {
 	sessions, pumps := 0, 0
 	for stack, count := range g {
@@ -62,7 +62,7 @@ func (g goroutines) lasting() (n int) {
 	return n - min(sessions, pumps)
 }
 
-// began is the function in which a goroutine began, or what it was begun for.
+// began returns a goroutine's entry function, skipping generic wrappers.
 func began(stack string) string {
 	for line := range strings.Lines(stack) {
 		function, _, _ := strings.Cut(line, " ")
@@ -74,7 +74,7 @@ func began(stack string) string {
 	return stack
 }
 
-// sites counts by where they began.
+// sites counts the goroutines by entry function.
 func (g goroutines) sites() map[string]int {
 	sites := map[string]int{}
 	for stack, n := range g {
@@ -83,8 +83,7 @@ func (g goroutines) sites() map[string]int {
 	return sites
 }
 
-// since says where there are more goroutines than there were, and what those
-// of such a place are doing.
+// since describes the entry functions that have more goroutines than in was, with their stacks.
 func (g goroutines) since(was goroutines) string {
 	var b strings.Builder
 	before, now := was.sites(), g.sites()

@@ -8,10 +8,10 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// identity is who a peer is, and the token that proves it.
+// identity describes a peer and the token that authenticates it.
 type identity struct {
-	// name is the identity string: the address, where the kind has one, and
-	// the source of what it sends. A task's ends where its id comes.
+	// name is the identity string: the source of the peer's messages, and its address if the kind
+	// has one. For a task it is the prefix before the id.
 	name  string
 	init  *aetherv1.InitConnection
 	flags []string // of `gateway token create`
@@ -56,8 +56,7 @@ func task(ws, impl string) identity {
 	}
 }
 
-// user is a window of a user, who starts in the first of the workspaces that
-// the token covers.
+// user is one window of a user. It starts in the first workspace that the token covers.
 func user(id, window string, workspaces ...string) identity {
 	init := &aetherv1.InitConnection{Identity: &aetherv1.InitConnection_User{
 		User: &aetherv1.UserIdentity{UserId: id, WindowId: window},
@@ -128,16 +127,15 @@ func client(window uint32) option {
 	}
 }
 
-// auto asks for AUTO mode; the gateway then knows that the client knows the
-// extension.
+// auto requests AUTO mode, which shows the gateway that the client supports the extension.
 func auto(i *aetherv1.InitConnection) {
 	i.Delivery = &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_AUTO}
 }
 
-// plain is a client that does not know of acknowledgements at all.
+// plain makes the client one that does not support acks.
 func plain(i *aetherv1.InitConnection) { i.Delivery = nil }
 
-// echo asks for the own broadcasts too.
+// echo requests the client's own broadcasts too.
 func echo(i *aetherv1.InitConnection) {
 	if i.Delivery == nil {
 		i.Delivery = &aetherv1.DeliveryOptions{}
@@ -145,7 +143,7 @@ func echo(i *aetherv1.InitConnection) {
 	i.Delivery.Echo = true
 }
 
-// credentials are the ones to present, instead of the identity's token.
+// credentials replaces the identity's token with the given credentials.
 func credentials(c map[string]string) option {
 	return func(i *aetherv1.InitConnection) { i.Credentials = c }
 }

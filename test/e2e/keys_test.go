@@ -14,8 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testkey"
 )
 
-// A public key must never become a secret: neither command takes it for one,
-// whatever the file is called.
+// Neither command accepts a public key as an HMAC secret, whatever the file's name.
 func TestPublicKeyIsNoSecret(t *testing.T) {
 	t.Parallel()
 	secret := testkey.New()

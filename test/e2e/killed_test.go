@@ -12,8 +12,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// An engine for all workspaces reads also those that appear later, shares the
-// positions with engines for single ones, and is the only subscriber.
+// An engine for all workspaces also reads workspaces created later. It shares positions with
+// single-workspace engines, and is the only subscriber.
 func testAllEvents(t *testing.T, f *faults) {
 	ws := workspace(t)
 	event := func(ws, text string) {
@@ -60,9 +60,8 @@ func testAllEvents(t *testing.T, f *faults) {
 	both.leaves()
 }
 
-// Of a hundred sends, ten are invalid, and, where there is a broker, one meets
-// a time-out: each gets one answer, the stream stays open, and what is tried
-// again is stored once.
+// Of a hundred sends, ten are invalid and, with a broker, one times out. Each gets one response,
+// the stream stays open, and a retried message is stored once.
 func testHundredSends(t *testing.T, f *faults) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -122,7 +121,7 @@ func testHundredSends(t *testing.T, f *faults) {
 			}
 		}
 	}
-	// Tried again, in order, under the same message id.
+	// Retry in order, with the same message ids.
 	for i := 50; i <= 52; i++ {
 		m := valid[i]
 		attempt := 0
@@ -165,15 +164,15 @@ func testHundredSends(t *testing.T, f *faults) {
 	wantTexts(t, receiver.until("last"), want)
 }
 
-// crowd is a few senders.
+// crowd returns a few senders.
 func crowd(ws string) map[string]identity {
 	return map[string]identity{
 		"a": agent(ws, "crowd", "a"), "b": user(ws+"-crowd", "b", ws), "c": uniqueTask(ws, "crowd", "c"),
 	}
 }
 
-// A gateway that is killed under load loses nothing that has a receipt, and
-// repeats nothing whose position was committed.
+// A gateway that is killed under load loses no message with a receipt, and redelivers none whose
+// position was committed.
 func testGatewayKilled(t *testing.T, f *faults) {
 	ws := workspace(t)
 	to := agent(ws, "i", "r")
@@ -185,7 +184,7 @@ func testGatewayKilled(t *testing.T, f *faults) {
 	}
 	receiver.acks(100)
 	receiver.synced()
-	receiver.beats(3) // seconds: positions are committed about once in one
+	receiver.beats(3) // three seconds; positions are committed about once a second
 
 	l := newLoad(t, f.gateway, to.name, 2*time.Millisecond, crowd(ws))
 	for n := 0; n < 60 || l.storedCount() < 300; n++ {
@@ -220,8 +219,8 @@ func first(list []string) string {
 	return list[0]
 }
 
-// A gateway that is told to end says so to its clients, commits what they have
-// acknowledged, and loses nothing that has a receipt.
+// On SIGTERM the gateway notifies its clients, commits their acks, and loses no message with a
+// receipt.
 func testGatewayTerminated(t *testing.T, f *faults) {
 	ws := workspace(t)
 	to, loaded := agent(ws, "i", "r"), agent(ws, "i", "loaded")

@@ -80,7 +80,7 @@ func testLagging(t *testing.T, g *gateway) {
 		t.Errorf("%d of the slow reader's own messages came before the last broadcast, want %d", mail, rounds/10)
 	}
 
-	// Who does not know of gaps gets none.
+	// A client that does not support gap notices gets none.
 	for {
 		frame, err := unaware.await(func(*down) bool { return true })
 		check(t, err)
@@ -93,8 +93,8 @@ func testLagging(t *testing.T, g *gateway) {
 	}
 }
 
-// A client that does not read is heard all the same: what it sends is stored
-// and delivered while the answers wait for it.
+// A client that does not read can still send. Its messages are stored and delivered while its
+// responses queue.
 func testMuteReader(t *testing.T, g *gateway) {
 	const n = 5000
 	ws := workspace(t)

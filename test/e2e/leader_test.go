@@ -9,9 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// Of three brokers the one that leads a partition is killed under load:
-// the others take over, all subscriptions are back soon after, nothing with a
-// receipt is lost and nothing comes twice.
+// A partition's leader, one of three brokers, is killed under load. The others take over, and all
+// subscriptions recover quickly. No message with a receipt is lost, and none is duplicated.
 func TestLeaderKilled(t *testing.T) {
 	alone(t)
 	const ws = "leader"

@@ -47,8 +47,8 @@ func connectOld(t *testing.T, g *gateway, id legacy.Identity, place string, flag
 	return o
 }
 
-// recv returns the next frame, in which this client must know the member of
-// the oneof, and which must carry no batch.
+// recv returns the next frame. The frame must use a oneof member that this client knows, and carry
+// no batch.
 func (o *old) recv() *dynamicpb.Message {
 	o.t.Helper()
 	frame, _, err := o.stream.Recv()
@@ -100,8 +100,8 @@ func (o *old) wantError(code string) {
 	}
 }
 
-// Clients of the base protocol, which know no acknowledgements, receipts,
-// heartbeats and gaps, connect, send, receive and are told errors.
+// Base-protocol clients, which support no acks, receipts, heartbeats or gaps, can connect, send,
+// and receive messages and errors.
 func testLegacy(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	a := connectOld(t, g, legacy.Agent(ws, "i", "a"), "authorization", agent(ws, "i", "a").flags)
@@ -124,7 +124,7 @@ func testLegacy(t *testing.T, g *gateway) {
 	check(t, a.stream.Send(legacy.SendFrame("gu::"+ws, []byte("all users"), 1)))
 	u.wantMessage(agentName, "all users", ws)
 
-	// Errors; the stream goes on.
+	// Errors leave the stream open.
 	check(t, u.stream.Send(legacy.SendFrame("event::"+ws, nil, 4)))
 	u.wantError("ERR_PERMISSION_DENIED")
 	check(t, u.stream.Send(legacy.SendFrame("nonsense", nil, 1)))
@@ -137,7 +137,7 @@ func testLegacy(t *testing.T, g *gateway) {
 	check(t, u.stream.Send(frame))
 	u.wantError("ERR_NOT_IMPLEMENTED")
 
-	// A message of a modern client, with all that it may carry.
+	// A modern client's message, with all optional fields.
 	modern := connect(t, g, agent(ws, "i", "modern"))
 	m := chat(agentName, "rich")
 	m.MessageId, m.Subject, m.Metadata, m.TtlMs = "id", "a.v1.b", map[string]string{"correlation-id": "c"}, 60_000
@@ -146,11 +146,11 @@ func testLegacy(t *testing.T, g *gateway) {
 
 	// Silence, in which modern clients get heartbeats.
 	modern.beats(3)
-	// A flood that this one does not read: modern ones get gaps.
+	// A flood that the old client does not read. A modern client would get gap notices.
 	const flood = 300
 	fill := strings.Repeat("x", 20_000)
 	modern.stored("ga::"+ws, numbered(fill, 1, flood)...)
-	// Rejected while it is unknown.
+	// A second connection with the old client's identity is rejected.
 	if _, err := dial(t, g, agent(ws, "i", "a")); statusOf(err).Code() != codes.AlreadyExists {
 		t.Errorf("a second %s: %v", agentName, err)
 	}

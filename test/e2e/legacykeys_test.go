@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/test/legacy"
 )
 
-// fields are those of a frame's payload that are not messages.
+// fields holds the scalar fields of a frame's payload.
 type fields map[protoreflect.Name]any
 
 // ask sends a request of the base protocol and returns its answer.
@@ -27,9 +27,8 @@ func (o *old) ask(member, answer protoreflect.Name, f fields) *dynamicpb.Message
 	return got
 }
 
-// Clients of the base protocol keep keys and checkpoints, are told failures as
-// they expect them, and find their keys in the second frame, in either pair of
-// its fields.
+// Base-protocol clients store keys and checkpoints, and get errors in the form they expect. The
+// second frame has their keys in both pairs of its fields.
 func testLegacyKeys(t *testing.T, g *gateway) {
 	const get, put, list, increment, compareAndSet = protoreflect.EnumNumber(0), protoreflect.EnumNumber(1), protoreflect.EnumNumber(2), protoreflect.EnumNumber(4), protoreflect.EnumNumber(9)
 	const global = protoreflect.EnumNumber(1)

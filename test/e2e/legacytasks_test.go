@@ -19,7 +19,7 @@ func (o *old) tell(member protoreflect.Name, f fields) {
 	check(o.t, o.stream.Send(frame))
 }
 
-// wantNotice reads what the gateway says of a task, up to a status.
+// wantNotice reads a task's notices until one has the given status.
 func (o *old) wantNotice(id, status string) {
 	o.t.Helper()
 	const kindTask = 3
@@ -41,8 +41,7 @@ func (o *old) wantNotice(id, status string) {
 	}
 }
 
-// Clients of the base protocol create tasks, work on them, report, follow and
-// list them, and are told of them.
+// Base-protocol clients create, work on, report on, follow and list tasks, and get task notices.
 func testLegacyTasks(t *testing.T, g *gateway) {
 	const pool, get, complete, claim, subscribe = protoreflect.EnumNumber(2), protoreflect.EnumNumber(1), protoreflect.EnumNumber(2), protoreflect.EnumNumber(8), protoreflect.EnumNumber(1)
 	const running, completed = 2, 3
@@ -107,23 +106,23 @@ func testLegacyTasks(t *testing.T, g *gateway) {
 	}
 }
 
-// Users of the base protocol are in no workspace until they change into one, if
-// their credential is for several; after a change nothing of the old one comes,
-// and a refused one changes nothing.
+// A base-protocol user whose credential covers several workspaces is in none until it switches to
+// one. After a switch nothing arrives from the old workspace. A denied switch changes nothing.
 func testLegacySwitch(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	one, two := ws+"1", ws+"2"
 	flags := user(ws, "w", one, two).flags
 	u := connectOld(t, g, legacy.User(ws, "w"), "authorization", flags)
 	first, second := connectOld(t, g, legacy.Agent(one, "i", "a"), "authorization", agent(one, "i", "a").flags), connectOld(t, g, legacy.Agent(two, "i", "a"), "authorization", agent(two, "i", "a").flags)
-	// There is no answer to a change; what is refused after it says that it is made.
+	// A switch has no response. The error for a later invalid send shows that the gateway has
+	// handled it.
 	barrier := func(o *old) {
 		t.Helper()
 		check(t, o.stream.Send(legacy.SendFrame("nonsense", nil, 1)))
 		o.wantError("ERR_INVALID_TOPIC")
 	}
-	// Broadcasts of both come in the order of their receipts; those of a workspace
-	// in which the user is not do not come at all.
+	// Broadcasts of both agents arrive in the order in which they were stored. The user gets none
+	// from another workspace.
 	tell := func(o *old, ws, text string) {
 		t.Helper()
 		check(t, o.stream.Send(legacy.SendFrame("gu::"+ws, []byte(text), 1)))
@@ -133,7 +132,7 @@ func testLegacySwitch(t *testing.T, g *gateway) {
 		t.Helper()
 		check(t, u.stream.Send(legacy.SwitchWorkspaceFrame(to)))
 	}
-	// Another window says when a broadcast is over: the change comes after it.
+	// Another user receives the broadcast first, which ensures that the switch comes after it.
 	witness := connect(t, g, user(ws+"-other", "w", one))
 	tell(first, one, "to the other one")
 	witness.until("to the other one")

@@ -9,9 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// TestServeLimits: the rate of one user, whose windows are on two gateways,
-// holds for both together; a workspace's quota of stored bytes survives the
-// gateways.
+// TestServeLimits checks that a user's rate limit is shared by its windows on two gateways, and
+// that a workspace's storage quota outlives the gateways.
 func TestServeLimits(t *testing.T) {
 	t.Parallel()
 	const rate = 50
@@ -27,8 +26,7 @@ func TestServeLimits(t *testing.T) {
 	sink := agent(ws, "i", "sink")
 	windows := []*peer{connect(t, a, user("u", "1", ws)), connect(t, b, user("u", "2", ws))}
 
-	// What may be sent at once, and what has come on top of it in the time that
-	// has passed: that is all.
+	// The limit is the burst plus the refill during the elapsed time.
 	began, stored, refusals := time.Now(), 0, 0
 	for time.Since(began) < 6*time.Second {
 		for _, w := range windows {
@@ -76,7 +74,7 @@ func TestServeLimits(t *testing.T) {
 	if !full {
 		t.Fatal("the workspace has no quota")
 	}
-	connect(t, b, agent("elsewhere", "i", "s")).stored("ag::elsewhere::i::s", text) // others have their own
+	connect(t, b, agent("elsewhere", "i", "s")).stored("ag::elsewhere::i::s", text) // quotas are per workspace
 	for _, g := range []*gateway{a, b} {
 		g.terminate()
 		g.awaitExit()

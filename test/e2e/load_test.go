@@ -12,8 +12,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// load is senders that send numbered texts at a pace, each on a connection of
-// its own, and note how every send was answered. They never send a text again.
+// load is a set of senders that send numbered texts at a fixed pace and record every response. Each
+// sender has its own connection and never retries.
 type load struct {
 	tb      testing.TB
 	stop    chan struct{}
@@ -26,7 +26,7 @@ type load struct {
 	stored  map[string]bool
 	errors  map[string]int // code → how many
 	slowest time.Duration
-	hard    []string // errors that are not called retryable
+	hard    []string // errors that are not marked retryable
 }
 
 // newLoad starts the senders. Their texts are "name n" from 1.
@@ -77,7 +77,7 @@ func (l *load) send(w *wire, to, name string, pace time.Duration) (n int, err er
 // that there are no more sends.
 const over = "over"
 
-// read notes answers until all sends have one, once the sender has stopped.
+// read records responses until the sender has stopped and every send has one.
 func (l *load) read(w *wire, done chan int) error {
 	total := -1
 	for n := 0; n != total; {
@@ -111,14 +111,14 @@ func (l *load) note(m *down) {
 	}
 }
 
-// storedCount returns how many receipts there are.
+// storedCount returns the number of receipts.
 func (l *load) storedCount() int {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return len(l.stored)
 }
 
-// isStored says whether a text has a receipt.
+// isStored reports whether a text has a receipt.
 func (l *load) isStored(text string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -152,8 +152,8 @@ func (l *load) end() error {
 	return sent
 }
 
-// settle ends the load, which must have been answered quickly, and verifies what
-// its receiver has got by the time it gets one more message.
+// settle stops the load, sends a final message, and verifies the messages received before it. It
+// also measures the slowest response.
 func (l *load) settle(t *testing.T, sentinel *peer, to string, receiver *taker) {
 	t.Helper()
 	check(t, l.end())
@@ -166,8 +166,7 @@ func (l *load) settle(t *testing.T, sentinel *peer, to string, receiver *taker) 
 	testtier.Measure(t, "the slowest answer", l.slowest, 6*time.Second)
 }
 
-// verify compares what was received with what has a receipt: all of that came,
-// each sender's in order, nothing twice.
+// verify checks that every text with a receipt arrived, once and in its sender's order.
 func (l *load) verify(t *testing.T, got []string) {
 	t.Helper()
 	came := map[string]bool{}

@@ -11,8 +11,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// A mailbox begins when it is first addressed; what is acknowledged, the very
-// first message too, never comes again.
+// A mailbox exists from the first message sent to it. An acknowledged message, even the first, is
+// never redelivered.
 func testNeverConnected(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	sender := connect(t, g, user(ws, "w", ws))
@@ -32,7 +32,7 @@ func testNeverConnected(t *testing.T, g *gateway) {
 			t.Errorf("message %d has the delivery id %d", i+1, m.GetDeliveryId())
 		}
 	}
-	// Only the first is done.
+	// Acknowledge only the first.
 	receiver.acks(1)
 	receiver.leaves()
 
@@ -110,8 +110,7 @@ func testSlowReader(t *testing.T, g *gateway) {
 	wantFresh(t, got)
 }
 
-// Messages to an agent that has never connected arrive once and in order, and
-// then nothing of it again.
+// Messages to an agent that has never connected arrive in order, and are not redelivered.
 func testTwoThousandWaiting(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	sender := connect(t, g, user(ws, "w", ws))
@@ -158,7 +157,7 @@ func testTwoThousandWaitingAuto(t *testing.T, g *gateway) {
 				got = append(got, receiver.read())
 			}
 			wantTexts(t, got, sent)
-			// A half-close and a stream read to its end make all of it done.
+			// Half-closing the stream and reading it to the end settles all messages.
 			receiver.leaves()
 
 			receiver = connect(t, g, to, mode)

@@ -30,9 +30,9 @@ var matrix = []struct{ sender, own, other, none string }{
 	{"user nowhere    ", "-----------..", "-----------..", ".....-...-.--"},
 }
 
-// testMatrix sends from every kind to every kind of address. What is refused
-// is refused with its request id, the stream stays open, and the readers of
-// all these addresses prove that it was neither stored nor delivered.
+// testMatrix sends from every identity kind to every address kind. A denied send gets an error with
+// its request id, and the stream stays open. Readers of all the addresses show that it was neither
+// stored nor delivered.
 func testMatrix(t *testing.T, g *gateway) {
 	own := workspace(t)
 	other := own + "-other"
@@ -44,7 +44,7 @@ func testMatrix(t *testing.T, g *gateway) {
 	senders[4] = engine(own+"-sender", own)
 	senders[9].init.Workspace = ""
 
-	// Readers of shared addresses, and of a task, must be there beforehand.
+	// Readers of shared addresses and of a task must connect first.
 	sharedReaders := []*peer{
 		connect(t, g, agent(own, "reader", "shared"), auto), connect(t, g, agent(other, "reader", "shared"), auto),
 		connect(t, g, user(own+"-own", "shared", own), auto), connect(t, g, user(own+"-other", "shared", other), auto),
@@ -80,8 +80,8 @@ func testMatrix(t *testing.T, g *gateway) {
 
 	want := map[string][]string{} // address → sources, in order
 	for row, id := range senders {
-		// The engine is also sent events, which it does not acknowledge: they
-		// come again to the one that reads them at the end.
+		// The engine also receives events. It does not acknowledge them, so they are redelivered to
+		// the final reader.
 		sender := connect(t, g, id)
 		for _, column := range columns {
 			for i, prefix := range prefixes {

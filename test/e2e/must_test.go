@@ -11,9 +11,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// peer is a [wire] whose failures are the test's. Its methods are for the
-// test's own goroutine. Errors that it is told and that no test asks for fail
-// the test at its end.
+// peer is a [wire] that fails the test on error. Call its methods only from the test's goroutine.
+// An error frame that the test never reads fails the test at cleanup.
 type peer struct {
 	*wire
 	tb testing.TB
@@ -30,8 +29,7 @@ func connect(tb testing.TB, g *gateway, id identity, options ...option) *peer {
 	return newPeer(tb, w, id)
 }
 
-// reconnect connects as an identity whose last connection the gateway may not
-// yet know to be gone.
+// reconnect connects as an identity whose previous session the gateway may still consider open.
 func reconnect(tb testing.TB, g *gateway, id identity, options ...option) *peer {
 	tb.Helper()
 	var w *wire
@@ -96,7 +94,7 @@ func (p *peer) accepted(m *aetherv1.SendMessage) *aetherv1.SendReceipt {
 	return receipt
 }
 
-// refused sends a message, which must be refused with a code.
+// refused sends a message, which must fail with the given code.
 func (p *peer) refused(code string, m *aetherv1.SendMessage) *aetherv1.ErrorResponse {
 	p.tb.Helper()
 	receipt, refusal := p.ask(m)
@@ -120,8 +118,8 @@ func (p *peer) read() *aetherv1.IncomingMessage {
 	return m
 }
 
-// reads returns the next n messages, each with the acknowledgement of a
-// hundred when it has come, and of all at the end. CLIENT mode only.
+// reads returns the next n messages. It acknowledges after every hundred and after the last. CLIENT
+// mode only.
 func (p *peer) reads(n int) []*aetherv1.IncomingMessage {
 	p.tb.Helper()
 	list := make([]*aetherv1.IncomingMessage, 0, n)
@@ -140,8 +138,8 @@ func (p *peer) acks(upTo uint64) {
 	check(p.tb, p.acknowledge(upTo))
 }
 
-// until returns the messages before the one with a text. That one proves that
-// nothing else was on its way before it.
+// until returns the messages that precede the one with the marker text. The marker proves that no
+// earlier message is still in flight.
 func (p *peer) until(marker string) []*aetherv1.IncomingMessage {
 	p.tb.Helper()
 	var list []*aetherv1.IncomingMessage
@@ -159,7 +157,7 @@ func (p *peer) until(marker string) []*aetherv1.IncomingMessage {
 
 func (p *peer) mayAck(id uint64) bool { return p.window() && id >= p.acked+100 }
 
-// window says whether the peer is in CLIENT mode; it remembers by its acks.
+// window reports whether the peer has sent an ack, which implies CLIENT mode.
 func (p *peer) window() bool { return p.acked > 0 }
 
 // errorOf returns the next error that has no request id.
@@ -184,14 +182,14 @@ func (p *peer) leaves() {
 	p.conn.Close()
 }
 
-// synced waits until the gateway has handled all that this peer has sent: it
-// answers what comes last.
+// synced waits until the gateway has handled all frames from this peer, by awaiting the response to
+// one more.
 func (p *peer) synced() {
 	p.tb.Helper()
 	p.refused("ERR_INVALID_TOPIC", chat("nowhere", ""))
 }
 
-// beats waits for n heartbeats, which come once in a second of silence.
+// beats waits for n heartbeats. The gateway sends one after each idle second.
 func (p *peer) beats(n int) {
 	p.tb.Helper()
 	for range n {
@@ -210,8 +208,7 @@ func texts(list []*aetherv1.IncomingMessage) []string {
 	return out
 }
 
-// wantTexts compares the payloads with what was sent, and says where they
-// part.
+// wantTexts compares the payloads with want and reports the first difference.
 func wantTexts(tb testing.TB, got []*aetherv1.IncomingMessage, want []string) {
 	tb.Helper()
 	have := texts(got)
@@ -228,7 +225,7 @@ func wantTexts(tb testing.TB, got []*aetherv1.IncomingMessage, want []string) {
 	tb.Errorf("%d messages came, want %d; from the %dth on they are %s, want %s", len(have), len(want), at+1, show(have), show(want))
 }
 
-// wantFresh expects that nothing is flagged as delivered before.
+// wantFresh expects that no message is flagged as redelivered.
 func wantFresh(tb testing.TB, got []*aetherv1.IncomingMessage) {
 	tb.Helper()
 	for _, m := range got {
@@ -239,7 +236,7 @@ func wantFresh(tb testing.TB, got []*aetherv1.IncomingMessage) {
 	}
 }
 
-// workspace is a name that no other test uses, and the same in both modes.
+// workspace returns a name that is unique to the test and the same in both modes.
 func workspace(tb testing.TB) string {
 	_, name, _ := strings.Cut(tb.Name(), "/")
 	return strings.NewReplacer("/", "-", " ", "-").Replace(name)

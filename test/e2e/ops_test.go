@@ -14,12 +14,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// withOps opens the operators' port.
+// withOps opens the ops port.
 const withOps = "AETHER_OPS_ADDR=127.0.0.1:0"
 
 var opsPort = regexp.MustCompile(`"ops":"([^"]+)"`)
 
-// opsGet asks the operators' port, which [withOps] has opened.
+// opsGet sends a GET request to the ops port. It needs [withOps].
 func (g *gateway) opsGet(tb testing.TB, path string) string {
 	tb.Helper()
 	log, err := os.ReadFile(g.log)
@@ -37,14 +37,13 @@ func (g *gateway) opsGet(tb testing.TB, path string) string {
 	return string(body)
 }
 
-// reasons is what /readyz tells operators.
+// reasons returns the body of /readyz on the ops port.
 func (g *gateway) reasons(tb testing.TB) string {
 	tb.Helper()
 	return g.opsGet(tb, "/readyz")
 }
 
-// awaitReason waits until /readyz tells operators a line that begins and goes
-// on like this.
+// awaitReason waits until /readyz on the ops port has a line with the given prefix and text.
 func (g *gateway) awaitReason(tb testing.TB, begins, text string) {
 	tb.Helper()
 	var said string
@@ -75,7 +74,7 @@ func (g *gateway) metric(tb testing.TB, series string) (value float64) {
 	return 0
 }
 
-// footprint is what piles up if something is left behind.
+// footprint counts the resources that grow if the gateway leaks.
 type footprint struct {
 	goroutines  goroutines
 	connections int
@@ -85,7 +84,7 @@ type footprint struct {
 // four partitions opens: a data and a lookup connection for each writer and tail.
 const steadyConnections = 4 * 2 * 2
 
-// footprint measures when nothing is on its way: a gateway with its sessions.
+// footprint measures the gateway with its sessions. No message may be in flight.
 func (f *faults) footprint(tb testing.TB) footprint {
 	tb.Helper()
 	return footprint{f.goroutines(tb), f.proxy.Count()}
@@ -100,8 +99,8 @@ func (p footprint) complete() (goroutines, connections int) {
 	return p.goroutines.lasting() + 2*missing, p.connections + missing
 }
 
-// awaitFootprint waits until the gateway is as small as it was. slack is how
-// many goroutines more there may be.
+// awaitFootprint waits until the footprint has shrunk back to was. slack is the number of extra
+// goroutines allowed.
 func (f *faults) awaitFootprint(tb testing.TB, was footprint, slack int) {
 	tb.Helper()
 	goroutinesBefore, connectionsBefore := was.complete()

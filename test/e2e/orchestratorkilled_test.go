@@ -17,8 +17,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// workerScript is a command that says that it was started, and becomes the agent when
-// it may; with "die" it ends at once. It does not outlive the test's directory.
+// workerScript records that it started, waits for the test's release, and then execs the agent.
+// With "die" it exits immediately. It stops waiting when the test's directory is removed.
 const workerScript = `#!/bin/sh
 : > "$1/started.$$"
 [ "$2" = die ] && exit 3
@@ -26,13 +26,13 @@ while [ ! -e "$1/go" ]; do [ -d "$1" ] || exit 4; sleep 0.05; done
 exec "$3"
 `
 
-// killing is an orchestrator that is killed, with what it starts, for one agent.
+// killing is the fixture that kills an orchestrator while it launches one agent.
 type killing struct {
 	t     *testing.T
 	g     *gateway
 	admin *ruler
 	bin   string // of the examples
-	dir   string // what workers leave
+	dir   string // files that the workers write
 	name  string // the agent's specifier
 	count int
 }
@@ -89,7 +89,7 @@ func (k *killing) until(what string, is func() bool) {
 	}
 }
 
-// started is how many processes were started.
+// started returns the number of worker processes started.
 func (k *killing) started() int {
 	k.t.Helper()
 	all, err := filepath.Glob(filepath.Join(k.dir, "started.*"))
@@ -97,7 +97,7 @@ func (k *killing) started() int {
 	return len(all)
 }
 
-// release lets workers become the agent.
+// release lets the workers exec the agent.
 func (k *killing) release() {
 	k.t.Helper()
 	check(k.t, os.WriteFile(filepath.Join(k.dir, "go"), nil, 0o600))
@@ -112,7 +112,7 @@ func (k *killing) starts() []*adminv1.Task {
 	return list.GetTasks()
 }
 
-// assigned reports whether the gateway says that it has handed out the start.
+// assigned reports whether the gateway has logged that it assigned the launch.
 func (k *killing) assigned() bool {
 	k.t.Helper()
 	log, err := os.ReadFile(k.g.log)
@@ -127,7 +127,8 @@ func (k *killing) assigned() bool {
 
 func (k *killing) address() string { return "ag::killed::lazy::" + k.name }
 
-// running waits until there is one start, which runs.
+// running waits until a launch is running, and expects it to be the only one and in the given
+// attempt.
 func (k *killing) running(attempt int32) {
 	k.t.Helper()
 	var list []*adminv1.Task
@@ -197,7 +198,7 @@ func TestOrchestratorProcessKilled(t *testing.T) {
 			k.kill(first)
 			k.orchestrator("live")
 			k.until("started again", func() bool { return k.started() == 2 })
-			k.release() // both come; the first one's token is worth nothing
+			k.release() // both workers connect; the first one's token is invalid
 			k.running(2)
 		})
 	}

@@ -11,11 +11,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// outage is a fault of the broker that passes.
+// outage is a temporary broker fault.
 type outage struct {
 	name    string
 	on, off func(f *faults)
-	lasts   time.Duration // beyond the time that it takes to be noticed
+	lasts   time.Duration // duration after the gateway detects it
 	reads   bool          // the log can still be read
 }
 
@@ -37,10 +37,9 @@ var outages = []outage{
 	},
 }
 
-// A broker that is killed, hangs, or takes no more because its
-// disk is full: sends fail fast and can be repeated, readiness says which
-// partition and why, sessions stay; soon after the end of it everything works
-// again, once, and nothing has piled up.
+// The broker is killed, hangs, or blocks writes because its disk is full. Sends fail fast and are
+// retryable, readiness names the partition and the cause, and sessions stay open. Soon after the
+// outage everything works again, without duplicates or leaks.
 func TestBrokerOutages(t *testing.T) {
 	alone(t)
 	f := newFaults(t, testservices.Postgres(t).URL())
@@ -71,7 +70,7 @@ func (o outage) play(t *testing.T, f *faults) {
 			o.off(f)
 		}
 	}
-	defer heal() // the broker must be able to end
+	defer heal() // the broker must be able to shut down
 	f.awaitReady(t, false)
 	f.awaitReason(t, "log partition ", "cannot be written: ")
 	if !eventually(patience, func() bool { return l.failed() > before+50 }) {
@@ -80,7 +79,7 @@ func (o outage) play(t *testing.T, f *faults) {
 	if up := f.metric(t, `aether_dependency_up{dependency="log"}`); up != 0 {
 		t.Errorf("the metric says that the log is up: %v", up)
 	}
-	// As long as it lasts readiness does not waver.
+	// Readiness does not flap during the outage.
 	for until := time.Now().Add(o.lasts); time.Now().Before(until); <-time.After(100 * time.Millisecond) {
 		if f.ready() {
 			t.Errorf("the gateway calls itself ready:\n%s", f.reasons(t))
@@ -108,8 +107,8 @@ func (o outage) play(t *testing.T, f *faults) {
 	t.Logf("%d stored, %v failed, the slowest answer after %v", l.storedCount(), l.errors, l.slowest)
 }
 
-// The broker refuses one partition: what belongs there fails fast and says why,
-// the others go on, and when it is allowed again it works by itself.
+// The broker denies writes to one partition. Sends to it fail fast with the cause, and the other
+// partitions keep working. It recovers by itself when the permission returns.
 func TestBrokerRefusesOnePartition(t *testing.T) {
 	t.Parallel()
 	f, host := newHosted(t)
@@ -177,7 +176,7 @@ func TestStreamRecreated(t *testing.T) {
 	to, absent := agent(ws, "i", "r"), agent(ws, "i", "absent")
 	receiver := take(connect(t, f.gateway, to, client(1000)))
 	sender := connect(t, f.gateway, user(ws, "w", ws))
-	for i := range 300 { // an entry each, so that the new stream's offsets are below
+	for i := range 300 { // one entry each, so that the new stream's offsets are lower
 		sender.stored(to.name, fmt.Sprint("old ", i))
 	}
 	sender.stored(absent.name, "lost")
@@ -208,9 +207,9 @@ func TestStreamRecreated(t *testing.T) {
 	}
 	f.awaitFootprint(t, was, 5)
 
-	// What was acknowledged in the new stream counts.
+	// Acks in the new stream are committed.
 	keeps := connect(t, f.gateway, agent(ws, "i", "clock"), client(1))
-	keeps.beats(3) // seconds: positions are committed about once in one
+	keeps.beats(3) // three seconds; positions are committed about once a second
 	receiver.peer.cut()
 	next := reconnect(t, f.gateway, to)
 	sender.stored(to.name, "last")

@@ -25,23 +25,20 @@ type (
 	up   = aetherv1.UpstreamMessage
 )
 
-// wire is a connection that does nothing by itself: what a test does not send
-// is not sent, and what it does not read is not read. One goroutine may send
-// while another receives. Its methods return errors; those of [peer] fail the
-// test instead.
+// wire is a raw connection that sends and reads only when the test calls it. One goroutine may send
+// while another receives. Its methods return errors; those of [peer] fail the test instead.
 type wire struct {
 	conn   io.Closer
 	stream grpc.BidiStreamingClient[up, down]
 	cancel context.CancelFunc
 	ack    *aetherv1.ConnectionAck
-	// kept are frames that were read while another was waited for, oldest
-	// first.
+	// kept holds the frames that were skipped while waiting for another, oldest first.
 	kept     []*down
 	requests int
 	acked    uint64
 }
 
-// open opens a stream without sending anything. md is sent beside it.
+// open opens a stream with the metadata md, and sends no frame.
 func open(tb testing.TB, addr string, md ...string) *wire {
 	tb.Helper()
 	w, err := tryOpen(addr, md...)
@@ -50,7 +47,7 @@ func open(tb testing.TB, addr string, md ...string) *wire {
 	return w
 }
 
-// idle closes the connections that are left of a browser.
+// idle closes the idle HTTP connections of a browser client.
 type idle struct{ *http.Transport }
 
 func (i idle) Close() error {
@@ -58,8 +55,8 @@ func (i idle) Close() error {
 	return nil
 }
 
-// tryOpen is open, which must be cut, where a gateway may be away. An address that
-// is a URL is called as browsers do.
+// tryOpen is like open for a gateway that may be unavailable. The caller must call cut. If addr is
+// a URL, it connects as a browser does.
 func tryOpen(addr string, md ...string) (*wire, error) {
 	if strings.HasPrefix(addr, "http://") {
 		transport := &http.Transport{MaxIdleConnsPerHost: 32}
@@ -98,8 +95,7 @@ func (w *wire) greet(init *aetherv1.InitConnection) error {
 	return nil
 }
 
-// dial connects as an identity. The error is the status with which the gateway
-// refused.
+// dial connects as an identity. If the gateway rejects the connection, the error has its status.
 func dial(tb testing.TB, g *gateway, id identity, options ...option) (*wire, error) {
 	tb.Helper()
 	init, err := id.frame(tb, options...)
@@ -127,7 +123,7 @@ func (w *wire) recv() (*down, error) {
 	return m, err
 }
 
-// await returns the oldest frame that want takes. Others are kept.
+// await returns the oldest frame that matches want, and keeps the others.
 func (w *wire) await(want func(*down) bool) (*down, error) {
 	for i, m := range w.kept {
 		if want(m) {
@@ -186,8 +182,7 @@ func (w *wire) answer(request string) (*aetherv1.SendReceipt, *aetherv1.ErrorRes
 	return m.GetReceipt(), m.GetError(), nil
 }
 
-// store sends texts to an address, many on their way at once, and waits until
-// all are stored.
+// store sends texts to an address, pipelined, and waits until all are stored.
 func (w *wire) store(to string, texts ...string) error {
 	requests := make([]string, len(texts))
 	for i := range texts {
@@ -262,7 +257,7 @@ func (w *wire) end() *status.Status {
 	return statusOf(err)
 }
 
-// cut closes the connection, without a word on the stream.
+// cut closes the connection abruptly, without ending the stream.
 func (w *wire) cut() {
 	_ = w.conn.Close()
 	w.cancel()
@@ -284,7 +279,7 @@ func chat(to, text string) *aetherv1.SendMessage {
 	return &aetherv1.SendMessage{TargetTopic: to, Payload: []byte(text), MessageType: aetherv1.MessageType_MESSAGE_TYPE_CHAT}
 }
 
-// numbered returns texts that tell who sent them and in which order.
+// numbered returns texts that carry a sender's name and a sequence number.
 func numbered(who string, from, to int) []string {
 	texts := make([]string, 0, to-from+1)
 	for i := from; i <= to; i++ {

@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-// logsVariable names a directory in which the logs of all gateways are left.
+// logsVariable names a directory that keeps the logs of all gateways.
 const logsVariable = "AETHER_E2E_LOGS"
 
 // process is a running gateway. The kernel kills it when the tests die.
@@ -66,7 +66,7 @@ func begin(tb testing.TB, env []string, args ...string) *process {
 	}
 	cmd := exec.Command(program, args...)
 	cmd.Dir = dir
-	// Races are looked for in the log: a killed process has no exit code.
+	// Races are detected in the log, because a killed process has no exit code.
 	cmd.Env = append([]string{"PATH=" + os.Getenv("PATH"), "HOME=" + dir, "GORACE=atexit_sleep_ms=10 exitcode=0"}, env...)
 	stderr, err := os.Create(p.log)
 	check(tb, err)
@@ -154,8 +154,7 @@ func (p *process) awaitExit() {
 	}
 }
 
-// finish ends the process and reports what went wrong in it, data races above
-// all.
+// finish ends the process and reports its failures, especially data races.
 func (p *process) finish() {
 	p.kill()
 	if len(p.extra) > 0 {
@@ -183,9 +182,9 @@ func (p *process) finish() {
 	}
 }
 
-// races returns the race detector's reports, but those of a race within the
-// broker's client library: a connection that breaks closes a queue into which
-// a sender may just be writing, which panics and is recovered from.
+// races returns the race detector's reports, except for a known race in the broker's client
+// library. There, a broken connection closes a queue while a sender writes to it, and the panic is
+// recovered.
 func races(log []byte) []string {
 	const library = "github.com/rabbitmq/rabbitmq-stream-go-client/"
 	var list []string

@@ -29,8 +29,8 @@ func gapsOf(p *peer) (list []*aetherv1.HistoryGap) {
 	return list
 }
 
-// An identity that was offline while its stream was recreated kept its position. Once the new
-// stream had outgrown that, the identity missed messages without notice.
+// An identity that is offline while its stream is recreated has a position in the old stream. It
+// must not silently miss messages once the new stream has grown past that position.
 func TestStreamRecreatedWhileOffline(t *testing.T) {
 	t.Parallel()
 	const ws, stream = "offline", "aether.p0000"

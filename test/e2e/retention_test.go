@@ -9,7 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// small is a log that keeps 2 MB, and a gateway that remembers 1 MB of it.
+// small configures 2 MB of log retention and a gateway cache of 1 MB.
 var small = []string{
 	"AETHER_STREAMS_PARTITIONS=1", "AETHER_STREAMS_RECENT_BYTES=1MiB",
 	"AETHER_STREAMS_RETENTION_MAX_BYTES=2MiB", "AETHER_STREAMS_SEGMENT_BYTES=512KiB",
@@ -45,7 +45,7 @@ func testRetention(t *testing.T, g *gateway) {
 	there := connect(t, g, idle, client(0))
 	sender.stored(loses.name, numbered("lost", 1, 5)...)
 
-	// Others' traffic, until everything of before is gone.
+	// Send unrelated traffic until retention has removed all earlier messages.
 	payload := strings.Repeat("x", 60_000)
 	for i := range 200 {
 		filler.stored("tb::"+ws+"::i", fmt.Sprint(i, payload))

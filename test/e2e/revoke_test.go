@@ -9,8 +9,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// An operator makes a key at one gateway, which lets an agent in at the other at
-// once, and revokes it: the agent gets a signal and its session ends.
+// An API key created at one gateway immediately admits an agent at the other. When the operator
+// revokes it, the agent gets a signal and its session ends.
 func testKeyRevoked(t *testing.T, d *two) {
 	ws := workspace(t)
 	token, err := createToken(t, "--kind", "operator")

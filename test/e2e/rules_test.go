@@ -21,7 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// ruler rules as an operator does, on one gateway after the other.
+// ruler changes rules through the admin API, alternating between the gateways.
 type ruler struct {
 	tb    testing.TB
 	on    []adminv1.AdminClient
@@ -44,7 +44,7 @@ func newRuler(tb testing.TB, gateways ...*gateway) *ruler {
 	return r
 }
 
-// call gives the next gateway and what a call on it needs.
+// call returns the next gateway's admin client and a context for one call.
 func (r *ruler) call() (adminv1.AdminClient, context.Context, context.CancelFunc) {
 	r.turn++
 	ctx, cancel := context.WithTimeout(metadata.AppendToOutgoingContext(context.Background(), "authorization", "Bearer "+r.token), patience)
@@ -65,7 +65,7 @@ func (r *ruler) add(list ...policytest.Rule) {
 	for _, rule := range list {
 		id, err := r.tryAdd(rule)
 		check(r.tb, err)
-		if !slices.Contains(r.ids, id) { // the same rule may have been made up twice
+		if !slices.Contains(r.ids, id) { // the same rule may have been generated twice
 			r.ids = append(r.ids, id)
 		}
 	}
@@ -82,7 +82,7 @@ func (r *ruler) removeAll() {
 	r.ids = nil
 }
 
-// askAll sends a message to each address and returns what became of it.
+// askAll sends a message to each address and returns the outcomes.
 func (p *peer) askAll(to []string, app string) ([]string, error) {
 	for i, address := range to {
 		m := fitting(strings.SplitN(address, "::", 2)[0], address)
@@ -106,9 +106,8 @@ func (p *peer) askAll(to []string, app string) ([]string, error) {
 	return got, nil
 }
 
-// What senders of each kind on two gateways may do with
-// rules, on the real broker, database and Redis, is what an oracle says, and a
-// change of rules on either reaches both in time.
+// The permissions of each sender kind match an oracle, on two gateways with a real broker, database
+// and Redis. A rule change on either gateway reaches both in time.
 func TestServeRules(t *testing.T) {
 	t.Parallel()
 	broker, database := testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL()
@@ -153,8 +152,8 @@ func TestServeRules(t *testing.T) {
 		names = append(names, a.Identity)
 	}
 	good := policytest.Addresses([]string{"wa", "wb", "third"}, []string{"in-wa", "in-wb", "unknown"})
-	// Who is a member is known everywhere: in both workspaces a user is written
-	// to from the other gateway.
+	// Wait until both gateways know the members: in each workspace, send to a user from the other
+	// gateway.
 	for i, ws := range owns {
 		far := connect(t, gateways[1-i], agent(ws, "far", "1"))
 		if !eventually(patience, func() bool {
@@ -172,7 +171,7 @@ func TestServeRules(t *testing.T) {
 		made := policytest.Rules(r, 12*round, names, good)
 		rules.removeAll()
 		rules.add(made...)
-		// The last rule shows that the others have come.
+		// Once the last rule applies, the earlier ones do too.
 		sign := fmt.Sprintf("ga::round-%d", round)
 		last := policytest.Rule{Effect: "deny", Principal: "br::watcher::*", Action: "send", Address: sign, Grammar: "strict"}
 		begun := time.Now()

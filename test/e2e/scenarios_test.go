@@ -8,8 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// scenarios run on one gateway of each mode, side by side, each in workspaces
-// of its own.
+// scenarios run in parallel on one gateway per mode. Each uses its own workspaces.
 var scenarios = []struct {
 	name string
 	run  func(*testing.T, *gateway)

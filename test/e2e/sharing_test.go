@@ -13,7 +13,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Broadcasts reach who listens now, in that workspace, and not their sender.
+// A broadcast reaches the current subscribers in its workspace, except its sender.
 func testBroadcasts(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	other := ws + "-other"
@@ -50,7 +50,7 @@ func testBroadcasts(t *testing.T, g *gateway) {
 		{elsewhere, []string{"windows elsewhere"}},
 		{neighbour, []string{"users from one", "users from a window"}},
 	}
-	// Not even those who come now get any of it.
+	// Subscribers that connect later get none of the broadcasts.
 	wants = append(wants, wants[1], wants[5])
 	wants[8].p, wants[8].texts = connect(t, g, agent(ws, "i", "late")), nil
 	wants[9].p, wants[9].texts = connect(t, g, user(id, "late", ws, other)), nil
@@ -127,7 +127,7 @@ func testEvents(t *testing.T, g *gateway) {
 	for _, text := range texts {
 		sender.accepted(event("event::"+ws, text))
 	}
-	// Sent before any engine ever was there.
+	// Sent before any engine has connected.
 	first := connect(t, g, engine(ws+"-a", ws, second))
 	var got []*aetherv1.IncomingMessage
 	for range texts {
@@ -147,7 +147,7 @@ func testEvents(t *testing.T, g *gateway) {
 	}
 	first.leaves()
 
-	// The other instance goes on where the first stopped.
+	// The second instance resumes where the first stopped.
 	next := connect(t, g, engine(ws+"-b", ws, second))
 	rest := map[string][]string{}
 	for range 6 {

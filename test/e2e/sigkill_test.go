@@ -15,9 +15,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// stubborn sends numbered texts, one after the other, each under a message id of
-// its own, until it is stored: over every broken stream and every error that may
-// pass.
+// stubborn sends numbered texts sequentially, each with its own message id. It retries each text
+// after broken streams and retryable errors until it is stored.
 type stubborn struct {
 	tb   testing.TB
 	addr func() string // empty while no gateway runs
@@ -43,7 +42,7 @@ func (s *stubborn) run(ctx context.Context) (err error) {
 					return err
 				}
 				if w == nil {
-					return nil // no more
+					return nil // the run is over
 				}
 			}
 			s.tries++
@@ -64,7 +63,7 @@ func (s *stubborn) run(ctx context.Context) (err error) {
 	return nil
 }
 
-// try sends a text once. An error is one that does not pass.
+// try sends a text once. It returns only errors that are not retryable.
 func (s *stubborn) try(w *wire, text string) (stored bool, err error) {
 	m := chat(s.to, text)
 	m.MessageId, m.RequestId = "id-"+text, w.request()
@@ -86,7 +85,7 @@ func (s *stubborn) try(w *wire, text string) (stored bool, err error) {
 	return false, nil
 }
 
-// dial connects as soon as a gateway lets it in; nil: it did not before the end.
+// dial retries until a gateway accepts the connection. It returns nil if ctx ends first.
 func (s *stubborn) dial(ctx context.Context) (*wire, error) {
 	init, err := s.id.frame(s.tb, client(100))
 	if err != nil {
@@ -107,9 +106,8 @@ func (s *stubborn) dial(ctx context.Context) (*wire, error) {
 	return nil, nil
 }
 
-// The gateway is killed under load, alone and with the broker: everything that
-// has a receipt can be read afterwards, once, although most of it was sent
-// several times.
+// The gateway is killed under load, alone and together with the broker. Every message with a
+// receipt is then delivered exactly once, although most were sent several times.
 func TestReceiptsSurviveRandomKills(t *testing.T) {
 	testtier.OnlyLong(t, "test/sim, and TestBrokerOutages for the driver")
 	t.Parallel()
@@ -134,7 +132,7 @@ func TestReceiptsSurviveRandomKills(t *testing.T) {
 		group.Go(func() error { return s.run(running) })
 	}
 	for round, withBroker := range []bool{false, true} {
-		// Some load, with a gateway that answers.
+		// Let a ready gateway take some load.
 		f.awaitReady(t, true)
 		probe := connect(t, f.gateway, user(ws, fmt.Sprint("probe", round), ws))
 		for i := range 50 + dice.IntN(100) {

@@ -12,13 +12,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// Of many readers of a broadcast one stops. What the others get is
-// complete, in order, and about as soon as without it.
+// One of many broadcast readers stalls. The others get all messages in order, with about the same
+// latency as before.
 func TestOneSlowReader(t *testing.T) {
 	t.Parallel()
 	const (
 		ws   = "row8"
-		pace = 2 * time.Millisecond // 500 in a second
+		pace = 2 * time.Millisecond // 500 per second
 		// The sender stays at most this many messages ahead of the readers. On a slow machine they
 		// would otherwise overflow the topic's buffer, and lose messages as the manual allows.
 		ahead = 500
@@ -29,7 +29,7 @@ func TestOneSlowReader(t *testing.T) {
 	readers, count := 50, testtier.Size(2000, 30_000)
 	g := startServe(t, testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL())
 	sender := connect(t, g, user(ws, "w", ws))
-	// So much that what a stopped reader does not take fills all buffers.
+	// Large enough that a stalled reader's backlog fills all buffers.
 	fill := strings.Repeat("x", 2000)
 	var all []*peer
 	for i := range readers {
@@ -86,7 +86,7 @@ func TestOneSlowReader(t *testing.T) {
 		return late[len(late)*99/100]
 	}
 	without := run("without", all)
-	// The first reads no more from here on; 4 MB or more wait for it.
+	// The first reader stalls from here on, and its backlog grows to 4 MB or more.
 	with := run("with", all[1:])
 	testtier.Measure(t, "99% of the deliveries beside a blocked reader", with, 10*without+time.Second)
 	for _, p := range all[1:] {
@@ -98,20 +98,20 @@ func TestOneSlowReader(t *testing.T) {
 	}
 }
 
-// Agents that do not read, with much waiting for each: the gateway keeps
-// what the configuration allows for each of them, and the log the rest.
+// For each stalled agent with a large backlog, the gateway buffers only the configured amount. The
+// rest stays in the log.
 func TestUnreadSessions(t *testing.T) {
 	t.Parallel()
 	const (
 		ws   = "row9"
 		size = 60_000
-		// What a session that does not read may hold: its queue of data, as
-		// much again in gRPC, with a buffer for each frame, its goroutines, and
-		// what the collector leaves. It was 3 MB: each frame had a whole one.
+		// The memory budget of a stalled session covers its data queue, the same amount in gRPC
+		// with one buffer per frame, its goroutines, and uncollected garbage. A full-size buffer
+		// for each frame would need 3 MB.
 		queue  = 64 << 10
 		budget = 512 << 10
 	)
-	sessions, each := testtier.Size(100, 500), testtier.Size(2<<20, 10<<20) // bytes that wait for each
+	sessions, each := testtier.Size(100, 500), testtier.Size(2<<20, 10<<20) // backlog bytes per session
 	f, _ := newHosted(t, fmt.Sprintf("AETHER_SESSION_QUEUE_BYTES=%d", queue), "AETHER_MAX_PAYLOAD=61000", "AETHER_STREAMS_RECENT_BYTES=1MiB", "AETHER_SESSION_WRITE_TIMEOUT=1h", "GOGC=20")
 	heap := func() float64 {
 		return f.metric(t, "go_memstats_heap_inuse_bytes") + f.metric(t, "go_memstats_stack_inuse_bytes")
@@ -139,14 +139,14 @@ func TestUnreadSessions(t *testing.T) {
 			check(t, err)
 		}
 	}
-	// What the collector has left over comes down in a while.
+	// Wait for the garbage collector to release memory.
 	var after float64
 	if !eventually(patience, func() bool { after = heap(); return after-before < float64(sessions*budget) }) {
 		t.Errorf("%d sessions that do not read, with %d MB for each, take %.0f KB each, want less than %d KB",
 			sessions, each>>20, (after-before)/float64(sessions)/1024, budget>>10)
 	}
 	t.Logf("%d sessions that do not read take %.0f KB each", sessions, (after-before)/float64(sessions)/1024)
-	// They lose nothing for it.
+	// The stalled agents lose no messages.
 	for _, a := range agents[:3] {
 		for round := range each / size {
 			m := a.read()

@@ -12,7 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// lie is what forged fields say.
+// lie is the value of forged fields.
 const lie = "ag::forged::by::client"
 
 // foreign appends the unknown fields that the gateway ignores, with the numbers and
@@ -36,8 +36,8 @@ func foreign(m proto.Message) {
 	m.ProtoReflect().SetUnknown(raw)
 }
 
-// Whatever a client sends, source, time, workspace and topic are the
-// gateway's, live and from the log.
+// The gateway sets source, time, workspace and topic, regardless of the client's values. This holds
+// for live deliveries and for those from the log.
 func testSource(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -132,7 +132,7 @@ func testSourceClaims(t *testing.T, g *gateway) {
 		t.Errorf("an envelope sent as payload came as %v", got)
 	}
 
-	// A message without an id gets one, and each another.
+	// Each message without an id gets a unique one.
 	first, second := sender.accepted(chat(to.name, "1")), sender.accepted(chat(to.name, "2"))
 	one, two := receiver.read(), receiver.read()
 	if one.GetMessageId() == "" || one.GetMessageId() == two.GetMessageId() ||

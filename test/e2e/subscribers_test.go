@@ -8,8 +8,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// recovery is how soon after the end of a fault everything works again: what
-// docs/guarantees.md promises. A broker's start ends when it serves its streams.
+// recovery is the recovery time after a fault that docs/guarantees.md promises. For a broker
+// restart, it counts from when the broker serves its streams.
 const recovery = 15 * time.Second
 
 // subscribers are readers of every kind, spread over the partitions, and one sender.

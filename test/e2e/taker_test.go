@@ -9,7 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// taker reads all that comes for a peer and acknowledges it.
+// taker reads and acknowledges all messages of a peer.
 type taker struct {
 	peer *peer
 
@@ -51,12 +51,12 @@ func (t *taker) run() {
 		t.at[text] = time.Now()
 		t.mu.Unlock()
 		if id := m.GetMsg().GetDeliveryId(); id > 0 {
-			_ = t.peer.acknowledge(id) // an error shows with the next frame
+			_ = t.peer.acknowledge(id) // the next read reports any error
 		}
 	}
 }
 
-// has says whether a text has come.
+// has reports whether a text has arrived.
 func (t *taker) has(text string) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -64,28 +64,28 @@ func (t *taker) has(text string) bool {
 	return has
 }
 
-// count returns how many messages have come.
+// count returns the number of messages received.
 func (t *taker) count() int {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return len(t.got)
 }
 
-// all returns what has come.
+// all returns the texts received.
 func (t *taker) all() []string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return append([]string(nil), t.got...)
 }
 
-// ended says how the stream ended; nil: it has not.
+// ended returns the error that ended the stream, or nil if it is open.
 func (t *taker) ended() error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.err
 }
 
-// once fails the test for each text that came twice.
+// once fails the test for each duplicate text.
 func (t *taker) once(tb testing.TB) {
 	tb.Helper()
 	seen := map[string]bool{}
@@ -97,8 +97,7 @@ func (t *taker) once(tb testing.TB) {
 	}
 }
 
-// insist sends a message until it is stored, always under the same message id,
-// and returns how often that was.
+// insist retries a message with the same id until it is stored, and returns the number of attempts.
 func (p *peer) insist(m *aetherv1.SendMessage) int {
 	p.tb.Helper()
 	m.MessageId = fmt.Sprintf("insist-%s", m.GetPayload())

@@ -18,14 +18,14 @@ import (
 // keyFile returns a file with the signing key of a test's gateways.
 func keyFile(tb testing.TB) string { return testkey.File(tb, testkey.Of(tb)) }
 
-// tokens remembers what `gateway token create` printed.
+// tokens caches the output of `gateway token create`.
 var tokens struct {
 	sync.Mutex
 	made map[string]func() (string, error)
 }
 
-// createToken returns the token that `gateway token create` makes for flags,
-// which it is asked for once.
+// createToken returns the token from `gateway token create`. It runs the command once for each set
+// of flags.
 func createToken(tb testing.TB, flags ...string) (string, error) {
 	name := strings.Join(flags, " ")
 	id := testkey.Of(tb) + name
@@ -82,14 +82,14 @@ func identityToken(tb testing.TB, flags []string) (string, error) {
 	return forged{header: map[string]any{"alg": "HS256", "typ": "JWT"}, claims: claims, key: testkey.Of(tb)}.sign(), nil
 }
 
-// forged is a token as an attacker, or a clock, may make it.
+// forged is a token that a test can make invalid or expired.
 type forged struct {
 	header map[string]any
 	claims map[string]any
 	key    string
 }
 
-// agentClaims are those of a good token for ag::{ws}::i::{any}.
+// agentClaims returns a valid, unsigned token for ag::{ws}::i::{any}.
 func agentClaims(tb testing.TB, ws string) forged {
 	now := time.Now()
 	return forged{
@@ -102,7 +102,7 @@ func agentClaims(tb testing.TB, ws string) forged {
 	}
 }
 
-// sign encodes the token, with an HMAC whatever the header says.
+// sign encodes the token and signs it with an HMAC, regardless of the algorithm in the header.
 func (f forged) sign() string {
 	part := func(v any) string {
 		b, err := json.Marshal(v)

@@ -7,14 +7,15 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// tracked is a message whose outcome decides, as ALL or FIRST.
+// tracked returns a tracked message in mode ALL or FIRST.
 func tracked(to, text string, mode aetherv1.TrackingMode) *aetherv1.SendMessage {
 	m := chat(to, text)
 	m.Tracking = &aetherv1.Tracking{Mode: mode, TimeoutMs: (2 * time.Minute).Milliseconds()}
 	return m
 }
 
-// votes acknowledges the next message, which must be this one, or refuses it.
+// votes expects the next message to have the text. It acks the message, or nacks it if refusal is
+// set.
 func (p *peer) votes(text, refusal string) {
 	p.tb.Helper()
 	m := p.read()
@@ -28,9 +29,9 @@ func (p *peer) votes(text, refusal string) {
 	check(p.tb, p.stream.Send(&up{Payload: &aetherv1.UpstreamMessage_Ack{Ack: a}}))
 }
 
-// Three subscribers on two gateways, and a sender that wants all of them: acked by
-// all, one nack, one killed, none present, one that comes late; then the first one
-// that votes, and one that is not there.
+// Tracked sends reach three subscribers on two gateways. The ALL cases are: all ack, one nacks, one
+// is killed, none is present, and one joins late. The FIRST cases are: one of three acks, and the
+// receiver is offline.
 func testTracked(t *testing.T, d *two) {
 	const all, first = aetherv1.TrackingMode_TRACKING_MODE_ALL, aetherv1.TrackingMode_TRACKING_MODE_FIRST
 	ws := workspace(t)
@@ -55,7 +56,7 @@ func testTracked(t *testing.T, d *two) {
 
 	outcome = sender.asks(tracked(to, "one late", all))
 	two.votes("one late", "")
-	one.votes("one late", "") // so this gateway, too, has the message in its order: who comes now is late
+	one.votes("one late", "") // this gateway has now ordered the message too, so a new subscriber is late
 	late := connect(t, d.a, agent(ws, "i", "late"), client(100))
 	three.votes("one late", "")
 	wantOutcome(t, outcome(), aetherv1.SendReceipt_STATUS_ACKED, "", 3, 3)

@@ -55,8 +55,8 @@ func TestTwoGateways(t *testing.T) {
 	}
 }
 
-// A reader acknowledges 500 of 2,000, is cut without a word, and comes back on
-// the other gateway: the next is 501, at once and without a hole.
+// A reader acknowledges 500 of 2,000 messages, is cut off, and resumes on the other gateway.
+// Delivery continues immediately from 501, without a gap.
 func testResumeElsewhere(t *testing.T, d *two) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -83,7 +83,7 @@ func testResumeElsewhere(t *testing.T, d *two) {
 	next.leaves()
 }
 
-// Of twenty clients that race for an identity over two gateways one wins.
+// Twenty clients race for one identity on two gateways, and exactly one wins.
 func testRace(t *testing.T, d *two) {
 	ws := workspace(t)
 	for round := range testtier.Size(10, 50) {
@@ -117,9 +117,8 @@ func testRace(t *testing.T, d *two) {
 	}
 }
 
-// A gateway that is stopped for longer than its leases last and goes on has
-// lost them (delivery rule L3): what its client sends is not stored, what it
-// acknowledges does not count, and its stream ends.
+// A gateway that is frozen for longer than its leases last loses them (delivery rule L3). When it
+// resumes, it neither stores its client's sends nor commits its acks, and it ends the stream.
 func testStoppedGateway(t *testing.T, d *two) {
 	ws := workspace(t)
 	held, target := agent(ws, "i", "held"), agent(ws, "i", "target")
@@ -130,7 +129,7 @@ func testStoppedGateway(t *testing.T, d *two) {
 		stale.read()
 	}
 	testservices.Freeze(t, d.a.pid)
-	// It gets these when it continues, and then its session ends.
+	// The frozen gateway reads these frames when it resumes, and then the session ends.
 	check(t, stale.send(chat(target.name, "from the past")))
 	check(t, stale.acknowledge(20))
 	next := reconnect(t, d.b, held, client(1000))
@@ -138,7 +137,7 @@ func testStoppedGateway(t *testing.T, d *two) {
 	if err := stale.end(); err.Code() != codes.Unavailable && err.Code() != codes.Aborted {
 		t.Errorf("the stream of the stopped gateway ended with %v", err)
 	}
-	// It may have been told before that what it sent is not stored.
+	// The stale client may first have received an error for its send.
 	stale.kept = slices.DeleteFunc(stale.kept, func(m *down) bool {
 		return m.GetError().GetCode() == "ERR_UNAVAILABLE" && m.GetError().GetDetails()["topic"] == target.name
 	})
@@ -149,7 +148,7 @@ func testStoppedGateway(t *testing.T, d *two) {
 	}
 	sender.stored(target.name, "last")
 	wantTexts(t, reader.until("last"), nil)
-	// Nothing was acknowledged by who had the right to.
+	// The lease holder has acknowledged nothing, so delivery restarts at the first message.
 	next.cut()
 	next = reconnect(t, d.b, held, client(1000))
 	if m := next.read(); string(m.GetPayload()) != numbered("m", 1, 1)[0] {
@@ -159,8 +158,8 @@ func testStoppedGateway(t *testing.T, d *two) {
 	d.a.awaitReady(t, true)
 }
 
-// The gateway that holds an identity is killed: it is accepted on the other
-// within seconds, and everything sent meanwhile arrives, once.
+// The gateway that holds an identity is killed. The other accepts the identity within seconds, and
+// all messages sent meanwhile arrive once.
 func testHolderKilled(t *testing.T, d *two) {
 	ws := workspace(t)
 	to := agent(ws, "i", "s")
@@ -172,7 +171,7 @@ func testHolderKilled(t *testing.T, d *two) {
 	}
 	old.acks(60)
 	old.synced()
-	old.beats(3) // positions are committed about once in a second
+	old.beats(3) // positions are committed about once a second
 	outcome := connect(t, d.b, agent(ws, "i", "tracker")).asks(tracked("ga::"+ws, "to all", aetherv1.TrackingMode_TRACKING_MODE_ALL))
 	old.until("to all")
 	d.a.kill()
@@ -188,8 +187,8 @@ func testHolderKilled(t *testing.T, d *two) {
 	d.a.restart()
 }
 
-// What docs/operate/deployment.md tells a new user to try: the agent on one gateway, the user on
-// the other, the first one killed.
+// The walkthrough in docs/operate/deployment.md: an agent and a user connect to different gateways,
+// and the agent's gateway is killed.
 func testTwoByHand(t *testing.T, d *two) {
 	ws := workspace(t)
 	env := []string{"AETHER_JWT_KEY_FILE=" + keyFile(t)}

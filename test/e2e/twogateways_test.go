@@ -11,10 +11,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// TestServeWorkersOfTwoGateways: the workers of two gateways compete for the
-// same messages. What a killed gateway's worker had open goes to the other's,
-// flagged, and so does what a worker leaves that ends (delivery rules T1 to
-// T3).
+// TestServeWorkersOfTwoGateways checks that workers on two gateways compete for the same messages.
+// If a worker leaves or its gateway is killed, its unacknowledged messages go to the other worker,
+// flagged as redelivered (delivery rules T1 to T3).
 func TestServeWorkersOfTwoGateways(t *testing.T) {
 	t.Parallel()
 	broker, database, redis := testservices.NewVirtualHost(t), testservices.Postgres(t), testservices.Redis(t)
@@ -40,7 +39,7 @@ func TestServeWorkersOfTwoGateways(t *testing.T) {
 		t.Errorf("the workers got %q", all)
 	}
 
-	// One finishes all but five; its gateway is killed when that is known.
+	// One worker acknowledges all but five. Its gateway is killed once the store reflects the acks.
 	one.acks(half - 5)
 	awaitInFlight(t, database, to, half+5)
 	a.kill()
@@ -48,8 +47,8 @@ func TestServeWorkersOfTwoGateways(t *testing.T) {
 	wantAgain(t, holds(two, 5), texts(first[half-5:]))
 	two.acks(half + 5)
 
-	// The killed one comes back, and its new worker gets what the other's
-	// leaves.
+	// The killed gateway restarts, and its new worker gets the messages that the other worker
+	// leaves unacknowledged.
 	a.restart()
 	sender.stored(to, numbered("n", 1, 10)...)
 	rest := texts(holds(two, 10))
@@ -88,7 +87,7 @@ func holds(p *peer, n int) (list []*aetherv1.IncomingMessage) {
 	return list
 }
 
-// wantAgain says that the messages are these, in any order, and flagged.
+// wantAgain expects exactly these messages, in any order, flagged as redelivered.
 func wantAgain(t *testing.T, list []*aetherv1.IncomingMessage, want []string) {
 	t.Helper()
 	for _, m := range list {

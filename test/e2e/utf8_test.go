@@ -8,8 +8,8 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// A text that is not UTF-8 cannot be written by a proto3 client, but by an
-// attacker: it is the client's fault, and only that stream's end.
+// A proto3 client cannot encode invalid UTF-8, but an attacker can. The gateway treats it as a
+// client error and ends only that stream.
 func testNotUTF8(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	neighbour := connect(t, g, agent(ws, "i", "neighbour"))

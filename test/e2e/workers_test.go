@@ -10,8 +10,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// Each message to the workers of an implementation goes to exactly one; what
-// one leaves unfinished goes to another, flagged.
+// Each message to an implementation's workers goes to exactly one of them. A message that a worker
+// leaves unacknowledged goes to another, flagged as redelivered.
 func testWorkers(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := "tb::" + ws + "::w"
@@ -26,7 +26,8 @@ func testWorkers(t *testing.T, g *gateway) {
 	half := n / 2
 	for i, p := range []*peer{one, two} {
 		work.Go(func() error {
-			// The least loaded gets the next: none acknowledges, so each gets its half.
+			// The least loaded worker gets the next message. Neither acknowledges, so each gets
+			// half.
 			for range half {
 				m, err := p.message()
 				if err != nil {
@@ -116,8 +117,8 @@ func testWorkers(t *testing.T, g *gateway) {
 	wantTexts(t, other.until("last"), nil)
 }
 
-// A worker gets no more than its window has room for; the rest waits for one
-// that is free.
+// A worker gets no more messages than its window allows. The rest stay queued for a worker with
+// room.
 func testWorkerWindow(t *testing.T, g *gateway) {
 	ws := workspace(t)
 	to := "tb::" + ws + "::w"
@@ -134,8 +135,8 @@ func testWorkerWindow(t *testing.T, g *gateway) {
 	}
 	wantTexts(t, got, numbered("m", 1, 12))
 	wantFresh(t, got)
-	// The full one goes on when it has acknowledged.
-	free.leaves() // what it had comes back
+	// The full worker gets more after it acknowledges.
+	free.leaves() // its messages return to the pool
 	full.acks(5)
 	again := map[string]bool{}
 	for range 7 {

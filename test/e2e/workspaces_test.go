@@ -9,9 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// TestServeWorkspaces: an operator lets people and agents in and out of
-// workspaces while two gateways run, from a terminal, on the real broker,
-// database and Redis: on either gateway it counts on both within 2 s.
+// TestServeWorkspaces adds and removes workspace members with the command line, on two gateways
+// with a real broker, database and Redis. A change on either gateway applies on both within 2 s.
 func TestServeWorkspaces(t *testing.T) {
 	t.Parallel()
 	broker, database := testservices.NewVirtualHost(t).URL(), testservices.Postgres(t).URL()
@@ -40,7 +39,7 @@ func TestServeWorkspaces(t *testing.T) {
 	}
 	agents := []*peer{reconnect(t, b, clerk), connect(t, a, agent(ws, "clerk", "2"))}
 
-	// A user who never connected is written to once an operator has put them in.
+	// A user who never connected can receive messages once an operator has made them a member.
 	agents[0].refused("ERR_PERMISSION_DENIED", chat("us::bob::1", "too early"))
 	a.operate("workspace", "members", ws, "--add", "bob")
 	if !eventually(patience, func() bool {
@@ -53,7 +52,7 @@ func TestServeWorkspaces(t *testing.T) {
 		t.Errorf("bob got %q", m.GetPayload())
 	}
 
-	// One who is removed is out on both, at once and for what comes.
+	// A removed member is disconnected on both gateways immediately, and stays excluded.
 	windows := []*wire{}
 	for i, g := range []*gateway{a, b} {
 		w, err := dial(t, g, user("alice", string('1'+rune(i)), ws))
