@@ -11,22 +11,22 @@ import (
 	"github.com/aether-gateway/gateway/client"
 )
 
-// stage is the people and programs that pages meet, by their addresses.
+// stage holds the users and programs that pages interact with, by address.
 type stage struct {
 	mu     sync.Mutex
 	actors map[string]*actor
 }
 
-// actor is one of them, connected by the Go SDK.
+// actor is a user or program that is connected through the Go SDK.
 type actor struct {
 	c       *client.Client
-	stop    context.CancelFunc // ends its serving; nil if it serves no calls
+	stop    context.CancelFunc // stops serving calls; nil if it serves none
 	serving sync.WaitGroup
 	cues    sync.Map // a chan cue for each call id
 
 	mu   sync.Mutex
 	got  []received
-	more chan struct{} // closed, and made anew, when got grows
+	more chan struct{} // closed and replaced when got grows
 }
 
 // received is a message as the scenarios see it.
@@ -39,21 +39,20 @@ type received struct {
 	Metadata map[string]string `json:"metadata"`
 }
 
-// part says who connects, and what they do with what they get.
+// part describes an actor's identity and how it handles messages.
 type part struct {
 	// As is the address of an agent, a pool's worker, a unique task or a service.
 	As string `json:"as"`
-	// Does is "echo" (answers with the text), "work" (does the tasks that it is
-	// handed as it is told to by [stage.report]), or "" (keeps what it gets). For calls
-	// it is "serve" (follows cues), "serve twice" (with two attempts) or "repeat"
-	// (answers with the request). "fail" nacks every message that is not a replay, with the
-	// message's text as the reason.
+	// Does is "echo" (replies with the text), "work" (handles assigned tasks as [stage.report]
+	// directs), or "" (records messages). For calls it is "serve" (follows cues), "serve twice"
+	// (with two attempts) or "repeat" (responds with the request). "fail" nacks every message that
+	// is not a replay, with the message's text as the reason.
 	Does string `json:"does"`
 	// Card is announced if it is set.
 	Card *client.Card `json:"card"`
 }
 
-// enter connects somebody to a gateway.
+// enter connects an actor to a gateway.
 func (s *stage) enter(ctx context.Context, g *gateway, ca *tls.Config, p part) (address string, err error) {
 	id, claims, err := principal(p.As)
 	if err != nil {
@@ -101,7 +100,7 @@ func (s *stage) enter(ctx context.Context, g *gateway, ca *tls.Config, p part) (
 	return a.c.Address(), nil
 }
 
-// principal is who an address names, and what its token has to say.
+// principal returns the identity for an address, and the claims that its token needs.
 func principal(name string) (client.Identity, map[string]any, error) {
 	f := strings.Split(name, "::")
 	switch {
@@ -125,7 +124,7 @@ func (s *stage) actor(name string) (*actor, error) {
 	return a, nil
 }
 
-// leave disconnects somebody, as one who is done.
+// leave disconnects an actor cleanly.
 func (s *stage) leave(ctx context.Context, name string) error {
 	a, err := s.actor(name)
 	if err != nil {
@@ -137,7 +136,7 @@ func (s *stage) leave(ctx context.Context, name string) error {
 	return a.close(ctx)
 }
 
-// clear disconnects all.
+// clear disconnects all actors.
 func (s *stage) clear() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -157,7 +156,7 @@ func (a *actor) note(r received) {
 	a.more = make(chan struct{})
 }
 
-// received waits until somebody has got n messages, or tasks, and returns all.
+// received waits until the actor has n messages or tasks, and returns all of them.
 func (a *actor) received(ctx context.Context, n int) ([]received, error) {
 	for {
 		a.mu.Lock()
@@ -174,7 +173,7 @@ func (a *actor) received(ctx context.Context, n int) ([]received, error) {
 	}
 }
 
-// line is a message that somebody sends.
+// line is a message that an actor sends.
 type line struct {
 	As       string            `json:"as"`
 	To       string            `json:"to"`
@@ -214,7 +213,7 @@ func (s *stage) say(ctx context.Context, l line) (id string, err error) {
 	return id, nil
 }
 
-// step is how far somebody is with a task.
+// step is an actor's action on a task, or its progress report.
 type step struct {
 	As         string  `json:"as"`
 	Task       string  `json:"task"`
@@ -245,7 +244,7 @@ func (s *stage) report(ctx context.Context, p step) error {
 	return err
 }
 
-// task is a task that somebody creates.
+// task is a task that an actor creates.
 type task struct {
 	As   string `json:"as"`
 	For  string `json:"for"`

@@ -22,17 +22,18 @@ import (
 const (
 	// onlyVariable is a regular expression: the names of the scenarios to run.
 	onlyVariable = "BROWSER_ONLY"
-	// picturesVariable is a directory: nothing is tested, pictures are taken.
+	// picturesVariable names a directory. If it is set, the run takes screenshots instead of
+	// testing.
 	picturesVariable = "BROWSER_PICTURES"
 	// loadedVariable is dev or serve. Only scenarios/loaded.mjs runs, on an overloaded gateway in that mode.
 	loadedVariable = "BROWSER_LOADED"
 )
 
-// outcome is what the reporter says of one scenario, a line each.
+// outcome is one line of the reporter's output: the result of one scenario.
 type outcome struct {
 	Scenario string  `json:"scenario"`
 	OK       bool    `json:"ok"`
-	Skipped  bool    `json:"skipped"` // not asked for
+	Skipped  bool    `json:"skipped"` // not selected
 	Millis   float64 `json:"ms"`
 	Error    string  `json:"error"`
 }
@@ -72,8 +73,8 @@ func TestScenarios(t *testing.T) {
 	close(operated.begun)
 	close(demo.begun) // its scenario starts it
 	lines := scenarios(t, "CONTROL="+serve(c.handler()), "KNOWN="+known, "FOREIGN="+foreign)
-	// Meanwhile those that need one gateway only are under way. Who has chosen some of
-	// them, or takes pictures, may not need the others.
+	// The single-gateway scenarios are already running. A filtered run or a screenshot run may not
+	// need the pair of gateways, so it starts them on demand.
 	wanted := c.wanted
 	if os.Getenv(onlyVariable) == "" && os.Getenv(picturesVariable) == "" && os.Getenv(loadedVariable) == "" {
 		startTwo(t, two)
@@ -92,17 +93,17 @@ func TestScenarios(t *testing.T) {
 			}
 		}
 	}
-	c.stage.clear() // before the gateways that they are connected to
+	c.stage.clear() // before their gateways stop
 	if ran == 0 {
 		t.Error("no scenario was run")
 	}
 }
 
-// tell makes a test of what is said of a scenario, and says whether it was run.
+// tell reports a scenario's outcome as a subtest, and returns whether the scenario ran.
 func tell(t *testing.T, line string) bool {
 	var o outcome
 	if err := json.Unmarshal([]byte(line), &o); err != nil || o.Scenario == "" {
-		t.Log(line) // what a scenario has printed
+		t.Log(line) // a scenario's own output
 		return false
 	}
 	if o.Skipped {
@@ -116,7 +117,7 @@ func tell(t *testing.T, line string) bool {
 	}) || !o.OK
 }
 
-// bundle makes the test's pages, and returns where they are.
+// bundle builds the test pages and returns their directory.
 func bundle(tb testing.TB) (dir string) {
 	tb.Helper()
 	dir = tb.TempDir()
@@ -169,7 +170,7 @@ func scenarios(tb testing.TB, env ...string) (lines <-chan string) {
 	}()
 	check(tb, <-started)
 	tb.Cleanup(func() {
-		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // with the browser; gone already is fine
+		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // also kills the browser; it may have exited already
 		for range said {
 		}
 		if err := <-done; err != nil && !tb.Failed() {
@@ -179,7 +180,7 @@ func scenarios(tb testing.TB, env ...string) (lines <-chan string) {
 	return said
 }
 
-// shots is where screenshots of failures are left.
+// shots returns the directory for screenshots of failures.
 func shots(tb testing.TB) string {
 	dir := filepath.Join(os.TempDir(), "aether-browser-failures", strings.ReplaceAll(tb.Name(), "/", "-"))
 	check(tb, os.MkdirAll(dir, 0o755))

@@ -23,17 +23,17 @@ import (
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 )
 
-// control is what scenarios can do to the world around a page: POST /verb with a
-// JSON object, answered with JSON, or with 500 and a text.
+// control is the server through which scenarios change a page's environment. A request is POST
+// /verb with a JSON object. The response is JSON, or status 500 with an error text.
 type control struct {
 	stage    stage
 	gateways map[string]*gateway // by name
 	ca       *tls.Config
-	wanted   chan struct{} // closed when one of two gateways is asked for
+	wanted   chan struct{} // closed when a scenario first needs a gateway of the pair
 	once     sync.Once
 }
 
-// request is what all verbs have.
+// request holds the fields common to all verbs.
 type request struct {
 	Gateway string `json:"gateway"`
 }
@@ -89,7 +89,7 @@ func (c *control) handler() http.Handler {
 	return mux
 }
 
-// handle adds a verb. What it does may take as long as patience lasts.
+// handle registers a verb. Its timeout is patience.
 func handle[Q any](mux *http.ServeMux, c *control, verb string, do func(context.Context, *gateway, Q) (any, error)) {
 	mux.HandleFunc("POST /"+verb, func(w http.ResponseWriter, r *http.Request) {
 		ctx, cancel := context.WithTimeout(r.Context(), patience)
@@ -127,7 +127,7 @@ func handle[Q any](mux *http.ServeMux, c *control, verb string, do func(context.
 	})
 }
 
-// trust is how agents know a gateway; nil for plain text.
+// trust returns the TLS configuration for a gateway's agents, or nil for plaintext.
 func (c *control) trust(g *gateway) *tls.Config {
 	if g.ca == "" {
 		return nil
@@ -154,7 +154,7 @@ func (c *control) run(ctx context.Context, g *gateway, q struct {
 	return out.String(), nil
 }
 
-// sessions asks, as an operator, who is connected.
+// sessions lists the connected sessions as an operator.
 func (c *control) sessions(ctx context.Context, g *gateway, q struct {
 	Prefix string `json:"prefix"`
 },
@@ -177,15 +177,15 @@ func (c *control) sessions(ctx context.Context, g *gateway, q struct {
 	return names, err
 }
 
-// fault breaks the network between pages and the gateway, or mends it.
+// fault breaks or restores the network between pages and the gateway.
 func (g *gateway) fault(kind string) error {
 	switch kind {
-	case "cut": // what there is breaks, and nothing new comes about
+	case "cut": // reset open connections and refuse new ones
 		g.link.Refuse(true)
 		g.link.Cut()
-	case "break": // what there is breaks
+	case "break": // reset open connections
 		g.link.Cut()
-	case "hole": // nothing passes, nothing breaks
+	case "hole": // keep connections open but forward nothing
 		g.link.Blackhole(true)
 	case "none":
 		g.link.Blackhole(false)
@@ -196,8 +196,7 @@ func (g *gateway) fault(kind string) error {
 	return nil
 }
 
-// awaitLog waits until the present process has written something that fits, and
-// returns what did.
+// awaitLog waits until the current process logs a match for pattern, and returns the match.
 func (g *gateway) awaitLog(ctx context.Context, pattern string) (string, error) {
 	fits, err := regexp.Compile(pattern)
 	if err != nil {

@@ -35,7 +35,7 @@ func prepareTwo(tb testing.TB, authority *tlstest.Authority, env ...string) []*g
 	return list
 }
 
-// startTwo starts what they need, and then both.
+// startTwo starts the backends and then both gateways.
 func startTwo(tb testing.TB, two []*gateway) {
 	tb.Helper()
 	env := servers(tb)

@@ -1,12 +1,10 @@
-// Package browser shows what people see: pages in a real Chromium, driven through
-// the console and the browser SDK, against gateways that are killed, restarted and
-// cut off under them.
+// Package browser tests the console and the browser SDK in a real Chromium, against gateways that
+// are killed, restarted and cut off.
 //
-// The scenarios are written in JavaScript, in scenarios/, and run by `node --test`.
-// What only the outside of a page can do, they ask of a control server that the Go
-// test offers: to mint tokens, start agents, break the network. See
-// harness/control.mjs for all of it.
+// The scenarios in scenarios/ are JavaScript and run under `node --test`. They call the Go test's
+// control server to mint tokens, start agents and break the network. harness/control.mjs lists all
+// operations.
 //
-// With BROWSER_ONLY=regexp only scenarios whose names fit it are run. After
-// a failure the page's console, its requests and a screenshot are told of.
+// BROWSER_ONLY=regexp runs only the scenarios with matching names. A failure reports the page's
+// console output, its requests and a screenshot.
 package browser

@@ -22,19 +22,19 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// gateway is one gateway on ports that stay the same whatever becomes of its
-// processes. Pages reach it through a link that can be broken; agents do not.
+// gateway is one gateway that keeps its ports across restarts. Pages reach it through a fault
+// proxy; agents connect directly.
 type gateway struct {
 	tb         testing.TB
 	name       string
 	env, args  []string
 	dir        string
-	ca         string // file with the authority of its certificate; empty: no TLS
+	ca         string // CA certificate file; empty: no TLS
 	grpc, http string // its own ports
 	link       *faultproxy.Proxy
 	begun      chan struct{} // closed when its first process is ready
 
-	mu     sync.Mutex // by the control server's calls
+	mu     sync.Mutex // serialises the control server's calls
 	now    *process   // nil while it is stopped
 	starts int
 }
@@ -48,8 +48,8 @@ type process struct {
 	ready chan string // the first line on standard output
 }
 
-// newGateway prepares a gateway. Whoever starts it sees to it that finish is called,
-// before what it needs ends.
+// newGateway prepares a gateway. The caller that starts it must call finish before the backends
+// stop.
 func newGateway(tb testing.TB, name string, env []string, args ...string) *gateway {
 	tb.Helper()
 	local := func() string {
@@ -65,7 +65,7 @@ func newGateway(tb testing.TB, name string, env []string, args ...string) *gatew
 	return g
 }
 
-// origin is where pages find it.
+// origin returns the origin that pages connect to.
 func (g *gateway) origin() string {
 	if g.ca != "" {
 		return "https://" + g.link.Addr()
@@ -145,7 +145,7 @@ func (p *process) run(cmd *exec.Cmd, stdout, writer *os.File, started chan<- err
 	close(p.done)
 }
 
-// stop ends the process by a signal and waits until it has gone.
+// stop sends a signal to the process and waits for it to exit.
 func (g *gateway) stop(s syscall.Signal) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -178,7 +178,7 @@ func (g *gateway) end(s syscall.Signal) error {
 	return errors.Join(err, wrong(p.log))
 }
 
-// finish ends the last process, which must be clean, and tells what went wrong.
+// finish stops the last process, which must exit cleanly, and reports any failures.
 func (g *gateway) finish() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -192,15 +192,15 @@ func (g *gateway) finish() {
 	}
 }
 
-// wrong says what a gateway's log must not say: races and panics.
+// wrong returns an error if a gateway's log has a data race or a panic.
 func wrong(file string) error {
 	log, err := os.ReadFile(file)
 	if err != nil {
 		return err
 	}
 	for _, sign := range []string{"WARNING: DATA RACE", "panic: ", `"panic":`, "fatal error: "} {
-		// The broker's client library closes a queue into which a sender may just be
-		// writing, when a connection breaks; nobody breaks that connection here.
+		// The broker's client library has a known race when a connection breaks. It needs no
+		// exemption, because these tests never break the broker connection.
 		if at := bytes.Index(log, []byte(sign)); at >= 0 {
 			err = errors.Join(err, fmt.Errorf("the gateway's log says %q:\n%s", sign, log[at:min(at+6<<10, len(log))]))
 		}
@@ -208,7 +208,7 @@ func wrong(file string) error {
 	return err
 }
 
-// tail is the end of a file.
+// tail returns the end of a file.
 func tail(file string) []byte {
 	b, err := os.ReadFile(file)
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// patience is how long what must come is waited for. It is far more than it takes:
-// the race detector and all other tests share the machine.
+// patience is the timeout for an expected event. It is generous, because the race detector and
+// other tests load the machine.
 const patience = 60 * time.Second
 
 // program is the path of the built gateway.

@@ -21,7 +21,7 @@ var (
 	minted  atomic.Int64
 )
 
-// mint makes a token of the claims, which is good for life.
+// mint returns a token with the claims that expires after life.
 func mint(life time.Duration, claims map[string]any) (string, error) {
 	now := time.Now()
 	all := map[string]any{
@@ -39,7 +39,7 @@ func mint(life time.Duration, claims map[string]any) (string, error) {
 	return text + "." + base64.RawURLEncoding.EncodeToString(mac.Sum(nil)), nil
 }
 
-// operatorToken is good for all operators' commands.
+// operatorToken returns a token that is valid for all operator commands.
 func operatorToken() (string, error) {
 	return mint(time.Hour, map[string]any{"kind": "operator", "workspaces": "*"})
 }
