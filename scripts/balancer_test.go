@@ -20,12 +20,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-// Through the balancer one connection takes as many streams as at a gateway: it
-// took a hundred, and the next one waited without a word. And it says that it is
-// there.
+// One connection through the balancer carries as many streams as a direct one. With HAProxy's
+// default limit of 100, further streams would block silently. The balancer also adds
+// x-forwarded-for.
 func TestBalancerTakesManyStreams(t *testing.T) {
 	t.Parallel()
-	const streams = 200 // of the 1,024 that a gateway takes
+	const streams = 200 // a gateway allows 1,024
 	port := testservices.FreePortRange(t, 4)
 	at := func(i int) string { return fmt.Sprintf("127.0.0.1:%d", port+i) }
 	listen := func(addr string) net.Listener {

@@ -32,7 +32,7 @@ const stackPorts = 13
 func newStack(t *testing.T, program string) *stack {
 	t.Helper()
 	dir := t.TempDir()
-	// The database's user has to get there.
+	// The database user needs access to the directory.
 	if err := os.Chmod(filepath.Dir(dir), 0o755); err != nil {
 		t.Fatal(err)
 	}
@@ -52,7 +52,7 @@ func newStack(t *testing.T, program string) *stack {
 	return s
 }
 
-// environ is the environment of the script: no developer's settings.
+// environ returns the script's environment, without the developer's settings.
 func (s *stack) environ(more ...string) []string {
 	return append([]string{
 		"PATH=" + os.Getenv("PATH"), "HOME=" + s.dir, "STACK_DIR=" + s.dir, fmt.Sprintf("STACK_PORT=%d", s.port), "STACK_GATEWAY=" + s.program,
@@ -66,7 +66,7 @@ func (s *stack) run(args ...string) (string, error) {
 	cmd.Env = s.environ()
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
-	// What up starts goes on writing to files of its own, never to this.
+	// The processes that up starts write to their own files, never to this buffer.
 	err := cmd.Run()
 	return out.String(), err
 }
@@ -77,7 +77,7 @@ func (s *stack) gateway(addr string, args ...string) string {
 	return s.client([]string{"AETHER_ADDR=" + addr}, append(args, "--timeout", "30s")...)
 }
 
-// operator runs a command of an operator through the balancer.
+// operator runs an operator command through the balancer.
 func (s *stack) operator(args ...string) string {
 	s.t.Helper()
 	token := strings.TrimSpace(s.client(nil, "token", "create", "--kind", "operator", "--subject", "ops@example.com"))
@@ -97,8 +97,8 @@ func (s *stack) client(environ []string, args ...string) string {
 	return string(out)
 }
 
-// leaves removes a user who is connected to the second gateway from the
-// workspace, by way of the balancer.
+// leaves connects a user to the second gateway, and removes it from the workspace through the
+// balancer.
 func (s *stack) leaves() {
 	t := s.t
 	bob := exec.CommandContext(t.Context(), s.program, "connect", "--as", "us::bob::laptop", "--workspace", "w", "--timeout", "30s")
@@ -164,7 +164,7 @@ func (s *stack) operate(up string) {
 
 func (s *stack) addr(offset int) string { return fmt.Sprintf("127.0.0.1:%d", s.port+offset) }
 
-// pid is what runs as a part.
+// pid returns the process id of a component.
 func (s *stack) pid(part string) int {
 	s.t.Helper()
 	text, err := os.ReadFile(filepath.Join(s.dir, "pids", part))
@@ -178,9 +178,8 @@ func (s *stack) pid(part string) int {
 	return pid
 }
 
-// TestLocalStack brings the whole deployment up from nothing, sends through its
-// balancer and past it, loses a gateway, and takes it down. With
-// AETHER_TEST_LONG=1 it does so ten times.
+// TestLocalStack starts the whole deployment from scratch, sends through the balancer and directly,
+// kills a gateway, and stops the deployment. With AETHER_TEST_LONG=1 it does so ten times.
 func TestLocalStack(t *testing.T) {
 	t.Parallel()
 	program := testservices.Gateway(t)
@@ -224,7 +223,7 @@ func (s *stack) round() {
 	s.leaves()
 	s.operate(out)
 
-	// A gateway that dies is left out, and is not brought back by anybody but up.
+	// The balancer skips a dead gateway, and only up restarts it.
 	if err := syscall.Kill(s.pid("gateway-1"), syscall.SIGKILL); err != nil {
 		t.Fatal(err)
 	}
@@ -242,7 +241,8 @@ func (s *stack) round() {
 		t.Errorf("up again: %v\n%s", err, out)
 	}
 
-	// Down ends what up has started. A process that only has the id of one stays.
+	// Down stops the processes that up started. It spares an unrelated process that has reused one
+	// of their ids.
 	pids := map[string]int{}
 	for _, part := range []string{"balancer", "gateway-1", "gateway-2", "redis", "postgres", "rabbitmq", "epmd"} {
 		pids[part] = s.pid(part)
@@ -277,7 +277,7 @@ func (s *stack) round() {
 	}
 }
 
-// TestLocalStackRefuses: a wrong call starts nothing.
+// TestLocalStackRefuses checks that an invalid invocation starts nothing.
 func TestLocalStackRefuses(t *testing.T) {
 	t.Parallel()
 	for _, args := range [][]string{{}, {"fly"}, {"up", "postgres", "bank"}, {"status", ";id"}} {

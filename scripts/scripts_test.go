@@ -55,7 +55,7 @@ func TestSyntax(t *testing.T) {
 
 func TestDepsIsContentWithThisMachine(t *testing.T) {
 	t.Parallel()
-	// The tests are running, so everything must be there.
+	// These tests are running, so all dependencies must be installed.
 	if out, err := exec.Command("./deps.sh").CombinedOutput(); err != nil || len(out) > 0 {
 		t.Errorf("%v\n%s; want success in silence", err, out)
 	}
@@ -79,8 +79,8 @@ func TestDepsSaysWhatIsMissing(t *testing.T) {
 	}
 }
 
-// TestTestStopsWithoutServers: the tests must not run, let alone pass, when
-// what they need cannot be had.
+// TestTestStopsWithoutServers checks that the test script fails before running any test if
+// dependencies are unavailable.
 func TestTestStopsWithoutServers(t *testing.T) {
 	t.Parallel()
 	cmd := exec.Command("./test.sh", "./internal/version")
