@@ -14,13 +14,13 @@ import (
 	"testing"
 )
 
-// notTested is what a row says that no test shows.
+// notTested marks a table row that no test covers.
 const notTested = "not tested"
 
 var (
 	code = regexp.MustCompile("`[^`]+`")
-	// A test function is written `internal/router.TestShared`, one of several
-	// cases of a package, by its name in the source, `test/e2e "no consumers"`.
+	// A page names a test function as `internal/router.TestShared`. It names a test case by its
+	// package and its name in the source, as `test/e2e "no consumers"`.
 	function = regexp.MustCompile(`^([\w/]+)\.(Test\w+)$`)
 	scenario = regexp.MustCompile(`^([\w/]+) "([^"]+)"$`)
 	mention  = regexp.MustCompile(`\bTest[A-Z]\w*`)
@@ -59,7 +59,7 @@ func read(t *testing.T, file string) string {
 	return string(text)
 }
 
-// The page of errors has every code of the SDK.
+// The errors page lists every error code of the SDK.
 func TestErrorsPageHasTheSDKsCodes(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile("reference/errors.md")
@@ -113,8 +113,7 @@ func TestMissingTestsAreReported(t *testing.T) {
 	}
 }
 
-// check returns how many tests a page names, and what is wrong with it, each
-// with its line.
+// check returns the number of tests that a page names, and the page's problems with their lines.
 func check(page string, s *sources) (named int, problems []string) {
 	inTable := false
 	for i, line := range strings.Split(page, "\n") {
@@ -160,10 +159,10 @@ func check(page string, s *sources) (named int, problems []string) {
 	return named, problems
 }
 
-// declared is what a directory's Go files declare.
+// declared holds the test functions and case names of a directory.
 type declared struct{ functions, cases map[string]bool }
 
-// sources reads directories below root, each once. For one goroutine.
+// sources caches the declarations of directories below root. It is not safe for concurrent use.
 type sources struct {
 	root string
 	read map[string]*declared
@@ -183,8 +182,8 @@ func (s *sources) has(dir string, want func(*declared) bool) (bool, error) {
 	return want(d), nil
 }
 
-// declarations reads a directory: its test functions, and the names of cases,
-// which stand first in a composite literal or are the first argument of Run.
+// declarations returns a directory's test functions and case names. A case name is the first
+// element of a composite literal or the first argument of Run.
 func declarations(dir string) (*declared, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*.go"))
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
 
-// block returns the one block of a page in a language.
+// block returns a page's only code block in a language.
 func block(t *testing.T, page, language string) string {
 	t.Helper()
 	text, err := os.ReadFile(page)
@@ -29,8 +29,8 @@ func block(t *testing.T, page, language string) string {
 	return code
 }
 
-// The program of protocol-example.md, with stubs made as it says, answers, keeps its
-// messages acknowledged and its counter, and finds that when it comes again.
+// The program in protocol-example.md, with stubs generated as the page describes, replies and
+// acknowledges its messages. Its acks and its counter survive a restart.
 func TestPythonQuickStart(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -85,8 +85,7 @@ func TestPythonQuickStart(t *testing.T) {
 	}
 }
 
-// runPython starts the agent, and again as long as its place is taken by the run
-// before.
+// runPython starts the agent, and retries while the previous run still holds its identity.
 func runPython(ctx context.Context, t *testing.T, g *gatewaytest.Gateway, program string) (lines <-chan string, stop func()) {
 	t.Helper()
 	for {
