@@ -1,5 +1,5 @@
-// Package proto_test holds the compiled protocol against a table of its wire contract that
-// was written apart from the .proto files, so that a slip in one is caught by the other.
+// Package proto_test compares the compiled protocol with a table of its wire contract. The table
+// was written independently of the .proto files, so each catches mistakes in the other.
 package proto_test
 
 import (
@@ -21,14 +21,14 @@ import (
 //go:embed testdata/contract.txt
 var contractText string
 
-// contractPackage is the package that clients outside this repository speak.
+// contractPackage is the protobuf package that external clients use.
 const contractPackage = "aether.v1"
 
-// firstExtension is the lowest field number of ours in a message that others speak: such
-// clients skip what they do not know, so nothing of theirs may ever be there.
+// firstExtension is the lowest number for an extension field in a base message. Base clients skip
+// unknown fields, so no base field may ever use this range.
 const firstExtension = 100
 
-// What the contract holds, counted once.
+// The expected totals of the contract.
 const (
 	baseMessages    = 103
 	baseFields      = 669
@@ -42,7 +42,7 @@ type element struct {
 	parts []string
 }
 
-// table maps "message NAME", "enum NAME" and "service NAME" to what they hold.
+// table maps "message NAME", "enum NAME" and "service NAME" to their elements.
 type table map[string]element
 
 func parseTable(text string) (table, error) {
@@ -186,7 +186,7 @@ func short(d protoreflect.Descriptor) string {
 	return strings.TrimPrefix(string(d.FullName()), contractPackage+".")
 }
 
-// difference lists, sorted, what one side has and the other has not.
+// difference returns the sorted entries that are in only one of the tables.
 func difference(want, got table) []string {
 	var problems []string
 	for name, w := range want {
@@ -231,7 +231,7 @@ func TestEveryPartOfTheContractIsCompiledAsWritten(t *testing.T) {
 	}
 }
 
-// A comparison that finds nothing proves something only if it would find each kind of slip.
+// An empty difference is meaningful only if the comparison detects each kind of mistake.
 func TestSlipsAreFound(t *testing.T) {
 	t.Parallel()
 	for _, slip := range []struct{ name, written, instead string }{
@@ -267,10 +267,10 @@ func TestSlipsAreFound(t *testing.T) {
 	}
 }
 
-// Clients that predate the extension skip unknown fields, but only where they know none: a
-// field of ours below 100 could be theirs tomorrow. The table's parser refuses one; here the
-// compiled protocol is counted against what the contract holds, so that no field can pass as
-// theirs by being written into the wrong part of the table.
+// Base clients skip only fields that they do not know, and the base protocol may later use any
+// number below 100. The table's parser rejects an extension field in that range. This test also
+// compares the compiled protocol with the expected totals, which catches an extension field listed
+// as a base field.
 func TestExtensionsOfForeignMessagesBeginAt100(t *testing.T) {
 	t.Parallel()
 	c, compiled := contract(t), describe()
@@ -302,8 +302,8 @@ func TestExtensionsOfForeignMessagesBeginAt100(t *testing.T) {
 	}
 }
 
-// A field of a foreign message refers to a message of ours only from 100 on: otherwise the
-// base protocol could not be read without the extension.
+// In a base message, only fields from 100 up may refer to an extension message. Otherwise the base
+// protocol could not be read without the extension.
 func TestBaseFieldsReferToBaseMessages(t *testing.T) {
 	t.Parallel()
 	c := contract(t)
