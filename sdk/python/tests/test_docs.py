@@ -23,7 +23,9 @@ BILLING = "ag::shop::billing::1"
 async def run(snippet, names):
     """Runs a snippet with `names` as its variables."""
     names["aether"] = aether
-    result = eval(compile(snippet, "docs/build/python.md", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names)
+    result = eval(
+        compile(snippet, "docs/build/python.md", "exec", ast.PyCF_ALLOW_TOP_LEVEL_AWAIT), names
+    )
     if inspect.iscoroutine(result):
         await result
 
