@@ -104,15 +104,18 @@ slow_suites() {
 	(export GOGC=400 && stage "slow suites" go_test -count=1 -p 3 $(slow -v /test/sim))
 }
 
-# The tests that mostly wait come first. Those that only compute keep all processors busy at the end.
-# shellcheck disable=SC2046 # a list
-other_suites() {
-	stage Python scripts/python.sh test
+# The tests of the SDKs mostly wait, so the tests that only compute run beside them.
+sdk_suites() {
+	stage Python scripts/python.sh test &
 	stage TypeScript scripts/web.sh
 	stage benchmark bench_test -count=1
-	stage memory without_detector
+	wait
+}
+
+# shellcheck disable=SC2046 # a list
+computing_suites() {
+	stage "virtual time" go_test -count=1 -p 1 ./test/sim/...
 	stage "race detector" go_test -race -p 3 $(quick)
-	stage "virtual time" go_test -count=1 -p 2 ./test/sim/...
 }
 
 production_setups() {
@@ -147,7 +150,10 @@ all)
 	skipped="$skipped|$installations"
 	build_gateway
 	stage compile compile
-	beside slow_suites other_suites
+	# Nothing runs beside the slow suites: on a slow machine, their brokers would miss timeouts.
+	slow_suites
+	stage memory without_detector
+	beside computing_suites sdk_suites
 	;;
 long)
 	export AETHER_TEST_LONG=1
