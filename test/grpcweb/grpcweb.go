@@ -80,8 +80,11 @@ func Frame(message []byte) []byte {
 func do(client *http.Client, r *http.Request) (*http.Response, error) {
 	for tries := 1; ; tries++ {
 		response, err := client.Do(r)
-		if err == nil || tries == 5 || !unsent(err) {
+		if tries == 5 || err == nil && !cutOff(response) || err != nil && !unsent(err) {
 			return response, err
+		}
+		if err == nil {
+			_ = response.Body.Close()
 		}
 		r = r.Clone(r.Context())
 		r.Body, err = r.GetBody()
@@ -89,6 +92,12 @@ func do(client *http.Client, r *http.Request) (*http.Response, error) {
 			return nil, err
 		}
 	}
+}
+
+// cutOff reports whether the HTTP server rejected a request before any handler ran; such a response
+// has no date. That happens when a spare connection reaches the header timeout as it is first used.
+func cutOff(r *http.Response) bool {
+	return r.StatusCode == http.StatusBadRequest && r.Header.Get("Date") == ""
 }
 
 // unsent reports whether a request failed before the server had received all of it.
