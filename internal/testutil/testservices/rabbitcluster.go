@@ -91,7 +91,6 @@ func (c *RabbitCluster) create(script, epmd string, advertise func(int) int) err
 		err := b.configure("testservices"+fmt.Sprint(b.epmdPort),
 			"cluster_formation.peer_discovery_backend = classic_config",
 			"cluster_formation.classic_config.nodes.1 = "+c.nodes[0].node,
-			"cluster_formation.node_cleanup.only_log_warning = true",
 			// A node that is cut off from the others stops serving.
 			"cluster_partition_handling = pause_minority",
 		)
