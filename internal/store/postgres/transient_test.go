@@ -23,7 +23,7 @@ func TestIsTransient(t *testing.T) {
 	}{
 		"tables are missing":            {db.URL(), false},
 		"no such database":              {server + "/no_such_database" + parameters, false},
-		"no such user":                  {"postgres://nobody@" + hostPort + "/postgres" + parameters, false},
+		"no such user":                  {"postgres://unknown@" + hostPort + "/postgres" + parameters, false},
 		"no TLS":                        {server + "/postgres?sslmode=require", false},
 		"not a URL":                     {"postgres://h/d?pool_max_conns=x", false},
 		"closed port":                   {closed + parameters, true},
