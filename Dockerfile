@@ -8,7 +8,7 @@ COPY . .
 ARG VERSION=devel
 ARG COMMIT=
 RUN CGO_ENABLED=0 go build -trimpath \
-    -ldflags "-s -w -X github.com/aether-gateway/gateway/internal/version.version=${VERSION} -X github.com/aether-gateway/gateway/internal/version.commit=${COMMIT}" \
+    -ldflags "-s -w -X github.com/aether-gateway/gateway/internal/base/version.version=${VERSION} -X github.com/aether-gateway/gateway/internal/base/version.commit=${COMMIT}" \
     -o /out/gateway ./cmd/gateway
 
 FROM scratch

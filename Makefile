@@ -5,7 +5,7 @@ SHELL := /bin/sh
 MODULE  := github.com/aether-gateway/gateway
 VERSION  = $(shell git describe --tags --always --dirty 2>/dev/null || echo devel)
 COMMIT   = $(shell git rev-parse --short=12 HEAD 2>/dev/null)
-LDFLAGS  = -s -w -X $(MODULE)/internal/version.version=$(VERSION) -X $(MODULE)/internal/version.commit=$(COMMIT)
+LDFLAGS  = -s -w -X $(MODULE)/internal/base/version.version=$(VERSION) -X $(MODULE)/internal/base/version.commit=$(COMMIT)
 LINT     = scripts/go.sh tool -modfile=tools/lint.mod golangci-lint
 LINT_BENCH = scripts/go.sh tool -C bench -modfile=../tools/lint.mod golangci-lint
 FUZZTIME = 10s
@@ -112,7 +112,7 @@ generate-check: ## Check that the generated code matches proto/ (needs Node)
 	scripts/generate-check.sh
 
 .PHONY: console
-console: ## Build internal/console/assets from web/console and web/sdk (needs Node)
+console: ## Build internal/api/console/assets from web/console and web/sdk (needs Node)
 	scripts/console.sh
 
 .PHONY: console-check
@@ -135,7 +135,7 @@ fuzz: ## Run each fuzz test for FUZZTIME (10s)
 
 .PHONY: model
 model: ## Test rings, fair queues and tracked sends against their models: 5 seeds, a million steps each
-	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/delivery/...
+	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/router/delivery/...
 
 .PHONY: bench
 bench: ## Write bench/report.md (30 to 60 minutes), then run bench-bounds; QUICK=1: only a 6-minute report

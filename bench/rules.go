@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	addresses "github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/policy"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/store"
+	addresses "github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // rulesCell compares the time of a permission decision with many rules and with few. It runs in

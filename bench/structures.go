@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
+	"path"
 	"regexp"
 	"strconv"
 	"strings"
@@ -18,17 +19,17 @@ type benchmark map[string]float64
 
 // suite selects benchmarks of a package. Their setup is in that package.
 type suite struct {
-	pkg, pattern, time string
+	folder, pkg, pattern, time string
 }
 
 // suites lists the benchmarks in the report.
 var suites = []suite{
-	{"subject", "^BenchmarkMatch$", ""},
-	{"policy", "^BenchmarkParseDecideMatch$", ""},
-	{"delivery/fairqueue", "^Benchmark(PushPop|Push|Fairness)$", ""},
-	{"delivery/ring", "^BenchmarkPublish$", ""},
-	{"delivery/tracker", "^BenchmarkFirst$", ""},
-	{"delivery/tracker", "^BenchmarkLeave$", "10x"},
+	{"wire", "subject", "^BenchmarkMatch$", ""},
+	{"acl", "policy", "^BenchmarkParseDecideMatch$", ""},
+	{"router", "delivery/fairqueue", "^Benchmark(PushPop|Push|Fairness)$", ""},
+	{"router", "delivery/ring", "^BenchmarkPublish$", ""},
+	{"router", "delivery/tracker", "^BenchmarkFirst$", ""},
+	{"router", "delivery/tracker", "^BenchmarkLeave$", "10x"},
 }
 
 // cellInside stands for the Go benchmarks in a row. The row's system is the benchmark's
@@ -41,7 +42,11 @@ func suiteOf(name string) suite {
 	one := suite{pkg: pkg, pattern: "^Benchmark" + strings.ReplaceAll(regexp.QuoteMeta(name), "/", "$/^") + "$"}
 	top, _, _ := strings.Cut(name, "/")
 	for _, s := range suites {
-		if s.pkg == pkg && regexp.MustCompile(s.pattern).MatchString("Benchmark"+top) {
+		if s.pkg != pkg {
+			continue
+		}
+		one.folder = s.folder
+		if regexp.MustCompile(s.pattern).MatchString("Benchmark"+top) {
 			one.time = s.time
 		}
 	}
@@ -54,7 +59,7 @@ func (s suite) run(ctx context.Context, time string, flags ...string) ([]byte, e
 	if err != nil {
 		return nil, err
 	}
-	args := []string{"test", module + "/internal/" + s.pkg, "-vet=off", "-ldflags=-w", "-run", "^$", "-bench", s.pattern, "-benchmem", "-benchtime", cmp.Or(s.time, time)}
+	args := []string{"test", path.Join(module, "internal", s.folder, s.pkg), "-vet=off", "-ldflags=-w", "-run", "^$", "-bench", s.pattern, "-benchmem", "-benchtime", cmp.Or(s.time, time)}
 	cmd := exec.CommandContext(ctx, filepath.Join(root, "scripts", "go.sh"), append(args, flags...)...)
 	cmd.Dir = root
 	out, err := cmd.CombinedOutput()

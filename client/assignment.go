@@ -7,7 +7,7 @@ import (
 	"github.com/google/uuid"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/diagnostic"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 // Assignment is an on-demand launch that the gateway assigns to an orchestrator. It

@@ -7,8 +7,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/bufpool"
-	"github.com/aether-gateway/gateway/internal/httpcall"
+	"github.com/aether-gateway/gateway/internal/base/bufpool"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 // codec is the protobuf codec of gRPC with the buffers of [bufpool]. Each connection has its own.

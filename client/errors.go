@@ -12,7 +12,7 @@ import (
 	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/diagnostic"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 // Code identifies an error. Codes that begin with ERR_ come from the gateway, or from

@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/diagnostic"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 // CallHandler answers a call. Returning nil completes the call, and an error or a panic

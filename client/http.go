@@ -7,7 +7,7 @@ import (
 	"google.golang.org/grpc/mem"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/httpcall"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 // HTTPCallerHeader is the request header in which [Options.HTTPHandler] finds the caller's

@@ -11,7 +11,7 @@ import (
 	"google.golang.org/grpc"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/httpcall"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 const (

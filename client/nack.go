@@ -5,7 +5,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/diagnostic"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 // maxRetryAfter bounds the delay that a handler can name.

@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/diagnostic"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 func nackOf(id uint64, reason string, ms int64) *aetherv1.DeliveryAck {

@@ -17,8 +17,8 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/experimental"
 
-	"github.com/aether-gateway/gateway/internal/bufpool"
-	"github.com/aether-gateway/gateway/internal/socket"
+	"github.com/aether-gateway/gateway/internal/base/bufpool"
+	"github.com/aether-gateway/gateway/internal/base/socket"
 )
 
 // The defaults of Options.

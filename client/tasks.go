@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/diagnostic"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 // TaskStatus is the state of a task: queued, running, completed, failed, cancelled,

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/httpcall"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 // rawFrame is a frame of [Client.SendFrame]; the writer answers once.

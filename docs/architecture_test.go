@@ -6,6 +6,7 @@ import (
 	"go/token"
 	"io/fs"
 	"maps"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -15,45 +16,50 @@ import (
 
 const module = "github.com/aether-gateway/gateway/"
 
-// ARCHITECTURE.md names every directory of internal, and its tables list the real imports.
+// ARCHITECTURE.md has a row for every folder of internal, with its real imports.
 func TestArchitectureListsPackagesAndImports(t *testing.T) {
 	t.Parallel()
 	page := read(t, "../ARCHITECTURE.md")
-	for _, dir := range glob(t, "../internal/*") {
-		if name := "`internal/" + filepath.Base(dir); !strings.Contains(page, name+"`") && !strings.Contains(page, name+"/") {
-			t.Errorf("%s` is missing", name)
-		}
-	}
 	listed := map[string]string{}
-	for _, row := range regexp.MustCompile("(?m)^\\| `([a-z0-9/]+)` \\| [^|]+ \\| ([^|]+) \\|$").FindAllStringSubmatch(page, -1) {
+	for _, row := range regexp.MustCompile("(?m)^\\| `internal/([a-z0-9]+)` \\| [^|]+ \\| ([^|]+) \\|$").FindAllStringSubmatch(page, -1) {
 		listed[row[1]] = row[2]
 	}
-	if len(listed) < 20 {
-		t.Fatalf("found only %d rows of packages", len(listed))
+	for _, dir := range glob(t, "../internal/*") {
+		folder := filepath.Base(dir)
+		if folder == "testutil" {
+			continue
+		}
+		got := listed[folder]
+		if want := cmp.Or(strings.Join(imports(t, dir), ", "), "–"); got != "any" && got != want {
+			t.Errorf("%s imports %q, the table says %q", folder, want, got)
+		}
 	}
-	for dir, got := range listed {
-		if want := cmp.Or(strings.Join(imports(t, dir, listed), ", "), "–"); got != "any" && got != want {
-			t.Errorf("%s imports %q, the table says %q", dir, want, got)
+	packages := regexp.MustCompile("(?m)^\\| `([a-z]+/[a-z0-9/]+)` \\| [^|]+ \\|$").FindAllStringSubmatch(page, -1)
+	if len(packages) < 20 {
+		t.Fatalf("found only %d rows of packages", len(packages))
+	}
+	for _, row := range packages {
+		if !isDir("../internal/"+row[1]) && !isDir("../"+row[1]) {
+			t.Errorf("%s does not exist", row[1])
 		}
 	}
 }
 
-// imports returns the sorted names of the rows that dir imports. A package without a row counts as
-// a part of its parent. Tests, packages that support tests, and generated code do not count.
-func imports(t *testing.T, dir string, rows map[string]string) []string {
+func isDir(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.IsDir()
+}
+
+// imports returns the sorted folders that the packages in dir import, apart from base and the
+// generated code. Tests and packages that support tests do not count.
+func imports(t *testing.T, dir string) []string {
 	t.Helper()
-	rowOf := func(pkg string) string {
-		for rows[pkg] == "" && strings.Contains(pkg, "/") {
-			pkg = filepath.Dir(pkg)
-		}
-		return pkg
-	}
 	found := map[string]bool{}
-	err := filepath.WalkDir(filepath.Join("..", dir), func(path string, d fs.DirEntry, err error) error {
+	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (strings.HasSuffix(path, "test") || d.Name() == "testdata" || rowOf(strings.TrimPrefix(path, "../")) != dir):
+		case d.IsDir() && (strings.HasSuffix(path, "test") || d.Name() == "testdata"):
 			return fs.SkipDir
 		case !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go"):
 			return nil
@@ -64,7 +70,8 @@ func imports(t *testing.T, dir string, rows map[string]string) []string {
 		}
 		for _, spec := range file.Imports {
 			if pkg, ours := strings.CutPrefix(strings.Trim(spec.Path.Value, `"`), module); ours {
-				found[filepath.Base(rowOf(pkg))] = true
+				folder, _, _ := strings.Cut(strings.TrimPrefix(pkg, "internal/"), "/")
+				found[folder] = true
 			}
 		}
 		return nil
@@ -72,7 +79,8 @@ func imports(t *testing.T, dir string, rows map[string]string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	delete(found, "gen")
-	delete(found, filepath.Base(dir))
+	for _, folder := range []string{"base", "gen", "migrations", filepath.Base(dir)} {
+		delete(found, folder)
+	}
 	return slices.Sorted(maps.Keys(found))
 }

@@ -83,7 +83,7 @@ func TestDepsSaysWhatIsMissing(t *testing.T) {
 // dependencies are unavailable.
 func TestTestStopsWithoutServers(t *testing.T) {
 	t.Parallel()
-	cmd := exec.Command("./test.sh", "./internal/version")
+	cmd := exec.Command("./test.sh", "./internal/base/version")
 	cmd.Env = []string{"PATH=" + bare(t, "sh", "id", "dirname", "env", "sed")}
 	out, err := cmd.CombinedOutput()
 	if err == nil {

@@ -22,7 +22,7 @@ done
 slow="./test/e2e ./test/browser ./test/conformance ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testutil/testservices
 	./test/... ./internal/gateway ./scripts ./internal/store/postgres ./internal/store/sqlite
 	./internal/store/migrate ./internal/store/tables ./internal/store/feed ./internal/cluster/presence/redis
-	./internal/streams/embedded ./internal/limits ./internal/socket ./docs"
+	./internal/streams/embedded ./internal/acl/limits ./internal/base/socket ./docs"
 
 # Prints the slow suites that match a regular expression; with -v, those that do not.
 slow() {
@@ -178,7 +178,7 @@ bounds)
 	measure driver ./internal/streams/rabbitmq '^(TestBlackHole|TestCutConnections|TestFullConnection)$'
 	measure revocation ./internal/gateway '^TestRevocationThroughPostgres$'
 	measure "token renewal" ./test/conformance '^TestConformance$/^cluster$/^tokenRenewal$'
-	measure tracker ./internal/delivery/tracker '^TestLeaveIsIndexed$'
+	measure tracker ./internal/router/delivery/tracker '^TestLeaveIsIndexed$'
 	;;
 setups)
 	export AETHER_TEST_INFRA=1

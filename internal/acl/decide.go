@@ -1,6 +1,6 @@
 package acl
 
-import "github.com/aether-gateway/gateway/internal/address"
+import "github.com/aether-gateway/gateway/internal/wire/address"
 
 // Principal is an authenticated client, reduced to what permission checks need. The zero value
 // is denied everything. Decide only reads it. Its owner may change Workspace between

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 func TestDeniedByDefault(t *testing.T) {

@@ -1,6 +1,6 @@
 package acl
 
-import "github.com/aether-gateway/gateway/internal/address"
+import "github.com/aether-gateway/gateway/internal/wire/address"
 
 // prefixSet has the bit 1<<p for each prefix p in it.
 type prefixSet uint16

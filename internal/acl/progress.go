@@ -1,6 +1,6 @@
 package acl
 
-import "github.com/aether-gateway/gateway/internal/address"
+import "github.com/aether-gateway/gateway/internal/wire/address"
 
 // Reports reports whether the kind may publish progress. Agents, tasks and services may.
 func (k Kind) Reports() bool {

@@ -3,7 +3,7 @@ package acl
 import (
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // denying denies sending to one address.

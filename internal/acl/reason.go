@@ -3,7 +3,7 @@ package acl
 import (
 	"fmt"
 
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Reason is the cause of a denial.

@@ -1,6 +1,6 @@
 package acl
 
-import "github.com/aether-gateway/gateway/internal/address"
+import "github.com/aether-gateway/gateway/internal/wire/address"
 
 // Rules are an operator's access rules. An implementation must be safe for concurrent use and,
 // like [Members], must not block.

@@ -3,7 +3,7 @@ package acl
 import (
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // fixedEffect is a rule set that always has the same effect.

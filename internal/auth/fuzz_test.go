@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // FuzzVerify checks that the verifier accepts only the one signed token.

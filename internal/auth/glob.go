@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // matchSpec reports whether a specifier matches the pattern of a `spec` claim. `*` matches any

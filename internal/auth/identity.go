@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Identity is the identity that a connection claims, before verification. Fields that do not

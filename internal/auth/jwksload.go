@@ -10,7 +10,7 @@ import (
 	"net/netip"
 	"net/url"
 
-	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
 // discoveryPath follows an issuer's URL (OpenID Connect Discovery 1.0, section 4).

@@ -13,7 +13,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
 // KeyFile names a key file, or a directory of them.

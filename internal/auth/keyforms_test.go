@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/input/inputtest"
+	"github.com/aether-gateway/gateway/internal/base/input/inputtest"
 )
 
 func verifierOf(t *testing.T, key Key) *Verifier {

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // unaddressed lists the kinds that have no address, with the prefixes of their identity strings.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // maxNamespace bounds a user namespace, in bytes. It leaves room for a hashed name.

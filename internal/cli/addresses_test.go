@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // allMembers makes every user a member of every workspace.

@@ -18,8 +18,8 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
-	"github.com/aether-gateway/gateway/internal/version"
 )
 
 // adminFlags select the gateway and the operator's credential.

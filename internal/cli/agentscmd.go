@@ -12,9 +12,9 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/card"
-	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/base/input"
+	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 type agentsCmd struct {

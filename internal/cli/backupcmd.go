@@ -3,8 +3,8 @@ package cli
 import (
 	"fmt"
 
-	"github.com/aether-gateway/gateway/internal/backup"
-	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/base/input"
+	"github.com/aether-gateway/gateway/internal/store/backup"
 )
 
 // dataDirFlag selects the data directory of dev.

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/version"
+	"github.com/aether-gateway/gateway/internal/base/version"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 const defaultAddr = "127.0.0.1:50051"

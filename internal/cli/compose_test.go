@@ -431,13 +431,13 @@ func TestDockerfile(t *testing.T) {
 		t.Errorf("go.mod wants Go %s, and it is built with %s", goVersion, from)
 	}
 	command := build["RUN"][len(build["RUN"])-1]
-	for _, want := range []string{"CGO_ENABLED=0 go build", "-o /out/gateway ./cmd/gateway", "internal/version.version=${VERSION}", "internal/version.commit=${COMMIT}"} {
+	for _, want := range []string{"CGO_ENABLED=0 go build", "-o /out/gateway ./cmd/gateway", "internal/base/version.version=${VERSION}", "internal/base/version.commit=${COMMIT}"} {
 		if !strings.Contains(command, want) {
 			t.Errorf("the build lacks %q: %s", want, command)
 		}
 	}
-	for _, linked := range regexp.MustCompile(`-X (\S+)/(internal/version)\.(\w+)=`).FindAllStringSubmatch(command, -1) {
-		if linked[1] != "github.com/aether-gateway/gateway" || !regexp.MustCompile(`(?m)^\t`+linked[3]+`\s+string$`).MatchString(readFile(t, "internal/version/version.go")) {
+	for _, linked := range regexp.MustCompile(`-X (\S+)/(internal/base/version)\.(\w+)=`).FindAllStringSubmatch(command, -1) {
+		if linked[1] != "github.com/aether-gateway/gateway" || !regexp.MustCompile(`(?m)^\t`+linked[3]+`\s+string$`).MatchString(readFile(t, "internal/base/version/version.go")) {
 			t.Errorf("there is no variable %q", linked[0])
 		}
 	}

@@ -9,9 +9,9 @@ import (
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/api/console"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cli/demo"
-	"github.com/aether-gateway/gateway/internal/console"
 )
 
 type consoleCmd struct {

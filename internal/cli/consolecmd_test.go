@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/console"
+	"github.com/aether-gateway/gateway/internal/api/console"
 )
 
 // redeem exchanges a link's code for credentials, as the page does.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
-	"github.com/aether-gateway/gateway/internal/input/inputtest"
+	"github.com/aether-gateway/gateway/internal/base/input/inputtest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 

@@ -4,11 +4,11 @@ import (
 	"fmt"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/card"
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/input"
-	"github.com/aether-gateway/gateway/internal/join/a2ajoin"
+	"github.com/aether-gateway/gateway/internal/connector/a2ajoin"
+	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // joinA2AFlags are the flags of gateway join that belong to --a2a.

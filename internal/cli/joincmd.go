@@ -11,10 +11,10 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/join"
-	"github.com/aether-gateway/gateway/internal/join/mcpjoin"
+	"github.com/aether-gateway/gateway/internal/connector/join"
+	"github.com/aether-gateway/gateway/internal/connector/mcpjoin"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 type joinCmd struct {

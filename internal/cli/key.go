@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // The files in the data directory of dev.

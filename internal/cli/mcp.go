@@ -7,12 +7,12 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/card"
+	"github.com/aether-gateway/gateway/internal/api/mcp"
+	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/join"
-	"github.com/aether-gateway/gateway/internal/mcp"
-	"github.com/aether-gateway/gateway/internal/proxy"
+	"github.com/aether-gateway/gateway/internal/connector/join"
+	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // mountMCP adds the MCP endpoints and their OAuth metadata to the services of the HTTP port.

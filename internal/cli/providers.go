@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // openJWKS returns the key set of auth.jwks_url. Its error is a [config.Problems].

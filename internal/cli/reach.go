@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/input"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 

@@ -14,21 +14,21 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/a2a"
+	"github.com/aether-gateway/gateway/internal/api/a2a"
+	"github.com/aether-gateway/gateway/internal/api/console"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/api/server"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
+	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/cluster/direct"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/console"
-	"github.com/aether-gateway/gateway/internal/delivery/fairqueue"
-	"github.com/aether-gateway/gateway/internal/front"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
-	"github.com/aether-gateway/gateway/internal/server"
+	"github.com/aether-gateway/gateway/internal/router/delivery/fairqueue"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
-	"github.com/aether-gateway/gateway/internal/version"
 )
 
 // running is a gateway with its ports and its backend.
@@ -47,7 +47,7 @@ type running struct {
 	tracer   *tracing.Tracer                 // nil without tracing
 	servers  []*ops.Server
 	web      *server.Web
-	front    *front.Front
+	front    *httpapi.Frontend
 	codes    *console.Codes
 	direct   *direct.Port // nil: HTTP calls reach other gateways through Redis
 	grpcAddr net.Addr

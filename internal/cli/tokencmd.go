@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/input"
 )
 
 // noContext is for calls that do not block.

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/input"
 )
 
 type tokenInspectCmd struct {

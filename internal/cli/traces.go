@@ -6,9 +6,9 @@ import (
 	"os"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
-	"github.com/aether-gateway/gateway/internal/version"
 )
 
 // openTracer returns the tracer, or nil if tracing is off. A failure never keeps the gateway from

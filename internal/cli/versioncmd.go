@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"runtime"
 
-	"github.com/aether-gateway/gateway/internal/version"
+	"github.com/aether-gateway/gateway/internal/base/version"
 )
 
 type versionCmd struct {

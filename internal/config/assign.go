@@ -10,8 +10,8 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/aether-gateway/gateway/internal/input"
-	"github.com/aether-gateway/gateway/internal/topology"
+	"github.com/aether-gateway/gateway/internal/base/input"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 )
 
 // assign parses raw, which is text from the environment or a flag or a value

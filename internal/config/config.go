@@ -3,7 +3,7 @@ package config
 import (
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/topology"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 )
 
 // Mode selects the gateway's backends.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
 // clientEnv are the variables that the client commands, the SDKs, the examples and launchers read

@@ -43,7 +43,7 @@ func TestVariablesOfOurOwnProgramsAreAccepted(t *testing.T) {
 	t.Parallel()
 	var seen []string
 	for _, path := range []string{
-		"client", "sdk", "web", "examples", "cmd", "internal/cli", "internal/join", "internal/orchestrator", "internal/testutil",
+		"client", "sdk", "web", "examples", "cmd", "internal/cli", "internal/connector", "internal/orchestrator", "internal/testutil",
 		"deploy", "scripts", "Makefile", "Dockerfile", "docker-compose.yml", "README.md",
 	} {
 		for name, file := range variablesIn(t, filepath.Join("../..", path)) {

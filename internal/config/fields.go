@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/topology"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 )
 
 // maxEntries bounds the entries of a list of topics or routes.

@@ -10,7 +10,7 @@ import (
 
 	yamlv3 "go.yaml.in/yaml/v3"
 
-	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
 // maxFile bounds a configuration file. A larger file is probably the wrong one.

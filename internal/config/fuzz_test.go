@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/topology"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 )
 
 // FuzzFile checks that any file yields a configuration, or Problems of one line each.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
 // SourceKind says which layer a value came from.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/aether-gateway/gateway/internal/address"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 var ruleFields = []string{"prefix", "workspace", "address"}

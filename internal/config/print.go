@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/topology"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 )
 
 // Entry is one key and its value, for printing.

@@ -5,7 +5,7 @@ import (
 	"reflect"
 	"strings"
 
-	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
 // The first release took values literally: it expanded no variable and no ~, kept

@@ -10,7 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/aether-gateway/gateway/internal/input/inputtest"
+	"github.com/aether-gateway/gateway/internal/base/input/inputtest"
 )
 
 func loadDev(t *testing.T, file string, environ ...string) *Config {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/subject"
-	"github.com/aether-gateway/gateway/internal/topology"
+	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/subject"
 )
 
 const routeExample = "[{from: 'ga::shop', filter: 'order.*', to: 'tb::shop::billing', principal: 'sv::router::main'}]"

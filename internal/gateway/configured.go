@@ -3,16 +3,16 @@ package gateway
 import (
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/acl/limits"
+	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/kv"
-	"github.com/aether-gateway/gateway/internal/limits"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
-	"github.com/aether-gateway/gateway/internal/proxy"
-	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 

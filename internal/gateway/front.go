@@ -1,8 +1,8 @@
 package gateway
 
 import (
-	"github.com/aether-gateway/gateway/internal/card"
-	"github.com/aether-gateway/gateway/internal/front"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task/card"
 )
 
 // startCards builds the registry of cards and the services of the HTTP front. o.Verifier does not
@@ -14,7 +14,7 @@ func (g *Gateway) startCards(o Options) {
 		return
 	}
 	g.Cards.BaseURL = g.front.PublicURL()
-	g.behindFront = front.Services{
+	g.behindFront = httpapi.Services{
 		Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Memory: g.memory, Audit: g.Audit,
 		Router: g.Router, Tasks: g.Tasks, Events: o.Store, Cards: g.Cards, Now: o.Now,
 	}

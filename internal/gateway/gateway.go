@@ -14,39 +14,39 @@ import (
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
-	"github.com/aether-gateway/gateway/internal/admin"
-	"github.com/aether-gateway/gateway/internal/audit"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/acl/grants"
+	"github.com/aether-gateway/gateway/internal/acl/limits"
+	"github.com/aether-gateway/gateway/internal/acl/limits/quota"
+	"github.com/aether-gateway/gateway/internal/api/admin"
+	"github.com/aether-gateway/gateway/internal/api/admin/census"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/api/proxy"
+	"github.com/aether-gateway/gateway/internal/api/server"
+	"github.com/aether-gateway/gateway/internal/api/session"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/trust"
-	"github.com/aether-gateway/gateway/internal/budget"
-	"github.com/aether-gateway/gateway/internal/card"
-	"github.com/aether-gateway/gateway/internal/census"
 	"github.com/aether-gateway/gateway/internal/cluster/direct"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
-	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/forward"
-	"github.com/aether-gateway/gateway/internal/front"
-	"github.com/aether-gateway/gateway/internal/grants"
 	"github.com/aether-gateway/gateway/internal/kv"
-	"github.com/aether-gateway/gateway/internal/limits"
-	"github.com/aether-gateway/gateway/internal/limits/quota"
-	"github.com/aether-gateway/gateway/internal/locate"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
-	"github.com/aether-gateway/gateway/internal/proxy"
-	"github.com/aether-gateway/gateway/internal/retry"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/router/forward"
+	"github.com/aether-gateway/gateway/internal/router/locate"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
-	"github.com/aether-gateway/gateway/internal/server"
-	"github.com/aether-gateway/gateway/internal/session"
+	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/cache"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
-	"github.com/aether-gateway/gateway/internal/topology"
+	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
 
 // Options configure a [Gateway]. Driver, Placement, Store and Verifier are required. Other zero
@@ -81,7 +81,7 @@ type Options struct {
 	Console admin.Console
 	// Front serves callers over HTTP; nil means none. The gateway connects it when it is ready, and
 	// closes it. PublicCards permits public cards.
-	Front       *front.Front
+	Front       *httpapi.Frontend
 	PublicCards bool
 	// Presence connects this gateway to its peers; nil means none. The gateway starts it in
 	// [Gateway.Join] and closes it.
@@ -176,9 +176,9 @@ type Gateway struct {
 	Trust         *trust.Credentials
 	Cards         *card.Registry
 
-	front       *front.Front
+	front       *httpapi.Frontend
 	memory      *budget.Budget
-	behindFront front.Services
+	behindFront httpapi.Services
 	// announcements coalesces the requests of [Gateway.announceMembers].
 	announcements *cache.Lookups
 }

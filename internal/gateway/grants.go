@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/acl/grants"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/grants"
 )
 
 func (g *Gateway) startGrants(o Options) {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/grants"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/acl/grants"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )

@@ -10,7 +10,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Rules are the access rules for keys. Implementations must be safe for concurrent use and

@@ -4,7 +4,7 @@ import (
 	"sync/atomic"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Stats holds the service's counters.

@@ -1,8 +1,8 @@
 package orchestrator
 
 import (
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // The launch of a pool's worker has the pool's address as Target and Launch, so

@@ -3,10 +3,10 @@ package router
 import (
 	"context"
 
-	"github.com/aether-gateway/gateway/internal/policy"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/cache"
-	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // startCaches starts to refresh the caches of the store. Each is a step of the router's readiness.

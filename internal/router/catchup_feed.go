@@ -3,9 +3,9 @@ package router
 import (
 	"sync"
 
-	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // feed is an inbox as a [follower], until its next rewind. A feeder works without the partition's

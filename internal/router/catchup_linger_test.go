@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // sipping is a follower with room for a few messages at a time. Another goroutine resumes it.

@@ -5,8 +5,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // eager is a follower that is full at first, and asks for more before the reader has finished with

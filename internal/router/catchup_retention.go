@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 

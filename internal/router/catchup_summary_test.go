@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
 )
 
 // Each follower gets its own backlog, from the cache and from the log (delivery rule C8).

@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/deadletter"
+	"github.com/aether-gateway/gateway/internal/router/deadletter"
 )
 
 // Only a listing that needs the current end writes a barrier record.

@@ -1,12 +1,12 @@
 package router
 
 import (
-	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/delivery/tracker"
-	"github.com/aether-gateway/gateway/internal/envelope"
-	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery/tracker"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
-	"github.com/aether-gateway/gateway/internal/subject"
+	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/subject"
 )
 
 // Inspector returns the operator queries on this router's log.

@@ -7,9 +7,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/router/pool"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // maxLaterLaunches bounds the offline addresses that wait for a retry. The orchestrator's periodic

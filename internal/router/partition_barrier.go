@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // ownWriteTimeout bounds [partition.awaitOwn].

@@ -5,7 +5,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/router/outcome"
 	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // onOutcome is the writer's callback. It answers the senders of a batch. Stored may follow Unknown

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 )
 
 // Each job goes to exactly one worker, and every gateway gets a share (delivery rule T1).

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 )
 
 // aloneAndAmong runs a test with two workers on one gateway, and on two.

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/pool"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/router/pool"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // The gateway that accepts a job decides whether its pool keeps it, and records that in

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 

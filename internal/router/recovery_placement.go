@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // Every barrier record carries the fingerprint of its gateway's placement (delivery rules M1, C9).

@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // logged collects log output.

@@ -3,7 +3,7 @@ package router
 import (
 	"slices"
 
-	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
 )
 
 // moveBack voids every position after to that this gateway's sessions and pools hold, because it may

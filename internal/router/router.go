@@ -7,18 +7,18 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/acl/policy"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/deadletter"
-	"github.com/aether-gateway/gateway/internal/delay"
-	"github.com/aether-gateway/gateway/internal/policy"
-	"github.com/aether-gateway/gateway/internal/pool"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
+	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
+	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/store/cache"
 	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // Router moves messages between sessions and the log. It is safe for concurrent use.

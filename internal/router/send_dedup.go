@@ -2,7 +2,7 @@ package router
 
 import (
 	"github.com/aether-gateway/gateway/internal/router/dedup"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // maxUnstored bounds [partition].deliveredUnstored. The retry of an evicted send is delivered

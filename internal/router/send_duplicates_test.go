@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // BenchmarkForeign measures the tail's cost for a message without a local receiver: with a

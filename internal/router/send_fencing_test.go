@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
 )
 
 // One of a thousand listeners stops. The others lose nothing, and it learns exactly what it has

@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/topology"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // keepingAnHour is a world in which addresses of a prefix have that retention.

@@ -4,10 +4,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
-	"github.com/aether-gateway/gateway/internal/topology"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Tracked sends beyond an address's declared bound are throttled. Each outcome admits one more.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // memoryIndex is the backlog index of a [memoryStore] for one partition, under that store's lock.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/aether-gateway/gateway/internal/backlog"
+	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
 )
 
 // A session that leaves during a periodic commit must commit itself, because that commit may fail

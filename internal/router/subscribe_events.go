@@ -4,8 +4,8 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/backlog"
+	"github.com/aether-gateway/gateway/internal/router/backlog"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // openEvents adds the inboxes of a workflow engine. Positions belong to the event addresses. An

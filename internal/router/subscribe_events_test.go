@@ -7,7 +7,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
 )
 
 // Catch-up reads the cache without the partition's lock, so it must not look at the engine's inbox.

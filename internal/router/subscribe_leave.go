@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/pool"
-	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/pool"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 

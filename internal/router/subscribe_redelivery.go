@@ -3,7 +3,7 @@ package router
 import (
 	"sync"
 
-	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
 )
 
 // maxRedeliveries bounds the remembered addresses. Beyond it a random one is evicted, and its

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 func correlated(id string) map[string]string { return map[string]string{correlationKey: id} }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/retry"
+	"github.com/aether-gateway/gateway/internal/router/retry"
 )
 
 // A nacked live delivery that was never stored cannot be redelivered. It must not block the ledger

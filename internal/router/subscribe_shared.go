@@ -5,11 +5,11 @@ import (
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/filter"
-	"github.com/aether-gateway/gateway/internal/subject"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/subject"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // allPools matches the address of every pool.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/delay"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
 )

@@ -11,7 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 var boss = &Caller{Identity: "ag::w::boss::1", Session: "boss", Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}

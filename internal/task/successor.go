@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // TypeA2A is the type of the calls that came by A2A. Their end is final, so a retry creates a

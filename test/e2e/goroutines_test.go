@@ -53,9 +53,9 @@ func (g goroutines) lasting() (n int) {
 	for stack, count := range g {
 		n += count
 		switch {
-		case strings.Contains(stack, "internal/session.(*Session).receive "):
+		case strings.Contains(stack, "internal/api/session.(*Session).receive "):
 			sessions += count
-		case strings.Contains(stack, "internal/session.(*Session).pump "):
+		case strings.Contains(stack, "internal/api/session.(*Session).pump "):
 			pumps += count
 		}
 	}
@@ -116,7 +116,7 @@ func TestGoroutinesSince(t *testing.T) {
 	if got.lasting() != 5 {
 		t.Errorf("%d goroutines in %v", got.lasting(), got)
 	}
-	const receive, pump = "x/internal/session.(*Session).receive session.go:1", "x/internal/session.(*Session).pump session.go:2"
+	const receive, pump = "x/internal/api/session.(*Session).receive session.go:1", "x/internal/api/session.(*Session).pump session.go:2"
 	if n := (goroutines{receive: 3, pump: 2}).lasting(); n != 3 {
 		t.Errorf("three sessions, two of which send, count as %d", n)
 	}

@@ -17,7 +17,7 @@ import (
 	"google.golang.org/grpc/metadata"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
-	"github.com/aether-gateway/gateway/internal/policy/policytest"
+	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 

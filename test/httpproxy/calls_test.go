@@ -17,9 +17,9 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/httpcall"
-	"github.com/aether-gateway/gateway/internal/proxy"
+	"github.com/aether-gateway/gateway/internal/api/proxy"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 // random returns the same n bytes for the same seed.

@@ -10,9 +10,9 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/acl/limits"
+	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/gateway"
-	"github.com/aether-gateway/gateway/internal/limits"
-	"github.com/aether-gateway/gateway/internal/proxy"
 )
 
 func (s *site) user(name string) *client.Client {

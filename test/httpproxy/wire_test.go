@@ -11,10 +11,10 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/httpcall"
-	"github.com/aether-gateway/gateway/internal/proxy"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 type (

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/diagnostic"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 )
 
 func TestJobsOutliveAnOutageOfTheirModel(t *testing.T) {

@@ -1,4 +1,4 @@
-// Builds the page into a directory: internal/console/assets, or the one that is named.
+// Builds the page into a directory: internal/api/console/assets, or the one that is named.
 // The same sources and the same versions of the tools give the same bytes.
 import { createHash } from "node:crypto";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
 const here = dirname(fileURLToPath(import.meta.url));
-const out = resolve(process.argv[2] ?? join(here, "../../internal/console/assets"));
+const out = resolve(process.argv[2] ?? join(here, "../../internal/api/console/assets"));
 
 const hash = (bytes) => createHash("sha256").update(bytes).digest("hex").slice(0, 8).toUpperCase();
 

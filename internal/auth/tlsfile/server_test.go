@@ -19,7 +19,7 @@ import (
 	"go.uber.org/goleak"
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
-	"github.com/aether-gateway/gateway/internal/input"
+	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -23,8 +23,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/socket"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/socket"
 )
 
 // Path is where a [Port] is mounted on the HTTP port.

@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/front"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -15,13 +15,13 @@ import (
 
 // WithFront serves a handler behind a front, on a free port, until the test ends. It returns the
 // option for one gateway, which allows public cards, and the port's URL.
-func WithFront(tb testing.TB, o front.Options, handler func(*front.Front) http.Handler) (option Option, url string) {
+func WithFront(tb testing.TB, o httpapi.Options, handler func(*httpapi.Frontend) http.Handler) (option Option, url string) {
 	tb.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	check(tb, err)
 	url = "http://" + l.Addr().String()
 	o.PublicURL = cmp.Or(o.PublicURL, url)
-	f := front.New(o)
+	f := httpapi.New(o)
 	s := ops.Serve(l, handler(f))
 	tb.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), testtier.HangGuard)

@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/server"
+	"github.com/aether-gateway/gateway/internal/api/server"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
 

@@ -11,15 +11,15 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/delivery/fairqueue"
-	"github.com/aether-gateway/gateway/internal/delivery/ring"
-	"github.com/aether-gateway/gateway/internal/envelope"
-	"github.com/aether-gateway/gateway/internal/policy"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery/fairqueue"
+	"github.com/aether-gateway/gateway/internal/router/delivery/ring"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
-	"github.com/aether-gateway/gateway/internal/topology"
-	"github.com/aether-gateway/gateway/internal/workspace"
+	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // maxFrameOverhead is more than a frame has beside its payload.

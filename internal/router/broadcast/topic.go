@@ -3,13 +3,13 @@ package broadcast
 import (
 	"slices"
 
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/delivery"
-	"github.com/aether-gateway/gateway/internal/delivery/ring"
-	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/router/delivery/ring"
 	"github.com/aether-gateway/gateway/internal/router/filter"
 	"github.com/aether-gateway/gateway/internal/router/outcome"
-	"github.com/aether-gateway/gateway/internal/subject"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/subject"
 )
 
 // Listener is one session's subscription to a shared address.

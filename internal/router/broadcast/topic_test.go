@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/delivery"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/filter"
-	"github.com/aether-gateway/gateway/internal/workspace"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 func newTopic(name string) *Topic {

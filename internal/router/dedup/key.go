@@ -10,7 +10,7 @@ import (
 	"hash/maphash"
 	"math/bits"
 
-	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // Key identifies a message by its sender, address, message id and workspace generation. It holds

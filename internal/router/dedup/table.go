@@ -3,7 +3,7 @@ package dedup
 import (
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/fifo"
+	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 

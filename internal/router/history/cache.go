@@ -4,8 +4,8 @@ import (
 	"sort"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 // None is the position before the first.

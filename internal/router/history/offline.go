@@ -6,7 +6,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 const (

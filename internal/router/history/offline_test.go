@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 const agent = "ag::w::i::a"

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/envelope"
-	"github.com/aether-gateway/gateway/internal/sqlitefile"
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/embedded"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 func TestReadingALogThatRetentionHasEmptied(t *testing.T) {

@@ -11,14 +11,14 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/backlog"
-	"github.com/aether-gateway/gateway/internal/fifo"
-	"github.com/aether-gateway/gateway/internal/pool"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/base/fifo"
+	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
 	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
-	"github.com/aether-gateway/gateway/internal/workspace"
 )
 
 // Store is the part of the store that an [Inspector] uses.

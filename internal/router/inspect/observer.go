@@ -7,10 +7,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/aether-gateway/gateway/internal/address"
-	"github.com/aether-gateway/gateway/internal/delivery/fairqueue"
-	"github.com/aether-gateway/gateway/internal/envelope"
-	"github.com/aether-gateway/gateway/internal/subject"
+	"github.com/aether-gateway/gateway/internal/router/delivery/fairqueue"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/subject"
 )
 
 const (

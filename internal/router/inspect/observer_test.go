@@ -6,8 +6,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // A slow observer loses its oldest messages and learns their number. A flood does not hide a quiet

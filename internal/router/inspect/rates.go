@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/envelope"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
 const (

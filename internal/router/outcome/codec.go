@@ -3,7 +3,7 @@ package outcome
 import (
 	"encoding/binary"
 
-	"github.com/aether-gateway/gateway/internal/delivery/tracker"
+	"github.com/aether-gateway/gateway/internal/router/delivery/tracker"
 )
 
 // The RPC payloads. Numbers are unsigned varints, and a text is its length and its bytes.

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/delivery/tracker"
+	"github.com/aether-gateway/gateway/internal/router/delivery/tracker"
 )
 
 func FuzzOutcome(f *testing.F) {

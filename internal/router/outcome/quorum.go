@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/aether-gateway/gateway/internal/address"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/delivery/tracker"
+	"github.com/aether-gateway/gateway/internal/router/delivery/tracker"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // The participants of a broadcast or a job are the gateways that are live when the origin's tail

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
-	"github.com/aether-gateway/gateway/internal/delay"
 )
 
 // The kinds of RPC requests.

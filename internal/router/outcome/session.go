@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/aether-gateway/gateway/internal/delivery/tracker"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/router/delivery/tracker"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Session holds the permits and the open tracked sends of one sender. It is safe for concurrent use.

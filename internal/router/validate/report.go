@@ -4,7 +4,7 @@ import (
 	"math"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Bounds on a report's fields. The payload limit bounds the whole report.

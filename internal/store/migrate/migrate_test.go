@@ -12,9 +12,9 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/migrations"
 	_ "github.com/jackc/pgx/v5/stdlib" // registers the driver pgx

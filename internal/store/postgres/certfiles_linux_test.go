@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
-	"github.com/aether-gateway/gateway/internal/input/inputtest"
+	"github.com/aether-gateway/gateway/internal/base/input/inputtest"
 )
 
 func TestCertificateFilesNeedNoWritableDirectory(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/socket"
+	"github.com/aether-gateway/gateway/internal/base/socket"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/jackc/pgx/v5"

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 )
 
 // BenchmarkCommit commits batches of positions. A gateway makes one such call per second.

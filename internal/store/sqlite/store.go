@@ -12,10 +12,10 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/feed"
 	"github.com/aether-gateway/gateway/internal/store/migrate"
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 )
 

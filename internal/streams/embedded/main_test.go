@@ -7,7 +7,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/sqlitefile"
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/embedded"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/aether-gateway/gateway/internal/sqlitefile"
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 )
 
 // format is the version of the tables below. Format 1 has no producer in an entry, and its

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/aether-gateway/gateway/internal/wireerr"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Counts is a snapshot of the gateway's counters. Each part counts in its own atomics, which are

@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/feed"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 )
 

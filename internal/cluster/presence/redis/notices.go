@@ -6,7 +6,7 @@ import (
 	"sync"
 	"unsafe"
 
-	"github.com/aether-gateway/gateway/internal/bufpool"
+	"github.com/aether-gateway/gateway/internal/base/bufpool"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 

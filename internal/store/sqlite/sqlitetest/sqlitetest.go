@@ -8,8 +8,8 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/sqlitefile"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
 )
 
 // template returns the content of a freshly migrated file. The migrations run once per test

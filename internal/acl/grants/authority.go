@@ -1,0 +1,30 @@
+package grants
+
+import (
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Authority is [Service.Authorize] for an HTTP call, whose target also receives the terms of
+// the grant. The result is nil if the caller acts for itself.
+func (s *Service) Authority(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (resolved *aetherv1.AuthorizationContext, unknown bool, err *wireerr.Error) {
+	named, err := Names(p, a)
+	if err != nil || !named {
+		return nil, false, err
+	}
+	e, unknown, err := s.use(&Use{Actor: p, Session: session, Under: a, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to})
+	if err != nil {
+		return nil, unknown, err
+	}
+	subject := ref{e.SubjectType, e.SubjectID}
+	terms := &aetherv1.ResolvedAuthorityInfo{
+		RootSubject: subject.wire(), AudienceType: e.AudienceType, AudienceId: e.AudienceID,
+		MaxAccessLevel: e.terms.Level, WorkspaceScope: e.terms.Workspaces,
+	}
+	if !e.ExpiresAt.IsZero() {
+		terms.ExpiresAtMs = e.ExpiresAt.UnixMilli()
+	}
+	return &aetherv1.AuthorizationContext{AuthorityMode: "on_behalf_of", Subject: subject.wire(), GrantId: e.ID, Resolved: terms}, false, nil
+}

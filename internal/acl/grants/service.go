@@ -1,0 +1,252 @@
+package grants
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/cache"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// Presence reports which identities and sessions are connected.
+type Presence interface {
+	// Held is the method of [presence.Directory].
+	Held(name string) (held, certain bool)
+	// Find is the method of [presence.Registry].
+	Find(ctx context.Context, sessionID string) (presence.SessionInfo, error)
+}
+
+// Options configure [New]. Store, Decide, Members and Presence are required.
+type Options struct {
+	Store store.Grants
+	// Feed triggers refreshes of the cache. If it is nil, the cache refreshes once a second.
+	Feed store.Feed
+	// Decide reports whether a principal may send to an address on its own behalf. Decide,
+	// Rules and Members must answer from memory.
+	Decide   func(p *acl.Principal, to address.Address) acl.Decision
+	Rules    acl.Rules
+	Members  acl.Members
+	Presence Presence
+	// Revoked reports whether the credential that issued a grant has been revoked for the
+	// identity. It must answer from memory. Nil means that no credential is revoked.
+	Revoked func(p *Proof, identity string) bool
+	// TaskOver reports whether a task has ended or does not exist. Nil disables the sweep of
+	// task grants.
+	TaskOver func(ctx context.Context, id string) (bool, error)
+	Audit    *audit.Recorder // nil records nothing
+	Logger   *slog.Logger
+	Now      func() time.Time
+
+	// MaxPerSubject limits the grants of one subject, including those that ended in the last
+	// hour. The default is 1000.
+	MaxPerSubject int
+	// Lifetime is the validity of a grant that requests no expiry; the default is an hour.
+	// MaxLifetime limits the validity, including renewals; the default is 30 days.
+	Lifetime, MaxLifetime time.Duration
+}
+
+// Service issues and checks grants. It is safe for concurrent use, and must be closed.
+type Service struct {
+	o         Options
+	refresher *cache.Cache
+	cache     grantCache
+	lookups   *cache.Lookups
+
+	ctx    context.Context // cancelled by Close
+	cancel context.CancelFunc
+	wg     sync.WaitGroup
+
+	mu        sync.Mutex
+	jobs      []func(context.Context) // at most maxJobs; the sweep makes up for dropped jobs
+	wake      chan struct{}
+	onRevoked func([]Revoked)
+}
+
+const maxJobs = 1024
+
+// New returns a Service and starts loading its cache.
+func New(o Options) *Service {
+	if o.Logger == nil {
+		o.Logger = slog.New(slog.DiscardHandler)
+	}
+	if o.Now == nil {
+		o.Now = time.Now
+	}
+	if o.MaxPerSubject <= 0 {
+		o.MaxPerSubject = 1000
+	}
+	if o.Lifetime <= 0 {
+		o.Lifetime = time.Hour
+	}
+	if o.MaxLifetime <= 0 {
+		o.MaxLifetime = 30 * 24 * time.Hour
+	}
+	s := &Service{o: o, wake: make(chan struct{}, 1)}
+	s.ctx, s.cancel = context.WithCancel(context.Background())
+	s.lookups = cache.NewLookups(lookupInterval, s.refresh)
+	s.refresher = cache.Start(cache.Options{
+		Name: "grants", Feed: o.Feed, Subjects: []store.Subject{store.SubjectGrants}, Refresh: s.refresh, Logger: o.Logger,
+	})
+	s.wg.Go(s.run)
+	return s
+}
+
+// Known is closed after the first successful load of the cache.
+func (s *Service) Known() <-chan struct{} { return s.refresher.Known() }
+
+// Close stops the background work. It does not close the store. A nil Service ignores it.
+func (s *Service) Close() {
+	if s == nil {
+		return
+	}
+	s.lookups.Close()
+	s.cancel()
+	s.refresher.Close()
+	s.wg.Wait()
+}
+
+// Revoked describes a revoked grant, for the notices to its subject and delegate.
+type Revoked struct {
+	ID, RootID, Reason string
+	At                 time.Time
+	// Subject and Delegate are identities, or bare user ids that cover all windows. Session is
+	// the session to which the grant was bound, if any.
+	Subject, Delegate, Session string
+}
+
+// OnRevoked sets the callback for cached grants that a refresh finds revoked. Calls do not
+// overlap. The callback must not block.
+func (s *Service) OnRevoked(f func([]Revoked)) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.onRevoked = f
+}
+
+func (s *Service) notifyRevoked(list []*entry) {
+	s.mu.Lock()
+	f := s.onRevoked
+	s.mu.Unlock()
+	if f == nil {
+		return
+	}
+	revoked := make([]Revoked, 0, len(list))
+	for _, e := range list {
+		r := Revoked{ID: e.ID, RootID: e.RootID, Reason: e.RevokeReason, At: e.RevokedAt, Subject: e.SubjectID, Delegate: e.DelegateID}
+		if e.AudienceType == audienceSession {
+			r.Session = e.AudienceID
+		}
+		revoked = append(revoked, r)
+	}
+	f(revoked)
+}
+
+// enqueue schedules a store operation in the background.
+func (s *Service) enqueue(job func(context.Context)) {
+	s.mu.Lock()
+	if len(s.jobs) < maxJobs {
+		s.jobs = append(s.jobs, job)
+	}
+	s.mu.Unlock()
+	select {
+	case s.wake <- struct{}{}:
+	default:
+	}
+}
+
+const (
+	sweepInterval = 15 * time.Second
+	jobTimeout    = 5 * time.Second
+	// Every expireEvery sweeps, the service deletes the grants that ended more than keepEnded ago.
+	expireEvery = 240
+	keepEnded   = 7 * 24 * time.Hour
+)
+
+// run executes the queued jobs and the periodic sweeps until Close.
+func (s *Service) run() {
+	tick := time.NewTicker(sweepInterval)
+	defer tick.Stop()
+	for n := 1; ; {
+		select {
+		case <-s.ctx.Done():
+			return
+		case <-s.wake:
+			s.runJobs()
+		case <-tick.C:
+			s.sweep()
+			if n++; n%expireEvery == 0 {
+				s.expire()
+			}
+		}
+	}
+}
+
+func (s *Service) runJobs() {
+	s.mu.Lock()
+	jobs := s.jobs
+	s.jobs = nil
+	s.mu.Unlock()
+	for _, job := range jobs {
+		s.withTimeout(job)
+	}
+}
+
+func (s *Service) withTimeout(job func(context.Context)) {
+	ctx, cancel := context.WithTimeout(s.ctx, jobTimeout)
+	defer cancel()
+	job(ctx)
+}
+
+func (s *Service) expire() {
+	s.withTimeout(func(ctx context.Context) {
+		if _, err := s.o.Store.ExpireGrants(ctx, s.o.Now().Add(-keepEnded)); err != nil && ctx.Err() == nil {
+			s.o.Logger.Warn("removing old grants failed; retrying in an hour", "error", err)
+		}
+	})
+}
+
+// sweep revokes the grants of revoked credentials, ended tasks and ended sessions. It covers
+// the revocations that a gateway crash or a store outage has prevented.
+func (s *Service) sweep() {
+	s.Recheck()
+	s.sweepTasks()
+	s.cache.mu.RLock()
+	sessions := slices.Collect(maps.Keys(s.cache.bound))
+	s.cache.mu.RUnlock()
+	for _, id := range sessions {
+		s.withTimeout(func(ctx context.Context) {
+			at, err := s.o.Presence.Find(ctx, id)
+			if errors.Is(err, presence.ErrNotFound) || err == nil && (at.Ended || at.SessionID != id) {
+				s.endSession(ctx, id)
+			}
+		})
+	}
+}
+
+// SessionEnded revokes, in the background, the grants that end with the session.
+func (s *Service) SessionEnded(id string) {
+	if s == nil {
+		return
+	}
+	s.cache.mu.RLock()
+	_, bound := s.cache.bound[id]
+	s.cache.mu.RUnlock()
+	if bound {
+		s.enqueue(func(ctx context.Context) { s.endSession(ctx, id) })
+	}
+}
+
+func (s *Service) endSession(ctx context.Context, id string) {
+	s.cache.mu.RLock()
+	gone := slices.Collect(maps.Keys(s.cache.bound[id]))
+	s.cache.mu.RUnlock()
+	s.revokeAll(ctx, gone, "its session has ended")
+}

@@ -1,0 +1,159 @@
+package quota
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"maps"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// The bounds on data that the quota does not count.
+const (
+	byOperator   = "only an operator writes it"
+	byDeployment = "a fixed number of rows per partition or deployment"
+	byAddresses  = "a small row per address: limits.addresses_per_workspace and streams.retention.max_age"
+	byMessages   = "a small part of each message in the log, which counts"
+	byTokens     = "a small row per user or workspace that a credential names"
+	byAudit      = "truncated records at a limited rate: audit.retention"
+	byTasks      = "a fixed size per task, which counts"
+	byWaits      = "at most 64 ids per task, which its counted wait repeats"
+	byGrants     = "one short reason per grant, which counts"
+	byCounts     = "a count per workspace, partition and 1/64 of the retention"
+	noGrowth     = "it adds no bytes that a client chooses"
+)
+
+// exemptTables has the bound of each table that the view workspace_usage does not cover.
+var exemptTables = map[string]string{
+	"api_keys": byOperator, "revocations": byOperator, "rules": byOperator, "implementations": byOperator,
+	"gateway_schema_version": byDeployment, "settings": byDeployment, "counters": byDeployment, "index_marks": byDeployment,
+	"positions": byAddresses, "notes": byAddresses, "marks": byAddresses, "pools": byAddresses,
+	"segments": byMessages, "retries": byMessages, "message_ids": byMessages,
+	"members": byTokens, "workspaces": byTokens,
+	"audit": byAudit, "task_waits": byWaits, "task_event_trash": byTasks,
+	"witnesses": "a small row per commit, which the indexer removes within seconds",
+	"stored":    byCounts, "stored_upto": byDeployment,
+	"task_counts": "the counts of tasks", "kv_accounts": "the counts of keys", "workspace_bytes": "the counts of other kinds",
+}
+
+// countedTables are those whose counts the usage tests of package storetest check.
+var countedTables = []string{"tasks", "task_events", "kv", "cards", "grants"}
+
+// unguardedWrites has the bound of each write of the store that [guarded] does not override.
+var unguardedWrites = map[string]string{
+	"AppendTaskEvents": "package taskevent calls Meter.ReserveEvents for each batch",
+
+	"AddRule": byOperator, "CreateAPIKey": byOperator, "PutImplementation": byOperator, "Revoke": byOperator,
+	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator,
+	"ReplacePlacement": byDeployment, "SettlePlacement": byDeployment,
+	"BeginSession": byAddresses, "ResumeSession": byAddresses, "TouchSessions": byAddresses, "Commit": byAddresses,
+	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses,
+	"AdvanceIndex": byMessages, "ResetIndex": byMessages, "ChangeRetries": byMessages,
+	"CreateWorkspace": byTokens, "LearnMembership": byTokens,
+	"RecordAudit": byAudit,
+	"WaitTask":    byWaits,
+	"SaveStored":  byCounts, "ResetStored": byCounts,
+	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
+	"DelegateGrants": noGrowth,
+	"RevokeGrants":   byGrants, "RevokeGrantsOf": byGrants,
+}
+
+// removal matches the writes that only remove data.
+var removal = regexp.MustCompile(`^(Expire|Purge|Remove|Delete|Forget|Trim)`)
+
+func TestEveryTableIsCountedOrBounded(t *testing.T) {
+	t.Parallel()
+	rows, err := newFile(t).Read().QueryContext(t.Context(), `select name from sqlite_schema where type = 'table' and name not like 'sqlite%'`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer rows.Close()
+	declared := append(slices.Collect(maps.Keys(exemptTables)), countedTables...)
+	var tables []string
+	for rows.Next() {
+		var table string
+		if err := rows.Scan(&table); err != nil {
+			t.Fatal(err)
+		}
+		tables = append(tables, table)
+	}
+	if err := rows.Err(); err != nil {
+		t.Fatal(err)
+	}
+	wantDeclared(t, tables, declared, "count it in the view workspace_usage, or give its bound in exemptTables")
+}
+
+func TestEveryWriteIsGuardedOrBounded(t *testing.T) {
+	t.Parallel()
+	calls := methods(t, "../../../store/tables/*.go", "Tables")
+	var writes func(method string, seen map[string]bool) bool
+	writes = func(method string, seen map[string]bool) bool {
+		if seen[method] {
+			return false
+		}
+		seen[method] = true
+		return slices.ContainsFunc(calls[method], func(name string) bool { return name == "Write" || name == "Transact" || writes(name, seen) })
+	}
+	var found []string
+	for method := range calls {
+		if ast.IsExported(method) && !removal.MatchString(method) && writes(method, map[string]bool{}) {
+			found = append(found, method)
+		}
+	}
+	declared := slices.Collect(maps.Keys(unguardedWrites))
+	for method := range methods(t, "*.go", "guarded") {
+		if ast.IsExported(method) {
+			declared = append(declared, method)
+		}
+	}
+	wantDeclared(t, found, declared, "override it in guard.go, or give its bound in unguardedWrites")
+}
+
+func wantDeclared(t *testing.T, found, declared []string, remedy string) {
+	t.Helper()
+	slices.Sort(found)
+	for _, name := range found {
+		if !slices.Contains(declared, name) {
+			t.Errorf("%s escapes the storage quota: %s", name, remedy)
+		}
+	}
+	for _, name := range declared {
+		if !slices.Contains(found, name) {
+			t.Errorf("%s is declared, but does not exist", name)
+		}
+	}
+}
+
+// methods returns the methods of a type, each with the names of the fields and methods that it selects.
+func methods(t *testing.T, pattern, receiver string) map[string][]string {
+	t.Helper()
+	paths, err := filepath.Glob(pattern)
+	if err != nil {
+		t.Fatal(err)
+	}
+	all := map[string][]string{}
+	for _, path := range slices.DeleteFunc(paths, func(p string) bool { return strings.HasSuffix(p, "_test.go") }) {
+		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, d := range file.Decls {
+			f, ok := d.(*ast.FuncDecl)
+			if !ok || f.Recv == nil || strings.TrimPrefix(types.ExprString(f.Recv.List[0].Type), "*") != receiver {
+				continue
+			}
+			all[f.Name.Name] = nil
+			for n := range ast.Preorder(f.Body) {
+				if s, ok := n.(*ast.SelectorExpr); ok && strings.HasPrefix(types.ExprString(s), f.Recv.List[0].Names[0].Name+".") {
+					all[f.Name.Name] = append(all[f.Name.Name], s.Sel.Name)
+				}
+			}
+		}
+	}
+	return all
+}

@@ -1,0 +1,232 @@
+package quota
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// shortReason is the length to which a full workspace's tasks have their reasons cut, in bytes. A
+// transition is never rejected for its reason.
+const shortReason = 256
+
+// guarded is a store whose writes pass a meter.
+type guarded struct {
+	store.Store
+	m *Meter
+}
+
+// Guard returns a store that rejects the writes that exceed the quota with ERR_QUOTA_EXCEEDED.
+// [store.TaskEvents.AppendTaskEvents] cannot reject one batch of several, so its callers use
+// [Meter.ReserveEvents].
+func (m *Meter) Guard(s store.Store) store.Store {
+	if m.o.Limit <= 0 {
+		return s
+	}
+	return guarded{s, m}
+}
+
+// ReserveEvents admits bytes of events that bring a task's history to a total. The task's size has
+// paid for a short history, so a short answer always fits. Unless ReserveEvents fails, the caller
+// calls done once, when the store has answered. The error is ERR_QUOTA_EXCEEDED, that of ctx, or
+// that of the store.
+func (m *Meter) ReserveEvents(ctx context.Context, workspace string, bytes, total int64) (done func(), err error) {
+	if total <= store.TaskOverhead {
+		bytes = 0
+	}
+	return m.reserve(ctx, write{workspace, bytes, acceptedWork})
+}
+
+// CreateTask admits the retry of a stored request, and the launch of an agent for its backlog.
+func (g guarded) CreateTask(ctx context.Context, t store.Task) (store.Task, bool, error) {
+	if t.Mode == store.TaskStart {
+		return g.Store.CreateTask(ctx, t)
+	}
+	done, rejected := g.m.reserve(ctx, write{t.Workspace, t.Size(), newWork})
+	if rejected == nil {
+		defer done()
+		return g.Store.CreateTask(ctx, t)
+	}
+	if t.IdempotencyKey == "" {
+		return store.Task{}, false, rejected
+	}
+	t.Launch = "" // another launch of the identity is not the same request
+	first, found, err := g.ExistingTask(ctx, &t)
+	if err == nil && !found {
+		err = rejected
+	}
+	return first, false, err
+}
+
+// SaveTasks never waits for the meter, because the writes belong to many workspaces. It leaves a new
+// task that needs a read undone, and its writer then calls CreateTask.
+func (g guarded) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
+	admitted := make([]*store.TaskWrite, 0, len(writes))
+	for _, w := range writes {
+		if !w.Create {
+			g.fitReason(&w.Task)
+		} else if done, ok := g.m.try(write{w.Task.Workspace, w.Task.Size(), newWork}); ok {
+			defer done()
+		} else {
+			continue
+		}
+		admitted = append(admitted, w)
+	}
+	if len(admitted) == 0 {
+		return nil
+	}
+	return g.Store.SaveTasks(ctx, admitted)
+}
+
+func (g guarded) UpdateTask(ctx context.Context, t store.Task) (store.Task, bool, error) {
+	g.fitReason(&t)
+	return g.Store.UpdateTask(ctx, t)
+}
+
+func (g guarded) UpdateTaskWithEvents(ctx context.Context, t store.Task, events []store.TaskEvent) (store.Task, bool, error) {
+	done, err := g.reserveChange(ctx, &t, events, 0)
+	if err != nil {
+		return store.Task{}, false, err
+	}
+	defer done()
+	return g.Store.UpdateTaskWithEvents(ctx, t, events)
+}
+
+func (g guarded) RestartTask(ctx context.Context, r store.TaskRestart) (store.Task, bool, error) {
+	var repeated int64
+	for i := range r.Output {
+		repeated += r.Output[i].Size()
+	}
+	done, err := g.reserveChange(ctx, &r.Task, r.Events, repeated)
+	if err != nil {
+		return store.Task{}, false, err
+	}
+	defer done()
+	r.Reason = g.fitted(r.Task.Workspace, r.Reason)
+	return g.Store.RestartTask(ctx, r)
+}
+
+// reserveChange admits a change of a task with numbered events and further bytes.
+func (g guarded) reserveChange(ctx context.Context, t *store.Task, events []store.TaskEvent, more int64) (done func(), err error) {
+	if len(events) > 0 && t.Wait != "" { // without events, a restart only repeats a wait that was admitted
+		more += int64(len(t.Wait) + len(t.Reason))
+	}
+	bytes, total := more, more
+	for i := range events {
+		bytes, total = bytes+events[i].Size(), more+events[i].Bytes
+	}
+	if done, err = g.m.ReserveEvents(ctx, t.Workspace, bytes, total); err == nil {
+		g.fitReason(t)
+	}
+	return done, err
+}
+
+// fitReason cuts a task's reason if necessary. It never cuts a question, because a user must see what a
+// reply approves. The question was admitted with its wait.
+func (g guarded) fitReason(t *store.Task) {
+	if t.Phase() != store.PhaseAsking && t.State != store.TaskWaitingAuthority {
+		t.Reason = g.fitted(t.Workspace, t.Reason)
+	}
+}
+
+// fitted cuts a long reason for which the workspace has no room.
+func (g guarded) fitted(workspace, reason string) string {
+	if len(reason) > shortReason && !g.m.estimate(write{workspace, 2 * int64(len(reason)), acceptedWork}) {
+		return diagnostic.Clean(reason, shortReason)
+	}
+	return reason
+}
+
+// errNeedsRoom undoes a change of a key, because a transaction must not wait for the meter.
+var errNeedsRoom = errors.New("quota: the change needs a reservation")
+
+// ChangeKV admits any change that does not make the key larger.
+func (g guarded) ChangeKV(ctx context.Context, space store.KVSpace, key string, account store.KVAccount,
+	change func(time.Time, *store.KVRow) (store.KVChange, error),
+) error {
+	w := write{workspace: account.Writer}
+	if workspace, ok := strings.CutPrefix(account.Name, store.KVWorkspaceAccount); ok {
+		w.workspace = workspace
+	}
+	reserved, done := int64(0), func() {}
+	release := func() {
+		done()
+		reserved, done = 0, func() {}
+	}
+	defer release()
+	metered := func(now time.Time, row *store.KVRow) (store.KVChange, error) {
+		c, err := change(now, row)
+		if err != nil || c.Verb != store.KVPut {
+			return c, err
+		}
+		w.bytes = store.KVCharge(int64(len(key) + len(c.Value)))
+		if row != nil {
+			w.bytes -= store.KVCharge(int64(len(key) + len(row.Value)))
+		}
+		if w.bytes <= reserved {
+			return c, nil
+		}
+		release()
+		admitted, ok := g.m.try(w)
+		if !ok {
+			return c, errNeedsRoom
+		}
+		reserved, done = w.bytes, admitted
+		return c, nil
+	}
+	for {
+		if err := g.Store.ChangeKV(ctx, space, key, account, metered); !errors.Is(err, errNeedsRoom) {
+			return err
+		}
+		admitted, err := g.m.reserve(ctx, w)
+		if err != nil {
+			return err
+		}
+		reserved, done = w.bytes, admitted
+	}
+}
+
+// PutCard admits an operator's card, and one that is no larger than the card that it replaces.
+func (g guarded) PutCard(ctx context.Context, c store.Card) (store.Card, error) {
+	if c.Operator {
+		return g.Store.PutCard(ctx, c)
+	}
+	stored, err := g.CardsOf(ctx, c.Workspace, c.Implementation, c.Specifier)
+	if err != nil {
+		return store.Card{}, err
+	}
+	w := write{c.Workspace, c.Size(), acceptedWork}
+	if i := slices.IndexFunc(stored, func(s store.Card) bool { return s.CardKey == c.CardKey }); i >= 0 {
+		w.bytes -= stored[i].Size()
+	}
+	done, err := g.m.reserve(ctx, w)
+	if err != nil {
+		return store.Card{}, err
+	}
+	defer done()
+	return g.Store.PutCard(ctx, c)
+}
+
+func (g guarded) AddGrants(ctx context.Context, list []store.Grant, limit int) error {
+	bytes := map[string]int64{}
+	for i := range list {
+		if len(list[i].Workspaces) > 0 {
+			bytes[list[i].Workspaces[0]] += list[i].Size()
+		}
+	}
+	// Concurrent calls reserve in one order, so that they cannot wait for each other.
+	for _, workspace := range slices.Sorted(maps.Keys(bytes)) {
+		done, err := g.m.reserve(ctx, write{workspace, bytes[workspace], newWork})
+		if err != nil {
+			return err
+		}
+		defer done()
+	}
+	return g.Store.AddGrants(ctx, list, limit)
+}

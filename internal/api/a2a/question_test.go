@@ -1,0 +1,63 @@
+package a2a_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/a2aproject/a2a-go/v2/a2a"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/api/a2a/a2atest"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+)
+
+const questionKey = "aether.question"
+
+func replyTo(task *a2a.Task, question any, text string) *a2a.SendMessageRequest {
+	r := ask(text, task.ID)
+	r.Message.Metadata = map[string]any{questionKey: question}
+	return r
+}
+
+func TestReplyNamesItsQuestion(t *testing.T) {
+	t.Parallel()
+	s := openShop(t)
+	for binding := range a2atest.Bindings {
+		t.Log(binding)
+		c := s.Client(binding, a2atest.Path, s.UserToken("ann", "shop"))
+		task := s.Send(c, ask("plan", ""))
+		first := task.Metadata[questionKey]
+		var second any
+		for event, err := range c.SendStreamingMessage(s.Ctx, replyTo(task, first, "plan")) {
+			second = a2atest.Must(event, err)(t).Meta()[questionKey]
+		}
+		for question, says := range map[any]string{first: "ERR_STALE_QUESTION", "one": questionKey, 0: questionKey, nil: questionKey, -1: questionKey, 1.5: questionKey} {
+			inRequest := ask("yes", task.ID)
+			inRequest.Metadata = map[string]any{questionKey: question}
+			for _, r := range []*a2a.SendMessageRequest{replyTo(task, question, "yes"), inRequest} {
+				_, err := c.SendMessage(s.Ctx, r)
+				if wantError(t, err, a2a.ErrInvalidParams); err != nil && !strings.Contains(err.Error(), says) {
+					t.Errorf("a reply to question %v: %v", question, err)
+				}
+			}
+		}
+		both := replyTo(task, second, "Ann")
+		both.Metadata = map[string]any{questionKey: first}
+		_, err := c.SendMessage(s.Ctx, both)
+		wantError(t, err, a2a.ErrInvalidParams)
+		both.Metadata[questionKey] = second
+		if open := a2atest.Must(c.GetTask(s.Ctx, &a2a.GetTaskRequest{ID: task.ID}))(t).Metadata[questionKey]; open == nil || open != second {
+			t.Errorf("the task has question %v, and its last update %v", open, second)
+		}
+		want(t, s.Send(c, both), a2a.TaskStateCompleted, "Planned. Planned. Ann owes nothing.", "")
+	}
+}
+
+func TestNewAttemptKeepsTheFinishedTurns(t *testing.T) {
+	t.Parallel()
+	s := connectShop(t, &client.Card{MaxAttempts: 2}, httpapi.Options{}).serve()
+	c := s.As("ann")
+	id := s.Send(c, ask("plan", "")).ID
+	want(t, a2atest.Read(t, c.SendStreamingMessage(s.Ctx, ask("flaky", id)), nil), a2a.TaskStateCompleted, "Planned. flaky owes nothing.", "")
+	want(t, s.Await(c, id, a2atest.Ended), a2a.TaskStateCompleted, "Planned. flaky owes nothing.", "")
+}

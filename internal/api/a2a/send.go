@@ -1,0 +1,185 @@
+package a2a
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"iter"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/a2aproject/a2a-go/v2/a2a"
+	"github.com/a2aproject/a2a-go/v2/a2asrv"
+	"github.com/google/uuid"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
+)
+
+// maxMessageID bounds a message id, in bytes.
+const maxMessageID = 256
+
+// SendMessage implements [a2asrv.RequestHandler]. A caller that hangs up cancels nothing.
+func (handler) SendMessage(ctx context.Context, r *a2a.SendMessageRequest) (a2a.SendMessageResult, error) {
+	x := requestOf(ctx)
+	call, err := x.send(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	id, isNew := call.Task.ID, r.Message.TaskID == ""
+	config := discard(r)
+	if x.caller.Release(); config.ReturnImmediately {
+		call, err = x.caller.Read(ctx, id)
+	} else {
+		call, err = x.caller.Wait(ctx, id, 0)
+	}
+	if err != nil {
+		return nil, x.taskFailed(a2a.TaskID(id), err)
+	}
+	v := viewOf(call)
+	t := v.task(config.HistoryLength)
+	if v.Answer != nil && t.Status.State == a2a.TaskStateCompleted && isNew {
+		v.Answer.TaskID, v.Answer.ContextID = "", t.ContextID
+		return v.Answer, nil
+	}
+	return t, nil
+}
+
+// SendStreamingMessage implements [a2asrv.RequestHandler].
+func (handler) SendStreamingMessage(ctx context.Context, r *a2a.SendMessageRequest) iter.Seq2[a2a.Event, error] {
+	return func(yield func(a2a.Event, error) bool) {
+		x := requestOf(ctx)
+		if before, err := x.send(ctx, r); err != nil {
+			yield(nil, err)
+		} else {
+			x.stream(ctx, before, discard(r).HistoryLength, yield)
+		}
+	}
+}
+
+// discard empties a request that has been sent, and returns the options for its response. The library
+// references the request until the response ends, and its decoded form can be large.
+func discard(r *a2a.SendMessageRequest) a2a.SendMessageConfig {
+	config := cmp.Or(r.Config, &a2a.SendMessageConfig{})
+	kept := a2a.SendMessageConfig{ReturnImmediately: config.ReturnImmediately, HistoryLength: config.HistoryLength}
+	*config, *r.Message = a2a.SendMessageConfig{}, a2a.Message{}
+	*r = a2a.SendMessageRequest{}
+	return kept
+}
+
+// send makes a call, or gives the message to the one that it names. It returns the call as it was
+// at that moment, so that a stream has all later output as updates.
+func (x *agentRequest) send(ctx context.Context, r *a2a.SendMessageRequest) (*httpapi.Call, error) {
+	if err := checkRequest(r); err != nil {
+		return nil, err
+	}
+	agent, err := agentOf(ctx, x.caller, x.target)
+	if err != nil {
+		return nil, x.failed(err)
+	}
+	joined := agent.Card.GetProtocol() == aetherv1.AgentCard_PROTOCOL_A2A
+	if err := checkModes(r.Message, agent.Card.GetInputModes()); err != nil && !joined { // a joined server decides itself
+		return nil, err
+	}
+	in := httpapi.Input{Name: r.Message.ID, Interject: true}
+	in.Question, err = takeQuestion(r)
+	if err != nil {
+		return nil, err
+	}
+	in.MediaType, in.Data, err = transcript.EncodeRequest(r, joined)
+	if err != nil {
+		return nil, invalid("the message cannot be stored: %v", err)
+	}
+	// Some clients reuse a message id, so only the same content counts as a retry.
+	digest := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q %s", x.target, r.Message.ID, r.Message.ContextID, in.MediaType, in.Data))
+	in.Key = fmt.Sprintf("a2a:%x", digest)
+	if in.Question != 0 {
+		in.Key += fmt.Sprint(":", in.Question)
+	}
+	if r.Message.TaskID == "" {
+		return x.start(ctx, r, in)
+	}
+	return x.reply(ctx, r.Message, in)
+}
+
+func (x *agentRequest) start(ctx context.Context, r *a2a.SendMessageRequest, in httpapi.Input) (*httpapi.Call, error) {
+	metadata := map[string]string{transcript.MessageIDKey: r.Message.ID}
+	if len(r.Message.Metadata) > 0 && in.MediaType != transcript.RequestType {
+		encoded, err := json.Marshal(r.Message.Metadata)
+		if err != nil {
+			return nil, invalid("the metadata cannot be stored: %v", err)
+		}
+		metadata[transcript.MetadataKey] = string(encoded)
+	}
+	if call, ok := a2asrv.CallContextFrom(ctx); ok {
+		if extensions, _ := call.ServiceParams().Get(a2a.SvcParamExtensions); len(extensions) > 0 {
+			metadata[transcript.ExtensionsKey] = strings.Join(extensions, ",")
+		}
+	}
+	id, err := x.caller.Start(ctx, httpapi.Request{
+		To: x.target, Type: task.TypeA2A, Key: in.Key, MediaType: in.MediaType, Data: in.Data, Metadata: metadata,
+		// A retry must have the same context id.
+		ContextID: cmp.Or(r.Message.ContextID, uuid.NewSHA1(uuid.Nil, []byte(in.Key)).String()),
+	})
+	if err != nil {
+		return nil, x.failed(err)
+	}
+	call, err := x.caller.Outline(ctx, id)
+	if err != nil {
+		return nil, x.taskFailed(a2a.TaskID(id), err)
+	}
+	call.Request = &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: in.MediaType, Data: in.Data}
+	return queuedAgain(call, true), nil
+}
+
+func (x *agentRequest) reply(ctx context.Context, m *a2a.Message, in httpapi.Input) (*httpapi.Call, error) {
+	call, err := x.read(ctx, m.TaskID, x.caller.Read)
+	if err != nil {
+		return nil, err
+	}
+	if m.ContextID != "" && m.ContextID != contextOf(call) {
+		return nil, invalid("the contextId is not that of the task")
+	}
+	if err := x.caller.Reply(ctx, call.Task.ID, in); err != nil {
+		return nil, x.taskFailed(m.TaskID, err)
+	}
+	return queuedAgain(call, false), nil
+}
+
+func checkRequest(r *a2a.SendMessageRequest) error {
+	switch m := r.Message; {
+	case m == nil:
+		return invalid("the message is missing")
+	case m.ID == "" || len(m.ID) > maxMessageID:
+		return invalid("messageId must have 1 to %d bytes", maxMessageID)
+	case m.Role != a2a.MessageRoleUser:
+		return invalid("the message's role must be that of the user")
+	case len(m.Parts) == 0 || slices.Contains(m.Parts, nil):
+		return invalid("the message needs at least one part, and no part may be null")
+	case r.Config == nil:
+		return nil
+	case r.Config.PushConfig != nil:
+		return a2a.ErrPushNotificationNotSupported
+	}
+	return checkHistoryLength(r.Config.HistoryLength)
+}
+
+// checkModes rejects a part whose media type is not among the modes, if there are any.
+func checkModes(m *a2a.Message, modes []string) error {
+	for _, p := range m.Parts {
+		name := transcript.MediaType(p)
+		accepts := func(mode string) bool {
+			ok, _ := path.Match(strings.ToLower(mode), name) // such as image/*
+			return ok
+		}
+		if len(modes) > 0 && !slices.ContainsFunc(modes, accepts) {
+			return a2a.NewError(a2a.ErrUnsupportedContentType, fmt.Sprintf("the agent accepts %s, not %.64s", strings.Join(modes, ", "), name))
+		}
+	}
+	return nil
+}

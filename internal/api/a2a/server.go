@@ -1,0 +1,160 @@
+// Package a2a lets A2A clients call the gateway's agents: version 1.0 by JSON-RPC and HTTP+JSON, and
+// version 0.3 by JSON-RPC. An A2A task is a view of a call.
+//
+// It uses only the transports and types of the A2A library, and keeps no state between requests.
+// Package front authenticates the callers.
+package a2a
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"log/slog"
+	"mime"
+	"net/http"
+	"net/url"
+	"strings"
+	"sync/atomic"
+
+	"github.com/a2aproject/a2a-go/v2/a2a"
+	"github.com/a2aproject/a2a-go/v2/a2acompat/a2av0"
+	"github.com/a2aproject/a2a-go/v2/a2asrv"
+	"github.com/a2aproject/a2a-go/v2/log"
+
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
+)
+
+// Path begins the paths that a [Server] serves.
+const Path = "/a2a/"
+
+// cardPath is where an agent's card is, below its URL.
+const cardPath = ".well-known/agent-card.json"
+
+// quiet takes the library's log, which reports every client that hangs up.
+var quiet = slog.New(slog.DiscardHandler)
+
+// Server serves the A2A URLs of all agents. It is safe for concurrent use.
+type Server struct {
+	front             *httpapi.Frontend
+	rpc, legacy, rest http.Handler
+}
+
+// New returns a server behind a front. It logs only panics.
+func New(f *httpapi.Frontend, logger *slog.Logger) *Server {
+	h := &a2asrv.InterceptedHandler{Handler: handler{}, Logger: quiet} // it checks the version
+	options := []a2asrv.TransportOption{
+		a2asrv.WithTransportKeepAlive(httpapi.KeepAlive),
+		a2asrv.WithTransportPanicHandler(func(r any) error {
+			logger.Error("an A2A request panicked", "panic", r)
+			return a2a.ErrInternalError
+		}),
+	}
+	return &Server{
+		front: f, rpc: a2asrv.NewJSONRPCHandler(h, options...), legacy: a2av0.NewJSONRPCHandler(h, options...), rest: a2asrv.NewRESTHandler(h, options...),
+	}
+}
+
+// agentRequest is one request to an agent's URL, and its response.
+type agentRequest struct {
+	http.ResponseWriter
+	caller *httpapi.Caller
+	target address.Address
+	// failure, if set, replaces the status of a response that is no event stream.
+	failure atomic.Pointer[httpapi.Rejection]
+	// snapshot is set while the task at the start of a stream is not written yet.
+	snapshot atomic.Bool
+	started  bool
+	// An HTTP+JSON error repeats its status, so agentRequest replaces the library's body as well.
+	isREST, replaced bool
+}
+
+type requestKey struct{}
+
+func requestOf(ctx context.Context) *agentRequest { return ctx.Value(requestKey{}).(*agentRequest) }
+
+func (x *agentRequest) WriteHeader(status int) {
+	if failure := x.failure.Load(); failure != nil && x.Header().Get("Content-Type") != "text/event-stream" {
+		status = failure.Status
+		httpapi.SetRetryAfter(x.Header(), failure.Err.RetryAfter)
+		x.replaced = x.isREST
+	}
+	x.started = true
+	if x.replaced {
+		writeError(x.ResponseWriter, false, status, errorOf(x.failure.Load().Err))
+		return
+	}
+	x.ResponseWriter.WriteHeader(status)
+}
+
+func (x *agentRequest) Write(p []byte) (int, error) {
+	if !x.started {
+		x.WriteHeader(http.StatusOK)
+	}
+	if x.replaced {
+		return len(p), nil
+	}
+	// The library writes the data of an event at once. A stream holds no task after its first event.
+	if bytes.HasPrefix(p, []byte("data:")) && x.snapshot.Swap(false) {
+		defer x.caller.Release()
+	}
+	return x.ResponseWriter.Write(p)
+}
+
+// Flush implements [http.Flusher].
+func (x *agentRequest) Flush() { _ = http.NewResponseController(x.ResponseWriter).Flush() }
+
+// ServeHTTP implements [http.Handler].
+func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	target, rest, err := card.ParsePath(strings.TrimPrefix(r.URL.EscapedPath(), Path))
+	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
+	isRPC := rest == "" && !reads
+	route := httpapi.Route{Workspace: target.Workspace(), Decoded: transcript.Cost, Reject: func(w http.ResponseWriter, _ *http.Request, x *httpapi.Rejection) {
+		writeError(w, isRPC, x.Status, errorOf(x.Err))
+	}}
+	switch {
+	case err != nil:
+		s.front.Reject(w, r, route, err)
+	case reads && (rest == "" || rest == cardPath):
+		s.serveCard(w, r, route, target)
+	default:
+		s.front.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.dispatch(w, r, target, rest) }))
+	}
+}
+
+// dispatch passes an admitted request to the transport of its binding and version.
+func (s *Server) dispatch(w http.ResponseWriter, r *http.Request, target address.Address, rest string) {
+	if name, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); r.ContentLength > 0 && name != "application/json" && name != "application/a2a+json" {
+		writeError(w, rest == "", http.StatusUnsupportedMediaType,
+			a2a.NewError(a2a.ErrUnsupportedContentType, fmt.Sprintf("the content type must be application/json, not %.64q", name)))
+		return
+	}
+	x := &agentRequest{ResponseWriter: w, caller: httpapi.CallerOf(r.Context()), target: target, isREST: rest != ""}
+	r = r.WithContext(log.AttachLogger(context.WithValue(r.Context(), requestKey{}, x), quiet))
+	version := versionOf(r)
+	r.Header.Set(a2a.SvcParamVersion, string(version))
+	switch {
+	case rest != "" && version != a2a.Version:
+		writeError(w, false, http.StatusBadRequest, a2a.NewError(a2a.ErrVersionNotSupported, fmt.Sprintf("HTTP+JSON is not served in version %.16q; %s", version, versionHint)))
+	case rest != "":
+		path, _ := url.PathUnescape("/" + rest) // the server has parsed it before
+		r.URL = &url.URL{Path: path, RawPath: "/" + rest, RawQuery: r.URL.RawQuery}
+		s.rest.ServeHTTP(x, r)
+	case version == a2av0.Version:
+		if !rejectNewMethod(w, r) {
+			s.legacy.ServeHTTP(x, r)
+		}
+	default:
+		s.rpc.ServeHTTP(x, r)
+	}
+}
+
+// versionOf returns the protocol version of a request, without a patch number.
+func versionOf(r *http.Request) a2a.ProtocolVersion {
+	version := cmp.Or(r.Header.Get(a2a.SvcParamVersion), r.URL.Query().Get(a2a.SvcParamVersion), string(a2av0.Version))
+	numbers := strings.SplitN(version, ".", 3)
+	return a2a.ProtocolVersion(strings.Join(numbers[:min(len(numbers), 2)], "."))
+}

@@ -1,0 +1,119 @@
+package a2a
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"time"
+
+	"github.com/a2aproject/a2a-go/v2/a2a"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
+)
+
+// seqKey is the metadata key of the last stored event that a task or an update contains.
+const seqKey = "seq"
+
+// view is a call as an A2A task.
+type view struct {
+	transcript.Transcript
+	call *httpapi.Call
+}
+
+// contextOf returns a call's context id, which A2A requires.
+func contextOf(call *httpapi.Call) string { return cmp.Or(call.Task.ContextID, call.Task.ID) }
+
+func viewOf(call *httpapi.Call) *view {
+	v := &view{call: call}
+	v.TaskID, v.ContextID = a2a.TaskID(call.Task.ID), contextOf(call)
+	if call.Request != nil {
+		call.Request.Name = call.Metadata[transcript.MessageIDKey]
+		v.Add(call.Request)
+	}
+	for _, e := range call.Events {
+		v.Add(e)
+	}
+	v.Started = call.Phase != store.PhaseSubmitted
+	return v
+}
+
+// queuedAgain sets a call's state to the one that a message has left it in. The events that follow
+// bring a stream up to date.
+func queuedAgain(call *httpapi.Call, first bool) *httpapi.Call {
+	t := &call.Task
+	switch {
+	case first:
+		t.State, t.Reason, t.ChangedAt, call.Phase = store.TaskQueued, "", t.CreatedAt, store.PhaseSubmitted
+	case call.Settled():
+		t.State, t.Reason, t.ChangedAt, call.Phase = store.TaskQueued, "", time.Now(), store.PhaseWorking
+	}
+	return call
+}
+
+// task returns the task with the end of its history; nil means all of it.
+func (v *view) task(historyLength *int) *a2a.Task {
+	t := &v.call.Task
+	reason := t.Reason
+	switch {
+	case v.call.Offline && v.call.Launchable:
+		reason = "The agent is starting."
+	case v.call.Offline:
+		reason = "The agent is offline. The task waits for it."
+	}
+	history := v.History
+	if historyLength != nil {
+		history = history[max(len(history)-*historyLength, 0):]
+	}
+	metadata := map[string]any{}
+	maps.Copy(metadata, v.Metadata)
+	metadata[seqKey] = v.call.LastSeq
+	delete(metadata, questionKey) // that of a joined server
+	if question := v.call.Question(); question != nil {
+		metadata[questionKey] = question.GetSeq()
+	}
+	return &a2a.Task{
+		ID: v.TaskID, ContextID: v.ContextID, Artifacts: v.Artifacts.List, History: history, Metadata: metadata,
+		Status: v.Status(&aetherv1.StoredEvent{
+			Seq: v.call.LastSeq, Status: task.Status(t.State), Paused: !t.PausedAt.IsZero(), Data: []byte(reason), AtMs: t.ChangedAt.UnixMilli(),
+		}),
+	}
+}
+
+// stream yields a call as a task, and then its later events until it ends or asks.
+func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLength *int, yield func(a2a.Event, error) bool) {
+	v := viewOf(call)
+	first := v.task(historyLength)
+	state := first.Status.State
+	if x.snapshot.Store(true); !yield(first, nil) {
+		return
+	}
+	v.Artifacts.DiscardParts()
+	call.Request, call.Events, v.History = nil, nil, nil
+	for u, err := range x.caller.Follow(ctx, call.Task.ID, call.LastSeq) {
+		if err != nil {
+			yield(nil, x.taskFailed(v.TaskID, err))
+			return
+		}
+		event := v.Add(u.Event)
+		if update, ok := event.(*a2a.TaskStatusUpdateEvent); ok {
+			// A client stops reading at a settled state, so a superseded one is skipped.
+			next := update.Status
+			if !u.Last && (transcript.Settled(next.State) || next.State == state && next.Message == nil && len(update.Metadata) == 0) {
+				continue
+			}
+			if state = next.State; transcript.Asks(state) {
+				update.SetMeta(questionKey, u.Event.GetSeq())
+			}
+		}
+		if event == nil {
+			continue
+		}
+		if event.SetMeta(seqKey, u.Event.GetSeq()); !yield(event, nil) {
+			return
+		}
+	}
+}

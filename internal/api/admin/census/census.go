@@ -1,0 +1,168 @@
+// Package census counts the work that is waiting in a deployment: backlogs, queued tasks and dead
+// letters. The admin API and the metrics share its counts.
+//
+// It counts only on request and reuses each count, so any number of requests costs the store about
+// as much as one. It changes nothing, and is not on the path of a message or a task.
+package census
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+var (
+	errClosed   = errors.New("census: closed")
+	errReplayed = errors.New("the replayed messages are too many to count")
+)
+
+// Options configure a [Census]. All are required.
+type Options struct {
+	Store       store.Census
+	Inspector   *inspect.Inspector
+	DeadLetters *deadletter.Log
+	// Storage returns what each workspace stores.
+	Storage func(context.Context) (map[string]store.WorkspaceUsage, error)
+}
+
+// Census is safe for concurrent use, and must be closed. Callers must not change its results.
+type Census struct {
+	backlogs    reused[*Ranking]
+	queues      reused[[]store.TaskQueue]
+	deadLetters reused[int]
+	storage     reused[map[string]store.WorkspaceUsage]
+
+	mu      sync.Mutex // orders start and Close
+	closing context.Context
+	close   context.CancelFunc
+	counts  sync.WaitGroup
+}
+
+// New returns a census. It starts nothing.
+func New(o Options) *Census {
+	c := &Census{}
+	c.closing, c.close = context.WithCancel(context.Background())
+	c.backlogs.owner, c.queues.owner, c.deadLetters.owner = c, c, c
+	c.storage.owner, c.storage.count = c, o.Storage
+	c.backlogs.count = func(ctx context.Context) (*Ranking, error) {
+		r := &Ranking{limit: maxRanked}
+		exact, err := o.Inspector.Survey(ctx, o.Store, r.add)
+		if err != nil {
+			return nil, err
+		}
+		if !exact {
+			r.Incomplete, r.uncounted = true, errReplayed
+		}
+		r.sort()
+		return r, nil
+	}
+	c.queues.count = func(ctx context.Context) ([]store.TaskQueue, error) {
+		queues, err := o.Store.TaskQueues(ctx)
+		slices.SortFunc(queues, LongestFirst)
+		return queues, err
+	}
+	c.deadLetters.count = func(ctx context.Context) (int, error) {
+		n, err := o.DeadLetters.Count(ctx)
+		if errors.Is(err, deadletter.ErrNoQueue) {
+			return 0, nil
+		}
+		return n, err
+	}
+	return c
+}
+
+// start runs a count, unless the census is closed.
+func (c *Census) start(count func(context.Context)) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closing.Err() != nil {
+		return false
+	}
+	c.counts.Go(func() { count(c.closing) })
+	return true
+}
+
+// Close ends the running counts and waits for them.
+func (c *Census) Close() {
+	c.mu.Lock()
+	c.close()
+	c.mu.Unlock()
+	c.counts.Wait()
+}
+
+// Backlogs returns the ranked backlogs, and when they were counted.
+func (c *Census) Backlogs(ctx context.Context) (*Ranking, time.Time, error) {
+	return c.backlogs.get(ctx)
+}
+
+// TaskQueues returns the task queues in the order of [LongestFirst], and when they were counted.
+func (c *Census) TaskQueues(ctx context.Context) ([]store.TaskQueue, time.Time, error) {
+	return c.queues.get(ctx)
+}
+
+// Storage returns what each workspace stores, and when that was counted.
+func (c *Census) Storage(ctx context.Context) (map[string]store.WorkspaceUsage, time.Time, error) {
+	return c.storage.get(ctx)
+}
+
+// LongestFirst orders task queues by their length, and then by their names.
+func LongestFirst(a, b store.TaskQueue) int {
+	return cmp.Or(cmp.Compare(b.Tasks, a.Tasks), cmp.Compare(a.Workspace, b.Workspace), cmp.Compare(a.Implementation, b.Implementation),
+		cmp.Compare(a.Target, b.Target), cmp.Compare(a.Mode, b.Mode))
+}
+
+// Total is the sum of one kind of waiting work.
+type Total struct {
+	// Items counts the messages, tasks or dead letters, and Queues the addresses or queues that hold them.
+	Items, Queues int64
+	// OldestMS is since when the oldest item has been waiting; 0 if there is none or that is unknown.
+	OldestMS int64
+	// At is the time of the count. If Err is set, the other fields are zero.
+	At  time.Time
+	Err error
+}
+
+func (t *Total) add(items, oldestMS int64) {
+	t.Items, t.Queues = t.Items+items, t.Queues+1
+	if oldestMS > 0 && (t.OldestMS == 0 || oldestMS < t.OldestMS) {
+		t.OldestMS = oldestMS
+	}
+}
+
+// Totals are the sums of a whole deployment.
+type Totals struct{ Backlog, Tasks, DeadLetters Total }
+
+// Totals returns all sums. Each can fail by itself.
+func (c *Census) Totals(ctx context.Context) (t Totals) {
+	var all sync.WaitGroup
+	all.Go(func() {
+		var r *Ranking
+		r, t.Backlog.At, t.Backlog.Err = c.Backlogs(ctx)
+		if t.Backlog.Err != nil {
+			return
+		}
+		t.Backlog.Err = r.uncounted
+		if t.Backlog.Err == nil {
+			t.Backlog.Items, t.Backlog.Queues, t.Backlog.OldestMS = r.Total.Items, r.Total.Queues, r.Total.OldestMS
+		}
+	})
+	all.Go(func() {
+		var queues []store.TaskQueue
+		queues, t.Tasks.At, t.Tasks.Err = c.TaskQueues(ctx)
+		for _, q := range queues {
+			t.Tasks.add(q.Tasks, q.OldestMS)
+		}
+	})
+	var n int
+	n, t.DeadLetters.At, t.DeadLetters.Err = c.deadLetters.get(ctx)
+	t.DeadLetters.Items = int64(n)
+	all.Wait()
+	return t
+}

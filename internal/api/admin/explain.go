@@ -1,0 +1,102 @@
+package admin
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// The sources of a principal's workspace.
+const (
+	fromIdentity = "identity"
+	fromRequest  = "request"
+	fromSession  = "session"
+	fromAddress  = "address"
+)
+
+// ExplainSend implements the service.
+func (s *Service) ExplainSend(ctx context.Context, r *adminv1.ExplainSendRequest) (*adminv1.ExplainSendResponse, error) {
+	p, err := policy.PrincipalOf(r.GetIdentity(), r.GetWorkspaces()...)
+	if err != nil {
+		return nil, status.Error(codes.InvalidArgument, err.Error())
+	}
+	a, err := address.Parse(r.GetAddress())
+	if err != nil {
+		return nil, status.Errorf(codes.InvalidArgument, "the address: %v", err)
+	}
+	set := s.o.Rules.Set()
+	if set == nil {
+		return nil, status.Error(codes.Unavailable, "the rules are not loaded yet; try again in a moment")
+	}
+	response := &adminv1.ExplainSendResponse{}
+	switch {
+	case p.Kind != acl.User && p.Workspace != "":
+		response.WorkspaceFrom = fromIdentity
+	case p.Workspace != "":
+		response.WorkspaceFrom = fromRequest
+	case p.Kind == acl.User:
+		response.WorkspaceFrom = s.place(ctx, p, a)
+	}
+	response.Workspace = p.Workspace
+	e := set.Explain(p, a, s.o.Members)
+	response.Allowed, response.Reason = e.Decision.Allowed, reason(p, e.Decision, e.Text)
+	response.AllowedWithoutRules, response.ReasonWithoutRules = e.Before.Allowed, reason(p, e.Before, e.BeforeText)
+	for _, rule := range e.Rules {
+		response.Rules = append(response.Rules, ruleOf(rule.Rule))
+	}
+	if p.Kind == acl.User && p.Workspace != "" && s.o.Members.Barred(p.Address.UserID(), p.Workspace) {
+		out := fmt.Sprintf("user %q is not a member of workspace %q: an operator removed them", p.Address.UserID(), p.Workspace)
+		response.Allowed, response.Reason = false, out
+		response.AllowedWithoutRules, response.ReasonWithoutRules = false, out
+	}
+	if ws := cmp.Or(a.Workspace(), p.Workspace); ws != "" && !s.o.Spaces.Exists(ws) {
+		none := workspace.NotFoundText(ws)
+		response.Allowed, response.Reason = false, none
+		response.AllowedWithoutRules, response.ReasonWithoutRules = false, none
+	}
+	return response, nil
+}
+
+// reason is the text of a decision for an operator, with a hint about missing input.
+func reason(p *acl.Principal, d acl.Decision, text string) string {
+	switch {
+	case d.Reason != acl.ReasonNoWorkspace:
+		return text
+	case p.Kind == acl.User:
+		return fmt.Sprintf("the result depends on the workspace; %s is offline, so specify one with --workspace", p.Name())
+	}
+	return "the result depends on the credential's workspaces; specify them with --workspace"
+}
+
+// place finds the workspace of a user for whom the request names none: that of the user's session,
+// or else of the target address. It returns the source, or "" if there is none.
+func (s *Service) place(ctx context.Context, p *acl.Principal, to address.Address) string {
+	identity := p.Address.String()
+	ws, from := to.Workspace(), fromAddress
+	// A gateway that does not respond counts as not having the session. The response names the source
+	// of the assumed workspace.
+	if list, err := s.ListSessions(ctx, &adminv1.ListSessionsRequest{IdentityPrefix: identity, Kind: auth.KindUser}); err == nil {
+		if i := slices.IndexFunc(list.GetSessions(), func(x *adminv1.Session) bool { return x.GetIdentity() == identity && x.GetWorkspace() != "" }); i >= 0 {
+			ws, from = list.GetSessions()[i].GetWorkspace(), fromSession
+		}
+	}
+	if ws == "" {
+		return ""
+	}
+	p.Workspace = ws
+	if p.Workspaces.IsEmpty() {
+		p.Workspaces = acl.Workspaces(ws)
+	}
+	return from
+}

@@ -1,0 +1,133 @@
+package admin
+
+import (
+	"cmp"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"strings"
+	"time"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/api/admin/census"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// totalsTimeout bounds the wait for the totals, so that one failed dependency does not hide the other counts.
+const totalsTimeout = 10 * time.Second
+
+// Totals implements the service.
+func (s *Service) Totals(ctx context.Context, _ *adminv1.TotalsRequest) (*adminv1.TotalsResponse, error) {
+	ctx, cancel := partialTime(ctx, totalsTimeout)
+	defer cancel()
+	t := s.o.Census.Totals(ctx)
+	r := &adminv1.TotalsResponse{
+		BacklogMessages: t.Backlog.Items, BacklogAddresses: t.Backlog.Queues, OldestMessageMs: t.Backlog.OldestMS,
+		QueuedTasks: t.Tasks.Items, OldestQueuedTaskMs: t.Tasks.OldestMS, DeadLetters: t.DeadLetters.Items,
+	}
+	note := func(name string, total census.Total) {
+		if total.Err != nil {
+			s.o.Logger.Warn("a count failed", "what", name, "error", total.Err)
+			r.Unavailable = append(r.Unavailable, name)
+		} else if at := total.At.UnixMilli(); r.GetCountedAtMs() == 0 || at < r.GetCountedAtMs() {
+			r.CountedAtMs = at
+		}
+	}
+	note("backlog", t.Backlog)
+	note("tasks", t.Tasks)
+	note("dead_letters", t.DeadLetters)
+	return r, nil
+}
+
+// ListBacklogs implements the service.
+func (s *Service) ListBacklogs(ctx context.Context, r *adminv1.ListBacklogsRequest) (*adminv1.ListBacklogsResponse, error) {
+	order := cmp.Or(r.GetOrder(), "size")
+	if order != "size" && order != "age" {
+		return nil, status.Errorf(codes.InvalidArgument, "unknown order %.32q; expected size or age", order)
+	}
+	ranking, at, err := s.o.Census.Backlogs(ctx)
+	if errors.Is(err, inspect.ErrIndexIncomplete) {
+		return nil, status.Errorf(codes.FailedPrecondition, "cannot rank the backlogs: %v; the list of addresses still shows their backlogs", err)
+	} else if err != nil {
+		return nil, s.storeError("count the backlogs", err)
+	}
+	all, compare := ranking.BySize, census.LargestFirst
+	if order == "age" {
+		all, compare = ranking.ByAge, census.OldestFirst
+	}
+	page := &adminv1.ListBacklogsResponse{CountedAtMs: at.UnixMilli(), Incomplete: ranking.Incomplete}
+	var matching []*census.Backlog
+	for _, b := range all {
+		if strings.HasPrefix(b.Address, r.GetPrefix()) {
+			matching = append(matching, b)
+			page.TotalAddresses, page.TotalMessages = page.GetTotalAddresses()+1, page.GetTotalMessages()+b.Messages
+		}
+	}
+	if r.GetPrefix() == "" {
+		page.TotalAddresses, page.TotalMessages = ranking.Total.Queues, ranking.Total.Items
+	}
+	matching, page.NextPageToken, err = pageOf(matching, compare, r.GetPageToken(), r.GetPageSize())
+	if err != nil {
+		return nil, err
+	}
+	for _, b := range matching {
+		_, held := s.o.Leases.Holder(b.Address)
+		page.Backlogs = append(page.Backlogs, &adminv1.Backlog{
+			Address: b.Address, Messages: b.Messages, Retrying: b.Retrying, OldestMs: b.OldestMS, Connected: held || b.HasWorkers,
+		})
+	}
+	return page, nil
+}
+
+// ListTaskQueues implements the service.
+func (s *Service) ListTaskQueues(ctx context.Context, r *adminv1.ListTaskQueuesRequest) (*adminv1.ListTaskQueuesResponse, error) {
+	all, at, err := s.o.Census.TaskQueues(ctx)
+	if err != nil {
+		return nil, s.storeError("count the queued tasks", err)
+	}
+	page := &adminv1.ListTaskQueuesResponse{CountedAtMs: at.UnixMilli()}
+	var matching []*store.TaskQueue
+	for i := range all {
+		if q := &all[i]; r.GetWorkspace() == "" || q.Workspace == r.GetWorkspace() {
+			matching = append(matching, q)
+			page.TotalQueues, page.TotalTasks = page.GetTotalQueues()+1, page.GetTotalTasks()+q.Tasks
+		}
+	}
+	compare := func(a, b *store.TaskQueue) int { return census.LongestFirst(*a, *b) }
+	matching, page.NextPageToken, err = pageOf(matching, compare, r.GetPageToken(), r.GetPageSize())
+	if err != nil {
+		return nil, err
+	}
+	for _, q := range matching {
+		page.Queues = append(page.Queues, &adminv1.TaskQueue{
+			Workspace: q.Workspace, Mode: string(q.Mode), Target: q.Target, Implementation: q.Implementation, Tasks: q.Tasks, OldestMs: q.OldestMS,
+		})
+	}
+	return page, nil
+}
+
+// pageOf returns a page of a sorted list. A token is the last row of a page, so it stays valid for
+// a later count and on another gateway.
+func pageOf[T any](sorted []*T, compare func(a, b *T) int, token string, size int32) (page []*T, next string, err error) {
+	if token != "" {
+		after := new(T)
+		text, err := base64.RawURLEncoding.DecodeString(token)
+		if err != nil || json.Unmarshal(text, after) != nil {
+			return nil, "", status.Error(codes.InvalidArgument, "invalid page_token")
+		}
+		for len(sorted) > 0 && compare(sorted[0], after) <= 0 {
+			sorted = sorted[1:]
+		}
+	}
+	n := pageSize(size)
+	if len(sorted) <= n {
+		return sorted, "", nil
+	}
+	text, err := json.Marshal(sorted[n-1])
+	return sorted[:n], base64.RawURLEncoding.EncodeToString(text), err
+}

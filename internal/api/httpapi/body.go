@@ -1,0 +1,117 @@
+package httpapi
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// A body may have twice the largest payload, for base64 and escapes, and bodyOverhead more.
+	bodyOverhead = 64 << 10
+	// maxWrite is the most that one write deadline covers.
+	maxWrite = 64 << 10
+)
+
+var errSlowBody = errors.New("front: incomplete body")
+
+// readBody reads a request's whole body within the read timeout.
+func (f *Frontend) readBody(w *writer, r *http.Request, maxPayload int) ([]byte, *wireerr.Error) {
+	limit := int64(2*maxPayload + bodyOverhead)
+	tooLarge := func() *wireerr.Error {
+		return wireerr.New(wireerr.PayloadTooLarge, "the request body exceeds the limit of %d bytes", limit)
+	}
+	if r.ContentLength > limit {
+		return nil, tooLarge()
+	}
+	if err := w.charge.claim.Grow(headCost(r)); err != nil {
+		return nil, err
+	}
+	_ = w.control.SetReadDeadline(time.Now().Add(f.o.ReadTimeout))
+	body, err := w.charge.claim.ReadAll(io.LimitReader(r.Body, limit+1))
+	switch full, isFull := errors.AsType[*wireerr.Error](err); {
+	case isFull:
+		return nil, full
+	case err != nil:
+		return nil, wireerr.New(wireerr.InvalidArgument, "the request body did not arrive within %s", f.o.ReadTimeout).Because(errSlowBody)
+	case int64(len(body)) > limit:
+		return nil, tooLarge()
+	}
+	_ = w.control.SetReadDeadline(time.Time{})
+	_ = w.control.SetWriteDeadline(time.Time{})
+	return body, nil
+}
+
+// admitted returns the request that a protocol's handler gets.
+func admitted(ctx context.Context, r *http.Request, body []byte) *http.Request {
+	r = r.Clone(ctx)
+	for _, name := range []string{"Authorization", "Proxy-Authorization", "Cookie"} {
+		r.Header.Del(name)
+	}
+	r.Body, r.ContentLength, r.TransferEncoding = http.NoBody, int64(len(body)), nil
+	if len(body) > 0 {
+		r.Body = io.NopCloser(bytes.NewReader(body))
+	}
+	return r
+}
+
+// writer gives each write of a response its own deadline, and sets none between writes. It charges
+// a write that the handler's charge does not cover.
+type writer struct {
+	http.ResponseWriter
+	control *http.ResponseController
+	timeout time.Duration
+	charge  *charge
+
+	mu    sync.Mutex
+	ended bool // the deadline is final
+}
+
+// limit sets the write deadline to d from now; 0 clears it.
+func (w *writer) limit(d time.Duration, final bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.ended {
+		return
+	}
+	var deadline time.Time
+	w.ended = final
+	if d > 0 {
+		deadline = time.Now().Add(d)
+	}
+	_ = w.control.SetWriteDeadline(deadline)
+}
+
+func (w *writer) Write(p []byte) (written int, err error) {
+	defer w.limit(0, false)
+	if uncovered := int64(len(p)) - w.charge.handler.Load(); uncovered > operationCost {
+		w.charge.claim.Adjust(responseCopies * uncovered)
+		defer w.charge.claim.Adjust(-responseCopies * uncovered)
+	}
+	for first := true; err == nil && (first || written < len(p)); first = false {
+		w.limit(w.timeout, false)
+		var n int
+		n, err = w.ResponseWriter.Write(p[written:min(written+maxWrite, len(p))])
+		written += n
+	}
+	return written, err
+}
+
+// FlushError is used by [http.ResponseController].
+func (w *writer) FlushError() error {
+	w.limit(w.timeout, false)
+	defer w.limit(0, false)
+	return w.control.Flush()
+}
+
+// Flush implements [http.Flusher]. After an error, the next write fails.
+func (w *writer) Flush() { _ = w.FlushError() }
+
+// Unwrap is used by [http.ResponseController].
+func (w *writer) Unwrap() http.ResponseWriter { return w.ResponseWriter }

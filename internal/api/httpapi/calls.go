@@ -1,0 +1,187 @@
+package httpapi
+
+import (
+	"context"
+	"maps"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// forStore returns the context of one operation on the store. A caller that hangs up does not
+// interrupt it, because that could delay a stored call and would be logged as a failure of the store.
+func forStore(ctx context.Context) (context.Context, context.CancelFunc) {
+	return context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
+}
+
+// Call is a call with its output so far.
+type Call = task.Snapshot
+
+// Request is a new call.
+type Request struct {
+	To address.Address
+	// Type is the task's type, and Key its idempotency key. Both may be empty, like ContextID.
+	Type, ContextID, Key string
+	// MediaType is that of Data; empty means text.
+	MediaType string
+	Data      []byte
+	Metadata  map[string]string
+}
+
+// Input is a caller's further message to a call.
+type Input struct {
+	// Key makes the input idempotent; at most 128 bytes. It may be empty.
+	Key             string
+	Name, MediaType string
+	Data            []byte
+	// Interject also accepts the input while the call is queued or running.
+	Interject bool
+	// Question is the id of the question that the input answers; 0 means the open one.
+	Question uint64
+}
+
+// asError keeps a nil error nil.
+func asError(err *wireerr.Error) error {
+	if err == nil {
+		return nil
+	}
+	return err
+}
+
+// Start makes a call and returns its id. The target must have a card.
+func (c *Caller) Start(ctx context.Context, r Request) (id string, err error) {
+	e, err := c.Card(ctx, r.To)
+	if err != nil {
+		return "", err
+	}
+	if e.Card.GetProtocol() == aetherv1.AgentCard_PROTOCOL_MCP {
+		return "", wireerr.New(wireerr.InvalidArgument, "%s is an MCP server, which takes no calls; its URL is %s", r.To, c.s.Cards.URL(&e))
+	}
+	create := &aetherv1.CreateTaskRequest{
+		TaskType: r.Type, Workspace: r.To.Workspace(), ContextId: r.ContextID, IdempotencyKey: r.Key, Payload: r.Data, Metadata: map[string]string{},
+		Call: &aetherv1.CallRequest{MediaType: r.MediaType}, SeparateLaunch: true,
+	}
+	maps.Copy(create.Metadata, r.Metadata)
+	maps.Copy(create.Metadata, c.Trace)
+	if r.To.Prefix() == address.PrefixTaskBroadcast {
+		create.AssignmentMode, create.TargetImplementation = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, r.To.Implementation()
+	} else {
+		create.AssignmentMode, create.TargetAgentId = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, r.To.String()
+	}
+	if n := e.Card.GetMaxAttempts(); n > 0 {
+		create.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: int32(n)}
+	}
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	created, rejected := c.s.Tasks.CreateFor(ctx, c.task, create)
+	return created.GetTaskId(), asError(rejected)
+}
+
+// Outline returns a call of the route's workspace without its request and events. Another
+// principal's call is ERR_NOT_FOUND.
+func (c *Caller) Outline(ctx context.Context, id string) (*Call, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	call, err := c.s.Tasks.Outline(ctx, c.task, id)
+	if err == nil && call.Task.Workspace != c.workspace {
+		return nil, wireerr.New(wireerr.NotFound, "there is no such task")
+	}
+	return call, asError(err)
+}
+
+// listReserve is charged for a page of calls before its size is known, in bytes.
+const listReserve = responseCopies * 2 << 20
+
+// fill adds the request and the events to an outline, and returns their charge. It charges before it
+// loads, so that concurrent requests cannot load more than the budget.
+func (c *Caller) fill(ctx context.Context, call *Call) (int64, error) {
+	last, _, err := c.s.Events.LastTaskEvent(ctx, call.Task.ID, "")
+	if err != nil {
+		return 0, wireerr.New(wireerr.Unavailable, "the task cannot be read now; retry").After(time.Second).Because(err)
+	}
+	reserved := responseCopies * last.Bytes
+	if err := c.charge.hold(reserved); err != nil {
+		return 0, err
+	}
+	if err := c.s.Tasks.Fill(ctx, call); err != nil {
+		return 0, err
+	}
+	charged := c.charge.costOfCalls(call)
+	return charged, asError(c.charge.hold(charged - reserved))
+}
+
+// Read returns a call with its request and its output so far. It is ERR_RATE_LIMITED while the
+// caller's requests hold its share of the memory.
+func (c *Caller) Read(ctx context.Context, id string) (*Call, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	call, err := c.Outline(ctx, id)
+	// A transition during the read would leave the state behind the events, so it is repeated.
+	for tries := 3; err == nil; tries-- {
+		var charged int64
+		if charged, err = c.fill(ctx, call); err != nil {
+			return nil, err
+		}
+		if call.Task.State.Over() || tries == 1 {
+			return call, nil
+		}
+		before := call
+		if call, err = c.Outline(ctx, id); err == nil && call.Task.Rev == before.Task.Rev {
+			return before, nil
+		}
+		_ = c.charge.hold(-charged) // only growth can fail
+	}
+	return nil, err
+}
+
+// Reply answers a call's question. It is ERR_TURN_ENDED if the call has ended.
+func (c *Caller) Reply(ctx context.Context, id string, in Input) error {
+	return c.operate(ctx, &aetherv1.TaskOperation{
+		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, OperationId: in.Key, Interject: in.Interject, Question: in.Question,
+		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, Name: in.Name, MediaType: in.MediaType, Data: in.Data}},
+	})
+}
+
+// Cancel cancels a call. It is ERR_TURN_ENDED if the call has ended.
+func (c *Caller) Cancel(ctx context.Context, id string) error {
+	return c.operate(ctx, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: id})
+}
+
+func (c *Caller) operate(ctx context.Context, op *aetherv1.TaskOperation) error {
+	if _, err := c.Outline(ctx, op.GetTaskId()); err != nil {
+		return err
+	}
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	rejected := c.s.Tasks.Apply(ctx, c.task, op)
+	if rejected != nil && rejected.Code == wireerr.InvalidArgument {
+		if call, err := c.Outline(ctx, op.GetTaskId()); err == nil && call.Task.State.Over() {
+			return wireerr.New(wireerr.TurnEnded, "the task has ended: it is %s", call.Task.State)
+		}
+	}
+	return asError(rejected)
+}
+
+// List returns a page of the caller's own calls to a target. It is limited like [Caller.Read].
+func (c *Caller) List(ctx context.Context, f task.CallFilter) (*task.CallPage, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	var reserved int64
+	if f.Events {
+		reserved = listReserve
+	}
+	if err := c.charge.hold(reserved); err != nil {
+		return nil, err
+	}
+	page, rejected := c.s.Tasks.Calls(ctx, c.task, f)
+	if rejected != nil {
+		return nil, rejected
+	}
+	if err := c.charge.hold(c.charge.costOfCalls(page.Calls...) - reserved); err != nil {
+		return nil, err
+	}
+	return page, nil
+}

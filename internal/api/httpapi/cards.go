@@ -1,0 +1,58 @@
+package httpapi
+
+import (
+	"context"
+
+	"google.golang.org/protobuf/proto"
+
+	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// PublicCard returns an address's card if it can be read without a credential.
+func (f *Frontend) PublicCard(ctx context.Context, a address.Address) (card.Entry, bool) {
+	s := f.services.Load()
+	if s == nil || !s.Cards.AllowPublic {
+		return card.Entry{}, false
+	}
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	e, err := s.Cards.Lookup(ctx, a)
+	return e, err == nil && s.Cards.Public(&e)
+}
+
+// Card returns an address's card. It is ERR_PERMISSION_DENIED if the caller may not send to the
+// address, whether or not it has a card.
+func (c *Caller) Card(ctx context.Context, a address.Address) (card.Entry, error) {
+	if d := c.s.Router.Decide(&c.Principal, a); !d.Allowed {
+		return card.Entry{}, c.denied("send", a.String(), wireerr.New(wireerr.PermissionDenied, "%s", d.Message(&c.Principal, a)))
+	}
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	e, err := c.s.Cards.Lookup(ctx, a)
+	if err != nil {
+		return e, err
+	}
+	return e, asError(c.charge.hold(int64(proto.Size(e.Card))))
+}
+
+// Cards returns the cards of the route's workspace whose targets the caller may send to, without
+// their documents. If the caller may not send to a pool, it gets the agent that announced the card.
+// A handler that keeps the result must charge it with [Hold].
+func (c *Caller) Cards(ctx context.Context) ([]card.Entry, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	all, err := c.s.Cards.In(ctx, c.workspace)
+	var visible []card.Entry
+	for _, e := range all {
+		allowed := c.s.Router.Decide(&c.Principal, e.Address).Allowed
+		if agent, err := address.Parse(e.UpdatedBy); !allowed && !e.Operator && err == nil && agent.Prefix() != address.PrefixTask {
+			e.Address, allowed = agent, c.s.Router.Decide(&c.Principal, agent).Allowed
+		}
+		if allowed {
+			visible = append(visible, e)
+		}
+	}
+	return visible, err
+}

@@ -1,0 +1,83 @@
+package session
+
+import (
+	"errors"
+	"math"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/router/pool"
+	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// maxAcks bounds the individual acks, nacks and releases of one frame.
+const maxAcks = 10_000
+
+func (s *frameHandler) acknowledge(a *aetherv1.DeliveryAck) {
+	if len(a.GetIds())+len(a.GetNack())+len(a.GetReleased()) > maxAcks {
+		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a frame may acknowledge at most %d individual deliveries", maxAcks))
+		return
+	}
+	if a.GetUpTo() == 0 && len(a.GetIds()) == 0 && len(a.GetNack()) == 0 && len(a.GetReleased()) == 0 && a.GetPrefetch() == nil && !a.GetClosing() {
+		s.refuse("", wireerr.New(wireerr.InvalidArgument, "an empty acknowledgement"))
+		return
+	}
+	if err := s.acks(a); err != nil {
+		var e *delivery.AckError
+		if errors.As(err, &e) {
+			s.refuse("", wireerr.New(wireerr.InvalidArgument, "%v", e))
+		}
+	}
+}
+
+// acks applies every valid part of a frame and returns the first error. Nacks and releases come
+// first, so that the cumulative ack does not cover them. A repeated ack is ignored.
+func (s *Session) acks(a *aetherv1.DeliveryAck) error {
+	var first error
+	note := func(err error) {
+		if e, ok := errors.AsType[*delivery.AckError](err); first == nil && (!ok || e.Reason != delivery.AckTwice) {
+			first = err
+		}
+	}
+	if a.GetClosing() {
+		s.closing.Store(true)
+	}
+	if p := prefetchOf(a.GetPrefetch()); p != nil {
+		s.sub.SetPrefetch(*p)
+	}
+	for _, n := range a.GetNack() {
+		nacked, err := s.box.Nack(n.GetDeliveryId(), n.GetRequeue(), diagnostic.Clean(n.GetReason(), maxOutcomeReason))
+		note(err)
+		switch {
+		case err != nil || nacked.Inbox == nil:
+		case !n.GetRequeue():
+			s.m.o.Router.Dropped(nacked)
+		default:
+			s.m.o.Router.Nacked(nacked, retry.Nack{
+				Consumer: s.identity, Error: diagnostic.Clean(n.GetReason(), diagnostic.MaxReason),
+				After: time.Duration(min(max(n.GetRetryAfterMs(), 0), retry.MaxDelay.Milliseconds())) * time.Millisecond,
+			})
+		}
+	}
+	s.sub.Release(a.GetReleased(), note)
+	if a.GetUpTo() != 0 {
+		note(s.box.Ack(a.GetUpTo()))
+	}
+	for _, id := range a.GetIds() {
+		note(s.box.AckOne(id))
+	}
+	return first
+}
+
+// maxOutcomeReason bounds the reason in the outcome of a tracked send, in bytes.
+const maxOutcomeReason = 256
+
+func prefetchOf(p *aetherv1.Prefetch) *pool.Prefetch {
+	if p == nil {
+		return nil
+	}
+	return &pool.Prefetch{Jobs: int(min(p.GetJobs(), math.MaxInt32)), OnePerSender: p.GetOnePerSender()}
+}

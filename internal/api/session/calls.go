@@ -1,0 +1,155 @@
+package session
+
+import (
+	"context"
+
+	"google.golang.org/protobuf/encoding/protowire"
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// callRequest is a request of the extension urn:aether:calls.
+type callRequest interface {
+	proto.Message
+	GetRequestId() string
+}
+
+// call handles a request of the extension urn:aether:calls.
+func (s *frameHandler) call(r callRequest) {
+	id, size := r.GetRequestId(), proto.Size(r)
+	if !s.admitTask(r, id, size) {
+		return
+	}
+	c := s.taskCaller()
+	respond := func(answer *aetherv1.DownstreamMessage, err *wireerr.Error) {
+		switch {
+		case s.hasEnded():
+			s.m.o.Tasks.Forget(s.id) // the subscription may have been added after the teardown
+		case err != nil:
+			s.refuse(id, err)
+		default:
+			s.urgent(frame(answer))
+		}
+	}
+	do := func(ctx context.Context) { respond(s.doCall(ctx, c, r)) }
+	var err *wireerr.Error
+	switch r := r.(type) {
+	case *aetherv1.SubscribeTaskEvents:
+		if response := s.m.o.Tasks.SubscribeNew(c, r, eventSink{s.Session}); response != nil {
+			respond(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: response}}, nil)
+		} else {
+			err = s.concurrently(size, true, do)
+		}
+	case *aetherv1.ServeCalls:
+		do(s.st.Context()) // it does not block
+	case *aetherv1.ConversationQuery:
+		err = s.enqueue(size, do) // that queue waits until the client has read large responses
+	case *aetherv1.AppendTaskEvents:
+		err = s.concurrently(size, false, do)
+	}
+	if err != nil {
+		s.refuse(id, err)
+	}
+}
+
+func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callRequest) (*aetherv1.DownstreamMessage, *wireerr.Error) {
+	tasks, answer := s.m.o.Tasks, &aetherv1.DownstreamMessage{}
+	var err *wireerr.Error
+	switch r := request.(type) {
+	case *aetherv1.ServeCalls:
+		err = tasks.ServeCalls(c, r)
+		answer.Payload = &aetherv1.DownstreamMessage_ServeCalls{ServeCalls: &aetherv1.ServeCallsResponse{RequestId: r.GetRequestId()}}
+	case *aetherv1.AppendTaskEvents:
+		response := &aetherv1.AppendTaskEventsResponse{RequestId: r.GetRequestId()}
+		response.LastSeq, err = tasks.Append(ctx, c, r)
+		answer.Payload = &aetherv1.DownstreamMessage_AppendTaskEvents{AppendTaskEvents: response}
+	case *aetherv1.SubscribeTaskEvents:
+		p := &aetherv1.DownstreamMessage_SubscribeTaskEvents{}
+		p.SubscribeTaskEvents, err = tasks.SubscribeEvents(ctx, c, r, eventSink{s.Session})
+		answer.Payload = p
+	case *aetherv1.ConversationQuery:
+		p := &aetherv1.DownstreamMessage_Conversation{}
+		p.Conversation, err = tasks.Conversation(ctx, c, r)
+		answer.Payload = p
+	}
+	return answer, err
+}
+
+// appendShare is the fraction of a message that an append counts against the rate limits. A worker
+// that streams the maximum of 1,024 answers, each with 20 appends a second, then uses about half of
+// the default rate.
+const appendShare = 0.25
+
+// shareOf returns how many messages a task request counts as in the rate limits.
+func shareOf(m proto.Message) float64 {
+	if _, ok := m.(*aetherv1.AppendTaskEvents); ok {
+		return appendShare
+	}
+	return 1
+}
+
+// needsCalls reports whether a request about tasks uses the extension urn:aether:calls.
+// Such requests run concurrently.
+func needsCalls(m proto.Message) bool {
+	switch r := m.(type) {
+	case *aetherv1.CreateTaskRequest:
+		return r.GetCall() != nil
+	case *aetherv1.TaskOperation:
+		return r.GetTurn() != 0 || len(r.GetEvents()) > 0
+	case *aetherv1.TaskQuery, *aetherv1.TaskSubscriptionOperation:
+		return false
+	}
+	return true
+}
+
+func (s *frameHandler) unsubscribeEvents(r *aetherv1.UnsubscribeTaskEvents) {
+	if s.m.o.Tasks != nil {
+		s.m.o.Tasks.UnsubscribeEvents(s.id, r.GetSubscriptionId())
+	}
+}
+
+// notify sends a small unsolicited frame.
+func (s *Session) notify(m *aetherv1.DownstreamMessage) {
+	if !s.hasEnded() {
+		s.urgent(frame(m))
+	}
+}
+
+// eventSink sends task events on a session's stream.
+type eventSink struct{ s *Session }
+
+// Ready leaves half of maxUnread to assignments and responses.
+func (k eventSink) Ready() bool {
+	return k.s.box.Unread() <= maxUnread/2 && !k.s.unread.claim.Crowded()
+}
+
+func (k eventSink) Send(b *aetherv1.TaskEventBatch) {
+	k.s.notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskEventBatch{TaskEventBatch: b}})
+}
+
+// callPayload returns the field number and payload of a frame on the hot path of calls, or nil.
+// Encoding only the payload is faster, because protobuf spends as much time on the frame's many
+// unset members.
+func callPayload(m *aetherv1.DownstreamMessage) (protowire.Number, proto.Message) {
+	if len(m.GetActiveExtensions())+len(m.GetBatch()) > 0 {
+		return 0, nil
+	}
+	switch p := m.GetPayload().(type) {
+	case *aetherv1.DownstreamMessage_TaskAssignment:
+		return 6, p.TaskAssignment
+	case *aetherv1.DownstreamMessage_TaskOp:
+		return 12, p.TaskOp
+	case *aetherv1.DownstreamMessage_CreateTask:
+		return 22, p.CreateTask
+	case *aetherv1.DownstreamMessage_AppendTaskEvents:
+		return 121, p.AppendTaskEvents
+	case *aetherv1.DownstreamMessage_SubscribeTaskEvents:
+		return 122, p.SubscribeTaskEvents
+	case *aetherv1.DownstreamMessage_TaskEventBatch:
+		return 123, p.TaskEventBatch
+	}
+	return 0, nil
+}

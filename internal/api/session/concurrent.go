@@ -1,0 +1,178 @@
+package session
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// maxConcurrent and maxConcurrentBytes bound a session's concurrent requests;
+	// further ones are throttled. A worker has one append in flight for each call.
+	maxConcurrent      = 2048
+	maxConcurrentBytes = 8 << 20
+	// maxConcurrentJobs is how many of them may compete with other sessions for the store.
+	maxConcurrentJobs = 4
+)
+
+// concurrent counts a session's requests that need no order. The zero value is idle.
+type concurrent struct {
+	mu     sync.Mutex
+	ctx    context.Context // ends with end; nil until the first request
+	cancel context.CancelFunc
+	jobs   chan struct{} // a semaphore of maxConcurrentJobs
+	n      int
+	bytes  int
+	idle   chan struct{} // closed when n becomes 0; nil while it is 0
+}
+
+// enter counts a request, and reports false if there are too many.
+func (c *concurrent) enter(parent context.Context, size int) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.n >= maxConcurrent || c.n > 0 && c.bytes+size > maxConcurrentBytes {
+		return false
+	}
+	if c.ctx == nil {
+		c.ctx, c.cancel = context.WithCancel(parent)
+		c.jobs = make(chan struct{}, maxConcurrentJobs)
+	}
+	if c.n == 0 {
+		c.idle = make(chan struct{})
+	}
+	c.n++
+	c.bytes += size
+	return true
+}
+
+func (c *concurrent) leave(size int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.bytes -= size
+	c.n--
+	if c.n == 0 {
+		close(c.idle)
+		c.idle = nil
+	}
+}
+
+// settled returns a channel that is closed when no request is running.
+func (c *concurrent) settled() <-chan struct{} {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.idle != nil {
+		return c.idle
+	}
+	done := make(chan struct{})
+	close(done)
+	return done
+}
+
+// end cancels the running requests and returns settled. The session starts no request afterwards.
+func (c *concurrent) end() <-chan struct{} {
+	c.mu.Lock()
+	if c.cancel != nil {
+		c.cancel()
+	}
+	c.mu.Unlock()
+	return c.settled()
+}
+
+// concurrently is [frameHandler.enqueue] for a request that needs no order. With isJob, the request
+// first takes a permit of the session and then one of the manager. Appends take none, because they
+// share one statement.
+func (s *frameHandler) concurrently(size int, isJob bool, do func(context.Context)) *wireerr.Error {
+	c := &s.concurrent
+	size, err := s.charge(size)
+	if err != nil {
+		return err
+	}
+	if !c.enter(s.st.Context(), size) {
+		s.free(size)
+		return wireerr.New(wireerr.RateLimited, "too many requests in flight; the limit is %d requests and %d bytes", maxConcurrent, maxConcurrentBytes).After(jobRetry)
+	}
+	s.collector.hold()
+	s.m.spawn(func() {
+		defer c.leave(size)
+		defer s.free(size)
+		defer s.collector.release()
+		if !isJob {
+			ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)
+			defer cancel()
+			s.guard(func() { do(ctx) })
+			return
+		}
+		p := &permits{of: []chan struct{}{c.jobs}}
+		defer p.release()
+		acquired := p.acquire(c.ctx)
+		if s.unread.awaitShare(c.ctx); !acquired || s.expired(s.m.o.Now()) || s.lost() {
+			return
+		}
+		ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)
+		defer cancel()
+		p.of = append(p.of, s.m.jobPermits)
+		resume := func() { p.acquire(ctx) } // without a permit the request runs with an ended context
+		resume()
+		s.guard(func() { do(task.WithYield(ctx, func() func() { p.release(); return resume })) })
+	})
+	return nil
+}
+
+// spareFor is how long a goroutine waits for another request.
+const spareFor = 50 * time.Millisecond
+
+// spawn runs a request on a goroutine that has just finished one, or else on a new one. Growing the
+// stack of a new goroutine takes a tenth of a call's CPU time.
+func (m *Manager) spawn(request func()) {
+	select {
+	case m.spare <- request:
+		return
+	default:
+	}
+	m.wg.Go(func() {
+		idle := time.NewTimer(spareFor)
+		defer idle.Stop()
+		for {
+			request()
+			idle.Reset(spareFor)
+			select {
+			case request = <-m.spare:
+			case <-idle.C:
+				return
+			}
+		}
+	})
+}
+
+// permits lists the semaphores of one request. All requests acquire them in the same order, which
+// prevents deadlock.
+type permits struct {
+	of   []chan struct{}
+	held int
+}
+
+// acquire takes the missing permits, and reports false if ctx ends first.
+func (p *permits) acquire(ctx context.Context) bool {
+	for ; p.held < len(p.of); p.held++ {
+		select {
+		case p.of[p.held] <- struct{}{}:
+			continue
+		default:
+		}
+		select {
+		case p.of[p.held] <- struct{}{}:
+		case <-ctx.Done():
+			return false
+		}
+	}
+	return true
+}
+
+func (p *permits) release() {
+	for ; p.held > 0; p.held-- {
+		<-p.of[p.held-1]
+	}
+}

@@ -1,0 +1,87 @@
+package session
+
+import (
+	"context"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// frameHandler handles a client's frames and routes the responses. The receive loop has one for all
+// its frames, whose responses go on the stream. Each upload has its own, whose responses go into
+// the upload's reply. Its methods urgent and enqueue shadow those of the session for that reason.
+type frameHandler struct {
+	*Session
+	collector *replyCollector // nil: responses go on the stream
+}
+
+// take handles a frame, or rejects it if it is malformed or has an unknown field. It reports false,
+// and does nothing, if the session has ended.
+func (s *frameHandler) take(frame *aetherv1.UpstreamMessage, bad *MalformedError) bool {
+	if bad != nil {
+		return s.act(func() { s.refuse(bad.RequestID, bad.refusal()) })
+	}
+	if unknown := unknownIn(frame); unknown != nil {
+		return s.act(func() { s.rejectUnknown(frame, unknown) })
+	}
+	if frame.GetSwitchWorkspace() != nil && len(frame.GetBatch()) == 0 {
+		return s.switchWorkspace(frame.GetSwitchWorkspace())
+	}
+	return s.act(func() { s.handle(frame) })
+}
+
+// urgent responds with a frame of the highest priority.
+func (s *frameHandler) urgent(frame []byte) {
+	if !s.collector.add(frame) {
+		s.Session.urgent(frame)
+	}
+}
+
+// respondInOrder responds with a frame that keeps its order among the receipts and other replies.
+func (s *frameHandler) respondInOrder(frame []byte) {
+	if !s.collector.add(frame) {
+		s.queue(s.box.Reply, frame)
+	}
+}
+
+// enqueue is [Session.enqueue] for the current frame. It charges the frame's memory to the client,
+// and keeps an upload's reply open until the job is done.
+func (s *frameHandler) enqueue(size int, do func(context.Context)) *wireerr.Error {
+	size, err := s.charge(size)
+	if err != nil {
+		return err
+	}
+	s.collector.hold()
+	done := func() {
+		s.free(size)
+		s.collector.release()
+	}
+	err = s.Session.enqueue(size, func(ctx context.Context) {
+		defer done()
+		do(ctx)
+	})
+	if err != nil {
+		done()
+	}
+	return err
+}
+
+// send passes a message to the router. If an uploaded send asks for a receipt, the upload's reply
+// stays open until the receipt or the error arrives.
+func (s *frameHandler) send(m *aetherv1.SendMessage) *wireerr.Error {
+	if err := s.prepareSend(m); err != nil {
+		return s.sender.Reject(m, err)
+	}
+	if s.collector == nil || m.GetRequestId() == "" {
+		return s.sender.Send(m)
+	}
+	s.collector.hold()
+	err := s.sender.SendTo(m, func(frame []byte) {
+		s.respondInOrder(frame)
+		s.collector.release()
+	})
+	if err != nil {
+		s.collector.release()
+	}
+	return err
+}

@@ -1,0 +1,121 @@
+package session
+
+import (
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// handle dispatches one frame of the client. The caller holds handling.
+func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
+	if len(frame.GetBatch()) > 0 {
+		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a batch is not allowed here"))
+		return
+	}
+	switch p := frame.GetPayload().(type) {
+	case *aetherv1.UpstreamMessage_Send:
+		if err := s.send(p.Send); err != nil {
+			s.recordRejection("send", p.Send.GetTargetTopic(), err)
+			s.urgent(router.ErrorFrame(p.Send.GetRequestId(), err))
+		}
+	case *aetherv1.UpstreamMessage_Ack:
+		s.acknowledge(p.Ack)
+	case *aetherv1.UpstreamMessage_AwaitReplies:
+		s.awaitReplies(p.AwaitReplies)
+	case *aetherv1.UpstreamMessage_Reauthenticate:
+		s.reauthenticate(p.Reauthenticate)
+	case *aetherv1.UpstreamMessage_UpdateFilters:
+		s.updateFilters(p.UpdateFilters)
+	case *aetherv1.UpstreamMessage_Heartbeat:
+		// Queue at most one response at a time, so that a flood of heartbeats cannot fill the
+		// mailbox. An upload always gets its own.
+		if s.collector != nil || !s.heartbeatQueued.Swap(true) {
+			s.urgent(heartbeatFrame(s.m.o.Now()))
+		}
+	case *aetherv1.UpstreamMessage_CreateTask:
+		s.task(p.CreateTask, p.CreateTask.GetRequestId())
+	case *aetherv1.UpstreamMessage_TaskQuery:
+		s.task(p.TaskQuery, p.TaskQuery.GetRequestId())
+	case *aetherv1.UpstreamMessage_TaskOp:
+		s.task(p.TaskOp, p.TaskOp.GetRequestId())
+	case *aetherv1.UpstreamMessage_TaskSubscriptionOp:
+		s.task(p.TaskSubscriptionOp, p.TaskSubscriptionOp.GetClientRequestId())
+	case *aetherv1.UpstreamMessage_ServeCalls:
+		s.call(p.ServeCalls)
+	case *aetherv1.UpstreamMessage_AppendTaskEvents:
+		s.call(p.AppendTaskEvents)
+	case *aetherv1.UpstreamMessage_SubscribeTaskEvents:
+		s.call(p.SubscribeTaskEvents)
+	case *aetherv1.UpstreamMessage_UnsubscribeTaskEvents:
+		s.unsubscribeEvents(p.UnsubscribeTaskEvents)
+	case *aetherv1.UpstreamMessage_ConversationQuery:
+		s.call(p.ConversationQuery)
+	case *aetherv1.UpstreamMessage_ProxyHttpRequest, *aetherv1.UpstreamMessage_ProxyHttpResponse,
+		*aetherv1.UpstreamMessage_ProxyHttpBodyChunk, *aetherv1.UpstreamMessage_ProxyHttpControl:
+		s.relayHTTP(frame)
+	case *aetherv1.UpstreamMessage_Progress:
+		s.progress(p.Progress)
+	case *aetherv1.UpstreamMessage_AuthorityGrantOp:
+		s.grantOp(p.AuthorityGrantOp)
+	case *aetherv1.UpstreamMessage_ResolveAuthorityRequest:
+		s.resolve(p.ResolveAuthorityRequest)
+	case *aetherv1.UpstreamMessage_ConnectionStatusRequest:
+		s.status(p.ConnectionStatusRequest)
+	case *aetherv1.UpstreamMessage_WhereIs:
+		s.messageStatus(p.WhereIs)
+	case *aetherv1.UpstreamMessage_KvOp:
+		s.keys(p.KvOp)
+	case *aetherv1.UpstreamMessage_CheckpointOp:
+		s.checkpoint(p.CheckpointOp)
+	case *aetherv1.UpstreamMessage_Init:
+		if s.collector != nil {
+			s.refuse("", wireerr.New(wireerr.InvalidArgument, "the session has already started: send init only in Subscribe"))
+			return
+		}
+		s.end(cause{err: status.Error(codes.InvalidArgument, "a second init on one stream"), flush: true})
+	case nil:
+		s.refuse("", errNoPayload())
+	default:
+		s.unsupported(frame)
+	}
+}
+
+func errNoPayload() *wireerr.Error {
+	return wireerr.New(wireerr.InvalidArgument, "the frame has no known payload")
+}
+
+func (s *frameHandler) refuse(requestID string, err *wireerr.Error) {
+	s.recordRejection("request", "", err)
+	s.urgent(router.ErrorFrame(requestID, err))
+}
+
+// member returns the name of a frame's payload field.
+func member(frame *aetherv1.UpstreamMessage) string {
+	m := frame.ProtoReflect()
+	field := m.WhichOneof(payloadOneof)
+	if field == nil {
+		return "the frame"
+	}
+	return string(field.Name())
+}
+
+// requestID returns the request id of a frame of any type, or "".
+func requestID(frame *aetherv1.UpstreamMessage) string {
+	m := frame.ProtoReflect()
+	field := m.WhichOneof(payloadOneof)
+	if field == nil {
+		return ""
+	}
+	inner := m.Get(field).Message()
+	for _, name := range []string{"request_id", "client_request_id"} {
+		for i := range inner.Descriptor().Fields().Len() {
+			if f := inner.Descriptor().Fields().Get(i); string(f.Name()) == name {
+				return inner.Get(f).String()
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,124 @@
+package session
+
+import (
+	"context"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/kv"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// snapshotTimeout bounds the wait for a session's keys. After it, the session begins without them.
+const snapshotTimeout = 2 * time.Second
+
+// kvCaller returns a snapshot of the session's principal for the key-value service.
+func (s *Session) kvCaller() *kv.Caller {
+	return &kv.Caller{Principal: s.principal, Identity: s.identity, Session: s.id, Implementation: s.claim.Implementation}
+}
+
+// keys queues a key-value request. A request that Prepare rejects is queued too, because some
+// clients match responses by their order.
+func (s *frameHandler) keys(op *aetherv1.KVOperation) {
+	id, ok := s.ownRequestID(op.GetRequestId())
+	if !ok {
+		s.rejectKeys("", "", wireerr.New(wireerr.InvalidArgument, "request_id has more than %d bytes", maxRequestText))
+		return
+	}
+	if s.m.o.KV == nil {
+		s.rejectKeys(id, "", wireerr.New(wireerr.NotImplemented, "kv_op is not supported"))
+		return
+	}
+	operation, refused := s.m.o.KV.Prepare(s.kvCaller(), op)
+	err := s.enqueue(kv.Size(op), func(ctx context.Context) {
+		if refused != nil {
+			s.rejectKeys(id, "", refused)
+			return
+		}
+		answer, err := operation.Run(ctx)
+		if err != nil {
+			s.rejectKeys(id, operation.Name(), err)
+			return
+		}
+		answer.RequestId = id
+		s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: answer}})
+	})
+	if err != nil {
+		s.rejectKeys(id, "", err)
+	}
+}
+
+// rejectKeys reports a failed key-value request with its typed response, followed by an error
+// frame.
+func (s *frameHandler) rejectKeys(id, target string, err *wireerr.Error) {
+	s.recordRejection("kv", target, err)
+	s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: &aetherv1.KVResponse{RequestId: id}}})
+	s.respondInOrder(router.ErrorFrame(id, kv.Failure(err)))
+}
+
+// checkpoint queues a checkpoint request.
+func (s *frameHandler) checkpoint(op *aetherv1.CheckpointOperation) {
+	id, ok := s.ownRequestID(op.GetRequestId())
+	answer := func(a *aetherv1.CheckpointResponse, err *wireerr.Error) {
+		if err != nil {
+			s.recordRejection("checkpoint", "", err)
+			a = &aetherv1.CheckpointResponse{Error: err.Error()}
+		}
+		a.RequestId = id
+		s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Checkpoint{Checkpoint: a}})
+	}
+	switch {
+	case !ok:
+		answer(nil, wireerr.New(wireerr.InvalidArgument, "request_id has more than %d bytes", maxRequestText))
+		return
+	case s.m.o.KV == nil:
+		answer(nil, wireerr.New(wireerr.NotImplemented, "checkpoint_op is not supported"))
+		return
+	}
+	operation, refused := s.m.o.KV.PrepareCheckpoint(s.kvCaller(), op)
+	err := s.enqueue(kv.CheckpointSize(op), func(ctx context.Context) {
+		if refused != nil {
+			answer(nil, refused)
+			return
+		}
+		answer(operation.Run(ctx))
+	})
+	if err != nil {
+		answer(nil, err)
+	}
+}
+
+// ownRequestID returns the request id for a response. For an id that is too long, it returns "" and
+// false.
+func (s *Session) ownRequestID(id string) (_ string, ok bool) {
+	if len(id) > maxRequestText {
+		return "", false
+	}
+	return id, true
+}
+
+// reply sends a response, in order.
+func (s *frameHandler) reply(m *aetherv1.DownstreamMessage) {
+	s.respondInOrder(frame(m))
+}
+
+// snapshot returns the configuration that agents and tasks receive before any delivery, or nil for
+// other kinds.
+func (s *Session) snapshot() *aetherv1.ConfigSnapshot {
+	switch s.kind {
+	case acl.Agent, acl.UniqueTask, acl.Task:
+	default:
+		return nil
+	}
+	if s.m.o.KV == nil {
+		return &aetherv1.ConfigSnapshot{}
+	}
+	s.handling.Lock() // a renewal may be replacing the credential
+	caller := s.kvCaller()
+	s.handling.Unlock()
+	ctx, cancel := context.WithTimeout(s.st.Context(), snapshotTimeout)
+	defer cancel()
+	return s.m.o.KV.Snapshot(ctx, caller)
+}

@@ -1,0 +1,71 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// ensureWorkspace creates a principal's workspace if auto-creation is on, and otherwise rejects the
+// principal if the workspace does not exist.
+func (m *Manager) ensureWorkspace(ctx context.Context, p *acl.Principal, c *auth.Credential) error {
+	if !p.Kind.WorkspaceScoped() || p.Workspace == "" {
+		return nil
+	}
+	err := m.o.Router.Workspaces().Ensure(ctx, p.Workspace, c.Subject)
+	cooldown, coolingDown := errors.AsType[*store.CooldownError](err)
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, workspace.ErrNotFound):
+		return status.Error(codes.FailedPrecondition, workspace.NotFoundText(p.Workspace))
+	case coolingDown:
+		return unavailable(cooldown.After, "workspace %q was deleted a moment ago; reconnect", p.Workspace)
+	}
+	m.o.Logger.Warn("a workspace could not be created", "workspace", p.Workspace, "error", err)
+	return status.Error(codes.Unavailable, "the workspace could not be created; reconnect")
+}
+
+// The signal codes for a lost workspace or membership.
+const (
+	signalWorkspace  = "WORKSPACE_DELETED"
+	signalMembership = "MEMBERSHIP_REVOKED"
+)
+
+// lostWorkspace evicts the session if its workspace was deleted or its user is no longer a member,
+// and reports whether that is so. It runs after each such change, and about once a second.
+func (s *Session) lostWorkspace() bool {
+	at := s.location.Load()
+	ws := at.workspace
+	if !s.kind.WorkspaceScoped() || ws == "" {
+		return false
+	}
+	r := s.m.o.Router
+	generation, exists := r.Workspaces().Check(ws)
+	switch {
+	case !exists || generation != at.generation:
+		s.evict(codes.PermissionDenied, signalWorkspace, fmt.Sprintf("workspace %q was deleted", ws))
+	case s.kind == acl.User && !r.Members().MayEnter(s.claim.UserID, ws, s.lifetime.held.Load().credential.Scope()):
+		s.evict(codes.PermissionDenied, signalMembership, fmt.Sprintf("the user has no membership in workspace %q", ws))
+	default:
+		return false
+	}
+	return true
+}
+
+// onWorkspaceLoss checks the sessions of a workspace that was deleted or has lost a member.
+func (m *Manager) onWorkspaceLoss(l workspace.Loss) {
+	for _, s := range m.all() {
+		if s.location.Load().workspace == l.Workspace {
+			s.lostWorkspace()
+		}
+	}
+}

@@ -1,0 +1,131 @@
+package session
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/validate"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Workers checks which worker holds a task. It is safe for concurrent use.
+type Workers interface {
+	// Owned returns the workspace of a task that an identity holds. ok is false if the task does
+	// not exist, has ended, or has another worker. Owned may query the store.
+	Owned(ctx context.Context, task, identity string) (workspace string, ok bool, err error)
+	// Beat records that the worker of a task is alive. It does not block, and writes at most once a
+	// second for each task.
+	Beat(task, identity string)
+}
+
+// reports is a session's state for progress reports.
+type reports struct {
+	// queued counts the reports in the job queue. While it is not 0, later reports are queued too,
+	// which keeps their order.
+	queued atomic.Int32
+	// These cache the last ownership lookup: the session held this task at this time. handling
+	// guards them.
+	task, workspace string
+	at              time.Time
+}
+
+// ownedFor is how long an ownership lookup is cached.
+const ownedFor = time.Second
+
+// progress publishes a progress report, at once or after a lookup of its task's owner.
+func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
+	if err := validate.Report(p); err != nil {
+		s.refuseReport(p, err)
+		return
+	}
+	limit := diagnostic.Limit(s.m.o.Router.MaxPayload())
+	p.Summary = diagnostic.Clean(p.GetSummary(), limit)
+	if step := p.GetStep(); step != nil {
+		step.Detail = diagnostic.Clean(step.GetDetail(), limit)
+	}
+	r := &s.reports
+	known := p.GetTaskId() == "" || p.GetTaskId() == r.task && s.m.o.Now().Sub(r.at) < ownedFor
+	switch {
+	case !s.kind.Reports(), known && r.queued.Load() == 0:
+		s.report(p)
+		return
+	case p.GetTaskId() != "" && s.m.o.Workers == nil:
+		s.refuseReport(p, noTask())
+		return
+	}
+	r.queued.Add(1)
+	err := s.enqueue(proto.Size(p), func(ctx context.Context) {
+		defer r.queued.Add(-1)
+		s.reportLater(ctx, p)
+	})
+	if err != nil {
+		r.queued.Add(-1)
+		s.refuseReport(p, err)
+	}
+}
+
+// reportLater publishes a queued report if the session holds its task.
+func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressReport) {
+	workspace, owned := "", true
+	if p.GetTaskId() != "" {
+		var err error
+		workspace, owned, err = s.m.o.Workers.Owned(ctx, p.GetTaskId(), s.identity)
+		if err != nil {
+			s.m.o.Logger.Warn("task ownership lookup failed; rejecting the progress report", "error", err)
+			s.refuseReport(p, wireerr.New(wireerr.Unavailable, "task ownership lookup is temporarily unavailable; the progress is not published"))
+			return
+		}
+	}
+	if !owned {
+		s.refuseReport(p, noTask())
+		return
+	}
+	s.handling.Lock()
+	defer s.handling.Unlock()
+	if s.hasEnded() || s.expired(s.m.o.Now()) {
+		return
+	}
+	if p.GetTaskId() != "" {
+		s.reports.task, s.reports.workspace, s.reports.at = p.GetTaskId(), workspace, s.m.o.Now()
+	}
+	s.report(p)
+}
+
+// report publishes a report that has no task, or whose task the session holds. The caller holds
+// handling.
+func (s *frameHandler) report(p *aetherv1.ProgressReport) {
+	workspace := ""
+	if p.GetTaskId() != "" {
+		workspace = s.reports.workspace
+	}
+	if err := s.sender.Report(p, workspace); err != nil {
+		s.refuseReport(p, err)
+		return
+	}
+	if p.GetTaskId() != "" {
+		s.m.o.Workers.Beat(p.GetTaskId(), s.identity)
+		if s.m.o.Tasks != nil {
+			s.m.o.Tasks.Reported(p, workspace)
+		}
+	}
+}
+
+// noTask returns the same error for a missing task and for another worker's.
+func noTask() *wireerr.Error {
+	return wireerr.New(wireerr.NotFound, "this session is not working on such a task")
+}
+
+func (s *frameHandler) refuseReport(p *aetherv1.ProgressReport, err *wireerr.Error) {
+	s.recordRejection("progress", p.GetTaskId(), err)
+	id := p.GetRequestId()
+	if len(id) > maxRequestText {
+		id = "" // too long to echo
+	}
+	s.urgent(router.ErrorFrame(id, err))
+}

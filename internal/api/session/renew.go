@@ -1,0 +1,243 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"google.golang.org/grpc/codes"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// renewals queues a session's requests to replace its credential. They run in order beside the
+// receive loop, because each may fetch a key and store a membership. Their number and rate are
+// bounded. A request above either bound is rejected, and the session keeps its credential.
+type renewals struct {
+	mu      sync.Mutex
+	waiting []renewal
+	running bool
+	tokens  float64 // a token bucket of renewalBurst
+	at      time.Time
+}
+
+type renewal struct {
+	presented auth.Presented
+	handler   *frameHandler
+}
+
+const (
+	maxRenewals = 4 // queued requests
+	// renewalBurst and renewalRefill limit the rate. They allow more than any credential's lifetime
+	// needs, and too few for guessing.
+	renewalBurst   = 10
+	renewalRefill  = time.Second
+	renewalTimeout = 10 * time.Second
+	// renewalFrame identifies the frame in an error's details, because it has no request id.
+	renewalFrame = "reauthenticate"
+)
+
+// allow takes a token, and reports false if there is none.
+func (r *renewals) allow(now time.Time) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.at.IsZero() {
+		r.tokens = renewalBurst
+	} else if passed := now.Sub(r.at); passed > 0 {
+		r.tokens = min(renewalBurst, r.tokens+passed.Seconds()/renewalRefill.Seconds())
+	}
+	r.at = now
+	if r.tokens < 1 {
+		return false
+	}
+	r.tokens--
+	return true
+}
+
+// put queues a request; ok is false if the queue is full. If start is true, the caller must start
+// the goroutine that runs the queue.
+func (r *renewals) put(p renewal) (start, ok bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if len(r.waiting) >= maxRenewals {
+		return false, false
+	}
+	r.waiting = append(r.waiting, p)
+	start = !r.running
+	r.running = true
+	return start, true
+}
+
+// next returns the oldest request. If there is none, ok is false and the goroutine must exit; the
+// next put starts another.
+func (r *renewals) next() (p renewal, ok bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if len(r.waiting) == 0 {
+		r.waiting, r.running = nil, false
+		return p, false
+	}
+	p, r.waiting = r.waiting[0], r.waiting[1:]
+	return p, true
+}
+
+// reauthenticate queues a new credential. The session keeps the old one until the new one is
+// verified, and responds then.
+func (s *frameHandler) reauthenticate(f *aetherv1.Reauthenticate) {
+	if !s.renewals.allow(s.m.o.Now()) {
+		s.tooManyRenewals()
+		return
+	}
+	presented, err := auth.FromMetadataAndInit(nil, f.GetCredentials())
+	if err == nil && len(presented.Token()) > auth.MaxToken {
+		err = auth.ErrTokenTooLarge
+	}
+	if err != nil {
+		s.rejectRenewal(err)
+		return
+	}
+	s.collector.hold()
+	start, ok := s.renewals.put(renewal{presented, s})
+	if !ok {
+		s.collector.release()
+		s.tooManyRenewals()
+		return
+	}
+	if start {
+		s.m.wg.Go(func() { s.guard(s.renew) })
+	}
+}
+
+// tooManyRenewals rejects a renewal without logging, because a client could flood the log.
+func (s *frameHandler) tooManyRenewals() {
+	s.m.stats.ReauthenticationsRefused.Add(1)
+	s.refuse("", wireerr.New(wireerr.RateLimited, "too many credential renewals").After(renewalRefill).With("frame", renewalFrame))
+}
+
+// renew runs the queued renewals until none is left.
+func (s *Session) renew() {
+	for {
+		r, ok := s.renewals.next()
+		if !ok {
+			return
+		}
+		if err := r.handler.renewWith(r.presented); err != nil {
+			r.handler.rejectRenewal(err)
+		}
+		r.handler.collector.release()
+	}
+}
+
+func (s *frameHandler) renewWith(presented auth.Presented) error {
+	ctx, cancel := context.WithTimeout(s.st.Context(), renewalTimeout)
+	defer cancel()
+	claim := s.claim
+	if s.kind == acl.User {
+		claim.Workspace = "" // the user may have switched; adopt checks the current workspace
+	}
+	principal, credential, err := s.m.authenticate(ctx, presented, claim)
+	if err != nil {
+		return err
+	}
+	now := s.m.o.Now()
+	h := newHeldCredential(credential, now)
+	if now.UnixNano() >= h.expires {
+		return auth.ErrExpired // the leeway applies only to connecting
+	}
+	if s.kind == acl.WorkflowEngine && !sameScope(s.principal.Workspaces, principal.Workspaces) {
+		// Its leases are on the event addresses of these workspaces.
+		return wireerr.New(wireerr.PermissionDenied, "the credential is for other workspaces; a workflow engine must reconnect to change them")
+	}
+	s.handling.Lock()
+	err = s.checkCovers(&principal)
+	s.handling.Unlock()
+	if err != nil {
+		return err
+	}
+	if err := s.m.recordMembership(ctx, &principal, s.claim, credential.ExpiresAt); err != nil {
+		return wireerr.New(wireerr.Unavailable, "the membership could not be stored").After(time.Second)
+	}
+	return s.adopt(h, &principal)
+}
+
+// checkCovers returns an error if a new credential does not cover the session's workspace, unless
+// an operator has added the user to it. The caller holds handling.
+func (s *Session) checkCovers(p *acl.Principal) error {
+	ws := s.principal.Workspace
+	byOverride := s.kind == acl.User && s.m.o.Router.Members().Added(s.claim.UserID, ws)
+	if ws != "" && !p.Workspaces.Covers(ws) && !byOverride {
+		return fmt.Errorf("%w: not in workspace %q", auth.ErrNotCovered, ws)
+	}
+	return nil
+}
+
+// adopt replaces the session's credential. Its workspaces apply from the next frame on.
+func (s *frameHandler) adopt(h *heldCredential, p *acl.Principal) error {
+	s.handling.Lock()
+	defer s.handling.Unlock()
+	if s.expired(s.m.o.Now()) {
+		return nil // too late; the stream's status reports the expiry
+	}
+	if err := s.checkCovers(p); err != nil {
+		return err
+	}
+	s.principal.Workspaces = p.Workspaces
+	s.http.SetWorkspaces(p.Workspaces)
+	s.lifetime.held.Store(h)
+	// A concurrent Recheck may have seen only the old credential.
+	if s.isRevoked() {
+		return nil
+	}
+	s.m.stats.Reauthenticated.Add(1)
+	s.m.o.Logger.Info("reauthenticated", "identity", s.identity, "session", s.id, "credential", h.credential.String())
+	if s.extended {
+		s.urgent(reauthenticatedFrame(h.expiresAtMs()))
+	}
+	s.checkExpiry()
+	return nil
+}
+
+func sameScope(a, b acl.WorkspaceSet) bool {
+	return a.IsAll() == b.IsAll() && slices.Equal(a.Names(), b.Names())
+}
+
+// rejectRenewal rejects a new credential. The session keeps the old one.
+func (s *frameHandler) rejectRenewal(err error) {
+	s.m.stats.ReauthenticationsRefused.Add(1)
+	refusal := renewalRefusal(err)
+	s.recordRejection("reauthenticate", s.id, refusal)
+	s.m.o.Logger.Warn("credential renewal rejected", "identity", s.identity, "session", s.id, "code", refusal.Code, "reason", refusal.Message)
+	s.refuse("", refusal.With("frame", renewalFrame))
+}
+
+// renewalRefusal converts a renewal's error to the error for the client.
+func renewalRefusal(err error) *wireerr.Error {
+	if e, ok := errors.AsType[*wireerr.Error](err); ok {
+		return e
+	}
+	var code wireerr.Code
+	switch auth.Code(err) {
+	case codes.Unauthenticated:
+		code = wireerr.Unauthenticated
+	case codes.PermissionDenied:
+		code = wireerr.PermissionDenied
+	case codes.InvalidArgument:
+		code = wireerr.InvalidArgument
+	case codes.ResourceExhausted:
+		code = wireerr.RateLimited
+	case codes.Unavailable:
+		code = wireerr.Unavailable
+	default:
+		if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) {
+			return wireerr.New(wireerr.Unavailable, "the credential could not be checked in time").After(time.Second)
+		}
+		return wireerr.From(err)
+	}
+	return wireerr.New(code, "%s", err.Error())
+}

@@ -1,0 +1,566 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"io"
+	"math"
+	"runtime/debug"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/limits"
+	"github.com/aether-gateway/gateway/internal/api/proxy"
+	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/wire/budget"
+)
+
+// Session is one connected principal. Up to three goroutines serve it:
+//
+//   - The stream's own goroutine ([Session.run]) restarts the pump, waits for the end and runs the
+//     teardown.
+//   - The receive loop ([Session.receive]) handles the client's frames.
+//   - The pump ([Session.pump]) writes frames. An idle session has none.
+//
+// Any goroutine may end the session with [Session.end]. The first cause wins.
+type Session struct {
+	m         *Manager
+	st        Stream
+	id        string
+	identity  string
+	kind      acl.Kind
+	principal acl.Principal
+	lease     presence.Lease
+	location  atomic.Pointer[location] // its current workspace
+	assigned  string                   // the bare id of a non-unique task
+	resumed   bool
+	extended  bool     // init had delivery options, so the client understands heartbeats, gaps and notices
+	batches   Batching // st, if the client negotiated batches; otherwise nil
+	since     time.Time
+	claim     auth.Identity // the identity that the credential was bound to
+	lifetime  lifetime
+	renewals  renewals
+	switches  tokenBucket // limits workspace switches; one frame uses it at a time
+	launch    launchState
+	config    chan *aetherv1.ConfigSnapshot // receives the result of snapshot, for the greeting
+	work      work
+	unread    unread
+	uploads   *uploads // nil unless the client's frames arrive as uploads
+	downlink  Downlink // st, if uploads is set
+
+	concurrent concurrent // requests of the extension urn:aether:calls
+	extensions []*aetherv1.NegotiatedExtension
+	publicURL  string // set if the client announced a card
+	instance   string // InitConnection.client_instance; may be empty
+
+	// addresses lists the addresses that the session reads, and events the workspaces whose event
+	// addresses it reads. A workspace switch replaces addresses while it holds handling.
+	addresses []string
+	events    acl.WorkspaceSet
+	// statusBusy is set while a message status request is in flight. nextStatusAt is the earliest
+	// time of the next one; only the goroutine that set statusBusy may use it.
+	statusBusy   atomic.Bool
+	nextStatusAt time.Time
+
+	reports reports
+	box     *delivery.Mailbox
+	sender  *router.Sender
+	account *limits.Account // nil: nothing is limited
+	memory  *budget.Claim   // charged for the requests that run beside the receive loop
+	worker  *task.Worker    // nil if the session cannot hold tasks
+	sub     *router.Subscription
+	http    *proxy.Port
+
+	// unconfirmed is set until the first frame of a resumed session. Until then its predecessors'
+	// ids stay valid (delivery rule L5).
+	unconfirmed atomic.Bool
+	// closing reports that the client has announced the end of the session.
+	closing atomic.Bool
+	// finalWatermark is the encoded watermark at the session's end, for a successor. The teardown
+	// sets it.
+	finalWatermark atomic.Pointer[[]byte]
+
+	handling sync.Mutex // held while a frame is handled; guards principal, addresses and reports
+
+	lastSent        atomic.Int64 // Unix ms of the last frame
+	heartbeatQueued atomic.Bool  // a response to a heartbeat is in the mailbox
+
+	blockedAt atomic.Int64 // Unix ms at which the current or failed write began; 0 if there is none
+
+	endOnce  sync.Once
+	why      cause
+	ended    chan struct{} // closed when why is set
+	flush    chan struct{} // closed when the teardown tells the pump to finish
+	park     chan struct{} // unbuffered; an idle pump sends on it and exits
+	idle     chan struct{} // capacity 1; check signals that nothing was written for a second
+	pumpDone chan struct{} // closed when the pump has exited for the last time
+	broken   atomic.Bool   // a write of the pump has failed
+	greeted  bool          // the ConnectionAck was sent; only the pump uses it
+	left     chan struct{} // closed when the teardown is complete and the lease is free
+}
+
+// cause is why a session ends, and how its teardown proceeds.
+type cause struct {
+	err error // the status of the stream
+	// flush lets the pump write the queued responses. receipts first waits until every send and
+	// request has its response. hurry shortens all waits, because a successor may need the
+	// identity.
+	flush, receipts, hurry bool
+	// closed reports that the client half-closed and reads to the end. cancelled reports that it
+	// cancelled the stream on a live connection (delivery rule A).
+	closed, cancelled bool
+	// last is a frame that the pump sends after it has flushed. It does not pass through the
+	// mailbox, which drops its frames when the session leaves.
+	last []byte
+	// lost reports that the client disappeared.
+	lost bool
+	// timeout, if not 0, bounds how long the stream stays open. The rest of the teardown then
+	// continues in the background.
+	timeout time.Duration
+}
+
+// end ends the session, unless it has already ended. It does not wait for the teardown.
+func (s *Session) end(why cause) { s.endOnce.Do(func() { s.setCause(why) }) }
+
+// setCause records the cause and starts the teardown. It must run inside endOnce.
+func (s *Session) setCause(why cause) {
+	s.why = why
+	close(s.ended)
+}
+
+// endSlowReader ends the session of a client whose unread responses have filled the mailbox.
+func (s *Session) endSlowReader() {
+	s.m.stats.SlowReaders.Add(1)
+	s.end(cause{err: status.Error(codes.ResourceExhausted, "the client is not reading the responses to its requests")})
+}
+
+// lagged ends the session of a client that has fallen behind a topic with on_lag: disconnect. It
+// does not block.
+func (s *Session) lagged(topic string) {
+	s.m.stats.SlowReaders.Add(1)
+	if s.extended {
+		s.urgent(gapFrame(delivery.Gap{Topic: topic, Reason: delivery.GapLagged, First: delivery.NoPosition}))
+	}
+	s.end(cause{err: status.Errorf(codes.ResourceExhausted, "the client is too slow for %s", topic), flush: true})
+}
+
+// urgent queues a frame with the highest priority. It ends the session if that lane is full.
+func (s *Session) urgent(frame []byte) { s.queue(s.box.Urgent, frame) }
+
+// run serves the session from its ConnectionAck on.
+func (s *Session) run() error {
+	s.m.wg.Go(func() { s.guard(s.receive) })
+	s.checkExpiry()
+	s.supervisePump()
+	if s.why.timeout == 0 {
+		s.leave(s.why)
+		// A successor does not wait for the last frame, but the stream does.
+		if s.why.last != nil {
+			s.flushed(false)
+		}
+		return s.why.err
+	}
+	s.m.wg.Go(func() { s.guard(func() { s.leave(s.why) }) })
+	timeout := time.NewTimer(s.why.timeout)
+	defer timeout.Stop()
+	select {
+	case <-s.left:
+	case <-timeout.C:
+	}
+	return s.why.err
+}
+
+// supervisePump starts the pump, and starts it again whenever it has parked and the mailbox has
+// frames. It returns when the session has ended. A pump has always been started and not parked at
+// that point, so the teardown can rely on it to flush.
+func (s *Session) supervisePump() {
+	for {
+		s.m.wg.Go(func() { s.guard(s.pump) })
+		select {
+		case <-s.ended:
+			return
+		case <-s.park:
+		}
+		select {
+		case <-s.ended:
+		case <-s.box.Wake():
+		}
+	}
+}
+
+// guard runs f, and turns a panic into the end of this session instead of the process.
+func (s *Session) guard(f func()) {
+	defer func() {
+		if r := recover(); r != nil {
+			s.m.o.Logger.Error("a session panicked", "session", s.id, "panic", r, "stack", string(debug.Stack()))
+			s.end(cause{err: status.Error(codes.Internal, "internal error")})
+		}
+	}()
+	f()
+}
+
+// flushTimeout bounds how long an ending session may still write. hurryTimeout replaces it, and
+// bounds the other waits of the teardown, if the cause has hurry.
+const (
+	flushTimeout = 2 * time.Second
+	hurryTimeout = 80 * time.Millisecond
+)
+
+// leave is the teardown. The order of its steps matters (delivery rule S7):
+//
+//   - It stops new work: task assignments, the client's frames and HTTP calls.
+//   - It finishes or cancels the requests in flight, as the cause says.
+//   - It lets the pump flush, which shows whether the client has read to the end.
+//   - It stops the deliveries and commits the positions.
+//   - It releases the lease last, so that the next session finds those positions.
+func (s *Session) leave(why cause) {
+	s.stopAlarm()
+	s.leaveTasks()
+	// Wait for the frame that is being handled. Later frames see that the session has ended.
+	s.handling.Lock()
+	s.handling.Unlock() //nolint:staticcheck // a barrier
+	s.http.Close()
+	switch {
+	case why.receipts:
+		s.awaitReceipts()
+	case why.hurry:
+		s.endWork(hurryTimeout)
+		// Stop the sends before the watermark is handed over, because none may be stored after the
+		// successor has begun (delivery rules P5, L4).
+		s.stopSending(hurryTimeout)
+	}
+	if !why.hurry {
+		s.endWork(settleTimeout)
+	}
+	close(s.flush)
+	if why.flush && !s.flushed(why.hurry) || s.broken.Load() || s.st.Lost() {
+		why.closed = false // the client has not read to the end
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout)
+	defer cancel()
+	s.sub.Leave(ctx, router.Leaving{
+		Settle: func() { s.settle(why) }, Hurry: why.hurry, End: s.ending(why),
+		Left: func(watermark []byte) { s.finalWatermark.Store(&watermark) },
+	})
+	if !why.hurry {
+		s.stopSending(settleTimeout)
+	}
+	s.m.release(s)
+	s.m.remove(s)
+	s.releaseTasks(why)
+	close(s.left)
+}
+
+// settleTimeout bounds how long the teardown keeps the lease for requests and sends in flight.
+const settleTimeout = time.Second
+
+// stopSending waits up to limit for the outcomes of the session's sends, and drops the rest. If the
+// lease is lost, it drops them at once.
+func (s *Session) stopSending(limit time.Duration) {
+	if s.lease.Lost() {
+		s.sender.Drop()
+	} else {
+		s.sender.Leave(limit)
+	}
+}
+
+// flushed waits for the pump's last exit, and reports false after a timeout.
+func (s *Session) flushed(hurry bool) bool {
+	limit := flushTimeout
+	if hurry {
+		limit = hurryTimeout
+	}
+	timeout := time.NewTimer(limit)
+	defer timeout.Stop()
+	select {
+	case <-s.pumpDone:
+		return true
+	case <-timeout.C:
+		return false
+	}
+}
+
+// awaitReceipts waits until all requests and sends in flight have their responses, and then for the
+// outcomes of tracked sends. The session handles no further frames.
+func (s *Session) awaitReceipts() {
+	ctx, cancel := context.WithTimeout(s.st.Context(), receiptTimeout)
+	defer cancel()
+	for _, answered := range []<-chan struct{}{s.work.settled(), s.concurrent.settled(), s.sender.Settled()} {
+		select {
+		case <-answered:
+		case <-ctx.Done():
+		}
+	}
+	outcomes := time.NewTimer(outcomeTimeout)
+	defer outcomes.Stop()
+	select {
+	case <-s.sender.Concluded():
+	case <-outcomes.C:
+	case <-ctx.Done():
+	}
+}
+
+// outcomeTimeout bounds how long an ending session waits for the outcomes of its tracked sends. It
+// holds its identity meanwhile.
+const outcomeTimeout = 2 * time.Second
+
+// receiptTimeout exceeds the default time within which a send gets its receipt or error.
+const receiptTimeout = 7 * time.Second
+
+// The bounds of delivery rule A, by which AUTO mode infers that a client has received a frame. A
+// frame has left all buffers once autoWindow bytes were written after it, which exceeds the largest
+// stream window of HTTP/2 clients plus the socket buffers. On a cancelled stream, a frame counts as
+// received if it was written autoCancelled earlier. A write that takes longer than blockedAfterMS
+// marks the stream as blocked.
+const (
+	autoWindow     = 24 << 20
+	autoCancelled  = time.Second
+	blockedAfterMS = 200
+)
+
+// settle decides which written deliveries are done when a session in AUTO mode ends (delivery rule
+// A). After a clean close, all are. After a cancellation, those older than autoCancelled are.
+// Otherwise the connection may have been dead for the whole keepalive time.
+func (s *Session) settle(why cause) {
+	now := s.m.uptime.Load()
+	switch {
+	case why.closed:
+		s.box.Settle(0, math.MaxInt64, false)
+	case why.cancelled:
+		// The uptime advances only once per watchInterval.
+		s.box.Settle(math.MaxUint64, now-(autoCancelled+watchInterval).Milliseconds(), false)
+	default:
+		s.box.Settle(autoWindow, now-(s.m.o.Keepalive+watchInterval).Milliseconds(), s.blocked())
+	}
+}
+
+func (s *Session) blocked() bool {
+	since := s.blockedAt.Load()
+	return since != 0 && s.m.o.Now().UnixMilli()-since > blockedAfterMS
+}
+
+// check runs about once a second. It ends a session that is blocked, expired, or has lost its lease
+// or workspace. Otherwise it settles deliveries in AUTO mode, lets an idle pump park, and queues a
+// heartbeat if one is due.
+func (s *Session) check() {
+	now := s.m.o.Now()
+	if since := s.blockedAt.Load(); since != 0 && now.Sub(time.UnixMilli(since)) > s.m.o.WriteTimeout {
+		s.m.stats.SlowReaders.Add(1)
+		s.end(cause{err: status.Errorf(codes.Unavailable, "the client has read nothing for %s", s.m.o.WriteTimeout)})
+		return
+	}
+	if s.expired(now) || s.lost() || s.lostWorkspace() {
+		return
+	}
+	s.checkExpiry()
+	s.box.Settle(autoWindow, s.m.uptime.Load()-(s.m.o.Keepalive+watchInterval).Milliseconds(), s.blocked())
+	silent := now.UnixMilli() - s.lastSent.Load()
+	if silent >= watchInterval.Milliseconds() {
+		select {
+		case s.idle <- struct{}{}:
+		default:
+		}
+	}
+	if s.extended && silent >= (s.m.o.HeartbeatInterval-watchInterval).Milliseconds() {
+		s.urgent(heartbeatFrame(now))
+	}
+}
+
+// receive is the receive loop. It never waits for the client to read.
+func (s *Session) receive() {
+	direct := &frameHandler{Session: s}
+	for {
+		frame, err := s.st.Recv()
+		bad, malformed := errors.AsType[*MalformedError](err)
+		if err != nil && !malformed {
+			s.end(s.receiveEnded(err))
+			return
+		}
+		if !direct.take(frame, bad) {
+			return
+		}
+	}
+}
+
+// act runs the handling of one frame while it holds handling. It reports false, and does nothing,
+// if the session has ended. The first frame also confirms the lease of a resumed session.
+func (s *Session) act(do func()) bool {
+	s.handling.Lock()
+	defer s.handling.Unlock()
+	select {
+	case <-s.ended:
+		return false
+	default:
+	}
+	if s.unconfirmed.Load() {
+		s.unconfirmed.Store(false)
+		s.m.o.Presence.Confirm(s.lease)
+	}
+	if s.expired(s.m.o.Now()) || s.lost() {
+		return false
+	}
+	do()
+	return true
+}
+
+// receiveEnded returns the cause for an error of Recv.
+func (s *Session) receiveEnded(err error) cause {
+	if errors.Is(err, io.EOF) {
+		return cause{closed: true, flush: true, receipts: true}
+	}
+	if why, gone := s.gone(); gone {
+		return why
+	}
+	// The frame was too large, or the transport could not read it.
+	return cause{err: err, flush: true}
+}
+
+// gone reports whether the client has disappeared, and the cause. The pump and the receive loop
+// both use it, so that the cause does not depend on which of them notices first (delivery rule A).
+func (s *Session) gone() (cause, bool) {
+	switch {
+	case s.st.Lost():
+		return cause{err: status.Error(codes.Unavailable, "the connection is closed"), lost: true}, true
+	case s.st.Context().Err() != nil:
+		return cause{err: status.FromContextError(s.st.Context().Err()).Err(), cancelled: true, lost: true}, true
+	}
+	return cause{}, false
+}
+
+// pump is the only writer of the stream. On its first run it sends the greeting. It then writes the
+// frames of the mailbox and of the session's HTTP calls, one batch from each in turn, so that
+// neither starves the other. It is in one of three states:
+//
+// Delivering. The pump writes while there are frames, and then waits for the mailbox's wake signal.
+// If the credential has expired or the lease is lost, it must deliver nothing more, and waits for
+// the teardown to close s.flush.
+//
+// Parked. Most sessions are idle most of the time, and a goroutine's stack is a large part of their
+// memory. An idle pump therefore sends on s.park and exits, and [Session.supervisePump] starts a
+// new one at the next wake signal. The channel is unbuffered, so at most one pump runs, and none
+// can park once the supervisor has returned. A pump that has written frames parks only after
+// [Session.check] signals s.idle, a second or two later. Steady traffic thus costs one wake-up per
+// batch, and no new goroutine.
+//
+// Flushing. The teardown has closed s.flush. If the cause does not allow a flush, the pump exits at
+// once. Otherwise it drops the queued deliveries, which the next session receives, writes the
+// remaining responses and the cause's last frame, and exits.
+//
+// A failed write ends the session and the pump. Every exit except parking closes s.pumpDone, also
+// after a panic, because the teardown waits for it.
+func (s *Session) pump() {
+	parked := false
+	defer func() {
+		if !parked {
+			close(s.pumpDone)
+		}
+	}()
+	if !s.greeted {
+		s.greeted = true
+		if err := s.greet(); err != nil {
+			s.broken.Store(true)
+			s.end(cause{err: err})
+			return
+		}
+	}
+	var batch delivery.Batch
+	var relayed proxy.Batch
+	flushing := false
+	park := s.park // nil disables the parking case of the last select
+	for {
+		if !flushing && (s.expired(s.m.o.Now()) || s.lost()) {
+			<-s.flush
+		}
+		select {
+		case <-s.flush:
+			if !s.why.flush {
+				return
+			}
+			if !flushing {
+				s.box.OnlyAnswers()
+			}
+			flushing = true
+		default:
+		}
+		took := s.box.Take(&batch)
+		s.heartbeatQueued.Store(false) // before the write, which the client may answer with another heartbeat
+		if tookHTTP := s.http.Take(&relayed); took || tookHTTP {
+			if len(batch.Frames) > 0 || tookHTTP {
+				park = nil // do not park until s.idle
+			}
+			var err error
+			if took {
+				err = s.send(&batch, flushing)
+			}
+			if err == nil {
+				err = s.sendHTTP(&relayed, flushing)
+			}
+			if errors.Is(err, errEvicted) {
+				continue // the credential expired during the batch; wait for the teardown
+			}
+			if err != nil {
+				s.broken.Store(true)
+				if why, gone := s.gone(); gone {
+					s.end(why)
+				}
+				// This cause applies only if gone found none.
+				s.end(cause{err: status.Error(codes.Unavailable, "the stream no longer accepts frames"), lost: true})
+				return
+			}
+			continue
+		}
+		if flushing {
+			if s.why.last != nil {
+				_ = s.write(s.why.last) // the stream's status also gives the reason
+			}
+			return
+		}
+		select {
+		case <-s.box.Wake():
+		case <-s.flush:
+		case <-s.idle:
+			park = s.park
+		case park <- struct{}{}:
+			parked = true
+			return
+		}
+	}
+}
+
+// send writes a batch of the mailbox, its gap notices first, and records it as written. It then
+// resumes the catch-up of the inboxes that have room again.
+func (s *Session) send(b *delivery.Batch, flushing bool) error {
+	defer s.wroteResponses(s.takenResponses())
+	for _, g := range b.Gaps {
+		if s.extended {
+			if err := s.deliver([][]byte{gapFrame(g)}, false, flushing); err != nil {
+				return err
+			}
+		}
+	}
+	if err := s.deliverAll(b.Frames, b.Shared, flushing); err != nil {
+		return err
+	}
+	s.work.wrote()
+	s.box.Written(b, s.m.uptime.Load())
+	if s.box.Mode() == delivery.Auto {
+		// Settle by bytes now, so that a fast client does not wait for the next check.
+		s.box.Settle(autoWindow, math.MinInt64, false)
+	}
+	if !flushing {
+		for _, in := range b.Feed {
+			s.m.o.Router.CatchUp(in)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,191 @@
+package session
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/acl/limits"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// location is a session's workspace and that workspace's generation. It is read without a lock, and
+// replaced while handling is held.
+type location struct {
+	workspace  string // "" for none
+	generation uint32
+}
+
+const (
+	// switchBurst and switchRefill limit a user's workspace switches, because each may query the
+	// limits shared with other gateways.
+	switchBurst  = 50
+	switchRefill = 20 * time.Millisecond
+	// switchTimeout bounds the checks of a switch. The client's later frames wait meanwhile.
+	switchTimeout = 5 * time.Second
+	// switchFrame identifies the frame in an error's details, because it has no request id.
+	switchFrame = "switch_workspace"
+)
+
+// tokenBucket allows a burst of events, and one more after each refill interval. It is not safe for
+// concurrent use. The zero value is full.
+type tokenBucket struct {
+	spent float64
+	at    time.Time
+}
+
+func (p *tokenBucket) allow(now time.Time, burst int, refill time.Duration) bool {
+	if passed := now.Sub(p.at); passed > 0 {
+		p.spent = max(0, p.spent-passed.Seconds()/refill.Seconds())
+	}
+	p.at = now
+	if p.spent+1 > float64(burst) {
+		return false
+	}
+	p.spent++
+	return true
+}
+
+// switchWorkspace moves a user to another workspace, or changes nothing. It blocks the receive
+// loop, so earlier frames use the old workspace and later ones wait for the result. The checks may
+// need I/O, and run without holding handling, so that the session can end meanwhile. The switch
+// itself only changes memory. It reports false if the session has ended.
+func (s *frameHandler) switchWorkspace(f *aetherv1.SwitchWorkspace) bool {
+	if s.hasEnded() {
+		return false
+	}
+	to := f.GetNewWorkspaceId()
+	moving, refusal := s.prepareSwitch(to)
+	acted := s.act(func() {
+		if refusal == nil {
+			refusal = s.change(to, moving)
+		}
+		if refusal != nil {
+			s.rejectSwitch(to, refusal)
+		}
+	})
+	if !acted {
+		moving.Cancel()
+	}
+	return acted
+}
+
+// prepareSwitch checks that the user may enter a workspace, and reserves a place in its session
+// limit. The reservation is nil if the user is already there.
+func (s *Session) prepareSwitch(to string) (*limits.PendingMove, *wireerr.Error) {
+	switch {
+	case s.kind != acl.User:
+		return nil, wireerr.New(wireerr.InvalidPrincipal, "only users can switch workspaces")
+	case address.ValidWorkspace(to) != nil:
+		return nil, wireerr.New(wireerr.InvalidArgument, "new_workspace_id: %v", address.ValidWorkspace(to))
+	case !s.switches.allow(s.m.o.Now(), switchBurst, switchRefill):
+		return nil, wireerr.New(wireerr.RateLimited, "too many workspace switches").After(switchRefill)
+	case !s.mayEnter(to):
+		return nil, noMember(to)
+	case to == s.location.Load().workspace:
+		return nil, nil
+	}
+	ctx, cancel := context.WithTimeout(s.st.Context(), switchTimeout)
+	defer cancel()
+	s.m.wg.Go(func() {
+		select {
+		case <-s.ended:
+			cancel()
+		case <-ctx.Done():
+		}
+	})
+	err := s.m.o.Router.Workspaces().Ensure(ctx, to, s.lifetime.held.Load().credential.Subject)
+	cooldown, coolingDown := errors.AsType[*store.CooldownError](err)
+	switch {
+	case err == nil:
+	case errors.Is(err, workspace.ErrNotFound):
+		return nil, noMember(to)
+	case coolingDown:
+		return nil, failedSwitch("workspace %q was deleted a moment ago", to).After(cooldown.After)
+	default:
+		s.m.o.Logger.Warn("a workspace could not be created", "workspace", to, "error", err)
+		return nil, failedSwitch("the workspace could not be created")
+	}
+	moving, err := s.account.Move(ctx, to)
+	crowd, crowded := errors.AsType[*limits.SessionsError](err)
+	switch {
+	case crowded:
+		return nil, failedSwitch("%s", crowd.Error()).After(sessionLimitRetry)
+	case err != nil:
+		return nil, failedSwitch("cannot check the limits shared with other gateways")
+	}
+	return moving, nil
+}
+
+func failedSwitch(format string, args ...any) *wireerr.Error {
+	return wireerr.New(wireerr.WorkspaceSwitchFailed, format, args...)
+}
+
+// noMember returns the same error for a missing workspace and for one that excludes the user.
+func noMember(workspace string) *wireerr.Error {
+	return wireerr.New(wireerr.PermissionDenied, "the user has no membership in workspace %q, or it does not exist", workspace)
+}
+
+// mayEnter reports whether the session's user may be in a workspace.
+func (s *Session) mayEnter(workspace string) bool {
+	s.handling.Lock()
+	covered := s.principal.Workspaces
+	s.handling.Unlock()
+	return s.m.o.Router.Members().MayEnter(s.claim.UserID, workspace, covered)
+}
+
+// change makes the switch, unless the workspace or the membership has gone since prepareSwitch. The
+// caller holds handling.
+func (s *Session) change(to string, moving *limits.PendingMove) *wireerr.Error {
+	r := s.m.o.Router
+	generation, exists := r.Workspaces().Check(to)
+	if !exists || !r.Members().MayEnter(s.claim.UserID, to, s.principal.Workspaces) {
+		moving.Cancel()
+		return noMember(to)
+	}
+	if was := s.location.Load(); was.workspace == to && was.generation == generation {
+		if s.extended {
+			s.urgent(switchedFrame(to))
+		}
+		return nil
+	}
+	// From here on nothing can fail.
+	from := s.principal.Workspace
+	s.principal.Workspace = to
+	reads := subscriptions(&s.principal, s.claim)
+	s.addresses = slices.Concat(reads.Exclusive, reads.Shared)
+	var frame []byte
+	if s.extended {
+		frame = switchedFrame(to)
+	}
+	moving.Commit()
+	if !s.sub.Move(to, reads.Shared, frame) {
+		s.endSlowReader()
+	}
+	s.location.Store(&location{to, generation})
+	s.m.stats.Switched.Add(1)
+	s.m.o.Audit.Record(audit.Event{
+		Kind: audit.Connect, Actor: s.identity, Action: "switch", Target: to, Outcome: audit.OK, Detail: "from workspace " + from,
+	})
+	// A concurrent removal from the new workspace has missed this session, which was still in the
+	// old one.
+	s.lostWorkspace()
+	return nil
+}
+
+// rejectSwitch rejects a switch. The session stays in its workspace.
+func (s *frameHandler) rejectSwitch(to string, err *wireerr.Error) {
+	if err.Code != wireerr.InvalidArgument {
+		err = err.With("workspace", to)
+	}
+	s.recordRejection("switch", to, err)
+	s.urgent(router.ErrorFrame("", err.With("frame", switchFrame)))
+}

@@ -1,0 +1,176 @@
+package session
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/google/uuid"
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Tasks serves task requests and assigns tasks to sessions. It is a [task.Service], except in
+// tests.
+type Tasks interface {
+	Join(w *task.Worker)
+	CreateFor(ctx context.Context, c *task.Caller, r *aetherv1.CreateTaskRequest) (*aetherv1.CreateTaskResponse, *wireerr.Error)
+	Query(ctx context.Context, c *task.Caller, q *aetherv1.TaskQuery) *aetherv1.TaskQueryResponse
+	Operate(ctx context.Context, c *task.Caller, op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse
+	Subscribe(ctx context.Context, c *task.Caller, op *aetherv1.TaskSubscriptionOperation, give func(*aetherv1.TaskEvent)) *aetherv1.TaskSubscriptionOperationResponse
+	ServeCalls(c *task.Caller, r *aetherv1.ServeCalls) *wireerr.Error
+	Append(ctx context.Context, c *task.Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error)
+	SubscribeEvents(ctx context.Context, c *task.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error)
+	SubscribeNew(c *task.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse
+	UnsubscribeEvents(session, id string)
+	Conversation(ctx context.Context, c *task.Caller, q *aetherv1.ConversationQuery) (*aetherv1.ConversationResponse, *wireerr.Error)
+	Reported(p *aetherv1.ProgressReport, workspace string)
+	Forget(session string)
+	Drain()
+}
+
+var _ Tasks = (*task.Service)(nil)
+
+// joinTasks registers the session as a worker that can hold tasks.
+func (s *Session) joinTasks(init *aetherv1.InitConnection) {
+	if s.m.o.Tasks == nil || s.kind == acl.MetricsBridge {
+		return
+	}
+	w := &task.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Instance: s.taskInstance(), Deliver: s.deliverTask, Notify: s.notify}
+	if s.negotiated(extensionTasks) {
+		w.MaxTasks = int(min(cmp.Or(init.GetMaxTasks(), task.DefaultMaxTasks), task.MaxTasks))
+		w.WantsRunning = init.GetRunningTasks()
+	}
+	switch s.kind {
+	case acl.Agent, acl.UniqueTask, acl.Task:
+		w.Implementation = s.claim.Implementation
+	case acl.Orchestrator, acl.WorkflowEngine:
+		w.Deliver = nil // they hold only tasks that they created for themselves
+	case acl.Service:
+		if !init.GetService().GetNoPoolConsumer() {
+			w.Implementation = s.claim.Implementation
+		}
+	}
+	s.worker = w
+	s.m.o.Tasks.Join(w)
+}
+
+// taskInstance is the session's [task.Worker.Instance]. Each session of a client
+// without an instance id counts as a new process.
+func (s *Session) taskInstance() string {
+	if !s.negotiated(extensionTasks) {
+		return ""
+	}
+	return cmp.Or(s.instance, uuid.NewSHA1(uuid.Nil, []byte(s.id)).String())
+}
+
+// leaveTasks stops the assignment of tasks. [Session.releaseTasks] later releases those that the
+// session holds.
+func (s *Session) leaveTasks() {
+	if s.m.o.Tasks == nil {
+		return
+	}
+	s.worker.Leave()
+	s.m.o.Tasks.Forget(s.id)
+}
+
+// deliverTask queues a task for the client. It reports false if the session has ended or has too
+// many unread responses.
+func (s *Session) deliverTask(m *aetherv1.DownstreamMessage) bool {
+	if s.hasEnded() || s.lease.Lost() || s.box.Unread() > maxUnread {
+		return false
+	}
+	s.urgent(frame(m))
+	return true
+}
+
+// taskCaller returns a snapshot of the session for the task service. The caller holds handling.
+func (s *Session) taskCaller() *task.Caller {
+	within := ""
+	if w := s.launch.worker; w != nil {
+		within = w.Run.Task
+	}
+	return &task.Caller{
+		Task: within, Identity: s.identity, Session: s.id, Principal: s.principal, Implementation: s.claim.Implementation, Worker: s.worker,
+	}
+}
+
+// admitTask reports whether a request about tasks may run, and rejects it otherwise.
+func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bool {
+	var err *wireerr.Error
+	switch {
+	case len(requestID) > maxRequestText:
+		requestID, err = "", wireerr.New(wireerr.InvalidArgument, "a request id has %d bytes; the limit is %d", len(requestID), maxRequestText)
+	case s.m.o.Tasks == nil:
+		err = wireerr.New(wireerr.NotImplemented, "this gateway does not support tasks")
+	case needsCalls(m) && (!s.negotiated(extensionCalls) || !s.negotiated(extensionTasks)):
+		err = wireerr.New(wireerr.NotImplemented, "the request needs the extensions %s and %s", extensionCalls, extensionTasks)
+	default:
+		err = s.sender.Spend(s.principal.Workspace, shareOf(m), size)
+	}
+	if err != nil {
+		s.refuse(requestID, err)
+	}
+	return err == nil
+}
+
+// task queues a task request, which is answered when the store has responded.
+func (s *frameHandler) task(m proto.Message, requestID string) {
+	size := proto.Size(m)
+	if !s.admitTask(m, requestID, size) {
+		return
+	}
+	c := s.taskCaller()
+	do := func(ctx context.Context) {
+		answer := s.doTask(ctx, c, m)
+		if answer != nil && !s.hasEnded() {
+			s.urgent(frame(answer))
+		}
+	}
+	var err *wireerr.Error
+	if needsCalls(m) {
+		err = s.concurrently(size, true, do)
+	} else {
+		err = s.enqueue(size, do)
+	}
+	if err != nil {
+		s.refuse(requestID, err)
+	}
+}
+
+func (s *frameHandler) doTask(ctx context.Context, c *task.Caller, m proto.Message) *aetherv1.DownstreamMessage {
+	tasks := s.m.o.Tasks
+	switch r := m.(type) {
+	case *aetherv1.CreateTaskRequest:
+		answer, err := tasks.CreateFor(ctx, c, r)
+		switch {
+		case r.GetRequestId() != "":
+			return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_CreateTask{CreateTask: answer}}
+		case err != nil: // an error is sent even without a request id
+			s.urgent(router.ErrorFrame("", err))
+		}
+	case *aetherv1.TaskQuery:
+		return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskQuery{TaskQuery: tasks.Query(ctx, c, r)}}
+	case *aetherv1.TaskOperation:
+		return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskOp{TaskOp: tasks.Operate(ctx, c, r)}}
+	case *aetherv1.TaskSubscriptionOperation:
+		return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskSubscriptionResponse{
+			TaskSubscriptionResponse: tasks.Subscribe(ctx, c, r, s.taskEvent),
+		}}
+	}
+	return nil
+}
+
+// taskEvent queues an event that the client has subscribed to. A slow reader loses events, and
+// learns the task's state from the next one.
+func (s *Session) taskEvent(e *aetherv1.TaskEvent) {
+	if s.hasEnded() || s.box.Unread() > maxUnread {
+		return
+	}
+	s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskEvent{TaskEvent: e}}))
+}

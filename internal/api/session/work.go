@@ -1,0 +1,233 @@
+package session
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// maxJobs and maxJobBytes bound a session's queued jobs. Further ones are rejected, but an
+	// empty queue accepts a single larger job.
+	maxJobs     = 128
+	maxJobBytes = 4 << 20
+	// maxWorking bounds the running jobs of all sessions. It is below the store's number of
+	// connections, so that the message path always finds one.
+	maxWorking = 5
+	// jobTimeout bounds a job, including its wait for the gateway's permit.
+	jobTimeout = 5 * time.Second
+	// maxUnread bounds a client's unread responses, in bytes. Above it, its next job waits.
+	maxUnread = 1 << 20
+	// jobRetry is the retry delay of a rejected job.
+	jobRetry = 100 * time.Millisecond
+)
+
+// job is one request of the client that needs the store.
+type job struct {
+	size int
+	do   func(context.Context)
+}
+
+// work is a session's queue of jobs. They run beside the receive loop, one at a time and in request
+// order. The queue has a goroutine only while it has jobs. The zero value is idle.
+type work struct {
+	// blocked is set while the next job waits for the client to read. The pump then signals room,
+	// which has capacity 1.
+	blocked atomic.Bool
+	room    chan struct{}
+
+	mu      sync.Mutex
+	waiting []job // bounded by maxJobs and maxJobBytes; further jobs are rejected
+	bytes   int
+	running bool
+	ended   bool               // the queue has ended and runs no more jobs
+	stop    context.CancelFunc // cancels the goroutine's context
+	idle    chan struct{}      // closed when the goroutine finishes; created by settled
+}
+
+// put queues a job; ok is false if the queue is full. If begin is not nil, the caller must start
+// the queue's goroutine with that context.
+func (w *work) put(parent context.Context, j job) (begin context.Context, ok bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	switch {
+	case w.ended:
+		return nil, true // the session has ended, so drop the job
+	case len(w.waiting) >= maxJobs, len(w.waiting) > 0 && w.bytes+j.size > maxJobBytes:
+		return nil, false
+	}
+	w.waiting = append(w.waiting, j)
+	w.bytes += j.size
+	if w.running {
+		return nil, true
+	}
+	if w.room == nil {
+		w.room = make(chan struct{}, 1)
+	}
+	w.running = true
+	begin, w.stop = context.WithCancel(parent)
+	return begin, true
+}
+
+// next returns the oldest job. If there is none, ok is false and the goroutine must exit; the next
+// put starts another.
+func (w *work) next() (do func(context.Context), ok bool) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.ended || len(w.waiting) == 0 {
+		w.setIdle()
+		return nil, false
+	}
+	j := w.waiting[0]
+	w.waiting[0] = job{}
+	w.waiting = w.waiting[1:]
+	w.bytes -= j.size
+	return j.do, true
+}
+
+// setIdle records that the goroutine has finished. The caller holds mu.
+func (w *work) setIdle() {
+	w.waiting, w.bytes, w.running = nil, 0, false
+	if w.stop != nil {
+		w.stop()
+		w.stop = nil
+	}
+	if w.idle != nil {
+		close(w.idle)
+		w.idle = nil
+	}
+}
+
+// abort ends the queue after its goroutine has panicked.
+func (w *work) abort() {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.ended = true
+	w.setIdle()
+}
+
+// settled returns a channel that is closed when no job is queued or running.
+func (w *work) settled() <-chan struct{} {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	done := w.idle
+	if done == nil {
+		done = make(chan struct{})
+		if !w.running {
+			close(done)
+			return done
+		}
+		w.idle = done
+	}
+	return done
+}
+
+// end drops the queued jobs and cancels the running one. The channel is closed when that job has
+// returned.
+func (w *work) end() <-chan struct{} {
+	w.mu.Lock()
+	w.ended, w.waiting, w.bytes = true, nil, 0
+	if w.stop != nil {
+		w.stop()
+	}
+	w.mu.Unlock()
+	return w.settled()
+}
+
+// wrote wakes a job that waits for the client to read. The pump calls it after each batch.
+func (w *work) wrote() {
+	if w.blocked.Load() && w.blocked.CompareAndSwap(true, false) {
+		select {
+		case w.room <- struct{}{}:
+		default:
+		}
+	}
+}
+
+// awaitRoom waits until the client's unread responses are at most maxUnread.
+func (w *work) awaitRoom(ctx context.Context, unread func() int) {
+	for unread() > maxUnread {
+		w.blocked.Store(true)
+		if unread() <= maxUnread {
+			return
+		}
+		select {
+		case <-w.room:
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// enqueue queues a request that needs the store. It runs after the session's earlier jobs, with a
+// context that ends after jobTimeout or with the session. size is the memory that the job holds, in
+// bytes. do runs without handling, so the caller must first copy any part of the principal that do
+// needs. If the queue is full, enqueue returns an error. do is not called then, nor if the session
+// ends first.
+func (s *Session) enqueue(size int, do func(context.Context)) *wireerr.Error {
+	begin, ok := s.work.put(s.st.Context(), job{size, do})
+	if !ok {
+		return wireerr.New(wireerr.RateLimited, "too many requests in flight; the limit is %d requests and %d bytes", maxJobs, maxJobBytes).After(jobRetry)
+	}
+	if begin != nil {
+		s.m.wg.Go(func() { s.guard(func() { s.runJobs(begin) }) })
+	}
+	return nil
+}
+
+// runJobs runs the queued jobs until none is left.
+func (s *Session) runJobs(ctx context.Context) {
+	finished := false
+	defer func() {
+		if !finished {
+			s.work.abort() // a job has panicked, which ends the session
+		}
+	}()
+	for {
+		do, ok := s.work.next()
+		if finished = !ok; finished {
+			return
+		}
+		s.work.awaitRoom(ctx, s.box.Unread)
+		for ran := false; !ran; {
+			s.unread.awaitShare(ctx)
+			ran = s.expired(s.m.o.Now()) || s.lost() || s.runJob(ctx, do)
+		}
+	}
+}
+
+// runJob runs a job with one of the gateway's permits. If the timeout comes first, the job runs
+// without a permit and with an ended context, so that it reports the error to the client.
+// It reports false, and runs nothing, if the caller's unread responses have filled its share.
+func (s *Session) runJob(ctx context.Context, do func(context.Context)) bool {
+	ctx, cancel := context.WithTimeout(ctx, jobTimeout)
+	defer cancel()
+	select {
+	case s.m.jobPermits <- struct{}{}:
+		defer func() { <-s.m.jobPermits }()
+		if ctx.Err() == nil && s.unread.claim.Crowded() {
+			return false
+		}
+	case <-ctx.Done():
+	}
+	do(ctx)
+	return true
+}
+
+// endWork drops the queued requests, cancels the running ones and waits up to limit for them. None
+// may take effect after another session has taken the identity.
+func (s *Session) endWork(limit time.Duration) {
+	defer s.releaseMemory()
+	timeout := time.NewTimer(limit)
+	defer timeout.Stop()
+	for _, ended := range []<-chan struct{}{s.work.end(), s.concurrent.end()} {
+		select {
+		case <-ended:
+		case <-timeout.C:
+			return
+		}
+	}
+}

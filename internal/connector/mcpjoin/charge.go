@@ -1,0 +1,87 @@
+package mcpjoin
+
+import (
+	"encoding/json"
+	"errors"
+	"net/http"
+
+	"github.com/aether-gateway/gateway/internal/wire/budget"
+	"github.com/aether-gateway/gateway/internal/wire/catalog"
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// operationCost covers the goroutines and buffers of one open operation, in bytes.
+	operationCost = 128 << 10
+	// largeWrite is the size above which a write is a whole message, which is held responseCopies times.
+	largeWrite     = 256 << 10
+	responseCopies = 3
+)
+
+// forwardCost returns the memory that a request takes beside its body, if it is only passed on.
+func forwardCost(body []byte) int64 { return budget.JSON(body, catalog.Depth).Overhead }
+
+// bridgeCost is forwardCost for a request that the bridge decodes. A tool's arguments stay encoded.
+func bridgeCost(body []byte) int64 {
+	var call struct {
+		Params struct{ Arguments json.RawMessage }
+	}
+	_ = json.Unmarshal(body, &call) // a batch or a malformed request is charged in full
+	arguments := call.Params.Arguments
+	encoded := budget.JSON(arguments, budget.AllLevels).Overhead - budget.JSON(arguments, 1).Overhead
+	return 2*int64(len(body)) + budget.JSON(body, budget.AllLevels).Overhead - encoded
+}
+
+// admit reads a request's body and charges its operations, or answers the request and returns false.
+// The gateway charges only its own memory, and a call over the HTTP proxy can have a far larger body.
+func (h *handler) admit(w http.ResponseWriter, r *http.Request, claim *budget.Claim) (body []byte, ok bool) {
+	body, err := claim.ReadAll(http.MaxBytesReader(nil, r.Body, maxBody))
+	rejected, full := errors.AsType[*wireerr.Error](err)
+	if err != nil && !full {
+		httpcall.Fail(w, httpcall.Errorf(httpcall.TooLarge, "the request is incomplete or has more than %d bytes", maxBody))
+		return nil, false
+	}
+	var operations int
+	if rejected == nil {
+		operations, rejected = budget.JSON(body, 1).Operations()
+	}
+	if rejected == nil {
+		rejected = claim.Grow(int64(operations)*operationCost + h.cost(body))
+	}
+	switch {
+	case rejected == nil:
+		return body, true
+	case rejected.Retryable:
+		w.Header().Set("Retry-After", "1")
+		catalog.Fail(w, body, http.StatusTooManyRequests, string(rejected.Code), rejected.Message)
+	default:
+		catalog.Fail(w, body, http.StatusRequestEntityTooLarge, string(rejected.Code), rejected.Message)
+	}
+	return nil, false
+}
+
+// chargingWriter charges a large message until the caller has read it. A message that does not fit
+// fails its call.
+type chargingWriter struct {
+	http.ResponseWriter
+	claim *budget.Claim
+}
+
+func (w chargingWriter) Write(p []byte) (int, error) {
+	if len(p) > largeWrite {
+		cost := responseCopies * int64(len(p))
+		if err := w.claim.Grow(cost); err != nil {
+			httpcall.Fail(w, httpcall.Errorf(httpcall.Unavailable, "the caller's unread responses hold its share of the connector's memory"))
+			return 0, err
+		}
+		defer w.claim.Adjust(-cost)
+	}
+	return w.ResponseWriter.Write(p)
+}
+
+// Flush implements [http.Flusher]. After an error, the next write fails.
+func (w chargingWriter) Flush() { _ = http.NewResponseController(w.ResponseWriter).Flush() }
+
+// Unwrap is for [httpcall.Fail].
+func (w chargingWriter) Unwrap() http.ResponseWriter { return w.ResponseWriter }

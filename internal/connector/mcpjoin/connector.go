@@ -1,0 +1,98 @@
+// Package mcpjoin has the connectors of `gateway join --mcp` and `--mcp-stdio`. Both serve MCP over
+// the HTTP proxy, announce the server's catalog in their card, and answer from it while the server's
+// command is stopped.
+package mcpjoin
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/connector/join"
+	"github.com/aether-gateway/gateway/internal/wire/catalog"
+)
+
+// readTimeout bounds the reading of the catalog, once the server is ready.
+const readTimeout = 30 * time.Second
+
+// The bounds of a card's summary, which has to fit into 64 KiB. The catalog has the whole texts.
+const (
+	maxSkills      = 100
+	maxName        = 128
+	maxDescription = 256
+	maxAbout       = 2048
+)
+
+// HTTP joins a server that speaks MCP over HTTP. It passes each exchange on, and keeps each caller to
+// its own sessions. The zero value is ready to use.
+type HTTP struct {
+	join.HTTP
+
+	server *join.Server
+	owners *owners
+}
+
+var _ join.Connector = (*HTTP)(nil)
+
+// Prepare implements [join.Connector].
+func (h *HTTP) Prepare(ctx context.Context, server *join.Server, o *client.Options) error {
+	if err := prepare(ctx, server, join.Forward(server), forwardCost, o); err != nil {
+		return err
+	}
+	h.server, h.owners = server, &owners{next: o.HTTPHandler, ready: make(chan struct{})}
+	o.HTTPHandler = h.owners
+	return nil
+}
+
+// Serve implements [join.Connector].
+func (h *HTTP) Serve(ctx context.Context, c *client.Client, ready func()) error {
+	h.owners.loadKey(ctx, c.Keys(client.KeySpace{}), h.server.Logger())
+	return h.HTTP.Serve(ctx, c, ready)
+}
+
+// prepare reads the catalog of the server behind next, and sets the card and the handler.
+func prepare(ctx context.Context, server *join.Server, next http.Handler, cost func([]byte) int64, o *client.Options) error {
+	release, err := server.Acquire(ctx)
+	if err != nil {
+		return err
+	}
+	defer release()
+	ctx, cancel := context.WithTimeoutCause(ctx, readTimeout, fmt.Errorf("no answer within %s", readTimeout))
+	defer cancel()
+	at := "on standard input"
+	if u := server.URL(); u != nil {
+		at = "at " + join.Display(u)
+	}
+	done := server.Waiting("the handshake and the lists of the MCP server "+at, readTimeout)
+	stored, omitted, err := catalog.Read(ctx, next)
+	if done(); err != nil {
+		return fmt.Errorf("the server %s does not answer as an MCP server: %w", at, cmp.Or(context.Cause(ctx), err))
+	}
+	for _, reason := range omitted {
+		server.Logger().Warn("a list is not stored, so a request for it starts the server", "reason", reason)
+	}
+	o.Card, o.HTTPHandler = cardOf(stored), newHandler(stored, server, next, cost)
+	return nil
+}
+
+// cardOf returns a card that shows the tools as skills.
+func cardOf(stored *catalog.Catalog) *client.Card {
+	about := stored.Server()
+	card := &client.Card{
+		Name: diagnostic.Clean(about.Name, maxName), Description: diagnostic.Clean(about.Description, maxAbout), Version: diagnostic.Clean(about.Version, maxName),
+		Protocol: aetherv1.AgentCard_PROTOCOL_MCP, Document: stored.Encode(),
+	}
+	listed := map[string]bool{}
+	for _, tool := range stored.Tools() {
+		if len(card.Skills) < maxSkills && len(tool.Name) <= maxName && !listed[tool.Name] {
+			listed[tool.Name] = true
+			card.Skills = append(card.Skills, &aetherv1.AgentSkill{Id: tool.Name, Description: diagnostic.Clean(tool.Description, maxDescription)})
+		}
+	}
+	return card
+}

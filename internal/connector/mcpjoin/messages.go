@@ -1,0 +1,116 @@
+package mcpjoin
+
+import (
+	"bufio"
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+
+	"github.com/modelcontextprotocol/go-sdk/jsonrpc"
+
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
+)
+
+const (
+	// maxMessage bounds a line of a server's standard output.
+	maxMessage = 16 << 20
+	// maxOutline bounds the top level of a line, which holds its id.
+	maxOutline = 4 << 10
+)
+
+// messageReader passes on only the valid messages of a server, because any other line would end the
+// session that all callers share. It replaces an invalid or oversized response by an error for its
+// call, and skips other lines, such as a greeting.
+type messageReader struct {
+	io.Closer
+	lines *bufio.Reader
+	limit int
+	log   *slog.Logger
+
+	pending []byte // of the current message
+}
+
+func (m *messageReader) Read(p []byte) (int, error) {
+	for len(m.pending) == 0 {
+		var err error
+		m.pending, err = m.next()
+		if len(m.pending) == 0 && err != nil {
+			return 0, err
+		}
+	}
+	n := copy(p, m.pending)
+	m.pending = m.pending[n:]
+	return n, nil
+}
+
+// next reads one line, and returns the message for it, if there is one.
+func (m *messageReader) next() (line []byte, err error) {
+	var top outline
+	size := 0
+	for more := true; more; more = errors.Is(err, bufio.ErrBufferFull) {
+		var piece []byte
+		piece, err = m.lines.ReadSlice('\n')
+		top.add(piece)
+		if size += len(piece); size <= m.limit {
+			line = append(line, piece...)
+		}
+	}
+	if size > m.limit {
+		m.log.Warn("the server wrote a message above the limit", "bytes", size, "limit", m.limit)
+		return top.failure(httpcall.Errorf(httpcall.TooLarge, "the server's response has %d bytes; the limit is %d", size, m.limit)), err
+	}
+	if line = bytes.TrimSpace(line); len(line) == 0 {
+		return nil, err
+	}
+	if _, invalid := jsonrpc.DecodeMessage(line); invalid != nil || !json.Valid(line) {
+		m.log.Warn("the server wrote a line that is not MCP to its standard output", "line", fmt.Sprintf("%.200s", line))
+		return top.failure(httpcall.Errorf(httpcall.Reset, "the server's response is not valid JSON-RPC")), err
+	}
+	return append(line, '\n'), err
+}
+
+// outline is a JSON object without the contents of its nested objects and arrays. It is built in
+// pieces, because the id may follow a result of any size.
+type outline struct {
+	text              []byte
+	depth             int
+	inString, escaped bool
+}
+
+func (o *outline) add(piece []byte) {
+	for _, c := range piece {
+		before := o.depth
+		switch {
+		case o.escaped:
+			o.escaped = false
+		case c == '"':
+			o.inString = !o.inString
+		case o.inString:
+			o.escaped = c == '\\'
+		case c == '{' || c == '[':
+			o.depth++
+		case c == '}' || c == ']':
+			o.depth--
+		}
+		if min(before, o.depth) <= 1 && len(o.text) < maxOutline {
+			o.text = append(o.text, c)
+		}
+	}
+}
+
+// failure returns an error response in place of the outlined response, or nil for any other line.
+func (o *outline) failure(cause *httpcall.Error) []byte {
+	message, _ := jsonrpc.DecodeMessage(o.text) // nil if it is invalid
+	response, ok := message.(*jsonrpc.Response)
+	if !ok {
+		return nil
+	}
+	line, err := jsonrpc.EncodeMessage(&jsonrpc.Response{ID: response.ID, Error: rpcError(cause)})
+	if err != nil {
+		return nil
+	}
+	return append(line, '\n')
+}

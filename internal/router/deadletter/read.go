@@ -1,0 +1,210 @@
+package deadletter
+
+import (
+	"context"
+	"math"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+)
+
+// index holds the tombstones and the dead letters that this gateway has read.
+type index struct {
+	read   uint64    // every record before this position has been read
+	readAt time.Time // when that was the end; zero after this gateway wrote a tombstone
+	// last is the newest record that has been read. A stream without it has lost its end, or was
+	// recreated (delivery rule C2).
+	last    stamp
+	removed spans
+	// held lists the dead letters from heldFrom on, in order.
+	held     []held
+	heldFrom uint64
+}
+
+// stamp identifies a record.
+type stamp struct{ position, origin, seq uint64 }
+
+func stampOf(position uint64, e *aetherv1.MessageEnvelope) stamp {
+	return stamp{position, e.GetOrigin(), e.GetOriginSeq()}
+}
+
+// admit waits for the running operation. Unless it fails, the caller calls done.
+func (l *Log) admit(ctx context.Context) (done func(), err error) {
+	if !l.exists() {
+		return nil, ErrNoQueue
+	}
+	select {
+	case l.operation <- struct{}{}:
+		return func() { <-l.operation }, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// reread makes [Log.begin] update the index in any case, as an operation that changes the queue must.
+const reread time.Duration = math.MinInt64
+
+// begin waits for the running operation, updates the index unless it was newer than stale at the
+// call, and returns the end of the queue. Callers that wait together therefore share one update.
+// Unless it fails, the caller calls done.
+func (l *Log) begin(ctx context.Context, stale time.Duration) (end uint64, done func(), err error) {
+	called := l.o.Now()
+	if done, err = l.admit(ctx); err != nil {
+		return 0, nil, err
+	}
+	if now := l.o.Now(); called.Sub(l.index.readAt) >= stale {
+		if err := l.refresh(ctx); err != nil {
+			done()
+			return 0, nil, err
+		}
+		l.index.readAt = now
+	}
+	return l.index.read, done, nil
+}
+
+// refresh reads the new records.
+func (l *Log) refresh(ctx context.Context) error {
+	end, err := l.findEnd(ctx)
+	if err != nil {
+		return err
+	}
+	x := &l.index
+	if x.read > 0 {
+		intact := false
+		err = l.read(ctx, x.last.position, end.position, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+			intact = stampOf(position, e) == x.last
+			return false
+		})
+		if err != nil {
+			return err
+		}
+		if !intact {
+			*x = index{}
+		}
+	}
+	first := x.read == 0
+	err = l.read(ctx, x.read, end.position, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+		if first {
+			first = false
+			x.removed.forgetBelow(position)
+		}
+		if s, ok := spanOf(e); ok && position > 0 {
+			s.last = min(s.last, position-1) // a tombstone hides only earlier records
+			x.removed.add(s)
+			x.release(s.first, s.last+1)
+		} else if e.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER {
+			x.hold(position, e)
+		}
+		x.read, x.last = position+1, stampOf(position, e)
+		return true
+	})
+	if err == nil {
+		x.read, x.last = end.position, end
+	}
+	return err
+}
+
+// remove writes a tombstone and waits until it is stored.
+func (l *Log) remove(ctx context.Context, s span) error {
+	l.index.readAt = time.Time{}
+	_, outcomes, err := l.writeControl(s.metadata())
+	if err != nil {
+		return err
+	}
+	for {
+		select {
+		case o := <-outcomes:
+			switch o {
+			case streams.Stored:
+				return nil
+			case streams.NotStored:
+				return errUnavailable
+			}
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// findEnd writes a barrier record and returns it (delivery rule M1).
+func (l *Log) findEnd(ctx context.Context) (end stamp, err error) {
+	written := make(chan uint64, 1)
+	found := make(chan struct{})
+	seq, stopped := uint64(0), false
+	c, err := l.o.Driver.OpenConsumer(ctx, l.o.Partition, streams.Next(), func(e streams.Entry) {
+		if seq == 0 {
+			select {
+			case seq = <-written:
+			case <-ctx.Done():
+				return
+			}
+		}
+		var v envelope.View
+		for it := streams.Open(e.Data); !stopped && it.Next(); {
+			if v.Parse(it.Bytes()) == nil && v.Origin == l.o.Origin && v.Seq >= seq {
+				end, stopped = stamp{uint64(streams.At(e.Offset, it.Index())), v.Origin, v.Seq}, true
+				close(found)
+			}
+		}
+	})
+	if err != nil {
+		return stamp{}, err
+	}
+	defer func() { _ = c.Close() }()
+	barrier, outcomes, err := l.writeControl(nil)
+	if err != nil {
+		return stamp{}, err
+	}
+	written <- barrier
+	for {
+		select {
+		case <-found:
+			return end, nil
+		case o := <-outcomes:
+			if o == streams.NotStored {
+				return stamp{}, errUnavailable
+			}
+		case <-c.Done():
+			return stamp{}, streams.ErrClosed
+		case <-ctx.Done():
+			return stamp{}, ctx.Err()
+		}
+	}
+}
+
+// read passes the envelopes from a position up to end, exclusive, to visit until that returns false.
+func (l *Log) read(ctx context.Context, from, end uint64, visit func(uint64, *aetherv1.MessageEnvelope) bool) error {
+	if from >= end {
+		return nil
+	}
+	done, stopped := make(chan struct{}), false
+	c, err := l.o.Driver.OpenConsumer(ctx, l.o.Partition, streams.From(streams.Position(from).Offset()), func(e streams.Entry) {
+		for it := streams.Open(e.Data); !stopped && it.Next(); {
+			position := uint64(streams.At(e.Offset, it.Index()))
+			m := new(aetherv1.MessageEnvelope)
+			if position < from || position < end && proto.Unmarshal(it.Bytes(), m) != nil {
+				continue
+			}
+			if position >= end || !visit(position, m) {
+				stopped = true
+				close(done)
+			}
+		}
+	})
+	if err != nil {
+		return err
+	}
+	defer func() { _ = c.Close() }()
+	select {
+	case <-done:
+		return nil
+	case <-c.Done():
+		return streams.ErrClosed
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}

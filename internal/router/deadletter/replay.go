@@ -1,0 +1,104 @@
+package deadletter
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strconv"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/policy"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Republisher makes the send checks for a principal, publishes an envelope and waits until it is
+// stored. duplicate reports that its message id was already stored.
+type Republisher func(ctx context.Context, p *acl.Principal, to address.Address, e *envelope.Envelope) (duplicate bool, err error)
+
+// Replay sends a dead letter to its address again in its sender's name, removes it, and returns the
+// new message id. The new message has no time to live and is flagged as redelivered. Its id derives
+// from the record, so concurrent replays store one message (delivery rule P6).
+//
+// Replay fails with [ErrReplayed], [ErrNotFound], or a [wireerr.Error] if the message was denied or
+// not stored. After any other error, the message may be both sent and still listed.
+// It returns the ids of the replay and of the dead-lettered message.
+func (l *Log) Replay(ctx context.Context, position uint64) (messageID, originalID string, err error) {
+	end, done, err := l.begin(ctx, reread)
+	if err != nil {
+		return "", "", err
+	}
+	defer done()
+	r, err := l.get(ctx, position, end)
+	if err != nil {
+		return "", "", err
+	}
+	id := fmt.Sprintf("replay-%d-%s", position, strconv.FormatInt(r.At.UnixMilli(), 36))
+	duplicate, err := l.resend(ctx, r.Message, id)
+	if err != nil {
+		return "", "", err
+	}
+	if err := l.remove(ctx, span{first: position, last: position, replayed: true}); err != nil {
+		return "", "", err
+	}
+	if duplicate {
+		return "", "", ErrReplayed // concurrently, on another gateway
+	}
+	return id, r.Message.GetMessageId(), nil
+}
+
+// resend republishes a message under a new id. It keeps the subject of a grant without checking
+// the grant again.
+func (l *Log) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id string) (duplicate bool, err error) {
+	to, err := address.Parse(m.GetTopic())
+	if err != nil {
+		return false, wireerr.New(wireerr.InvalidTopic, "%v", err)
+	}
+	sender, denied := l.senderOf(m, to)
+	if denied != nil {
+		return false, denied
+	}
+	e := envelope.Envelope{
+		Source: m.GetSource(), Payload: m.GetPayload(), Type: int32(m.GetMessageType()), Metadata: m.GetMetadata(), MessageID: id,
+		Workspace: m.GetWorkspace(), Subject: m.GetSubject(),
+	}
+	if m.GetOnBehalfSubject() != nil {
+		e.OnBehalf, err = proto.Marshal(m.GetOnBehalfSubject())
+		if err != nil {
+			return false, err
+		}
+	}
+	if e.Metadata == nil {
+		e.Metadata = map[string]string{}
+	}
+	if e.Metadata[envelope.ReplayOf] == "" { // a second replay still names the first message
+		e.Metadata[envelope.ReplayOf] = m.GetMessageId()
+	}
+	duplicate, err = l.o.Republish(ctx, sender, to, &e)
+	if denied, ok := errors.AsType[*wireerr.Error](err); ok && denied.Code == wireerr.PermissionDenied {
+		return false, wireerr.New(wireerr.PermissionDenied, "its sender is no longer allowed to send it: %s", denied.Message)
+	}
+	return duplicate, err
+}
+
+// senderOf rebuilds the principal that sent a message. It makes the checks that a connect would make.
+func (l *Log) senderOf(m *aetherv1.MessageEnvelope, to address.Address) (*acl.Principal, *wireerr.Error) {
+	generation, name, exists := l.o.Workspaces.Stamp(to, m.GetWorkspace())
+	if !exists || name != "" && generation != m.GetWorkspaceEra() {
+		return nil, wireerr.New(wireerr.NotFound, "workspace %q has been deleted", name)
+	}
+	// The envelope does not record which workspaces the credential covered. The first send checked that.
+	p, err := policy.PrincipalOf(m.GetSource(), cmp.Or(m.GetWorkspace(), "*"))
+	if err != nil {
+		return nil, wireerr.New(wireerr.InvalidPrincipal, "its sender: %v", err)
+	}
+	if p.Kind == acl.User && p.Workspace != "" && l.o.Workspaces.Members().Barred(p.Address.UserID(), p.Workspace) {
+		return nil, wireerr.New(wireerr.PermissionDenied, "its sender is no longer a member of workspace %q: an operator removed them", p.Workspace)
+	}
+	return p, nil
+}

@@ -1,0 +1,310 @@
+// Package forward runs the declared routes: it republishes the messages that match a route's
+// source to the route's target.
+//
+// The gateway that holds the forwarding lease forwards for all. It reads the log from the routes'
+// committed positions, and commits its progress under the lease's epoch. After a crash, the next
+// holder forwards the uncommitted messages again. They get the same message ids, so each is stored
+// once (delivery rule P6).
+package forward
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+)
+
+const (
+	// identity names the lease, and owns the routes' positions.
+	identity = "forwarder"
+	// window bounds the forwarded messages that are not committed, so that deduplication still
+	// knows them all after a crash.
+	window = 3 * dedup.PerPair / 4
+
+	acquireInterval = time.Second
+	commitInterval  = time.Second
+	storeTimeout    = 5 * time.Second
+)
+
+var errLeaseLost = errors.New("forward: the forwarding lease was lost")
+
+// Leases is the part of presence that the forwarder uses.
+type Leases interface {
+	Acquire(ctx context.Context, sessionID string, names ...string) (presence.Lease, error)
+	Release(ctx context.Context, lease presence.Lease) error
+}
+
+// Options configure a [Forwarder]. Only Logger is optional.
+type Options struct {
+	// Routes have passed [topology.CheckRoutes].
+	Routes    []topology.Route
+	Router    *router.Router
+	Driver    streams.Driver
+	Placement streams.Placement
+	Positions store.Positions
+	Leases    Leases
+	Logger    *slog.Logger
+}
+
+// Stats are a forwarder's counters.
+type Stats struct {
+	// Forwarded counts stored messages, and Rejected those that failed permanently.
+	Forwarded, Rejected atomic.Uint64
+	CommitFailures      atomic.Uint64
+}
+
+// Forwarder competes for the forwarding lease, and forwards while it holds it.
+type Forwarder struct {
+	o          Options
+	principals []acl.Principal // by route
+	stats      Stats
+	rejections rejectionLog
+	cancel     context.CancelFunc
+	done       chan struct{}
+}
+
+// Start starts a forwarder once the router is ready. Without routes it does nothing. It must be
+// stopped before the router closes.
+func Start(o Options) *Forwarder {
+	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
+	ctx, cancel := context.WithCancel(context.Background())
+	f := &Forwarder{o: o, cancel: cancel, done: make(chan struct{})}
+	f.rejections.log = o.Logger
+	for i := range o.Routes {
+		f.principals = append(f.principals, acl.Principal{Kind: acl.Service, Address: o.Routes[i].Principal, Workspaces: o.Routes[i].Covers()})
+	}
+	go func() {
+		defer close(f.done)
+		if len(o.Routes) > 0 {
+			f.run(ctx)
+		}
+	}()
+	return f
+}
+
+// Stop commits the routes' positions and releases the lease. It waits as long as ctx allows.
+func (f *Forwarder) Stop(ctx context.Context) {
+	f.cancel()
+	select {
+	case <-f.done:
+	case <-ctx.Done():
+	}
+}
+
+// Stats returns the counters.
+func (f *Forwarder) Stats() *Stats { return &f.stats }
+
+func (f *Forwarder) run(ctx context.Context) {
+	select {
+	case <-f.o.Router.Ready():
+	case <-ctx.Done():
+		return
+	}
+	for {
+		lease, err := f.acquire(ctx)
+		if err == nil {
+			err = f.hold(ctx, lease)
+		}
+		if err != nil && ctx.Err() == nil && !errors.Is(err, presence.ErrHeld) {
+			f.o.Logger.Warn("forwarding interrupted; resuming from the last position", "error", err)
+		}
+		if !delay.Sleep(ctx, acquireInterval) {
+			return
+		}
+	}
+}
+
+func (f *Forwarder) acquire(ctx context.Context) (presence.Lease, error) {
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
+	return f.o.Leases.Acquire(ctx, uuid.NewString(), identity)
+}
+
+func (f *Forwarder) release(lease presence.Lease) {
+	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
+	defer cancel()
+	if err := f.o.Leases.Release(ctx, lease); err != nil {
+		f.o.Logger.Warn("releasing the forwarding lease failed", "error", err)
+	}
+}
+
+// hold forwards until the lease is lost, ctx ends or a reader fails.
+func (f *Forwarder) hold(ctx context.Context, lease presence.Lease) error {
+	defer f.release(lease)
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	readers, err := f.openReaders(ctx, lease)
+	if err != nil {
+		return err
+	}
+	f.o.Logger.Info("forwarding started on this gateway", "routes", len(f.o.Routes), "partitions", len(readers))
+	commitDue := make(chan struct{}, 1)
+	var running sync.WaitGroup
+	for _, r := range readers {
+		share := window / len(readers)
+		r.batchSize = min(max(share/2, 1), maxBatch)
+		r.window, r.commitDue = max(share-r.batchSize, 0), commitDue
+		tail := r.openTail(ctx, cancel)
+		running.Go(func() {
+			defer tail.Close()
+			r.run(ctx)
+		})
+	}
+	cancel(f.commitWhileHeld(ctx, lease, readers, commitDue))
+	running.Wait()
+	if !lease.Lost() {
+		_ = f.commit(context.WithoutCancel(ctx), lease, readers)
+	}
+	if err := context.Cause(ctx); !errors.Is(err, context.Canceled) {
+		return err
+	}
+	return nil
+}
+
+// commitWhileHeld commits periodically, and whenever a reader's window is full. It fails if the
+// log has changed.
+func (f *Forwarder) commitWhileHeld(ctx context.Context, lease presence.Lease, readers []*reader, due <-chan struct{}) error {
+	tick := time.NewTicker(commitInterval)
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return nil
+		case <-tick.C:
+		case <-due:
+		}
+		if lease.Lost() {
+			f.o.Logger.Warn("forwarding stopped on this gateway", "error", errLeaseLost)
+			return nil
+		}
+		switch err := f.commit(ctx, lease, readers); {
+		case errors.Is(err, errRewritten):
+			return err
+		case err != nil && ctx.Err() == nil:
+			f.o.Logger.Warn("committing route positions failed; retrying", "error", err)
+		}
+	}
+}
+
+// commit stores the routes' positions. After a failure, the next commit includes them.
+func (f *Forwarder) commit(ctx context.Context, lease presence.Lease, readers []*reader) (err error) {
+	defer func() {
+		if err != nil {
+			f.stats.CommitFailures.Add(1)
+		}
+	}()
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
+	var list []store.Commit
+	done := make([]progress, len(readers))
+	for i, r := range readers {
+		var committed progress
+		done[i], committed = r.progress()
+		log, err := r.log(ctx)
+		if err != nil {
+			return err
+		}
+		for _, route := range r.routes {
+			if done[i].position > committed.position && done[i].position >= r.after[route] {
+				list = append(list, store.Commit{Identity: identity, Address: r.key(route), Position: uint64(done[i].position), Epoch: lease.Epoch, Log: log})
+			}
+		}
+	}
+	if len(list) == 0 {
+		return nil
+	}
+	if err := f.o.Positions.Commit(ctx, list); err != nil {
+		return err
+	}
+	for i, r := range readers {
+		r.setCommitted(done[i])
+	}
+	return nil
+}
+
+// openReaders returns a reader for each partition that holds a route's source. A route without a
+// valid position begins at the end of the log.
+func (f *Forwarder) openReaders(ctx context.Context, lease presence.Lease) ([]*reader, error) {
+	var readers []*reader
+	for partition := range f.o.Placement.Count() {
+		r := f.newReader(partition, lease)
+		if len(r.routes) == 0 {
+			continue
+		}
+		var err error
+		r.opened, err = f.o.Router.Log(ctx, partition)
+		if err != nil { // first: it may lower the positions
+			return nil, err
+		}
+		readers = append(readers, r)
+	}
+	reading, cancel := context.WithTimeout(ctx, storeTimeout)
+	rows, err := f.o.Positions.PositionsOf(reading, identity)
+	cancel()
+	if err != nil {
+		return nil, err
+	}
+	stored := map[string]int64{}
+	for _, row := range rows {
+		stored[row.Address] = int64(row.Position)
+	}
+	var initial []store.Commit
+	for _, r := range readers {
+		commits, err := r.resume(ctx, stored)
+		if err != nil {
+			return nil, err
+		}
+		initial = append(initial, commits...)
+	}
+	if len(initial) > 0 {
+		writing, cancel := context.WithTimeout(ctx, storeTimeout)
+		defer cancel()
+		if err := errors.Join(f.o.Positions.RewindPositions(writing, initial), f.o.Positions.Commit(writing, initial)); err != nil {
+			return nil, err
+		}
+	}
+	return readers, nil
+}
+
+// resume sets a reader to the stored positions of its routes. It returns the commits for the routes
+// that have no valid one.
+func (r *reader) resume(ctx context.Context, stored map[string]int64) (initial []store.Commit, err error) {
+	o := &r.f.o
+	end, err := o.Router.Barrier(ctx, r.partition)
+	if err != nil {
+		return nil, err
+	}
+	log, err := o.Router.Log(ctx, r.partition)
+	if err != nil || log.Reader != r.opened.Reader {
+		return nil, cmp.Or(err, errRewritten)
+	}
+	start := end
+	for _, route := range r.routes {
+		position, ok := stored[r.key(route)]
+		if !ok || position > end {
+			if ok {
+				o.Logger.Error("a route's position is beyond the end of the log; resuming at the end", "route", o.Routes[route].Name, "partition", r.partition)
+			}
+			position = end
+			initial = append(initial, store.Commit{Identity: identity, Address: r.key(route), Position: uint64(end), Epoch: r.lease.Epoch, Log: log})
+		}
+		r.after[route] = position
+		start = min(start, position)
+	}
+	r.done.position, r.committed.position = start, start
+	return initial, nil
+}

@@ -1,0 +1,201 @@
+package forward
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"log/slog"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// The metadata of a forwarded message: its first sender, its number of hops and its last route.
+// Clients cannot set these keys.
+const (
+	metaSource = "aether-source"
+	metaHops   = "aether-hops"
+	metaRoute  = "aether-route"
+)
+
+// The backoff after a retryable failure.
+const (
+	firstBackoff = 50 * time.Millisecond
+	maxBackoff   = 5 * time.Second
+)
+
+// batch collects the results of the messages in flight.
+type batch struct {
+	firstID uint64
+	settled chan struct{} // closed when every message has a result
+
+	mu      sync.Mutex // a leaf
+	pending int
+	known   []bool
+	errs    []*wireerr.Error
+}
+
+// settle records the first result of a message. It ignores the ids of other batches.
+func (b *batch) settle(id uint64, err *wireerr.Error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	i := id - b.firstID
+	if i >= uint64(len(b.known)) || b.known[i] {
+		return
+	}
+	b.known[i], b.errs[i] = true, err
+	b.pending--
+	if b.pending == 0 {
+		close(b.settled)
+	}
+}
+
+// forward publishes messages, and retries in order those that fail with a retryable error. It
+// reports false if ctx ends or the lease is lost first.
+func (r *reader) forward(ctx context.Context, list []match) bool {
+	for backoff := firstBackoff; !r.lease.Lost(); backoff = min(2*backoff, maxBackoff) {
+		b := r.publish(list)
+		select {
+		case <-b.settled:
+		case <-ctx.Done():
+			return false
+		}
+		var failed []match
+		for i, err := range b.errs {
+			switch {
+			case err == nil:
+				r.f.stats.Forwarded.Add(1)
+			case err.Retryable:
+				failed = append(failed, list[i])
+			default:
+				r.f.stats.Rejected.Add(1)
+				r.f.rejections.add(r.f.o.Routes[list[i].route].Name, err)
+			}
+		}
+		if list = failed; len(list) == 0 {
+			return true
+		}
+		if !delay.Sleep(ctx, backoff) {
+			break
+		}
+	}
+	return false
+}
+
+// publish begins a batch. The previous batch has settled.
+func (r *reader) publish(list []match) *batch {
+	n := len(list)
+	b := &batch{firstID: r.nextID, settled: make(chan struct{}), pending: n, known: make([]bool, n), errs: make([]*wireerr.Error, n)}
+	r.batch.Store(b)
+	for _, x := range r.republishers {
+		x.Resume()
+	}
+	for i := range list {
+		route, principal := &r.f.o.Routes[list[i].route], &r.f.principals[list[i].route]
+		if e, err := r.f.derive(route, principal, &list[i].view); e != nil {
+			r.republisher(principal.Name()).Republish(r.nextID, principal, route.To, e)
+		} else {
+			b.settle(r.nextID, err)
+		}
+		r.nextID++
+	}
+	return b
+}
+
+// republisher returns the republisher of a principal.
+func (r *reader) republisher(source string) *router.Republisher {
+	x := r.republishers[source]
+	if x == nil {
+		x = r.f.o.Router.NewRepublisher(router.RepublisherOptions{
+			Source: source, Lease: r.lease, Span: "aether.forward",
+			OnResult: func(id uint64, res router.Result) { r.batch.Load().settle(id, res.Err) },
+		})
+		r.republishers[source] = x
+	}
+	return x
+}
+
+// derive returns the envelope that a route makes of a message. It returns neither an envelope nor
+// an error for a message that has expired or whose workspace was deleted.
+func (f *Forwarder) derive(route *topology.Route, principal *acl.Principal, v *envelope.View) (*envelope.Envelope, *wireerr.Error) {
+	if v.Expired(time.Now().UnixMilli()) || len(v.Workspace) > 0 && f.o.Router.Workspaces().Deleted(v.Workspace, v.Era) {
+		return nil, nil
+	}
+	hops, source := 0, string(v.Source)
+	metadata := v.Metadata()
+	if first, ok := metadata[metaSource]; ok {
+		source = first
+		hops, _ = strconv.Atoi(metadata[metaHops])
+	}
+	if hops >= topology.MaxHops {
+		return nil, wireerr.New(wireerr.PermissionDenied, "the message has been forwarded %d times, which is the limit", hops)
+	}
+	from, err := address.Parse(string(v.Topic))
+	if err != nil {
+		return nil, wireerr.New(wireerr.InvalidTopic, "%v", err)
+	}
+	// Declaring a route allows it to read its source, unless a rule denies that.
+	if f.o.Router.Rules().Effect(principal, acl.ActionObserve, from) == acl.Deny {
+		return nil, wireerr.New(wireerr.PermissionDenied, "a rule denies observing %s", from)
+	}
+	if metadata == nil {
+		metadata = map[string]string{}
+	}
+	metadata[metaSource], metadata[metaHops], metadata[metaRoute] = source, strconv.Itoa(hops+1), route.Name
+	return &envelope.Envelope{
+		Payload: v.Payload, Type: v.Type, Metadata: metadata, Workspace: route.To.Workspace(), MessageID: messageID(route.Name, v),
+		Subject: string(v.Subject), ExpiresAtMS: v.ExpiresAtMS, ByRetention: v.ByRetention,
+	}, nil
+}
+
+// messageID returns the id of a forwarded message. It is the same on every attempt and gateway.
+func messageID(route string, v *envelope.View) string {
+	h := sha256.New()
+	var length []byte
+	for _, part := range [][]byte{[]byte(route), v.Source, v.Topic, v.MessageID} {
+		length = strconv.AppendInt(length[:0], int64(len(part)), 10)
+		h.Write(append(length, ':'))
+		h.Write(part)
+	}
+	if v.Era != 0 { // a recreated workspace may reuse ids
+		h.Write(strconv.AppendUint(length[:0], uint64(v.Era), 10))
+	}
+	return "fw-" + hex.EncodeToString(h.Sum(nil)[:16])
+}
+
+// rejectionLog logs rejected messages, at most once a minute for each route and error code.
+type rejectionLog struct {
+	log *slog.Logger
+
+	mu     sync.Mutex
+	counts map[[2]string]rejections
+}
+
+type rejections struct {
+	loggedAt time.Time
+	since    uint64
+}
+
+func (l *rejectionLog) add(route string, err *wireerr.Error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.counts == nil {
+		l.counts = map[[2]string]rejections{}
+	}
+	key := [2]string{route, string(err.Code)}
+	c := l.counts[key]
+	c.since++
+	if now := time.Now(); now.Sub(c.loggedAt) >= time.Minute {
+		l.log.Warn("messages are not forwarded", "route", route, "code", key[1], "reason", err.Message, "messages", c.since)
+		c = rejections{loggedAt: now}
+	}
+	l.counts[key] = c
+}

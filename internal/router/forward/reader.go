@@ -1,0 +1,243 @@
+package forward
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/router"
+	"github.com/aether-gateway/gateway/internal/router/backlog"
+	"github.com/aether-gateway/gateway/internal/router/history"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/wire/envelope"
+)
+
+const (
+	// maxQueued and maxQueuedBytes bound a reader's queue, plus one entry. A full queue stops the tail.
+	maxQueued      = 1024
+	maxQueuedBytes = 4 << 20
+	// maxBatch bounds the messages that a reader has in flight.
+	maxBatch = 512
+)
+
+var errRewritten = errors.New("forward: the log has changed since routes last read it")
+
+// reader forwards the messages of one partition.
+type reader struct {
+	f         *Forwarder
+	partition int
+	lease     presence.Lease
+	routes    []int         // indexes of the routes with a source in the partition
+	after     map[int]int64 // by route: the position at which it resumed
+	opened    store.LogRef  // the router's, before these positions were read
+
+	// window bounds the uncommitted messages when a batch begins.
+	batchSize, window int
+
+	// Each of these signals has capacity 1.
+	queued      chan struct{}
+	dequeued    chan struct{}
+	windowMoved chan struct{}
+	commitDue   chan<- struct{}
+
+	// Only the goroutine of run uses these.
+	republishers map[string]*router.Republisher // by principal
+	nextID       uint64
+
+	batch atomic.Pointer[batch] // in flight
+
+	mu              sync.Mutex
+	queue           []match
+	bytes           int
+	last            store.Witness // the last entry that its tail has queued
+	done, committed progress
+}
+
+// match is a message that a route takes.
+type match struct {
+	route    int
+	view     envelope.View
+	position int64
+}
+
+// progress is a position up to which every message is forwarded, and their number.
+type progress struct {
+	position int64
+	count    uint64
+}
+
+func (f *Forwarder) newReader(partition int, lease presence.Lease) *reader {
+	r := &reader{
+		f: f, partition: partition, lease: lease, last: store.Witness{Reader: backlog.NewReader()}, after: map[int]int64{}, republishers: map[string]*router.Republisher{},
+		queued: make(chan struct{}, 1), dequeued: make(chan struct{}, 1), windowMoved: make(chan struct{}, 1),
+	}
+	for i := range f.o.Routes {
+		if name, single := f.o.Routes[i].From.Address(); !single || f.o.Placement.Of(name) == partition {
+			r.routes = append(r.routes, i)
+		}
+	}
+	return r
+}
+
+// key returns the name under which the store keeps a route's position.
+func (r *reader) key(route int) string {
+	return backlog.RouteKey(r.partition, r.f.o.Routes[route].Name)
+}
+
+func (r *reader) openTail(ctx context.Context, fail context.CancelCauseFunc) *streams.Tail {
+	start := streams.First()
+	if r.done.position >= 0 {
+		start = streams.From(streams.Position(r.done.position).Offset())
+	}
+	expected, check := start.Offset()
+	return streams.NewTail(streams.TailOptions{
+		Driver: r.f.o.Driver, Partition: r.partition, Start: start, Logger: r.f.o.Logger,
+		Handle: func(e streams.Entry) {
+			if check && e.Offset > expected {
+				r.f.o.Logger.Error("retention has removed messages before they were forwarded", "partition", r.partition, "from", expected, "to", e.Offset)
+			}
+			check = false
+			r.enqueue(ctx, e)
+		},
+		Rewritten: func(uint64) { fail(errRewritten) },
+	})
+}
+
+// enqueue queues the matches of an entry. It blocks while the queue is full.
+func (r *reader) enqueue(ctx context.Context, e streams.Entry) {
+	var found []match
+	size := 0
+	var v envelope.View
+	for it := streams.Open(e.Data); it.Next(); {
+		if v.Parse(it.Bytes()) != nil || v.Kind != envelope.Message {
+			continue
+		}
+		position := int64(streams.At(e.Offset, it.Index()))
+		var kept envelope.View
+		for _, route := range r.routes {
+			if position <= r.after[route] || !r.f.o.Routes[route].Takes(v.Topic, v.Subject) {
+				continue
+			}
+			if kept.Raw() == nil {
+				kept = v.Clone()
+				size += len(v.Raw())
+			}
+			found = append(found, match{route, kept, position})
+		}
+	}
+	for len(found) > 0 && r.full() && ctx.Err() == nil {
+		select {
+		case <-r.dequeued:
+		case <-ctx.Done():
+		}
+	}
+	if ctx.Err() != nil {
+		return // and so does every later call: last must not pass a dropped entry
+	}
+	r.mu.Lock()
+	r.queue = append(r.queue, found...)
+	r.bytes += size
+	r.last.Position, r.last.Checksum = history.EndOf(e.Offset), e.Checksum()
+	r.mu.Unlock()
+	notify(r.queued)
+}
+
+func (r *reader) full() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return len(r.queue) >= maxQueued || r.bytes >= maxQueuedBytes
+}
+
+func notify(c chan<- struct{}) {
+	select {
+	case c <- struct{}{}:
+	default:
+	}
+}
+
+// dequeue takes the next batch. Once that is forwarded, so is every message up to the position upTo.
+func (r *reader) dequeue() (list []match, upTo int64) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	n := min(len(r.queue), r.batchSize)
+	list, upTo = r.queue[:n:n], r.last.Position
+	for i := range list {
+		if i == 0 || list[i].position != list[i-1].position {
+			r.bytes -= len(list[i].view.Raw())
+		}
+	}
+	r.queue = r.queue[n:]
+	if len(r.queue) > 0 {
+		upTo = r.queue[0].position - 1
+	} else {
+		r.queue, r.bytes = nil, 0
+	}
+	notify(r.dequeued)
+	return list, upTo
+}
+
+// run forwards until ctx ends or the lease is lost.
+func (r *reader) run(ctx context.Context) {
+	for {
+		list, upTo := r.dequeue()
+		if len(list) > 0 && (!r.awaitWindow(ctx) || !r.forward(ctx, list)) {
+			return
+		}
+		r.mu.Lock()
+		r.done = progress{max(r.done.position, upTo), r.done.count + uint64(len(list))}
+		r.mu.Unlock()
+		if len(list) > 0 {
+			continue
+		}
+		select {
+		case <-r.queued:
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// awaitWindow waits until the window has room for a batch. It reports false if ctx ends.
+func (r *reader) awaitWindow(ctx context.Context) bool {
+	for ctx.Err() == nil {
+		if done, committed := r.progress(); done.count-committed.count <= uint64(r.window) {
+			return true
+		}
+		notify(r.commitDue)
+		select {
+		case <-r.windowMoved:
+		case <-ctx.Done():
+		}
+	}
+	return false
+}
+
+func (r *reader) progress() (done, committed progress) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.done, r.committed
+}
+
+// log returns the log of the reader's progress so far (delivery rule C11). The reader has a tail of its
+// own, and so a witness of its own. It fails with errRewritten once the router has found a loss.
+func (r *reader) log(ctx context.Context) (store.LogRef, error) {
+	log, err := r.f.o.Router.Log(ctx, r.partition)
+	if err == nil && log.Reader != r.opened.Reader {
+		err = errRewritten
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.last.Base = min(log.Base, r.committed.position)
+	log.Witness = r.last
+	return log, err
+}
+
+func (r *reader) setCommitted(p progress) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.committed = progress{max(r.committed.position, p.position), max(r.committed.count, p.count)}
+	notify(r.windowMoved)
+}

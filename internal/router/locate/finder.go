@@ -1,0 +1,349 @@
+package locate
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
+	"github.com/aether-gateway/gateway/internal/router/inspect"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// MaxMessageID bounds a searched id, in bytes.
+const MaxMessageID = 64
+
+// retryTimeout bounds the store lookup that only adds a reason to a known state.
+const retryTimeout = time.Second
+
+// Status is the status of one message.
+type Status struct {
+	inspect.Found
+	State inspect.State
+	// Deliveries counts the deliveries of a message that is still open. It is 0 otherwise.
+	Deliveries uint32
+	// Reason explains the state to people.
+	Reason string
+	// Disposition says why the message is done without an ack, if a gateway remembers that.
+	Disposition inspect.Disposition
+	// Skipped reports that an operator skipped the message. Its state is then expired.
+	Skipped   bool
+	SkippedBy string
+	SkippedAt time.Time
+}
+
+// Moves lists the operators' moves of positions.
+type Moves interface {
+	// PassedOver reports whether an operator skipped a message.
+	PassedOver(ctx context.Context, address string, position uint64, sent time.Time) (by string, at time.Time, ok bool, err error)
+}
+
+// Router is the part of [inspect.Inspector] that a finder uses.
+type Router interface {
+	FindRecent(id string) []inspect.Found
+	FindStored(ctx context.Context, id string, since time.Time) (list []inspect.Found, whole bool, err error)
+	Progress(topic string, position uint64) (s inspect.State, deliveries uint32, held bool)
+	Disposition(topic string, origin, seq, position uint64) inspect.Disposition
+	CommittedUpTo(ctx context.Context, a address.Address) (position uint64, ok bool, err error)
+	Retry(ctx context.Context, a address.Address, position uint64) (*store.Retry, error)
+	Rejections(id string) []inspect.Rejection
+}
+
+// Directory finds the gateway that holds an address.
+type Directory interface {
+	Lookup(name string) (presence.Entry, bool)
+	Self() presence.Instance
+}
+
+// Finder finds messages. It is safe for concurrent use.
+type Finder struct {
+	router Router
+	dir    Directory
+	peers  *rpc.Peers
+	moves  Moves
+	now    func() time.Time
+}
+
+// The kinds of RPC requests.
+const (
+	kindProgress   = "where.progress"
+	kindRejections = "where.refusals"
+)
+
+// New returns a finder and registers its RPC handlers. Without moves, a skipped message looks
+// acknowledged.
+func New(r Router, dir Directory, p *rpc.Peers, moves Moves, now func() time.Time) *Finder {
+	if now == nil {
+		now = time.Now
+	}
+	f := &Finder{router: r, dir: dir, peers: p, moves: moves, now: now}
+	p.Handle(kindProgress, f.serveProgress)
+	p.Handle(kindRejections, f.serveRejections)
+	return f
+}
+
+// Recent searches this gateway's cache of the log for a message, and all gateways for its
+// rejections. wanted, if set, selects the messages.
+func (f *Finder) Recent(ctx context.Context, id string, wanted func(source, topic string) bool) []Status {
+	if id == "" || len(id) > MaxMessageID {
+		return nil
+	}
+	return f.describe(ctx, id, f.router.FindRecent(id), wanted)
+}
+
+// Stored is Recent that also searches the log, from a time on if that is not zero. whole is false if
+// the search was partial.
+func (f *Finder) Stored(ctx context.Context, id string, since time.Time) (list []Status, whole bool, err error) {
+	if id == "" || len(id) > MaxMessageID {
+		return nil, true, nil
+	}
+	found := f.router.FindRecent(id)
+	whole = true
+	if len(found) == 0 || !since.IsZero() {
+		if found, whole, err = f.router.FindStored(ctx, id, since); err != nil {
+			return nil, false, err
+		}
+	}
+	return f.describe(ctx, id, found, nil), whole, nil
+}
+
+func (f *Finder) describe(ctx context.Context, id string, found []inspect.Found, wanted func(source, topic string) bool) []Status {
+	var list []Status
+	for _, m := range found {
+		if wanted == nil || wanted(m.Source, m.Topic) {
+			list = append(list, f.status(ctx, m))
+		}
+	}
+	if len(list) > 0 {
+		return list // earlier rejections no longer matter
+	}
+	for _, r := range f.rejections(ctx, id) {
+		if wanted == nil || wanted(r.Source, "") {
+			list = append(list, Status{
+				Found: inspect.Found{MessageID: id, Source: r.Source, Topic: r.Topic, TimestampMS: r.At.UnixMilli()},
+				State: inspect.StateRefused, Reason: string(r.Code) + ": " + r.Message,
+			})
+		}
+	}
+	return list
+}
+
+// status returns the status of a stored message.
+func (f *Finder) status(ctx context.Context, m inspect.Found) Status {
+	s := Status{Found: m, State: inspect.StateStored}
+	a, err := address.Parse(m.Topic)
+	if err != nil {
+		s.Reason = "the consumer of this address is unknown"
+		return s
+	}
+	if m.Obsolete { // positions pass such a message without a delivery
+		s.State, s.Reason = inspect.StateExpired, "its workspace was deleted or its receiver was removed from it; whether it was delivered before is not kept"
+		return s
+	}
+	expired := m.ExpiresAtMS != 0 && f.now().UnixMilli() > m.ExpiresAtMS
+	switch a.Prefix().Mode() {
+	case address.Exclusive:
+		f.exclusive(ctx, a, &s)
+		if s.State == inspect.StateAcked {
+			f.disposition(ctx, &s)
+		}
+		switch {
+		case s.Disposition != inspect.NoDisposition:
+		case s.State == inspect.StateStored && expired:
+			s.State, s.Reason = inspect.StateExpired, "it expired before delivery or redelivery"
+		case s.State == inspect.StateAcked && f.checkSkipped(ctx, &s):
+		case s.State == inspect.StateAcked && expired:
+			s.Reason = "acknowledged or expired; the gateway remembers expiries only briefly"
+		}
+	case address.Workers:
+		f.workers(ctx, &s)
+		if s.State == inspect.StateStored {
+			f.disposition(ctx, &s)
+		}
+		if s.Disposition == inspect.NoDisposition {
+			f.describeRetry(ctx, a, &s)
+		}
+		if s.State == inspect.StateStored {
+			s.Reason = cmp.Or(s.Reason, "no worker has it in flight; the gateway does not record which messages workers acknowledged")
+		}
+	default:
+		s.Reason = "the gateway does not record the receivers of a broadcast"
+	}
+	return s
+}
+
+// checkSkipped checks whether an operator skipped a message that is done.
+func (f *Finder) checkSkipped(ctx context.Context, s *Status) bool {
+	if f.moves == nil {
+		return false
+	}
+	by, at, ok, err := f.moves.PassedOver(ctx, s.Topic, s.Position, time.UnixMilli(s.TimestampMS))
+	switch {
+	case err != nil:
+		s.Reason = "acknowledged or skipped by an operator; the record of skips is temporarily unavailable"
+	case ok:
+		s.State, s.Skipped, s.SkippedBy, s.SkippedAt = inspect.StateExpired, true, by, at
+		s.Reason = "an operator skipped it: it was not delivered"
+	}
+	return ok || err != nil
+}
+
+// exclusive asks the receiver's gateway, or else the store.
+func (f *Finder) exclusive(ctx context.Context, a address.Address, s *Status) {
+	state, deliveries, held := f.router.Progress(s.Topic, s.Position)
+	if !held {
+		if e, known := f.dir.Lookup(s.Topic); known && e.Instance != f.dir.Self().ID {
+			state, deliveries, held = f.remoteProgress(ctx, e.Instance, s)
+			if !held {
+				s.Reason = "its receiver's gateway did not respond; this status comes from the store"
+			}
+		}
+	}
+	if held {
+		s.State, s.Deliveries = state, deliveries
+		if state == inspect.StateDelivered {
+			f.describeRetry(ctx, a, s)
+		}
+		return
+	}
+	position, ok, err := f.router.CommittedUpTo(ctx, a)
+	var row *store.Retry
+	if err == nil {
+		row, err = f.router.Retry(ctx, a, s.Position)
+	}
+	passed := ok && position >= s.Position
+	switch {
+	case err != nil:
+		s.Reason = "it is stored; its acknowledgement status is temporarily unavailable"
+	case row != nil && (passed || row.Nacks > 0):
+		s.Reason = f.retryReason(row)
+	case passed:
+		s.State = inspect.StateAcked
+	case s.Reason == "":
+		s.Reason = "its receiver is not connected"
+	}
+}
+
+// describeRetry sets the reason of a message whose earlier attempts have failed. If the store is
+// unavailable, the status goes without it.
+func (f *Finder) describeRetry(ctx context.Context, a address.Address, s *Status) {
+	ctx, cancel := context.WithTimeout(ctx, retryTimeout)
+	defer cancel()
+	if row, _ := f.router.Retry(ctx, a, s.Position); row != nil && row.Nacks+row.Crashes > 0 {
+		s.Reason = f.retryReason(row)
+	}
+}
+
+func (f *Finder) retryReason(row *store.Retry) string {
+	reason := fmt.Sprintf("it is being retried (nacks: %d, crashes: %d)", row.Nacks, row.Crashes)
+	if due := time.UnixMilli(row.DueMS); due.After(f.now()) {
+		reason += "; the next attempt is due at " + due.UTC().Format(time.RFC3339)
+	}
+	return reason
+}
+
+// workers asks all gateways about a job.
+func (f *Finder) workers(ctx context.Context, s *Status) {
+	responses, _ := f.peers.CallAll(ctx, kindProgress, encodeRequest(s))
+	for _, a := range responses {
+		if p, ok := readProgress(a.Payload, a.Err); ok && p.State == inspect.StateDelivered {
+			s.State, s.Deliveries = p.State, p.Deliveries
+		}
+	}
+}
+
+// disposition asks all gateways why a message that looks acknowledged is done.
+func (f *Finder) disposition(ctx context.Context, s *Status) {
+	s.Disposition = f.router.Disposition(s.Topic, s.Origin, s.Seq, s.Position)
+	if s.Disposition == inspect.NoDisposition {
+		responses, _ := f.peers.CallAll(ctx, kindProgress, encodeRequest(s))
+		for _, a := range responses {
+			var p progress
+			if a.Err == nil && json.Unmarshal(a.Payload, &p) == nil && p.Disposition != inspect.NoDisposition {
+				s.Disposition = p.Disposition
+			}
+		}
+	}
+	switch s.Disposition {
+	case inspect.Expired:
+		s.State, s.Reason = inspect.StateExpired, "it expired before delivery or redelivery"
+	case inspect.Filtered:
+		s.State, s.Reason = inspect.StateStored, "its receiver's filter excluded it: it was not delivered"
+	case inspect.DeadLettered:
+		s.State, s.Reason = inspect.StateRefused, "its last delivery attempt failed: it was dead-lettered; "+
+			"a replay gets a new message id, which the audit log records (`gateway audit list --kind operator`)"
+	case inspect.Dropped: // the protocol has no state for it
+		s.Reason = "its receiver nacked it without requeue: it is not redelivered"
+	}
+}
+
+// progress is a gateway's response about a message.
+type progress struct {
+	Held        bool                `json:"held"`
+	State       inspect.State       `json:"state"`
+	Deliveries  uint32              `json:"deliveries"`
+	Disposition inspect.Disposition `json:"fate,omitempty"`
+}
+
+// progressRequest identifies a message in a request for its progress.
+type progressRequest struct {
+	Topic    string `json:"topic"`
+	Position uint64 `json:"position"`
+	Origin   uint64 `json:"origin"`
+	Seq      uint64 `json:"seq"`
+}
+
+func encodeRequest(s *Status) []byte {
+	b, _ := json.Marshal(progressRequest{s.Topic, s.Position, s.Origin, s.Seq})
+	return b
+}
+
+func readProgress(payload []byte, err error) (p progress, ok bool) {
+	ok = err == nil && json.Unmarshal(payload, &p) == nil && p.Held
+	return p, ok
+}
+
+func (f *Finder) remoteProgress(ctx context.Context, instance string, s *Status) (inspect.State, uint32, bool) {
+	payload, err := f.peers.Call(ctx, instance, kindProgress, encodeRequest(s))
+	p, ok := readProgress(payload, err)
+	return p.State, p.Deliveries, ok
+}
+
+func (f *Finder) serveProgress(_ context.Context, b []byte) []byte {
+	var at progressRequest
+	var p progress
+	if json.Unmarshal(b, &at) == nil {
+		p.State, p.Deliveries, p.Held = f.router.Progress(at.Topic, at.Position)
+		p.Disposition = f.router.Disposition(at.Topic, at.Origin, at.Seq, at.Position)
+	}
+	answer, _ := json.Marshal(p)
+	return answer
+}
+
+// rejections asks all gateways for their rejections of an id.
+func (f *Finder) rejections(ctx context.Context, id string) (all []inspect.Rejection) {
+	responses, _ := f.peers.CallAll(ctx, kindRejections, []byte(id))
+	for _, a := range responses {
+		var list []inspect.Rejection
+		if a.Err == nil && json.Unmarshal(a.Payload, &list) == nil {
+			all = append(all, list...)
+		}
+	}
+	return all
+}
+
+// maxReported bounds the rejections in a response. The newest are kept.
+const maxReported = 20
+
+func (f *Finder) serveRejections(_ context.Context, b []byte) []byte {
+	list := f.router.Rejections(string(b))
+	answer, err := json.Marshal(list[max(0, len(list)-maxReported):])
+	if err != nil {
+		return nil
+	}
+	return answer
+}

@@ -1,0 +1,105 @@
+package backup
+
+import (
+	"archive/tar"
+	"compress/gzip"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
+)
+
+// ErrInvalid reports that a file is not a complete backup.
+var ErrInvalid = errors.New("is not a complete backup of gateway dev")
+
+// Restore fills a missing or empty directory from a backup, and returns when that was taken. It
+// checks the whole backup first, so a failure leaves the directory empty.
+func (d Directory) Restore(ctx context.Context, file string) (taken time.Time, err error) {
+	in, err := os.Open(file)
+	if err != nil {
+		return taken, err
+	}
+	defer in.Close()
+	if err := d.prepare(); err != nil {
+		return taken, err
+	}
+	work, err := os.MkdirTemp(d.Path, ".restore-")
+	if err != nil {
+		return taken, err
+	}
+	defer os.RemoveAll(work)
+	names, taken, err := d.unpack(cancellable{ctx, in}, work)
+	if err == nil {
+		err = sqlitefile.Verify(ctx, filepath.Join(work, d.Database))
+	}
+	if _, system := errors.AsType[*os.PathError](err); system || ctx.Err() != nil {
+		return taken, errors.Join(err, context.Cause(ctx))
+	} else if err != nil {
+		return taken, fmt.Errorf("%s %w: %w", file, ErrInvalid, err)
+	}
+	// The database comes last, so that it is never there without its key.
+	for _, name := range append(slices.Clone(d.Others), d.Database) {
+		if slices.Contains(names, name) {
+			if err := os.Rename(filepath.Join(work, name), filepath.Join(d.Path, name)); err != nil {
+				return taken, err
+			}
+		}
+	}
+	return taken, sqlitefile.SyncDir(d.Path)
+}
+
+// prepare creates the directory, or checks that it is empty.
+func (d Directory) prepare() error {
+	if err := os.MkdirAll(d.Path, 0o700); err != nil {
+		return err
+	}
+	entries, err := os.ReadDir(d.Path)
+	for _, e := range entries {
+		if e.Name() != "lost+found" { // the root of a new volume has it
+			return fmt.Errorf("%s is not empty (it has %s): stop its gateway and move it away, or choose another directory with --data-dir", d.Path, e.Name())
+		}
+	}
+	return err
+}
+
+// unpack writes the files of an archive to dir. It accepts only those of a data directory.
+func (d Directory) unpack(r io.Reader, dir string) (names []string, taken time.Time, err error) {
+	uncompressed, err := gzip.NewReader(r)
+	if err != nil {
+		return nil, taken, err
+	}
+	for archive := tar.NewReader(uncompressed); ; {
+		header, err := archive.Next()
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
+			return nil, taken, err
+		}
+		name := header.Name
+		if header.Typeflag != tar.TypeReg || name != d.Database && !slices.Contains(d.Others, name) || slices.Contains(names, name) {
+			return nil, taken, fmt.Errorf("it has the unexpected member %.64q", name)
+		}
+		_, err = create(filepath.Join(dir, name), func(w io.Writer) error {
+			_, err := io.CopyN(w, archive, header.Size)
+			return err
+		})
+		if err != nil {
+			return nil, taken, err
+		}
+		names, taken = append(names, name), header.ModTime
+	}
+	if _, err := io.Copy(io.Discard, uncompressed); err != nil { // the checksum is at the end
+		return nil, taken, err
+	}
+	if !slices.Contains(names, d.Database) {
+		return nil, taken, fmt.Errorf("it has no %s", d.Database)
+	}
+	return names, taken, nil
+}

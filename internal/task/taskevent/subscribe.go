@@ -1,0 +1,211 @@
+package taskevent
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"sync"
+	"sync/atomic"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// maxSubscriptions bounds the subscriptions of a session; further ones are rejected.
+	maxSubscriptions = 1024
+	maxID            = 128
+	// maxFresh is how many events of different writes a subscription keeps in memory.
+	maxFresh = 8
+)
+
+// Sink takes the batches of a session. Its methods must not block.
+type Sink interface {
+	// Ready reports whether the sink has room for a batch. While it has none, the
+	// events stay in the store.
+	Ready() bool
+	Send(*aetherv1.TaskEventBatch)
+}
+
+// subscription is a cursor into the events of a task.
+type subscription struct {
+	session string
+	request *aetherv1.SubscribeTaskEvents
+	sink    Sink
+	allowed func(*store.Task) bool
+
+	// Only the serving goroutine uses these.
+	last store.TaskEvent // the event at the cursor; only its Seq if it was not read
+	sent uint64          // bytes
+
+	cursor  atomic.Pointer[cursor] // of last, for the poll
+	checked atomic.Int64           // the task's ChangedAt when the poll last compared the cursor with the store
+
+	// hub.mu guards these.
+	queued  bool              // it is in hub.queue
+	stale   bool              // the store may have events beyond fresh
+	fresh   []store.TaskEvent // consecutive events that this gateway has just stored
+	failure *wireerr.Error    // ends the subscription
+	idle    bool              // it was not served since the last poll
+	removed bool
+}
+
+// hub holds the subscriptions of a gateway. Its lock is a leaf.
+type hub struct {
+	mu       sync.Mutex
+	sessions map[string]map[string]*subscription   // by session and subscription id
+	tasks    map[string]map[*subscription]struct{} // by task id
+	expected map[string]*expected                  // by task id
+	queue    []*subscription                       // to be served; each at most once
+	work     chan struct{}                         // signals that queue is not empty
+}
+
+func (h *hub) init() {
+	h.sessions, h.tasks = map[string]map[string]*subscription{}, map[string]map[*subscription]struct{}{}
+	h.expected, h.work = map[string]*expected{}, make(chan struct{}, 1)
+}
+
+// Subscribe streams a task's events to a sink. last is an event from [Service.Last].
+// allowed reports whether the session may still read the task; the poll calls it.
+func (s *Service) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last store.TaskEvent, sink Sink, allowed func(*store.Task) bool) *wireerr.Error {
+	switch {
+	case r.GetAfterSeq() > uint64(last.Seq):
+		return wireerr.New(wireerr.OutOfRange, "after_seq is %d, but the task's last event is %d", r.GetAfterSeq(), last.Seq).
+			With("last_seq", strconv.FormatInt(last.Seq, 10))
+	case r.GetAfterSeq() < uint64(last.Seq) || last.Kind != store.EventStatus:
+		last = store.TaskEvent{Seq: int64(r.GetAfterSeq())}
+	}
+	x, h := &subscription{session: session, request: r, sink: sink, allowed: allowed, last: last}, &s.hub
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	err := h.add(x)
+	if err == nil {
+		h.wake(x)
+	}
+	return err
+}
+
+// add validates and registers a subscription. The caller holds h.mu.
+func (h *hub) add(x *subscription) *wireerr.Error {
+	session, r := x.session, x.request
+	id := r.GetSubscriptionId()
+	_, known := aetherv1.SubscribeTaskEvents_Until_name[int32(r.GetUntil())]
+	switch own := h.sessions[session]; {
+	case id == "" || len(id) > maxID:
+		return wireerr.New(wireerr.InvalidArgument, "subscription_id must have 1 to %d bytes", maxID)
+	case !known:
+		return wireerr.New(wireerr.InvalidArgument, "until %d is unknown", r.GetUntil())
+	case own[id] != nil:
+		return wireerr.New(wireerr.InvalidArgument, "a subscription with that id already exists")
+	case len(own) >= maxSubscriptions:
+		return wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions to task events", maxSubscriptions).After(pollEvery)
+	case own == nil:
+		h.sessions[session] = map[string]*subscription{}
+	}
+	if h.tasks[r.GetTaskId()] == nil {
+		h.tasks[r.GetTaskId()] = map[*subscription]struct{}{}
+	}
+	x.cursor.Store(cursorAt(&x.last))
+	h.sessions[session][id], h.tasks[r.GetTaskId()][x] = x, struct{}{}
+	return nil
+}
+
+// Unsubscribe ends a subscription, if it exists.
+func (s *Service) Unsubscribe(session, id string) {
+	h := &s.hub
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if x := h.sessions[session][id]; x != nil {
+		h.remove(x)
+	}
+}
+
+// Forget ends the subscriptions of a session.
+func (s *Service) Forget(session string) {
+	h := &s.hub
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, x := range h.sessions[session] {
+		h.remove(x)
+	}
+}
+
+// Wake makes this gateway's subscribers of some tasks read the store. It does not block.
+func (s *Service) Wake(ids ...string) {
+	h := &s.hub
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, id := range ids {
+		delete(h.expected, id)
+		for x := range h.tasks[id] {
+			h.wake(x)
+		}
+	}
+}
+
+// offer passes a stored batch to the task's subscribers, which saves them a read.
+func (h *hub) offer(events []store.TaskEvent) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	delete(h.expected, events[0].TaskID)
+	h.pass(events)
+}
+
+// pass is offer for a caller that holds h.mu, which wake, enqueue and remove also require.
+func (h *hub) pass(events []store.TaskEvent) {
+	for x := range h.tasks[events[0].TaskID] {
+		switch n := len(x.fresh); {
+		case x.stale, n > 0 && (n+len(events) > maxFresh || x.fresh[n-1].Seq+1 != events[0].Seq):
+			h.wake(x)
+		case n > 0:
+			x.fresh = slices.Concat(x.fresh, events)
+		default:
+			x.fresh = events
+			h.enqueue(x)
+		}
+	}
+}
+
+// wake makes a subscription read the store.
+func (h *hub) wake(x *subscription) {
+	x.stale, x.fresh = true, nil
+	h.enqueue(x)
+}
+
+func (h *hub) enqueue(x *subscription) {
+	if x.queued || x.removed {
+		return
+	}
+	x.queued = true
+	h.queue = append(h.queue, x)
+	select {
+	case h.work <- struct{}{}:
+	default:
+	}
+}
+
+func (h *hub) remove(x *subscription) {
+	if x.removed {
+		return
+	}
+	x.removed = true
+	task := x.request.GetTaskId()
+	if delete(h.tasks[task], x); len(h.tasks[task]) == 0 {
+		delete(h.tasks, task)
+	}
+	if delete(h.sessions[x.session], x.request.GetSubscriptionId()); len(h.sessions[x.session]) == 0 {
+		delete(h.sessions, x.session)
+	}
+}
+
+// subscribers returns a snapshot of the subscriptions, by task.
+func (h *hub) subscribers() map[string][]*subscription {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	all := make(map[string][]*subscription, len(h.tasks))
+	for id, subs := range h.tasks {
+		all[id] = slices.Collect(maps.Keys(subs))
+	}
+	return all
+}

@@ -1,0 +1,154 @@
+// Package budget bounds the memory that requests hold, in all and for each caller. It also estimates
+// the decoded size of JSON and protobuf, so that a request is charged before it is decoded.
+//
+// It does not bound messages that wait for a receiver; package delivery does.
+package budget
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// Default is the size of a budget, in bytes, if none is given.
+	Default = 256 << 20
+	// small is the size up to which a claim may use the larger share.
+	small = 256 << 10
+)
+
+// Budget is the memory of all requests. It is safe for concurrent use.
+//
+// A caller's share depends on the free memory, so that further callers always find room. The other
+// claims of a caller may hold as much as is free, and half as much beside a large claim. One caller
+// thus gets half of the budget for small requests, and about a third for large ones.
+type Budget struct {
+	limit int64
+
+	mu    sync.Mutex
+	total int64
+	held  map[string]int64 // by caller
+}
+
+// New returns a budget of limit bytes; 0 selects [Default].
+func New(limit int64) *Budget {
+	if limit <= 0 {
+		limit = Default
+	}
+	return &Budget{limit: limit, held: map[string]int64{}}
+}
+
+// Claim is the charge of one request or session. It is safe for concurrent use, and must be released.
+// A nil claim has no limit.
+type Claim struct {
+	of     *Budget
+	caller string
+	// The budget's lock guards these.
+	bytes    int64
+	released bool
+}
+
+// Claim returns an empty claim. The callers without a credential share the name "". A nil budget
+// returns nil.
+func (b *Budget) Claim(caller string) *Claim {
+	if b == nil {
+		return nil
+	}
+	return &Claim{of: b, caller: caller}
+}
+
+// Grow charges n more bytes. It is ERR_RATE_LIMITED if they do not fit now, and ERR_PAYLOAD_TOO_LARGE
+// if they never can.
+func (c *Claim) Grow(n int64) *wireerr.Error {
+	if c == nil || n <= 0 {
+		return nil
+	}
+	b := c.of
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	own, needed := c.bytes+n, b.held[c.caller]-c.bytes
+	if most := b.limit / 2; own > most {
+		return wireerr.New(wireerr.PayloadTooLarge, "the request needs %d bytes of memory once it is decoded; the limit is %d", own, most)
+	}
+	if own > small {
+		needed = 2*needed + own/2
+	}
+	if needed > b.limit-b.total-n {
+		return wireerr.New(wireerr.RateLimited, "the caller's open requests hold its share of the memory; retry").After(time.Second)
+	}
+	c.add(n)
+	return nil
+}
+
+// Adjust changes the charge by n bytes without a check, for memory that is freed or already in use.
+func (c *Claim) Adjust(n int64) {
+	if c == nil || n == 0 {
+		return
+	}
+	c.of.mu.Lock()
+	defer c.of.mu.Unlock()
+	c.add(n)
+}
+
+// Crowded reports whether the claim's caller holds its share for large claims. It is for memory whose
+// size is known only once it is in use.
+func (c *Claim) Crowded() bool {
+	if c == nil {
+		return false
+	}
+	b := c.of
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return 2*b.held[c.caller] > max(b.limit-b.total, 0)
+}
+
+// Release ends the charge. Later changes have no effect.
+func (c *Claim) Release() {
+	if c == nil {
+		return
+	}
+	c.of.mu.Lock()
+	defer c.of.mu.Unlock()
+	c.add(-c.bytes)
+	c.released = true
+}
+
+// add needs the budget's lock.
+func (c *Claim) add(n int64) {
+	if c.released {
+		return
+	}
+	b := c.of
+	n = max(n, -c.bytes)
+	c.bytes += n
+	b.total += n
+	b.held[c.caller] += n
+	if b.held[c.caller] == 0 {
+		delete(b.held, c.caller)
+	}
+}
+
+// bodyCopies is how often a request holds its body: as it arrived, and in the buffers of a library.
+const bodyCopies = 3
+
+// ReadAll reads a body, and charges it as it arrives. The caller bounds r. The error is that of r or of
+// [Claim.Grow].
+func (c *Claim) ReadAll(r io.Reader) ([]byte, error) {
+	var body bytes.Buffer
+	for {
+		n, err := io.CopyN(&body, r, 32<<10)
+		if full := c.Grow(bodyCopies * n); full != nil {
+			return nil, full
+		}
+		switch {
+		case errors.Is(err, io.EOF):
+			return bytes.Clone(body.Bytes()), nil // without the spare half of the buffer
+		case err != nil:
+			return nil, err
+		}
+	}
+}
