@@ -27,6 +27,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/trust"
 	"github.com/aether-gateway/gateway/internal/cluster/direct"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
@@ -175,6 +176,8 @@ type Gateway struct {
 	KV            *kv.Service
 	Trust         *trust.Credentials
 	Cards         *card.Registry
+	// Maintenance runs the periodic jobs of the parts. Stop closes it before them.
+	Maintenance *maintenance.Runner
 
 	front       *httpapi.Frontend
 	memory      *budget.Budget
@@ -201,6 +204,7 @@ func New(o Options) *Gateway {
 	if o.Boot == 0 {
 		o.Boot = router.NewBoot()
 	}
+	g.Maintenance = maintenance.New(o.Presence, o.Logger)
 	g.Quota = quota.New(quota.Options{Limit: o.ByteQuota, Store: o.Store, Gateways: gateways(o.Presence), Logger: o.Logger})
 	o.Store = g.Quota.Guard(o.Store) // every part writes through it
 	g.Audit = audit.New(audit.Options{Store: o.Store, Gateway: o.Name, Origin: o.Boot.String(), Retention: o.AuditRetention, Logger: o.Logger})
@@ -369,6 +373,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	ends, cancelEnds := context.WithTimeout(clients, streamEndTimeout)
 	defer cancelEnds()
 	g.Server.Stop(ends)
+	g.Maintenance.Close()
 	g.Census.Close()
 	g.Orchestration.Close()
 	g.Tasks.Close()
