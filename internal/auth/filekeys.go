@@ -11,6 +11,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 )
 
 // keyFilePollInterval lets two polls fit in one second. It takes two to distinguish a
@@ -45,7 +47,7 @@ type keyFileState struct {
 
 var _ KeySource = (*FileKeys)(nil)
 
-// OpenKeys reads key files like LoadKeys, with the same errors. [FileKeys.Watch] follows their
+// OpenKeys reads key files like LoadKeys, with the same errors. [FileKeys.Job] follows their
 // changes. log may be nil.
 func OpenKeys(log *slog.Logger, files ...KeyFile) (*FileKeys, error) {
 	if log == nil {
@@ -65,7 +67,7 @@ func OpenKeys(log *slog.Logger, files ...KeyFile) (*FileKeys, error) {
 func (f *FileKeys) Current() *Keys { return f.keys.Load() }
 
 // OnChange sets a callback that runs in the polling goroutine after the keys have changed.
-// Call it before [FileKeys.Watch].
+// Call it before [FileKeys.Job] starts.
 func (f *FileKeys) OnChange(changed func()) { f.changed = changed }
 
 // Holds implements KeySource.
@@ -76,18 +78,9 @@ func (f *FileKeys) Lookup(ctx context.Context, kid string, named bool) ([]Key, e
 	return f.Current().Lookup(ctx, kid, named)
 }
 
-// Watch follows changes of the files until the context ends.
-func (f *FileKeys) Watch(ctx context.Context) {
-	tick := time.NewTicker(keyFilePollInterval)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-			f.Look()
-		}
-	}
+// Job returns the job that follows changes of the files.
+func (f *FileKeys) Job() maintenance.Job {
+	return maintenance.Job{Name: "reload key files", Every: keyFilePollInterval, Run: maintenance.Func(f.Look)}
 }
 
 // Look polls the files once and applies their changes.

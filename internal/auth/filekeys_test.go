@@ -11,6 +11,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 )
 
 // openedKeys opens a directory with the secret "a" and the key pair "b", and captures the log.
@@ -199,28 +201,13 @@ func TestOpenKeysRejectsUnusableFiles(t *testing.T) {
 	}
 }
 
-func TestWatchFollowsTheFiles(t *testing.T) {
-	t.Parallel()
-	dir, keys, _ := openedKeys(t)
-	ctx, cancel := context.WithCancel(context.Background())
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		keys.Watch(ctx)
-	}()
-	if err := os.Remove(filepath.Join(dir, "a.hs256")); err != nil {
-		t.Fatal(err)
-	}
-	eventually(t, "the key is gone", func() bool { return !has(keys, "a") })
-	cancel()
-	<-done
-}
-
 func TestRemovedOrCorruptFileLosesItsKeyWithinASecond(t *testing.T) {
 	t.Parallel()
 	dir, keys, _ := openedKeys(t)
 	synctest.Test(t, func(t *testing.T) {
-		go keys.Watch(t.Context())
+		jobs := maintenance.New(nil, nil)
+		defer jobs.Close()
+		jobs.Add(keys.Job())
 		synctest.Wait()
 		put(t, dir, "b.pem", "corrupt")
 		if err := os.Remove(filepath.Join(dir, "a.hs256")); err != nil {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
@@ -22,8 +23,8 @@ type credentials struct {
 	files    *auth.FileKeys // nil without key files
 	// published are the key sets of the providers and of auth.jwks_url.
 	published []*auth.JWKS
-	// follow are the loops that reload the sources until their context ends.
-	follow []func(context.Context)
+	// reloads are the jobs that follow changes of files.
+	reloads []maintenance.Job
 	// onChange register a callback for the removal of a key.
 	onChange []func(func())
 	// check fails while no key is available. It may be nil.
@@ -41,7 +42,7 @@ func openCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, fi
 			return nil, err
 		}
 		sources = append(sources, c.files)
-		c.follow = append(c.follow, c.files.Watch)
+		c.reloads = append(c.reloads, c.files.Job())
 		c.onChange = append(c.onChange, c.files.OnChange)
 	}
 	providers, problems := openProviders(cfg, log)
@@ -59,7 +60,6 @@ func openCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, fi
 		sources, c.published = append(sources, keys), append(c.published, keys)
 	}
 	for _, keys := range c.published {
-		c.follow = append(c.follow, keys.Watch)
 		c.onChange = append(c.onChange, keys.OnChange)
 	}
 	if len(files) == 0 {
@@ -68,7 +68,7 @@ func openCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, fi
 	var verify func([]*x509.Certificate) error
 	if t != nil {
 		verify = t.VerifyClient
-		c.follow = append(c.follow, t.Watch)
+		c.reloads = append(c.reloads, t.Job())
 		c.onChange = append(c.onChange, t.OnChange)
 	}
 	certificates, err := auth.NewCertificates(verify, certificateEntries(cfg)...)

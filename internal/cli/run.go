@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
@@ -90,11 +91,14 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	}
 	following, unfollow := context.WithCancel(ctx)
 	var followers sync.WaitGroup
-	for _, f := range c.follow {
-		followers.Go(func() { f(following) })
+	for _, keys := range c.published {
+		followers.Go(func() { keys.Watch(following) })
 	}
 	defer followers.Wait()
 	defer unfollow()
+	jobs := maintenance.New(nil, s.log)
+	defer jobs.Close()
+	jobs.Add(c.reloads...)
 	if err := g.start(ctx, b, l.grpc, c); err != nil {
 		return err
 	}
@@ -115,7 +119,7 @@ func (s *startup) run(ctx context.Context, p *program) error {
 	// The background work must end before the gateway stops.
 	beside, cancel := context.WithCancel(ctx)
 	var wg sync.WaitGroup
-	wg.Go(func() { g.watch(beside) })
+	jobs.Add(g.healthJob())
 	if s.serving != nil {
 		wg.Go(func() { s.serving(beside, g) })
 	}

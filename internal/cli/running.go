@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/cluster/direct"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
@@ -309,19 +310,13 @@ func byClass(counters *[fairqueue.Classes]atomic.Uint64) []uint64 {
 	return list
 }
 
-// watch runs the checks periodically, so that the log, the metrics and the gRPC health service stay
-// current without probes.
-func (g *running) watch(ctx context.Context) {
-	tick := time.NewTicker(2 * time.Second)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-			g.health.Ready(ctx)
-		}
-	}
+// healthJob runs the checks, so that the log, the metrics and the gRPC health service stay current
+// without probes.
+func (g *running) healthJob() maintenance.Job {
+	return maintenance.Job{Name: "check health", Every: 2 * time.Second, Run: func(ctx context.Context) error {
+		g.health.Ready(ctx) // logs its changes
+		return nil
+	}}
 }
 
 // stop drains and closes the gateway within shutdown.timeout, whatever clients

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"log/slog"
 	"net"
+	"slices"
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
@@ -26,6 +27,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/session"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/trust"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/direct"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
@@ -205,7 +207,7 @@ func New(o Options) *Gateway {
 		o.Boot = router.NewBoot()
 	}
 	g.Maintenance = maintenance.New(o.Presence, o.Logger)
-	g.Quota = quota.New(quota.Options{Limit: o.ByteQuota, Store: o.Store, Gateways: gateways(o.Presence), Logger: o.Logger})
+	g.Quota = quota.New(quota.Options{Limit: o.ByteQuota, Store: o.Store, Gateways: gateways(o.Presence)})
 	o.Store = g.Quota.Guard(o.Store) // every part writes through it
 	g.Audit = audit.New(audit.Options{Store: o.Store, Gateway: o.Name, Origin: o.Boot.String(), Retention: o.AuditRetention, Logger: o.Logger})
 	g.Trust = trust.Keep(trust.Options{Store: o.Store, Feed: o.Store, Logger: o.Logger, Now: o.Now})
@@ -220,7 +222,7 @@ func New(o Options) *Gateway {
 		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
 		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable, BesideMessages: g.Quota.BesideMessages,
 	})
-	g.Quota.Start(g.Router)
+	g.Maintenance.Add(g.Quota.Start(g.Router)...)
 	g.Forwarder = forward.Start(forward.Options{
 		Routes: o.Routes, Router: g.Router, Driver: o.Driver, Placement: o.Placement, Positions: o.Store, Leases: o.Presence, Logger: o.Logger,
 	})
@@ -262,6 +264,7 @@ func New(o Options) *Gateway {
 		g.Sessions.Recheck()
 		g.Grants.Recheck()
 	})
+	g.Maintenance.Add(slices.Concat(g.Audit.Jobs(), g.Trust.Jobs(), g.Grants.Jobs(), g.KV.Jobs())...)
 	g.Server = server.New(server.Options{
 		Sessions: g.Sessions, Logger: o.Logger, KeepaliveTime: o.KeepaliveTime, KeepaliveTimeout: o.KeepaliveTimeout,
 		Reflection: o.Reflection, TLS: o.TLS, Admin: g.Admin, Claim: g.Sessions.Claim,
@@ -332,8 +335,6 @@ func (g *Gateway) Ready(ctx context.Context) error {
 		}
 	}
 	g.Grants.Recheck()
-	tick := time.NewTicker(presencePoll)
-	defer tick.Stop()
 	for {
 		err := g.Presence.Status()
 		if err == nil {
@@ -341,9 +342,7 @@ func (g *Gateway) Ready(ctx context.Context) error {
 			g.Server.SetServing(true)
 			return nil
 		}
-		select {
-		case <-tick.C:
-		case <-ctx.Done():
+		if !delay.Sleep(ctx, presencePoll) {
 			return err
 		}
 	}
@@ -382,11 +381,9 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	g.Relay.Close()
 	closed := g.Sessions.Close(ctx)
 	g.Limits.Close()
-	g.KV.Close()
 	g.Trust.Close()
 	g.Grants.Close()
 	g.Registry.Close()
-	g.Quota.Close()
 	g.Forwarder.Stop(ctx)
 	return errors.Join(drained, closed, g.Router.Close(ctx), g.Presence.Close(ctx), g.Audit.Close(ctx))
 }

@@ -64,13 +64,12 @@ func newFixture(t *testing.T, change func(*Options)) *fixture {
 		t.Fatal(err)
 	}
 	b.store = st
-	o := Options{Store: st, Rules: b.rules, Members: memberList{"u"}, Spaces: spaces{"w", "x"}, CheckpointTTL: time.Hour, ExpireEvery: time.Hour}
+	o := Options{Store: st, Rules: b.rules, Members: memberList{"u"}, Spaces: spaces{"w", "x"}, CheckpointTTL: time.Hour}
 	if change != nil {
 		change(&o)
 	}
 	b.s = New(o)
 	t.Cleanup(func() {
-		b.s.Close()
 		_ = file.Close()
 	})
 	return b

@@ -4,11 +4,10 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"math/rand/v2"
-	"sync"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -44,9 +43,6 @@ type Options struct {
 	// CheckpointTTL is the lifetime of a checkpoint that requests the default. Zero means no expiry.
 	CheckpointTTL time.Duration
 	Logger        *slog.Logger
-	// ExpireEvery is the interval between removals of expired keys, with a third of jitter.
-	// The default is 30 s.
-	ExpireEvery time.Duration
 }
 
 // Service runs key-value requests. It is safe for concurrent use, and its operations are
@@ -54,50 +50,25 @@ type Options struct {
 type Service struct {
 	o     Options
 	stats Stats
-	stop  context.CancelFunc
-	wg    sync.WaitGroup
 }
 
-// New returns a service, which removes expired keys until it is closed.
+// New returns a service. It starts nothing.
 func New(o Options) *Service {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
 	}
-	if o.ExpireEvery <= 0 {
-		o.ExpireEvery = 30 * time.Second
-	}
-	ctx, stop := context.WithCancel(context.Background())
-	s := &Service{o: o, stop: stop}
-	s.wg.Go(func() { s.expire(ctx) })
-	return s
+	return &Service{o: o}
 }
 
-// Close stops the background work and waits for it. A nil Service ignores it.
-func (s *Service) Close() {
-	if s == nil {
-		return
-	}
-	s.stop()
-	s.wg.Wait()
+// Jobs returns the job that removes expired keys. Each run removes a bounded batch, so every
+// gateway takes part.
+func (s *Service) Jobs() []maintenance.Job {
+	return []maintenance.Job{{Name: "expire keys", Every: 30 * time.Second, Jitter: 10 * time.Second, Run: s.expire}}
 }
 
-// expire periodically removes a bounded batch of expired keys.
-func (s *Service) expire(ctx context.Context) {
-	failing := false
-	for {
-		timer := time.NewTimer(s.o.ExpireEvery*2/3 + rand.N(s.o.ExpireEvery*2/3+1))
-		select {
-		case <-timer.C:
-		case <-ctx.Done():
-			timer.Stop()
-			return
-		}
-		_, err := s.o.Store.ExpireKV(ctx)
-		if err != nil && !failing && ctx.Err() == nil {
-			s.o.Logger.Warn("removing expired keys failed", "error", err)
-		}
-		failing = err != nil
-	}
+func (s *Service) expire(ctx context.Context) error {
+	_, err := s.o.Store.ExpireKV(ctx)
+	return err
 }
 
 // Failure converts an error to the client's KV_ERROR, with the original code in the details.

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/policy"
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/broadcast"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
@@ -52,11 +53,14 @@ type Router struct {
 	inspector    *inspect.Inspector
 
 	readiness readiness
-	ctx       context.Context // of the goroutines that spawn starts
-	cancel    context.CancelFunc
-	wg        sync.WaitGroup
-	mu        sync.Mutex // a leaf; guards closed
-	closed    bool
+	// periodic runs [Router.jobs]. The router has its own runner, because Close needs the jobs
+	// until it has stored the last messages.
+	periodic *maintenance.Runner
+	ctx      context.Context // of the goroutines that spawn starts
+	cancel   context.CancelFunc
+	wg       sync.WaitGroup
+	mu       sync.Mutex // a leaf; guards closed
+	closed   bool
 }
 
 // New starts a router. Its partitions connect in the background; see [Router.Ready].
@@ -100,12 +104,10 @@ func New(o Options) *Router {
 		r.spawn(p.runIndex)
 	}
 	r.startCaches(o) // before the check of the placement, which is the last step of the start
-	for _, f := range []func(context.Context){r.checkFirstBarrier, r.runClock, r.commitAll, r.outcomes.Run, r.runUpkeep, r.countAddresses} {
-		r.spawn(f)
-	}
-	if r.quotas.usage != nil {
-		r.spawn(r.quotas.usage.Run)
-	}
+	r.spawn(r.checkFirstBarrier)
+	r.spawn(r.outcomes.Run)
+	r.periodic = maintenance.New(o.Presence, r.log)
+	r.periodic.Add(r.jobs()...)
 	return r
 }
 
@@ -156,6 +158,7 @@ func (r *Router) Close(ctx context.Context) error {
 		p.awaitOwn(showing)
 	}
 	r.cancel()
+	r.periodic.Close()
 	for _, c := range r.caches {
 		c.Close()
 	}

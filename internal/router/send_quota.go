@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl/limits/usage"
-	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -39,7 +38,7 @@ func (r *Router) openQuotas(o Options) {
 		return
 	}
 	r.quotas.usage = usage.New(usage.Options{
-		Partitions: o.Placement.Count(), Keep: o.Retention, Store: o.Stored, Logger: r.log, Now: r.now,
+		Partitions: o.Placement.Count(), Keep: o.Retention, Store: o.Stored, Now: r.now,
 		First: func(ctx context.Context, partition int) (uint64, error) {
 			e, err := r.opts.Driver.First(ctx, partition)
 			return e.Offset, err
@@ -89,21 +88,7 @@ func (p *partition) checkAddressQuota(topic, workspace string) *wireerr.Error {
 		With("limit", strconv.Itoa(p.r.quotas.addresses)).With("unit", "addresses")
 }
 
-// countAddresses keeps quotas.full up to date. No workspace is limited before the first count.
-func (r *Router) countAddresses(ctx context.Context) {
-	if r.quotas.addresses <= 0 {
-		return
-	}
-	for {
-		if err := r.recountAddresses(ctx); err != nil && ctx.Err() == nil {
-			r.log.Warn("counting addresses failed; retrying", "error", err)
-		}
-		if !delay.Sleep(ctx, recountInterval) {
-			return
-		}
-	}
-}
-
+// recountAddresses updates quotas.full. No workspace is limited before the first count.
 func (r *Router) recountAddresses(ctx context.Context) error {
 	bounded, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()

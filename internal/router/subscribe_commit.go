@@ -13,23 +13,8 @@ const (
 	commitTimeout = 5 * time.Second
 )
 
-// commitAll commits positions about once a second. It has a goroutine of its own, so that a stalled
-// store delays only commits.
-func (r *Router) commitAll(ctx context.Context) {
-	tick := time.NewTicker(commitInterval)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-			r.commit(ctx)
-		}
-	}
-}
-
 // commit stores the positions that moved, in one statement.
-func (r *Router) commit(ctx context.Context) {
+func (r *Router) commit(ctx context.Context) error {
 	subs := r.subs.list()
 	r.lowerPositions(ctx, subs...)
 	var list []store.Commit
@@ -43,20 +28,20 @@ func (r *Router) commit(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, commitTimeout)
 	defer cancel()
 	if len(list) == 0 {
-		return
+		return nil
 	}
 	if err := r.store.Commit(ctx, list); err != nil {
 		r.stats.CommitFailures.Add(1)
-		r.log.Warn("committing positions failed; retrying with the next batch", "positions", len(list), "error", err)
 		for _, s := range subs {
 			s.uncommitted()
 		}
-		return
+		return err
 	}
 	for _, s := range subs {
 		s.committed()
 	}
 	r.stats.Commits.Add(uint64(len(list)))
+	return nil
 }
 
 func (s *Subscription) committed() {

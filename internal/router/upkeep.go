@@ -2,9 +2,10 @@ package router
 
 import (
 	"context"
+	"errors"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -18,55 +19,57 @@ const (
 	clockSkew = 2 * time.Second
 )
 
-// runClock runs the periodic work of the partitions.
-func (r *Router) runClock(ctx context.Context) {
-	tick := time.NewTicker(barrierInterval)
-	defer tick.Stop()
-	overdue := time.NewTicker(queueCheckInterval)
-	defer overdue.Stop()
-	for n := 1; ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-overdue.C:
+// jobs returns the router's periodic work.
+func (r *Router) jobs() []maintenance.Job {
+	eachPartition := func(f func(*partition, time.Time)) func(context.Context) error {
+		return maintenance.Func(func() {
 			for _, p := range r.parts {
-				p.failOverdue(r.now())
+				f(p, r.now())
 			}
-			continue
-		case <-tick.C:
-		}
-		for _, p := range r.parts {
-			p.tick(r.now())
-		}
-		if n%60 == 0 {
-			r.workspaces.Members().DropExpired()
-			for _, p := range r.parts {
-				p.tidyPoolStatuses()
-			}
-		}
-		n++
+		})
+	}
+	jobs := []maintenance.Job{
+		{Name: "write barrier records", Every: barrierInterval, Run: eachPartition((*partition).tick)},
+		{Name: "fail overdue sends", Every: queueCheckInterval, Run: eachPartition((*partition).failOverdue)},
+		{Name: "commit positions", Every: commitInterval, Run: r.commit},
+		{Name: "tidy the router's memory", Every: upkeepInterval, Run: maintenance.Func(r.tidy)},
+		{Name: "trim message ids", Every: upkeepInterval, Run: r.trimIDs},
+		{Name: "purge deleted workspaces", Every: upkeepInterval, Run: r.workspaces.Purge},
+		{Name: "refresh session rows", Every: touchInterval, Timeout: upkeepInterval, Run: r.touch},
+		{Name: "expire rows beyond the retention", Every: touchInterval, Elected: true, Run: r.expire},
+	}
+	if r.quotas.addresses > 0 {
+		jobs = append(jobs, maintenance.Job{Name: "count addresses", Every: recountInterval, AtStart: true, Run: r.recountAddresses})
+	}
+	if r.quotas.usage != nil {
+		jobs = append(jobs, r.quotas.usage.Jobs()...)
+	}
+	return jobs
+}
+
+func (r *Router) tidy() {
+	r.workspaces.Members().DropExpired()
+	for _, p := range r.parts {
+		p.tidyPoolStatuses()
 	}
 }
 
-// runUpkeep refreshes and expires the store's rows.
-func (r *Router) runUpkeep(ctx context.Context) {
-	for n := 1; delay.Sleep(ctx, upkeepInterval); n++ {
-		for _, p := range r.parts {
-			// The counts of backlogs need the first position too. The next round retries after an error.
-			if first, err := p.history.FindFirst(ctx); err == nil && first > 0 {
-				_ = r.store.TrimIDs(ctx, p.id, first)
-			}
+// trimIDs removes the message ids before each partition's first position. The counts of backlogs
+// need that position too.
+func (r *Router) trimIDs(ctx context.Context) error {
+	var errs []error
+	for _, p := range r.parts {
+		first, err := p.history.FindFirst(ctx)
+		if err == nil && first > 0 {
+			err = r.store.TrimIDs(ctx, p.id, first)
 		}
-		r.workspaces.Purge(ctx)
-		if n%int(touchInterval/upkeepInterval) == 0 {
-			r.touch(ctx)
-			r.expire(ctx)
-		}
+		errs = append(errs, err)
 	}
+	return errors.Join(errs...)
 }
 
 // touch refreshes the rows of the running sessions.
-func (r *Router) touch(ctx context.Context) {
+func (r *Router) touch(ctx context.Context) error {
 	var list []store.Session
 	for _, s := range r.subs.list() {
 		for _, in := range s.inboxes {
@@ -76,21 +79,17 @@ func (r *Router) touch(ctx context.Context) {
 		}
 	}
 	if len(list) == 0 {
-		return
+		return nil
 	}
-	bounded, cancel := context.WithTimeout(ctx, upkeepInterval)
-	defer cancel()
-	if err := r.store.TouchSessions(bounded, list); err != nil {
-		r.log.Warn("refreshing session rows failed; retrying in an hour", "error", err)
-	}
+	return r.store.TouchSessions(ctx, list)
 }
 
 // expire removes the backlogs, sessions and positions that are older than every entry in the log.
 // The retention age alone is not enough: the broker removes only whole segments, and may keep an
 // open one indefinitely.
-func (r *Router) expire(ctx context.Context) {
+func (r *Router) expire(ctx context.Context) error {
 	if r.opts.Retention <= 0 {
-		return
+		return nil
 	}
 	before := r.now().Add(-r.opts.Retention)
 	for _, p := range r.parts {
@@ -98,7 +97,7 @@ func (r *Router) expire(ctx context.Context) {
 		e, err := r.opts.Driver.First(bounded, p.id)
 		cancel()
 		if err != nil {
-			return // the next round retries
+			return err
 		}
 		if stamp := history.OldestTimestamp(e); e.Data != nil && time.UnixMilli(stamp).Before(before) {
 			before = time.UnixMilli(stamp)
@@ -117,11 +116,11 @@ func (r *Router) expire(ctx context.Context) {
 		n, err := remove(bounded, before)
 		total += n
 		if err != nil {
-			r.log.Warn("removing old rows failed; retrying in an hour", "error", err)
-			return
+			return err
 		}
 	}
 	if total > 0 {
 		r.log.Info("removed rows older than the log's retention", "rows", total, "before", before)
 	}
+	return nil
 }

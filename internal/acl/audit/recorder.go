@@ -4,11 +4,11 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -33,8 +33,8 @@ const (
 	// maxBatch is the number of records per statement, and writeTimeout its deadline.
 	maxBatch     = 500
 	writeTimeout = 5 * time.Second
-	// expireEvery is the interval between deletions of old records, with 10% of jitter.
-	expireEvery = time.Hour
+	// expireEvery is the interval between deletions of old records.
+	expireEvery = 5 * time.Minute
 )
 
 // rates limits the records per kind, so that a flood of them cannot fill the disk. Events
@@ -56,10 +56,10 @@ type bucket struct {
 // Recorder records events. All methods are safe for concurrent use. It must be
 // closed.
 type Recorder struct {
-	o      Options
-	ctx    context.Context
-	cancel context.CancelFunc
-	done   chan struct{} // closed when run returns
+	o Options
+	// writer runs the flushes. The gateway's runner would stop too early, because the shutdown
+	// records events too.
+	writer *maintenance.Runner
 
 	recorded, overflowed, stored, failures atomic.Uint64
 
@@ -75,21 +75,17 @@ type Recorder struct {
 
 // New starts a recorder, which writes until it is closed.
 func New(o Options) *Recorder {
-	if o.Logger == nil {
-		o.Logger = slog.New(slog.DiscardHandler)
-	}
 	if o.Now == nil {
 		o.Now = time.Now
 	}
 	r := &Recorder{
-		o: o, done: make(chan struct{}),
+		o: o, writer: maintenance.New(nil, o.Logger),
 		open: map[Event]*store.AuditRecord{}, overflows: map[Kind]*store.AuditRecord{}, buckets: map[Kind]*bucket{},
 	}
 	for kind, rate := range rates {
 		r.buckets[kind] = &bucket{tokens: rate.burst, at: o.Now()}
 	}
-	r.ctx, r.cancel = context.WithCancel(context.Background())
-	go r.run()
+	r.writer.Add(maintenance.Job{Name: "write the audit log", Every: window, Run: r.flush})
 	return r
 }
 
@@ -212,42 +208,17 @@ func (r *Recorder) flush(ctx context.Context) error {
 	}
 }
 
-// run flushes once per window, and deletes old records.
-func (r *Recorder) run() {
-	defer close(r.done)
-	tick := time.NewTicker(window)
-	defer tick.Stop()
-	failing := false
-	expireAt := r.o.Now().Add(rand.N(expireEvery / 10))
-	for {
-		select {
-		case <-r.ctx.Done():
-			return
-		case <-tick.C:
-		}
-		err := r.flush(r.ctx)
-		switch {
-		case r.ctx.Err() != nil:
-			return
-		case err != nil && !failing:
-			r.o.Logger.Warn("audit log write failed; buffering records and counting the overflow", "error", err)
-		case err == nil && failing:
-			r.o.Logger.Info("audit log writes recovered")
-		}
-		failing = err != nil
-		if now := r.o.Now(); r.o.Retention > 0 && !failing && now.After(expireAt) {
-			expireAt = now.Add(expireEvery - expireEvery/10 + rand.N(expireEvery/5))
-			r.expire(now.Add(-r.o.Retention))
-		}
+// Jobs returns the job that deletes the records beyond the retention.
+func (r *Recorder) Jobs() []maintenance.Job {
+	if r.o.Retention <= 0 {
+		return nil
 	}
+	return []maintenance.Job{{Name: "expire audit records", Every: expireEvery, Elected: true, Timeout: writeTimeout, Run: r.expire}}
 }
 
-func (r *Recorder) expire(before time.Time) {
-	bounded, cancel := context.WithTimeout(r.ctx, writeTimeout)
-	defer cancel()
-	if _, err := r.o.Store.ExpireAudit(bounded, before); err != nil && r.ctx.Err() == nil {
-		r.o.Logger.Warn("removing old audit records failed", "error", err)
-	}
+func (r *Recorder) expire(ctx context.Context) error {
+	_, err := r.o.Store.ExpireAudit(ctx, r.o.Now().Add(-r.o.Retention))
+	return err
 }
 
 // Close stops accepting events and writes the pending records until ctx ends. The error
@@ -259,8 +230,7 @@ func (r *Recorder) Close(ctx context.Context) error {
 	r.mu.Lock()
 	r.closed = true
 	r.mu.Unlock()
-	r.cancel()
-	<-r.done
+	r.writer.Close()
 	err := r.flush(ctx)
 	if err == nil {
 		err = r.flush(ctx) // overflow records that had no room in the first flush

@@ -14,6 +14,7 @@ import (
 
 	"go.uber.org/goleak"
 
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -212,6 +213,9 @@ func TestOldRecordsExpire(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := &memory{}
 		r := start(m)
+		jobs := maintenance.New(nil, nil)
+		defer jobs.Close()
+		jobs.Add(r.Jobs()...)
 		<-time.After(2 * expireEvery)
 		synctest.Wait()
 		m.set(func(m *memory) {

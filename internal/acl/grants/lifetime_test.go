@@ -171,12 +171,12 @@ func TestSweepEndsOrphanedGrants(t *testing.T) {
 		"task":    {task.GrantID, func() { over["t"] = true; w.advance(2 * time.Minute) }},
 		"session": {session, func() { w.mu.Lock(); delete(w.sessions, b.Session); w.mu.Unlock() }},
 	} {
-		s.sweep()
+		s.sweep(t.Context())
 		if code := s.trySend(t, b, c.grant, "ga::w", "w"); code != "" {
 			t.Errorf("%s: %q while it lasts", name, code)
 		}
 		c.end()
-		s.sweep()
+		s.sweep(t.Context())
 		if code := s.trySend(t, b, c.grant, "ga::w", "w"); code != "ERR_GRANT_INVALID" {
 			t.Errorf("%s: %q when it has ended", name, code)
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/cache"
@@ -64,10 +65,9 @@ type Service struct {
 	ctx    context.Context // cancelled by Close
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
+	jobs   chan func(context.Context) // drops jobs when full; the sweep makes up for them
 
 	mu        sync.Mutex
-	jobs      []func(context.Context) // at most maxJobs; the sweep makes up for dropped jobs
-	wake      chan struct{}
 	onRevoked func([]Revoked)
 }
 
@@ -90,7 +90,7 @@ func New(o Options) *Service {
 	if o.MaxLifetime <= 0 {
 		o.MaxLifetime = 30 * 24 * time.Hour
 	}
-	s := &Service{o: o, wake: make(chan struct{}, 1)}
+	s := &Service{o: o, jobs: make(chan func(context.Context), maxJobs)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.lookups = cache.NewLookups(lookupInterval, s.refresh)
 	s.refresher = cache.Start(cache.Options{
@@ -151,13 +151,8 @@ func (s *Service) notifyRevoked(list []*entry) {
 
 // enqueue schedules a store operation in the background.
 func (s *Service) enqueue(job func(context.Context)) {
-	s.mu.Lock()
-	if len(s.jobs) < maxJobs {
-		s.jobs = append(s.jobs, job)
-	}
-	s.mu.Unlock()
 	select {
-	case s.wake <- struct{}{}:
+	case s.jobs <- job:
 	default:
 	}
 }
@@ -165,70 +160,58 @@ func (s *Service) enqueue(job func(context.Context)) {
 const (
 	sweepInterval = 15 * time.Second
 	jobTimeout    = 5 * time.Second
-	// Every expireEvery sweeps, the service deletes the grants that ended more than keepEnded ago.
-	expireEvery = 240
-	keepEnded   = 7 * 24 * time.Hour
+	// keepEnded is how long the store keeps a grant that has ended.
+	keepEnded = 7 * 24 * time.Hour
 )
 
-// run executes the queued jobs and the periodic sweeps until Close.
+// Jobs returns the service's periodic work.
+func (s *Service) Jobs() []maintenance.Job {
+	return []maintenance.Job{
+		{Name: "sweep grants", Every: sweepInterval, Run: s.sweep},
+		{Name: "expire grants", Every: time.Hour, Elected: true, Timeout: jobTimeout, Run: s.expire},
+	}
+}
+
+// run executes the queued jobs until Close.
 func (s *Service) run() {
-	tick := time.NewTicker(sweepInterval)
-	defer tick.Stop()
-	for n := 1; ; {
+	for {
 		select {
 		case <-s.ctx.Done():
 			return
-		case <-s.wake:
-			s.runJobs()
-		case <-tick.C:
-			s.sweep()
-			if n++; n%expireEvery == 0 {
-				s.expire()
-			}
+		case job := <-s.jobs:
+			withTimeout(s.ctx, job)
 		}
 	}
 }
 
-func (s *Service) runJobs() {
-	s.mu.Lock()
-	jobs := s.jobs
-	s.jobs = nil
-	s.mu.Unlock()
-	for _, job := range jobs {
-		s.withTimeout(job)
-	}
-}
-
-func (s *Service) withTimeout(job func(context.Context)) {
-	ctx, cancel := context.WithTimeout(s.ctx, jobTimeout)
+func withTimeout(ctx context.Context, job func(context.Context)) {
+	ctx, cancel := context.WithTimeout(ctx, jobTimeout)
 	defer cancel()
 	job(ctx)
 }
 
-func (s *Service) expire() {
-	s.withTimeout(func(ctx context.Context) {
-		if _, err := s.o.Store.ExpireGrants(ctx, s.o.Now().Add(-keepEnded)); err != nil && ctx.Err() == nil {
-			s.o.Logger.Warn("removing old grants failed; retrying in an hour", "error", err)
-		}
-	})
+func (s *Service) expire(ctx context.Context) error {
+	_, err := s.o.Store.ExpireGrants(ctx, s.o.Now().Add(-keepEnded))
+	return err
 }
 
 // sweep revokes the grants of revoked credentials, ended tasks and ended sessions. It covers
 // the revocations that a gateway crash or a store outage has prevented.
-func (s *Service) sweep() {
+func (s *Service) sweep(ctx context.Context) error {
 	s.Recheck()
-	s.sweepTasks()
+	s.sweepTasks(ctx)
 	s.cache.mu.RLock()
 	sessions := slices.Collect(maps.Keys(s.cache.bound))
 	s.cache.mu.RUnlock()
 	for _, id := range sessions {
-		s.withTimeout(func(ctx context.Context) {
+		withTimeout(ctx, func(ctx context.Context) {
 			at, err := s.o.Presence.Find(ctx, id)
 			if errors.Is(err, presence.ErrNotFound) || err == nil && (at.Ended || at.SessionID != id) {
 				s.endSession(ctx, id)
 			}
 		})
 	}
+	return nil
 }
 
 // SessionEnded revokes, in the background, the grants that end with the session.

@@ -100,7 +100,7 @@ const (
 )
 
 // sweepTasks revokes the grants of ended tasks for which EndTask was missed.
-func (s *Service) sweepTasks() {
+func (s *Service) sweepTasks(ctx context.Context) {
 	if s.o.TaskOver == nil {
 		return
 	}
@@ -117,7 +117,7 @@ func (s *Service) sweepTasks() {
 	}
 	s.cache.mu.RUnlock()
 	for id := range tasks {
-		s.withTimeout(func(ctx context.Context) {
+		withTimeout(ctx, func(ctx context.Context) {
 			if over, err := s.o.TaskOver(ctx, id); err == nil && over {
 				_ = s.EndTask(ctx, id) // on failure, a later sweep retries
 			}

@@ -51,7 +51,7 @@ func (r *Registry) Delete(ctx context.Context, name string) error {
 	case !deleted:
 		return fmt.Errorf("%w: %q", ErrNotFound, name)
 	}
-	r.spawn(r.Purge)
+	r.spawn(func(ctx context.Context) { _ = r.Purge(ctx) }) // the periodic purge reports a lasting failure
 	return nil
 }
 
@@ -111,19 +111,17 @@ func (r *Registry) ListMembers(ctx context.Context, workspace, after string, lim
 
 // Purge removes the rows that belong to deleted workspaces. The next call continues an
 // unfinished purge.
-func (r *Registry) Purge(ctx context.Context) {
+func (r *Registry) Purge(ctx context.Context) error {
 	if r.store == nil {
-		return
+		return nil
 	}
 	bounded, cancel := context.WithTimeout(ctx, purgeTimeout)
 	defer cancel()
 	n, err := r.store.PurgeWorkspaces(bounded)
-	if err != nil && ctx.Err() == nil {
-		r.log.Warn("purging deleted workspaces failed; retrying in a minute", "error", err)
-	}
 	if n > 0 {
 		r.log.Info("purged deleted workspaces", "rows", n)
 	}
+	return err
 }
 
 // Expire removes the records of workspaces that were deleted before a time, and returns their number.

@@ -2,7 +2,6 @@ package tlsfile
 
 import (
 	"bytes"
-	"context"
 	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
@@ -15,6 +14,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/input"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 )
 
 const pollInterval = time.Second
@@ -111,21 +111,12 @@ func (s *Server) VerifyClient(chain []*x509.Certificate) error {
 }
 
 // OnChange sets a callback that runs in the polling goroutine after a reload. Call it before
-// [Server.Watch].
+// [Server.Job] starts.
 func (s *Server) OnChange(changed func()) { s.changed = changed }
 
-// Watch follows changes of the files until the context ends.
-func (s *Server) Watch(ctx context.Context) {
-	tick := time.NewTicker(pollInterval)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-			s.Look()
-		}
-	}
+// Job returns the job that follows changes of the files.
+func (s *Server) Job() maintenance.Job {
+	return maintenance.Job{Name: "reload TLS files", Every: pollInterval, Run: maintenance.Func(s.Look)}
 }
 
 // Look polls the files once and reloads them if they have changed. Invalid or mismatched files

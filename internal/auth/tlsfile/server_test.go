@@ -2,7 +2,6 @@ package tlsfile
 
 import (
 	"bytes"
-	"context"
 	"crypto/tls"
 	"crypto/x509"
 	"io"
@@ -20,6 +19,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
 	"github.com/aether-gateway/gateway/internal/base/input"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -166,31 +166,6 @@ func TestReload(t *testing.T) {
 	}
 }
 
-func TestWatch(t *testing.T) {
-	t.Parallel()
-	f := setup(t, "")
-	ctx, cancel := context.WithCancel(context.Background())
-	var wg sync.WaitGroup
-	wg.Go(func() { f.Watch(ctx) })
-	f.renew(t, "two")
-	tick := time.NewTicker(20 * time.Millisecond)
-	defer tick.Stop()
-	limit := time.After(30 * time.Second)
-	for {
-		c, err := f.dial(t)
-		if err == nil && serverName(c) == "two" {
-			break
-		}
-		select {
-		case <-tick.C:
-		case <-limit:
-			t.Fatal("the new certificate was not loaded")
-		}
-	}
-	cancel()
-	wg.Wait()
-}
-
 // A client certificate must come from a trusted authority. A client without one passes the
 // handshake and authenticates later.
 func TestClientCertificates(t *testing.T) {
@@ -287,7 +262,9 @@ func TestRenewedCertificateIsInUseWithinASecond(t *testing.T) {
 	f := setup(t, "")
 	f.renew(t, "two")
 	synctest.Test(t, func(t *testing.T) {
-		go f.Watch(t.Context())
+		jobs := maintenance.New(nil, nil)
+		defer jobs.Close()
+		jobs.Add(f.Job())
 		time.Sleep(time.Second)
 		synctest.Wait()
 	})

@@ -93,7 +93,7 @@ func (u *uses) add(id string, at time.Time) {
 }
 
 // recordUses stores the buffered uses. It does not retry, because the next use records a newer time.
-func (c *Credentials) recordUses(ctx context.Context) {
+func (c *Credentials) recordUses(ctx context.Context) error {
 	c.uses.mu.Lock()
 	at := c.uses.at
 	c.uses.at = nil
@@ -103,11 +103,9 @@ func (c *Credentials) recordUses(ctx context.Context) {
 		list = append(list, store.KeyUse{ID: id, At: when})
 	}
 	if len(list) == 0 {
-		return
+		return nil
 	}
-	if err := c.o.Store.UseAPIKeys(ctx, list); err != nil && ctx.Err() == nil {
-		c.o.Logger.Warn("storing the last use of API keys failed", "error", err)
-	}
+	return c.o.Store.UseAPIKeys(ctx, list)
 }
 
 // NewKey is a request to create an API key.

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/cache"
 )
@@ -32,10 +33,6 @@ type Options struct {
 type Credentials struct {
 	o         Options
 	refresher *cache.Cache
-
-	ctx    context.Context // cancelled by Close
-	cancel context.CancelFunc
-	wg     sync.WaitGroup
 
 	refreshing store.Lock // serialises refreshes
 
@@ -70,12 +67,10 @@ func Keep(o Options) *Credentials {
 		o.Now = time.Now
 	}
 	c := &Credentials{o: o, keys: map[string]*key{}, revoked: map[revocationKey]store.Revocation{}}
-	c.ctx, c.cancel = context.WithCancel(context.Background())
 	c.lookups = cache.NewLookups(lookupInterval, c.refresh)
 	c.refresher = cache.Start(cache.Options{
 		Name: "API keys and revocations", Feed: o.Feed, Subjects: []store.Subject{store.SubjectKeys}, Refresh: c.refresh, Logger: o.Logger,
 	})
-	c.wg.Go(c.runUpkeep)
 	return c
 }
 
@@ -96,12 +91,12 @@ func (c *Credentials) Close() {
 		return
 	}
 	c.lookups.Close()
-	c.cancel()
 	c.refresher.Close()
-	c.wg.Wait()
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
-	c.recordUses(ctx)
+	if err := c.recordUses(ctx); err != nil && ctx.Err() == nil {
+		c.o.Logger.Warn("storing the last use of API keys failed", "error", err)
+	}
 }
 
 // refresh applies the store's changes to the cache.
@@ -206,39 +201,27 @@ func (c *Credentials) prune() {
 }
 
 const (
-	// The last uses of keys are stored every upkeepInterval, in one statement. Every
-	// expireEvery intervals, old keys and revocations are deleted from the store.
-	upkeepInterval = 5 * time.Second
-	expireEvery    = 720
+	// usesInterval is how often the last uses of keys are stored, in one statement.
+	usesInterval = 5 * time.Second
 	// keepKeys is how long an expired or revoked key is still listed.
 	keepKeys = 30 * 24 * time.Hour
 	// keepRevocations exceeds any clock skew between gateways.
 	keepRevocations = time.Hour
 )
 
-func (c *Credentials) runUpkeep() {
-	tick := time.NewTicker(upkeepInterval)
-	defer tick.Stop()
-	for n := 1; ; n++ {
-		select {
-		case <-c.ctx.Done():
-			return
-		case <-tick.C:
-		}
-		c.recordUses(c.ctx)
-		if n%expireEvery == 0 {
-			c.expire(c.ctx)
-		}
+// Jobs returns the periodic work on the store.
+func (c *Credentials) Jobs() []maintenance.Job {
+	return []maintenance.Job{
+		{Name: "store the last uses of API keys", Every: usesInterval, Run: c.recordUses},
+		{Name: "expire API keys and revocations", Every: time.Hour, Elected: true, Run: c.expire},
 	}
 }
 
-func (c *Credentials) expire(ctx context.Context) {
+func (c *Credentials) expire(ctx context.Context) error {
 	now := c.o.Now()
 	_, err := c.o.Store.ExpireAPIKeys(ctx, now.Add(-keepKeys))
 	if err == nil {
 		_, err = c.o.Store.ExpireRevocations(ctx, now.Add(-keepRevocations))
 	}
-	if err != nil && ctx.Err() == nil {
-		c.o.Logger.Warn("removing old API keys and revocations failed; retrying in an hour", "error", err)
-	}
+	return err
 }

@@ -2,7 +2,6 @@ package quota
 
 import (
 	"context"
-	"log/slog"
 	"strconv"
 	"sync"
 
@@ -35,26 +34,22 @@ type LogUsage interface {
 	DeadLetterBytes(ctx context.Context) (map[string]int64, error)
 }
 
-// Options configure a [Meter]. All but Limit and Logger are required.
+// Options configure a [Meter]. All but Limit are required.
 type Options struct {
 	// Limit is the quota of each workspace in bytes; 0 is no limit.
 	Limit int64
 	Store store.Usage
 	// Gateways returns the number of running gateways. It does not block.
 	Gateways func() int
-	Logger   *slog.Logger
 }
 
-// Meter admits the writes of one gateway. It is safe for concurrent use after [Meter.Start], and
-// must be closed.
+// Meter admits the writes of one gateway. It is safe for concurrent use after [Meter.Start].
 //
 // A write usually costs no read: the meter adds it to the last count of the store. After the
 // gateway's share of the burst, or before a rejection, the meter reads the workspace's count again.
 type Meter struct {
-	o    Options
-	log  LogUsage
-	stop context.CancelFunc
-	wg   sync.WaitGroup
+	o   Options
+	log LogUsage
 
 	mu sync.RWMutex
 	// accounts has the workspaces that have bytes in the store, or recent writes.
@@ -90,9 +85,6 @@ func (a *account) update(read uint64, stored, covered int64) {
 
 // New returns a meter. It starts nothing.
 func New(o Options) *Meter {
-	if o.Logger == nil {
-		o.Logger = slog.New(slog.DiscardHandler)
-	}
 	return &Meter{o: o, accounts: map[string]*account{}}
 }
 

@@ -10,6 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -72,8 +73,9 @@ func (l *fixedLog) DeadLetterBytes(context.Context) (map[string]int64, error) {
 
 func startMeter(t *testing.T, s store.Usage, log *fixedLog, gateways int) *Meter {
 	m := New(Options{Limit: limit, Store: s, Gateways: func() int { return gateways }})
-	m.Start(log)
-	t.Cleanup(m.Close)
+	jobs := maintenance.New(nil, nil)
+	jobs.Add(m.Start(log)...)
+	t.Cleanup(jobs.Close)
 	return m
 }
 

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 )
 
 const (
@@ -19,34 +19,33 @@ const (
 	maxInterval = time.Minute
 )
 
-// Start reads the counts and keeps them current. Without a limit it reads nothing.
-func (m *Meter) Start(log LogUsage) {
-	ctx, stop := context.WithCancel(context.Background())
-	m.log, m.stop = log, stop
+// Start reads the counts, and returns the jobs that keep them current. Without a limit it reads
+// nothing.
+func (m *Meter) Start(log LogUsage) []maintenance.Job {
+	m.log = log
 	if m.o.Limit <= 0 {
-		return
+		return nil
 	}
-	_ = m.pollStore(ctx) // the next poll reports a lasting failure
-	m.wg.Go(func() { m.repeat(ctx, storeInterval, m.pollStore) })
-	m.wg.Go(func() { m.repeat(ctx, deadLetterInterval, m.pollDeadLetters) })
+	_ = m.pollStore(context.Background()) // the next poll reports a lasting failure
+	return []maintenance.Job{
+		{Name: "read the storage usage", Every: storeInterval, Run: paced(m.pollStore)},
+		{Name: "read the size of dead letters", Every: deadLetterInterval, Run: paced(m.pollDeadLetters)},
+	}
 }
 
-// Close stops the polls and waits for them.
-func (m *Meter) Close() {
-	m.stop()
-	m.wg.Wait()
-}
-
-func (m *Meter) repeat(ctx context.Context, interval time.Duration, poll func(context.Context) error) {
-	for pause, failing := interval, false; delay.Sleep(ctx, pause); {
+// paced skips the polls that are due within idleFactor times the duration of the last good one.
+func paced(poll func(context.Context) error) func(context.Context) error {
+	var next time.Time
+	return func(ctx context.Context) error {
 		began := time.Now()
-		err := poll(ctx)
-		if pause = interval; err == nil {
-			pause = min(max(interval, idleFactor*time.Since(began)), maxInterval)
-		} else if !failing && ctx.Err() == nil {
-			m.o.Logger.Warn("reading workspace storage usage failed; retrying", "error", err)
+		if began.Before(next) {
+			return nil
 		}
-		failing = err != nil
+		err := poll(ctx)
+		if err == nil {
+			next = began.Add(min(idleFactor*time.Since(began), maxInterval))
+		}
+		return err
 	}
 }
 

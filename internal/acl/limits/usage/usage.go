@@ -2,11 +2,11 @@ package usage
 
 import (
 	"context"
-	"log/slog"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -44,8 +44,7 @@ type Options struct {
 	// First returns the offset of the first entry that a partition still has.
 	First func(ctx context.Context, partition int) (offset uint64, err error)
 	// Store persists the counts. If it is nil, the counts start at zero.
-	Store  store.Stored
-	Logger *slog.Logger
+	Store store.Stored
 	// Now is the clock; default [time.Now].
 	Now func() time.Time
 }
@@ -71,9 +70,6 @@ type total struct {
 func New(o Options) *Usage {
 	if o.Now == nil {
 		o.Now = time.Now
-	}
-	if o.Logger == nil {
-		o.Logger = slog.New(slog.DiscardHandler)
 	}
 	keep := o.Keep
 	if keep <= 0 {
@@ -161,27 +157,19 @@ func (u *Usage) Load(ctx context.Context) error {
 	return nil
 }
 
-// Run saves the counts and follows retention until ctx ends.
-func (u *Usage) Run(ctx context.Context) {
-	tick := time.NewTicker(saveInterval)
-	defer tick.Stop()
-	trimmed := u.o.Now()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		}
-		for _, p := range u.parts {
-			p.expireSends()
-		}
-		if now := u.o.Now(); now.Sub(trimmed) >= trimInterval {
-			trimmed = now
+// Jobs returns the jobs that save the counts and follow retention.
+func (u *Usage) Jobs() []maintenance.Job {
+	return []maintenance.Job{
+		{Name: "save the bytes of messages", Every: saveInterval, Run: func(ctx context.Context) error {
+			for _, p := range u.parts {
+				p.expireSends()
+			}
+			return u.Save(ctx)
+		}},
+		{Name: "trim the bytes of messages", Every: trimInterval, Run: func(ctx context.Context) error {
 			u.Trim(ctx)
-		}
-		if err := u.Save(ctx); err != nil && ctx.Err() == nil {
-			u.o.Logger.Warn("saving workspace storage usage failed; retrying", "error", err)
-		}
+			return nil
+		}},
 	}
 }
 
