@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -19,7 +20,7 @@ import (
 // frames.
 func BenchmarkPair(b *testing.B) {
 	log := streamstest.NewMemory(1)
-	r := New(Options{Driver: log.Driver(), Placement: streams.Placement{Partitions: 1}, Store: newMemoryStore()})
+	r := New(Options{Driver: log.Driver(), Placement: streams.Placement{Partitions: 1}, Store: storetest.NewMemory(time.Now)})
 	defer func() {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 		defer cancel()

@@ -6,7 +6,9 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
+	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
 // trimTo removes everything below the position of a message.
@@ -128,47 +130,58 @@ func TestNoGapWithoutALoss(t *testing.T) {
 	}
 }
 
+// withStoreClock is setup with a store whose rows get their times from a clock.
+func withStoreClock(t *testing.T, c *clock, change ...func(*Options)) *world {
+	t.Helper()
+	w := &world{t: t, log: streamstest.NewMemory(1), store: storetest.NewMemory(c.now)}
+	w.start(change...)
+	return w
+}
+
 // Rows expire only when the whole log is newer, and never without a retention age.
 func TestExpiry(t *testing.T) {
 	t.Parallel()
-	clock := newClock()
-	w := setup(t, func(o *Options) { o.Now = clock.now })
-	expired := func() int {
-		w.store.mu.Lock()
-		defer w.store.mu.Unlock()
-		return len(w.store.expired)
-	}
-	ctx := context.Background()
-	w.r.expire(ctx)
-	if expired() != 0 {
-		t.Fatal("rows were removed although messages are kept without end")
-	}
-	w.r.opts.Retention = time.Hour
-	born := clock.now()
-	clock.add(100 * time.Hour)
-	w.r.expire(ctx)
-	w.store.mu.Lock()
-	defer w.store.mu.Unlock()
-	if len(w.store.expired) != 3 {
-		t.Fatalf("removed %d kinds of rows", len(w.store.expired))
-	}
-	for _, before := range w.store.expired {
-		// The broker still has the first entry, whatever its age.
-		if !before.Before(born) {
-			t.Errorf("removed what is older than %v; the log begins at %v", before, born)
-		}
+	for name, c := range map[string]struct {
+		retention, age time.Duration // the age of the rows when the log began
+		expires        bool
+	}{
+		"without a retention age": {0, 50 * time.Hour, false},
+		"as old as the log":       {time.Hour, 0, false},
+		"older than the log":      {time.Hour, 50 * time.Hour, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			storeClock, routerClock := newClock(), newClock()
+			storeClock.add(-c.age)
+			w := withStoreClock(t, storeClock, func(o *Options) { o.Now, o.Retention = routerClock.now, c.retention })
+			a := w.agent("a", client(0))
+			a.stores(absent, "1")
+			w.flush()
+			a.leave()
+			w.hasPosition("idle")
+			routerClock.add(100 * time.Hour)
+			w.r.expire(t.Context())
+			backlogs, _ := w.store.CountBacklogs(t.Context())
+			sessions, _ := w.store.CountSessions(t.Context())
+			for rows, expired := range map[string]bool{"backlog": len(backlogs) == 0, "session": len(sessions) == 0, "position": w.committed("ag::w::i::idle") == nil} {
+				if expired != c.expires {
+					t.Errorf("the %s has expired: %v, want %v", rows, expired, c.expires)
+				}
+			}
+		})
 	}
 }
 
 // Running sessions keep their rows.
 func TestTouch(t *testing.T) {
 	t.Parallel()
-	w := setup(t)
-	b := w.agent("b", client(0))
-	w.r.touch(context.Background())
-	w.store.mu.Lock()
-	defer w.store.mu.Unlock()
-	if len(w.store.touched) != 1 || w.store.touched[0].Address != b.name || w.store.touched[0].Workspace != "w" {
-		t.Fatalf("touched %v", w.store.touched)
+	clock := newClock()
+	w := withStoreClock(t, clock)
+	w.agent("a", client(0)).leave()
+	w.agent("b", client(0))
+	clock.add(time.Hour)
+	w.r.touch(t.Context())
+	if n, err := w.store.ExpireSessions(t.Context(), clock.now()); n != 1 || err != nil {
+		t.Fatalf("%d sessions expired, want only the one that has ended: %v", n, err)
 	}
 }

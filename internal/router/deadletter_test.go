@@ -10,10 +10,12 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router/deadletter"
 	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -22,7 +24,7 @@ import (
 // withDeadLetters is setup with a dead-letter queue.
 func withDeadLetters(t *testing.T, change ...func(*Options)) *world {
 	t.Helper()
-	w := &world{t: t, log: streamstest.NewMemory(2), store: newMemoryStore()}
+	w := &world{t: t, log: streamstest.NewMemory(2), store: storetest.NewMemory(time.Now)}
 	w.start(change...)
 	return w
 }
@@ -81,7 +83,7 @@ func TestLastAttemptDeadLetters(t *testing.T) {
 	at := w.inLog(b.name)[0]
 	w.eventually(func() bool {
 		w.r.commit(context.Background())
-		row := w.store.at(b.name)
+		row := w.committed(b.name)
 		return row != nil && row.Position >= at
 	})
 	list, _ := w.deadLetters(0, 10)

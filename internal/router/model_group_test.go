@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -126,12 +127,7 @@ func (c *crew) weather(r *rand.Rand, stop <-chan struct{}) {
 		case 0:
 			c.w.r.parts[0].tail.Reset()
 		case 1:
-			failures := 1 + r.IntN(3)
-			commit := r.IntN(2) == 0
-			c.w.store.setFault(func() (bool, bool) {
-				failures--
-				return commit || failures < 0, failures >= 0
-			})
+			c.w.store.SetFault(storetest.Only("ChangePool", storetest.FailNext(1+r.IntN(3), r.IntN(2) == 0)))
 		}
 	}
 }
@@ -163,7 +159,7 @@ func (c *crew) hire(name string, o delivery.Options) *hand {
 		c.w.r.NewSender(&acl.Principal{Kind: acl.Task, Address: a, Workspace: "w"}, a.String(), Reads{}.Lease, h.box, func() {})
 		if h.sub, err = c.w.r.Subscribe(context.Background(), h.box, Reads{Workers: workersTopic, Identity: a.String()}); err == nil {
 			return h
-		} else if !errors.Is(err, errBroken) {
+		} else if !errors.Is(err, storetest.ErrFault) {
 			c.t.Error(err)
 		}
 	}

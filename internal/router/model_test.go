@@ -16,6 +16,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -115,7 +116,7 @@ func newModel(t *testing.T, seed uint64) *model {
 	m.w = setup(t, func(o *Options) {
 		o.CacheBytes = 4000
 		o.PublishTimeout = 300 * time.Millisecond
-		o.Store = &watchedStore{o.Store.(*memoryStore), m}
+		o.Store = &watchedStore{o.Store, m}
 		o.Logger = nil
 	})
 	return m
@@ -123,14 +124,14 @@ func newModel(t *testing.T, seed uint64) *model {
 
 // watchedStore records each commit with its time.
 type watchedStore struct {
-	*memoryStore
+	Store
 	m *model
 }
 
 func (s *watchedStore) Commit(ctx context.Context, list []store.Commit) error {
 	retries := s.retriesOf(list) // before the clock: a retry is removed after it is done
 	at := s.m.clock.Add(1)
-	err := s.memoryStore.Commit(ctx, list)
+	err := s.Store.Commit(ctx, list)
 	s.committed(list, at, retries, err)
 	return err
 }
@@ -234,18 +235,18 @@ func (m *model) faults() {
 		case 4:
 			m.w.r.parts[0].tail.Reset()
 		case 5:
-			store.fail(true)
+			store.SetFault(storetest.Unavailable)
 		default:
 			log.Stall(false)
 			log.HoldConfirms(false)
 			log.Refuse(false)
-			store.fail(false)
+			store.SetFault(nil)
 		}
 	}
 	log.Stall(false)
 	log.HoldConfirms(false)
 	log.Refuse(false)
-	store.fail(false)
+	store.SetFault(nil)
 }
 
 // finished reports whether a session had finished everything up to a message.

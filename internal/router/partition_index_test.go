@@ -16,7 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
-	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -108,13 +108,13 @@ func TestSendToAnOfflineAddressNeedsNoStore(t *testing.T) {
 	t.Parallel()
 	w := setup(t, smallRing)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
-	w.store.fail(true)
+	w.store.SetFault(storetest.Unavailable)
 	a.stores(absent, "1", "2")
 	w.traffic(a, b, 20)
 	if w.r.FlushIndex(t.Context()) == nil {
 		t.Fatal("the store works: the test shows nothing")
 	}
-	w.store.fail(false)
+	w.store.SetFault(nil)
 	w.agent("absent", client(0)).catchesUp("1", "2")
 }
 
@@ -178,15 +178,13 @@ func TestBacklogOfManySegments(t *testing.T) {
 	}
 	c := w.agent("absent", client(0))
 	c.wants(texts[0])
-	w.store.fail(true) // the next pages cannot be read
+	w.store.SetFault(storetest.Unavailable) // the next pages cannot be read
 	c.catchesUp(texts[1:]...)
-	w.store.fail(false)
+	w.store.SetFault(nil)
 	c.leave()
-	w.store.set(func() {
-		if n := len(w.store.index.segments); n != 0 {
-			t.Errorf("%d segments remain", n)
-		}
-	})
+	if stored, err := w.store.Backlog(t.Context(), 0, absent, none, 1); len(stored.Segments) > 0 || err != nil {
+		t.Errorf("segments remain: %v, %v", stored.Segments, err)
+	}
 }
 
 // A store that lost its newest commits once lost the only record of these messages.
@@ -205,7 +203,7 @@ func TestRestoredStoreLosesNoMessage(t *testing.T) {
 			c.catchesUp("consumed")
 			c.leave()
 			w.flush()
-			restore := w.store.backUp()
+			restore := w.store.Backup()
 			a.stores(absent, "1", "2")
 			a.stores(c.name, "3")
 			w.traffic(a, b, 20)
@@ -228,7 +226,7 @@ func TestRebuiltIndexLaunchesConsumers(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))
-	restore := w.store.backUp()
+	restore := w.store.Backup()
 	a.stores(absent, "1")
 	w.flush()
 	starter := &launches{}
@@ -255,7 +253,7 @@ func TestRebuildReportsItsEnd(t *testing.T) {
 		})
 		a, x := w.agent("a", client(0)), w.r.Inspector()
 		w.flush()
-		restore := w.store.backUp()
+		restore := w.store.Backup()
 		a.stores(absent, "1", "2", "3")
 		w.settled()
 		if lag, unstored := x.IndexLag(), x.Unstored(); lag < 3 || !slices.Contains(unstored, absent) {
@@ -404,7 +402,7 @@ func TestStreamRecreatedWhileOffline(t *testing.T) {
 			a.stores("ag::w::i::unindexed", "lost")
 			w.settled()
 			a.leave()
-			old := w.store.at(absent).Position
+			old := w.committed(absent).Position
 			recreate(w, b)
 
 			w.stamped(absent, "kept", time.Now())
@@ -528,11 +526,11 @@ func TestPointerOfTheFirstRelease(t *testing.T) {
 	w.hasPosition("idle")
 	a.leave()
 	w.stop()
-	w.store.index = newMemoryStore().index
+	pointers := map[string]int64{}
 	for _, to := range []string{absent, "ag::w::i::whole"} {
-		at := int64(w.inLog(to)[0])
-		w.store.index.ranges[to] = store.Range{First: at, Last: at, Pointer: true}
+		pointers[to] = int64(w.inLog(to)[0])
 	}
+	w.store.ReplaceIndex(pointers)
 	w.trimTo(w.inLog("ag::w::i::whole")[0])
 	w.start(smallRing)
 	w.flush()

@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis/redistest"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
@@ -45,7 +46,7 @@ func together(t *testing.T, n int, change ...func(*Options)) *peers {
 	ps := &peers{t: t, server: redistest.Aged(t)}
 	ps.raw = goredis.NewClient(&goredis.Options{Addr: ps.server.Addr()})
 	t.Cleanup(func() { ps.raw.Close() })
-	log, rows := streamstest.NewMemory(1), newMemoryStore()
+	log, rows := streamstest.NewMemory(1), storetest.NewMemory(time.Now)
 	for i := range n {
 		link := faultproxy.New(t, ps.server.Addr())
 		boot := NewBoot()

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 )
 
 // apart cuts or restores a gateway's link to Redis.
@@ -136,11 +137,7 @@ func TestRoundsWithUnknownOutcomeLoseAndRepeatNothing(t *testing.T) {
 	from := a.agent("a", client(0))
 	const n, rounds = 1200, 6
 	for i := range rounds {
-		failed := false
-		a.store.setFault(func() (commit, fail bool) {
-			fail, failed = !failed, true
-			return !fail || i%2 == 0, fail
-		})
+		a.store.SetFault(storetest.Only("ChangePool", storetest.FailNext(1, i%2 == 0)))
 		flood(from, i*n/rounds, n/rounds)
 		a.eventually(func() bool { return y.count() > i*n/rounds })
 	}

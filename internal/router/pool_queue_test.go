@@ -7,6 +7,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -25,11 +26,16 @@ func (w *world) poolFeeder() delivery.Feeder {
 }
 
 // openJobs returns the number of claims and retries of the pool in the store.
-func (w *world) openJobs() int {
-	w.store.poolMu.Lock()
-	defer w.store.poolMu.Unlock()
-	state := w.store.pools[workersTopic]
-	return pool.InFlight(&state) + len(w.store.retries[workersTopic])
+func (w *world) openJobs() (n int) {
+	err := w.store.ChangePool(w.t.Context(), workersTopic, nil, func(state *store.PoolState, rows store.PoolRetries) error {
+		retries, err := rows.Summary(0)
+		n = pool.InFlight(state) + retries.Count
+		return err
+	})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return n
 }
 
 func declareWorkers(t *testing.T, change func(*topology.Topic)) func(*Options) {

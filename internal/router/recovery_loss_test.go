@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -90,11 +91,9 @@ func (w *world) powerFails(keep int, sessions ...*session) {
 	for _, s := range sessions {
 		s.left = true
 	}
-	w.store.fail(true)
-	w.store.setFault(unavailableStore)
+	w.store.SetFault(storetest.Unavailable)
 	_ = w.r.Close(w.t.Context())
-	w.store.setFault(nil)
-	w.store.fail(false)
+	w.store.SetFault(nil)
 	w.log.Lose(0, keep)
 	time.Sleep(time.Minute)
 	w.start(defaultPolicy)
@@ -377,7 +376,7 @@ func TestWatermarkOfALostLogIsIgnored(t *testing.T) {
 func TestWatermarkOfALostLogIsIgnoredAfterARestore(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		a, c := w.agent("a", client(0)), w.consumer(consumerAgent, "c")
-		kept, restore := w.entries(), w.store.backUp()
+		kept, restore := w.entries(), w.store.Backup()
 		a.stores(c.name, series("cached", 20)...)
 		c.catchesUp(series("cached", 20)...)
 		w.flush()
@@ -415,7 +414,7 @@ func TestStoreRestoredToBeforeALossSkipsNothing(t *testing.T) {
 					}
 					c.end(retry.Closed)
 					time.Sleep(time.Second)
-					restore := w.store.backUp()
+					restore := w.store.Backup()
 					a.losesLog(kept)
 					a.stores(to, series("new", 30)...)
 					time.Sleep(10 * time.Second)

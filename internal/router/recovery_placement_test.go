@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -36,7 +37,7 @@ func (l *logged) has(text string) bool {
 func (w *world) strange() *Router {
 	driver := w.log.Driver()
 	r := New(Options{
-		Driver: driver, Store: newMemoryStore(),
+		Driver: driver, Store: storetest.NewMemory(time.Now),
 		Placement: streams.Placement{Partitions: 1, Rules: []streams.Rule{{Equals: "ag::w::i::own"}}},
 	})
 	w.t.Cleanup(func() {

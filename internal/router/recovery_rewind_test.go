@@ -44,7 +44,7 @@ func TestLogIsRecreatedUnderARunningGateway(t *testing.T) {
 	w.until(func() (bool, <-chan struct{}) {
 		again := make(chan struct{})
 		time.AfterFunc(10*time.Millisecond, func() { close(again) })
-		row := w.store.at(b.name)
+		row := w.committed(b.name)
 		return row != nil && row.Position > uint64(streams.At(100, 0)), again
 	})
 
@@ -62,7 +62,7 @@ func TestLogIsRecreatedUnderARunningGateway(t *testing.T) {
 	b.ack(106)
 	w.settled()
 	b.leave()
-	if row := w.store.at(b.name); row == nil || row.Position > uint64(streams.At(99, 0)) {
+	if row := w.committed(b.name); row == nil || row.Position > uint64(streams.At(99, 0)) {
 		t.Errorf("the position is still that of the old log: %+v", row)
 	}
 

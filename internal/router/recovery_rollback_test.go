@@ -19,7 +19,7 @@ func (s *session) nacksAndGoesOn(sender *session) {
 	s.nackWith(got[0], retry.Nack{After: time.Minute})
 	s.ack(got[1].GetDeliveryId())
 	s.gets(2 * time.Second)
-	if at := s.w.store.at(s.name); at.Position < s.w.inLog(s.name)[1] {
+	if at := s.w.committed(s.name); at.Position < s.w.inLog(s.name)[1] {
 		s.w.t.Fatalf("the position %d has not passed the retry: the test shows nothing", at.Position)
 	}
 }
@@ -39,7 +39,7 @@ func TestCommitStoresALostRetryAgain(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inVirtualTime(t, func(t *testing.T, w *world) {
 				a, c := w.agent("a", client(0)), w.consumer(consumerAgent, "c")
-				restore := w.store.backUp()
+				restore := w.store.Backup()
 				c.nacksAndGoesOn(a)
 				restore()
 				end(w, a, c)
@@ -53,7 +53,7 @@ func TestCommitStoresALostRetryAgain(t *testing.T) {
 func TestWatermarkOfTheLeasePassesNoLostRetry(t *testing.T) {
 	inVirtualTime(t, func(_ *testing.T, w *world) {
 		a, c := w.agent("a", client(0)), w.consumer(consumerAgent, "c")
-		restore := w.store.backUp()
+		restore := w.store.Backup()
 		c.nacksAndGoesOn(a)
 		left := c.sub.watermark().encode()
 		w.kill(a, c)
@@ -78,7 +78,7 @@ func TestLostPoolKeepsItsJobs(t *testing.T) {
 				if !a.sendsJob(workersTopic, "not kept").GetNoConsumers() {
 					t.Fatal("the pool has consumers: the test shows nothing")
 				}
-				restore := w.store.backUp()
+				restore := w.store.Backup()
 				w.consumer(workersTopic, "one", durable).end(retry.Closed)
 				a.stores(workersTopic, "1", "2")
 				time.Sleep(time.Minute)
@@ -93,7 +93,7 @@ func TestLostPoolKeepsItsJobs(t *testing.T) {
 func TestConnectedWorkerRestoresALostPool(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		a := w.agent("a", client(0))
-		restore := w.store.backUp()
+		restore := w.store.Backup()
 		one := w.consumer(workersTopic, "one", durable)
 		a.stores(workersTopic, "1")
 		one.gets(time.Minute, "1")
@@ -113,7 +113,7 @@ func TestRestoredClaimOfAnIdleGatewayIsRequeued(t *testing.T) {
 		a, one := w.agent("a", client(0)), w.consumer(workersTopic, "one", durable)
 		a.stores(workersTopic, "1")
 		one.gets(time.Second, "1")
-		restore := w.store.backUp()
+		restore := w.store.Backup()
 		one.end(retry.Closed)
 		time.Sleep(time.Second)
 		restore()

@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
@@ -39,14 +40,14 @@ const maxAttempts = 5
 type world struct {
 	t     *testing.T
 	log   *streamstest.Memory
-	store *memoryStore
+	store *storetest.Memory
 	r     *Router
 	epoch atomic.Uint64
 }
 
 func setup(t *testing.T, change ...func(*Options)) *world {
 	t.Helper()
-	w := &world{t: t, log: streamstest.NewMemory(1), store: newMemoryStore()}
+	w := &world{t: t, log: streamstest.NewMemory(1), store: storetest.NewMemory(time.Now)}
 	w.start(change...)
 	return w
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/router/dedup"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -118,7 +119,7 @@ func TestStoredDuplicateIsNotDelivered(t *testing.T) {
 		t.Fatal("nothing was read from the log: the test shows nothing")
 	}
 	late.leave()
-	unread := newMemoryStore()
+	unread := storetest.NewMemory(time.Now)
 	w3 := w1.second(func(o *Options) { o.CacheBytes, o.Store = 3000, unread })
 	w3.agent("late", client(0)).expectOnce("ag::w::i::late")
 }

@@ -1,6 +1,7 @@
 package router
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -8,6 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/limits"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -95,15 +97,24 @@ func TestAddressQuota(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.AddressQuota = 10 })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
-	w.store.set(func() { w.store.counted = map[string]int64{"w": 9, "v": 100} })
-	if err := w.r.recountAddresses(t.Context()); err != nil {
-		t.Fatal(err)
+	recount := func() {
+		t.Helper()
+		if err := w.r.recountAddresses(t.Context()); err != nil {
+			t.Fatal(err)
+		}
 	}
-	a.send(absent, "1", "1")
-	w.store.set(func() { w.store.counted = map[string]int64{"w": 10} })
-	if err := w.r.recountAddresses(t.Context()); err != nil {
-		t.Fatal(err)
+	for workspace, n := range map[string]int{"w": 7, "v": 20} { // beside the sessions of a and b
+		for i := range n {
+			name := fmt.Sprintf("ag::%s::i::%d", workspace, i)
+			if err := w.store.BeginSession(t.Context(), store.Session{Identity: name, Address: name, Workspace: workspace, Epoch: 1}); err != nil {
+				t.Fatal(err)
+			}
+		}
 	}
+	recount()
+	a.stores(absent, "1")
+	w.flush()
+	recount()
 	e := a.refused("ag::w::i::another", "2", wireerr.QuotaExceeded)
 	if e.Details["unit"] != "addresses" || e.Details["limit"] != "10" {
 		t.Errorf("told %+v", e)
@@ -111,10 +122,10 @@ func TestAddressQuota(t *testing.T) {
 	a.send(b.name, "3", "3")
 	b.wants("3")
 	a.send("ga::w", "4", "4")
-	w.store.set(func() { w.store.counted = nil })
-	if err := w.r.recountAddresses(t.Context()); err != nil {
+	if _, err := w.store.ExpireBacklogs(t.Context(), time.Now().Add(time.Hour)); err != nil {
 		t.Fatal(err)
 	}
+	recount()
 	a.send("ag::w::i::another", "5", "5")
 	if n := w.inLog("ag::w::i::another"); len(n) > 1 {
 		t.Errorf("%d messages are stored", len(n))

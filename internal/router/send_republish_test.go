@@ -7,6 +7,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -82,9 +83,9 @@ func TestRepublishStopsBehindAFailedMessage(t *testing.T) {
 	send := func(to, text string) *wireerr.Error {
 		return x.send(to, envelope.Envelope{MessageID: text, Payload: []byte(text)}).Err
 	}
-	w.store.poolsUnreadable.Store(true)
+	w.store.SetFault(storetest.Only("Pool", storetest.Unavailable))
 	first := send("tb::w::i", "0")
-	w.store.poolsUnreadable.Store(false)
+	w.store.SetFault(nil)
 	worker := w.worker("1", client(0))
 	if second := send("tb::w::i", "1"); first == nil || second == nil || !first.Retryable || !second.Retryable {
 		t.Fatalf("got %v and %v, want retryable errors", first, second)

@@ -83,7 +83,7 @@ func TestTTL(t *testing.T) {
 			at := w.inLog("ag::w::i::b")
 			w.eventually(func() bool {
 				w.r.commit(context.Background())
-				row := w.store.at("ag::w::i::b")
+				row := w.committed("ag::w::i::b")
 				return row != nil && row.Position >= at[len(at)-1]
 			})
 			if w.r.stats.Expired.Load() == 0 {

@@ -10,13 +10,10 @@ func TestStoreHangs(t *testing.T) {
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.warm(a, b)
-	gate, gated := make(chan struct{}), make(chan struct{})
-	defer close(gate)
-	w.store.mu.Lock()
-	w.store.gate, w.store.gated = gate, gated
-	w.store.mu.Unlock()
+	held, release := w.holdNextCommit()
+	defer release()
 	b.ack(1)
-	<-gated // the clock's commit
+	<-held // the clock's commit
 	p := w.r.parts[0]
 	p.mu.Lock()
 	p.liveAllowed, p.openingBarrier = false, 0 // as if the barrier record had been rejected

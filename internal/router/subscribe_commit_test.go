@@ -15,22 +15,19 @@ func TestLeaveWhileCommitting(t *testing.T) {
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.warm(a, b)
-	gate, gated := make(chan struct{}), make(chan struct{})
-	w.store.mu.Lock()
-	w.store.gate, w.store.gated = gate, gated
-	w.store.mu.Unlock()
+	held, release := w.holdNextCommit()
 	b.ack(1)
 	committed := make(chan struct{})
 	go func() {
 		defer close(committed)
 		w.r.commit(context.Background())
 	}()
-	<-gated
+	<-held
 	b.leave()
 	b = w.agent("b", client(0))
 	b.pump()
 	b.wantsNothing()
-	close(gate)
+	release()
 	<-committed
 }
 
@@ -44,7 +41,7 @@ func TestLateCommitOfAnEndedSessionSkipsNoMessage(t *testing.T) {
 	b.ack(1)
 	ended := b.sub
 	b.leave()
-	final := w.store.at("ag::w::i::b").Position
+	final := w.committed("ag::w::i::b").Position
 	a.send("ag::w::i::b", "x", "x")
 	a.answer()
 	w.settled()
@@ -68,11 +65,11 @@ func TestCommitAfterAnEarlyAck(t *testing.T) {
 	b.wants("x")
 	b.ack(2)
 	w.r.commit(context.Background())
-	before := w.store.at("ag::w::i::b")
+	before := w.committed("ag::w::i::b")
 	w.log.Stall(false)
 	w.settled()
 	w.r.commit(context.Background())
-	if after := w.store.at("ag::w::i::b"); after.Position <= before.Position {
+	if after := w.committed("ag::w::i::b"); after.Position <= before.Position {
 		t.Fatalf("it stays at %d", after.Position)
 	}
 }

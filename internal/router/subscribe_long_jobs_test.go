@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -421,10 +422,10 @@ func TestDurablePoolKeepsJobsUntilItIsDeleted(t *testing.T) {
 func TestPoolWaitsForAnUnavailableStore(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		a, c := w.agent("a", client(0)), w.consumer(workersTopic, "c")
-		w.store.setFault(unavailableStore)
+		w.store.SetFault(storetest.Only("ChangePool", storetest.Unavailable))
 		a.sendsJob(workersTopic, "x")
 		c.gets(time.Minute)
-		w.store.setFault(nil)
+		w.store.SetFault(nil)
 		c.gets(time.Second, "x")
 	})
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
 )
 
@@ -97,10 +98,10 @@ func TestLiveRepeatsAreFlagged(t *testing.T) {
 func TestUncommittedRepeatsAreFlagged(t *testing.T) {
 	t.Parallel()
 	for name, spoil := range map[string]func(*world, *session, bool){
-		"store away": func(w *world, _ *session, on bool) {
-			w.store.mu.Lock()
-			w.store.broken = on
-			w.store.mu.Unlock()
+		"store unavailable": func(w *world, _ *session, on bool) {
+			if w.store.SetFault(nil); on {
+				w.store.SetFault(storetest.Unavailable)
+			}
 		},
 		"lease lost": func(_ *world, b *session, on bool) {
 			if on {
@@ -156,7 +157,7 @@ func TestRestart(t *testing.T) {
 // An acked message at position 0 is not redelivered.
 func TestPositionZero(t *testing.T) {
 	t.Parallel()
-	w := &world{t: t, log: streamstest.NewMemory(1), store: newMemoryStore()}
+	w := &world{t: t, log: streamstest.NewMemory(1), store: storetest.NewMemory(time.Now)}
 	w.stamped("ag::w::i::b", "done", time.Now())
 	w.stamped("ag::w::i::b", "pending", time.Now())
 	w.hasPosition("b")
@@ -239,24 +240,24 @@ func TestCommit(t *testing.T) {
 	w.warm(a, b)
 	b.ack(1)
 	w.r.commit(context.Background())
-	first := w.store.at("ag::w::i::b")
+	first := w.committed("ag::w::i::b")
 	if first == nil {
 		t.Fatal("not committed")
 	}
-	before := w.store.calls()
+	w.store.SetFault(storetest.Only("Commit", func(_ string, run func() error) error {
+		t.Error("an unchanged position was committed")
+		return run()
+	}))
 	w.r.commit(context.Background())
-	if n := w.store.calls() - before; n != 0 {
-		t.Fatalf("%d statements for nothing new", n)
-	}
-	w.store.fail(true)
+	w.store.SetFault(storetest.Unavailable)
 	a.send("ag::w::i::b", "x", "")
 	b.wants("x")
 	w.settled()
 	b.ack(2)
 	w.r.commit(context.Background())
-	w.store.fail(false)
+	w.store.SetFault(nil)
 	w.r.commit(context.Background())
-	if second := w.store.at("ag::w::i::b"); second.Position <= first.Position {
+	if second := w.committed("ag::w::i::b"); second.Position <= first.Position {
 		t.Fatalf("after a failure it stays at %d", second.Position)
 	}
 }

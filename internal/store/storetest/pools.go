@@ -19,7 +19,6 @@ var poolTests = []test{
 	{"retries are replaced, removed and expired", retriesAreKept},
 	{"a commit stores the retries that it passes", commitPastRetries},
 	{"only unused pools expire", onlyUnusedPoolsExpire},
-	{"pools and retries end with their workspace", poolsEndWithWorkspace},
 }
 
 const poolAddress = "tb::w::i"

@@ -1,6 +1,7 @@
 // Package storetest is the conformance suite that each engine of [store.Store] runs.
 //
 // It uses only the interface, and accepts every behaviour that the interface allows.
+// [Memory] is a quick store for the tests of the router.
 package storetest
 
 import (
@@ -31,7 +32,11 @@ type test struct {
 
 // Run runs the suite.
 func Run(t *testing.T, e Engine) {
-	for _, test := range slices.Concat(positionTests, backlogTests, censusTests, sessionTests, memberTests, keyTests, revocationTests, ruleTests, implementationTests, cardTests, grantTests, placementTests, feedTests, auditTests, storedTests, kvTests, workspaceTests, mailboxTests, poolTests, taskTests, taskEventTests, usageTests) {
+	runTests(t, slices.Concat(positionTests, backlogTests, censusTests, sessionTests, memberTests, keyTests, revocationTests, ruleTests, implementationTests, cardTests, grantTests, placementTests, feedTests, auditTests, storedTests, kvTests, workspaceTests, mailboxTests, poolTests, taskTests, taskEventTests, usageTests), e)
+}
+
+func runTests(t *testing.T, tests []test, e Engine) {
+	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			b := &fixture{t: t}

@@ -13,6 +13,7 @@ import (
 )
 
 var workspaceTests = []test{
+	{"PoolsEndWithWorkspace", poolsEndWithWorkspace},
 	{"NoWorkspace", noWorkspace},
 	{"WorkspaceIsCreatedOnce", workspaceIsCreatedOnce},
 	{"WorkspaceIsDeleted", workspaceIsDeleted},
