@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/pool"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -204,7 +205,7 @@ func (p *partition) replan(ctx context.Context, f follower) {
 	if page, err := p.index.Lookup(ctx, c.key, at); err != nil || page.UpTo <= at {
 		c.plan.Store(p.index.Scan(at))
 	} else {
-		if in, ok := f.(*feed); ok && page.Gap.Reason != backlog.GapRecreated { // the rewind reports that
+		if in, ok := f.(*feed); ok && page.Gap.Reason != store.GapRecreated { // the rewind reports that
 			in.reportGap(&page)
 		}
 		c.plan.Store(page.Plan(p.r.deletedAt(c.key)))

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -120,6 +120,6 @@ func TestSparseBacklogReportsRetention(t *testing.T) {
 		}
 		c := w.agent("absent", client(0))
 		c.wants(texts[2:]...)
-		c.toldOnce(delivery.GapRetention, absent)
+		c.toldOnce(store.GapRetention, absent)
 	}
 }

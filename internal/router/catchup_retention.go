@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -69,7 +70,7 @@ func (r *catchUpReader) mayHaveGap(p *pass, e streams.Entry) bool {
 // inbox stands just before a position that its plan needs, so an old position alone causes no gap.
 func (in *inbox) skipRemoved(first int64) {
 	if at := in.At(); at+1 < first {
-		in.ReportGap(delivery.GapRetention, at+1)
+		in.ReportGap(store.GapRetention, at+1)
 		in.Advance(first - 1)
 	}
 }

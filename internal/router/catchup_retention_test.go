@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
@@ -16,7 +16,7 @@ func (w *world) trimTo(position uint64) {
 	w.log.Trim(0, streams.Position(position).Offset())
 }
 
-func (s *session) toldOnce(reason delivery.GapReason, topic string) {
+func (s *session) toldOnce(reason store.GapReason, topic string) {
 	s.w.t.Helper()
 	if told := s.reportedGaps(); len(told) != 1 || told[0].Reason != reason || told[0].Topic != topic {
 		s.w.t.Fatalf("%s was told %v", s.name, told)
@@ -36,7 +36,7 @@ func TestRetentionGapIsReported(t *testing.T) {
 	w.trimTo(w.inLog(absent)[2])
 	c := w.agent("absent", client(0))
 	c.wants("kept")
-	c.toldOnce(delivery.GapRetention, absent)
+	c.toldOnce(store.GapRetention, absent)
 	c.ack(1)
 	w.settled()
 	c.leave()
@@ -61,7 +61,7 @@ func TestGapCoversTheWholeBacklog(t *testing.T) {
 	w.log.Trim(0, entries[len(entries)-1].Offset)
 	c := w.agent("absent", client(0))
 	w.eventually(func() bool { c.pump(); return c.live() })
-	c.toldOnce(delivery.GapRetention, absent)
+	c.toldOnce(store.GapRetention, absent)
 	a.send(absent, "new", "")
 	c.wants("new")
 }
@@ -83,7 +83,7 @@ func TestGapCoversAnUnfinishedMessage(t *testing.T) {
 	w.log.Trim(0, entries[len(entries)-1].Offset)
 	c = w.agent("absent", client(0))
 	w.eventually(func() bool { c.pump(); return c.live() })
-	c.toldOnce(delivery.GapRetention, absent)
+	c.toldOnce(store.GapRetention, absent)
 }
 
 // An identity that missed nothing gets no gap, whether it was offline or its gateway died (delivery

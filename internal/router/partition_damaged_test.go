@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -56,7 +56,7 @@ func TestDamagedEnvelopeIsTold(t *testing.T) {
 			p.mu.Lock() // gaps are reported under this lock, or by c's pump above
 			defer p.mu.Unlock()
 			for _, s := range []*session{b, c} {
-				if told := s.reportedGaps(); len(told) != 1 || told[0].Reason != delivery.GapDamaged {
+				if told := s.reportedGaps(); len(told) != 1 || told[0].Reason != store.GapDamaged {
 					t.Errorf("%s was told %v", s.name, told)
 				}
 			}

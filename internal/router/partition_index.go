@@ -9,7 +9,6 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/router/dedup"
-	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -124,6 +123,6 @@ func (in *inbox) reportGap(page *backlog.Page) bool {
 		return false
 	}
 	in.gap = gap
-	in.ReportGap(delivery.GapReason(gap.Reason), max(gap.First, page.After+1))
+	in.ReportGap(gap.Reason, max(gap.First, page.After+1))
 	return true
 }

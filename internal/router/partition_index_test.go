@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/history"
 	"github.com/aether-gateway/gateway/internal/router/inspect"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -415,7 +416,7 @@ func TestStreamRecreatedWhileOffline(t *testing.T) {
 			for spec, texts := range map[string][]string{"absent": {"kept"}, "new": nil, "unindexed": nil} {
 				c = w.agent(spec, client(0))
 				c.catchesUp(texts...)
-				c.toldOnce(delivery.GapRecreated, c.name)
+				c.toldOnce(store.GapRecreated, c.name)
 				c.readToTheEnd()
 				c = w.agent(spec, client(0))
 				c.catchesUp()
@@ -452,7 +453,7 @@ func TestLostEndKeepsEarlierPositions(t *testing.T) {
 	w.start(smallRing, ticking)
 	c = w.agent("absent", client(0))
 	c.catchesUp("new", "new", "new", "new", "new")
-	c.toldOnce(delivery.GapRecreated, absent)
+	c.toldOnce(store.GapRecreated, absent)
 }
 
 func TestRetentionOvertakesTheMark(t *testing.T) {
@@ -469,7 +470,7 @@ func TestRetentionOvertakesTheMark(t *testing.T) {
 	for spec, texts := range map[string][]string{"absent": {"kept"}, "known": nil} {
 		c := w.agent(spec, client(0))
 		c.catchesUp(texts...)
-		c.toldOnce(delivery.GapRetention, c.name)
+		c.toldOnce(store.GapRetention, c.name)
 		c.readToTheEnd()
 		c = w.agent(spec, client(0))
 		c.catchesUp()
@@ -491,7 +492,7 @@ func TestDamageConcernsOnlyAddressesThatWereInUse(t *testing.T) {
 	for spec, texts := range map[string][]string{"absent": {"kept"}, "known": nil} {
 		c := w.agent(spec, client(0))
 		c.catchesUp(texts...)
-		if told := c.reportedGaps(); len(told) == 0 || told[0].Reason != delivery.GapDamaged {
+		if told := c.reportedGaps(); len(told) == 0 || told[0].Reason != store.GapDamaged {
 			t.Errorf("%s got the gaps %v", spec, told)
 		}
 	}
@@ -536,7 +537,7 @@ func TestPointerOfTheFirstRelease(t *testing.T) {
 	w.flush()
 	c, whole, idle := w.agent("absent", client(0)), w.agent("whole", client(0)), w.agent("idle", client(0))
 	c.catchesUp("kept")
-	c.toldOnce(delivery.GapRetention, absent)
+	c.toldOnce(store.GapRetention, absent)
 	whole.catchesUp("kept")
 	whole.toldNothing()
 	idle.catchesUp()

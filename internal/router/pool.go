@@ -6,8 +6,6 @@ import (
 	"fmt"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/router/backlog"
-	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -148,10 +146,10 @@ func (s *Subscription) reportLostJobs(ctx context.Context, p *partition) error {
 	state, found, err := s.r.store.Pool(ctx, s.reads.Workers)
 	if found && state.RewoundMS != 0 {
 		first := none
-		if mark.Gap.Reason == backlog.GapRecreated {
+		if mark.Gap.Reason == store.GapRecreated {
 			first = mark.Gap.First
 		}
-		s.jobs.ReportGap(delivery.GapRecreated, first)
+		s.jobs.ReportGap(store.GapRecreated, first)
 	}
 	return err
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/retry"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
@@ -51,7 +52,7 @@ func (s *session) consumes(texts ...string) {
 func (s *session) gotGap(topic string) {
 	s.w.t.Helper()
 	gaps := s.reportedGaps()
-	if !slices.ContainsFunc(gaps, func(g delivery.Gap) bool { return g.Reason == delivery.GapRecreated && g.Topic == topic }) {
+	if !slices.ContainsFunc(gaps, func(g delivery.Gap) bool { return g.Reason == store.GapRecreated && g.Topic == topic }) {
 		s.w.t.Errorf("%s got the gaps %v, want one for %s", s.name, gaps, topic)
 	}
 }

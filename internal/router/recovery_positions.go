@@ -3,7 +3,7 @@ package router
 import (
 	"slices"
 
-	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // moveBack voids every position after to that this gateway's sessions and pools hold, because it may
@@ -60,5 +60,5 @@ func (in *inbox) rewind(to int64) {
 	in.retries.RemoveAbove(to)
 	in.saveRetries()
 	in.replies.rewind(to)
-	in.ReportGap(delivery.GapRecreated, to+1)
+	in.ReportGap(store.GapRecreated, to+1)
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -21,7 +21,7 @@ func (s *session) recreated() {
 		again := make(chan struct{})
 		time.AfterFunc(10*time.Millisecond, func() { close(again) })
 		for _, g := range s.reportedGaps() {
-			if g.Reason == delivery.GapRecreated {
+			if g.Reason == store.GapRecreated {
 				return true, again
 			}
 		}

@@ -176,7 +176,7 @@ func (s *session) pump() bool {
 		return false
 	}
 	for _, g := range s.batch.Gaps {
-		if g.Reason != delivery.GapLagged {
+		if g.Reason != store.GapLagged {
 			s.gaps = append(s.gaps, g)
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/topology"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -38,7 +38,7 @@ func TestRetentionOfATopic(t *testing.T) {
 	}
 	b := w.agent("absent", client(0))
 	b.wants("kept")
-	b.toldOnce(delivery.GapRetention, absent)
+	b.toldOnce(store.GapRetention, absent)
 }
 
 // An expired backlog launches no consumer.

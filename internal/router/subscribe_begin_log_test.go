@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
@@ -65,7 +64,7 @@ func TestSessionBeginsInARecreatedLog(t *testing.T) {
 	c := w.agent("absent", client(0))
 	a.send(absent, "new", "")
 	c.wants("pending", "new")
-	if told := c.reportedGaps(); len(told) != 1 || told[0].Reason != delivery.GapRecreated {
+	if told := c.reportedGaps(); len(told) != 1 || told[0].Reason != store.GapRecreated {
 		t.Fatalf("told %v", told)
 	}
 }

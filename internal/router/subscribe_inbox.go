@@ -55,7 +55,7 @@ func (in *inbox) wants(topic []byte) bool {
 }
 
 func (in *inbox) reportDamage(offset uint64) {
-	in.ReportGap(delivery.GapDamaged, int64(streams.At(offset, 0)))
+	in.ReportGap(store.GapDamaged, int64(streams.At(offset, 0)))
 }
 
 // applyVerdict reports whether the inbox skips a message as a duplicate or as the twin of a live

@@ -9,7 +9,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
@@ -172,7 +171,7 @@ func TestPositionBeyondTheEndIsAGap(t *testing.T) {
 	_ = w.store.Commit(context.Background(), []store.Commit{{Identity: "ag::w::i::b", Address: "ag::w::i::b", Position: 1 << 40, Epoch: 1}})
 	b := w.agent("b", client(0))
 	w.eventually(func() bool { return len(b.reportedGaps()) > 0 })
-	if told := b.reportedGaps(); len(told) != 1 || told[0].Reason != delivery.GapRecreated {
+	if told := b.reportedGaps(); len(told) != 1 || told[0].Reason != store.GapRecreated {
 		t.Fatalf("told %v", told)
 	}
 	b.pump()

@@ -162,7 +162,7 @@ func (in *inbox) deliverDue() time.Duration {
 		case errors.Is(err, history.ErrGone):
 			in.retryDone(position)
 			in.Mailbox().Recheck()
-			in.ReportGap(delivery.GapRetention, int64(position))
+			in.ReportGap(store.GapRetention, int64(position))
 		case err != nil:
 			return fetchRetry
 		case !in.Deliver(&v, position, historyOf(&row)):

@@ -30,10 +30,22 @@ type IndexMark struct {
 	Gap IndexGap
 }
 
+// GapReason says why a consumer may have missed messages. The values are stored, and are those of
+// aether.v1.HistoryGap.
+type GapReason uint8
+
+// The reasons. The index never has a gap with GapLagged, which concerns one slow subscriber.
+const (
+	GapRetention GapReason = 1
+	GapLagged    GapReason = 2
+	GapRecreated GapReason = 3
+	GapDamaged   GapReason = 4
+)
+
 // IndexGap is a range of positions that the indexer could not read.
 type IndexGap struct {
-	// Reason is that of aether.v1.HistoryGap; 0 means that there is no gap.
-	Reason int64
+	// Reason is 0 if there is no gap.
+	Reason GapReason
 	// First and Last are included. AtMS is when the indexer found the gap.
 	First, Last, AtMS int64
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
@@ -149,7 +150,7 @@ func (s *Session) endSlowReader() {
 func (s *Session) lagged(topic string) {
 	s.m.stats.SlowReaders.Add(1)
 	if s.extended {
-		s.urgent(gapFrame(delivery.Gap{Topic: topic, Reason: delivery.GapLagged, First: delivery.NoPosition}))
+		s.urgent(gapFrame(delivery.Gap{Topic: topic, Reason: store.GapLagged, First: delivery.NoPosition}))
 	}
 	s.end(cause{err: status.Errorf(codes.ResourceExhausted, "the client is too slow for %s", topic), flush: true})
 }

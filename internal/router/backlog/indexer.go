@@ -20,13 +20,6 @@ const (
 	retryPause = 250 * time.Millisecond
 )
 
-// The reasons of a [store.IndexGap], as in aether.v1.HistoryGap.
-const (
-	GapRetention = 1
-	GapRecreated = 3
-	GapDamaged   = 4
-)
-
 // Run keeps the stored index a few seconds behind the tail, until ctx ends. The tail must have
 // reached the end of the log once.
 func (x *Index) Run(ctx context.Context) {
@@ -154,7 +147,7 @@ func (x *Index) dueBatch(forced, standby bool) (b *batch, after, tail int64) {
 
 // recordGaps extends the mark's gap to the unreadable positions of a batch that lie above after.
 func (x *Index) recordGaps(ctx context.Context, mark *store.IndexMark, b *batch, after int64) error {
-	record := func(reason int64, list []store.Range) {
+	record := func(reason store.GapReason, list []store.Range) {
 		if n := len(list); n > 0 && list[n-1].Last > mark.Gap.Last {
 			mark.Gap = store.IndexGap{Reason: reason, First: list[0].First, Last: list[n-1].Last, AtMS: x.o.Now().UnixMilli()}
 		}
@@ -164,8 +157,8 @@ func (x *Index) recordGaps(ctx context.Context, mark *store.IndexMark, b *batch,
 		if err != nil {
 			return err
 		}
-		record(GapRetention, clip(nil, after, removed, skipped...))
+		record(store.GapRetention, clip(nil, after, removed, skipped...))
 	}
-	record(GapDamaged, clip(nil, after, b.upTo, b.damaged...))
+	record(store.GapDamaged, clip(nil, after, b.upTo, b.damaged...))
 	return nil
 }

@@ -127,7 +127,7 @@ func (x *Index) recent(address string, after int64) (recent, error) {
 // sign that the gap concerns an address without a position. It is not needed after a reset, which
 // stores a position for each address that loses messages.
 func (p *Page) PrecedesGap() bool {
-	return p.Gap.Reason != GapRecreated && len(p.Messages) > 0 && p.Messages[0].TimeMS <= p.Gap.AtMS
+	return p.Gap.Reason != store.GapRecreated && len(p.Messages) > 0 && p.Messages[0].TimeMS <= p.Gap.AtMS
 }
 
 // Lists reports whether Messages has the message at a position.

@@ -91,7 +91,7 @@ func (x *Index) verify(ctx context.Context) (verified, error) {
 // validInRestored lowers the end of the valid positions to that of a known reset which the stored
 // mark may lack.
 func (x *Index) validInRestored(known, mark store.IndexMark, valid int64) int64 {
-	if (mark.Generation < known.Generation || x.resetAgain) && known.Gap.Reason == GapRecreated {
+	if (mark.Generation < known.Generation || x.resetAgain) && known.Gap.Reason == store.GapRecreated {
 		return min(valid, known.Gap.First-1)
 	}
 	return valid
@@ -101,7 +101,7 @@ func (x *Index) validInRestored(known, mark store.IndexMark, valid int64) int64 
 // position that reset has kept the positions.
 func resetSince(known, mark store.IndexMark) (valid int64, reset bool) {
 	valid, missed := mark.Gap.First-1, mark.Generation-known.Generation
-	switch recorded := mark.Gap.Reason == GapRecreated; {
+	switch recorded := mark.Gap.Reason == store.GapRecreated; {
 	case known.Generation == 0 || missed < 0:
 		return 0, false
 	case missed == 0: // after a restore, another gateway may have used the number again
@@ -247,7 +247,7 @@ func (x *Index) beginReset(ctx context.Context, mark store.IndexMark, valid int6
 		to.Position, to.Checksum, to.EntryMS = valid, 0, 0
 	}
 	// The gap ends above every position that the reset keeps or lowers.
-	to.Gap = store.IndexGap{Reason: GapRecreated, First: valid + 1, Last: max(valid, 0) + 1, AtMS: x.o.Now().UnixMilli()}
+	to.Gap = store.IndexGap{Reason: store.GapRecreated, First: valid + 1, Last: max(valid, 0) + 1, AtMS: x.o.Now().UnixMilli()}
 	// The reset learns from segments which addresses have lost messages.
 	var segments []store.Segment
 	for _, b := range lost {

@@ -3,6 +3,7 @@ package delivery
 import (
 	"sort"
 
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -32,7 +33,7 @@ func (in *Inbox) reportAged(position int64) {
 	}
 	in.commitDue = true // commit, or the next session would get the gap again
 	if !in.inGap {
-		in.reportGap(GapRetention, position)
+		in.reportGap(store.GapRetention, position)
 	}
 	in.inGap = true
 }

@@ -13,6 +13,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/delivery/ring"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
 
@@ -28,7 +29,7 @@ func TestMessageExpiresInTheQueue(t *testing.T) {
 	b.stored("last", 3)
 	b.now = 11
 	b.box.Take(&b.batch)
-	if len(b.batch.Frames) != 2 || read(t, b.batch.Frames[1]) != "last" || len(b.batch.Gaps) != 1 || b.batch.Gaps[0].Reason != delivery.GapRetention {
+	if len(b.batch.Frames) != 2 || read(t, b.batch.Frames[1]) != "last" || len(b.batch.Gaps) != 1 || b.batch.Gaps[0].Reason != store.GapRetention {
 		t.Fatalf("took %q and %v", b.batch.Frames, b.batch.Gaps)
 	}
 	b.box.Written(&b.batch, 1)

@@ -3,23 +3,14 @@ package delivery
 import (
 	"math"
 	"slices"
-)
 
-// GapReason says why messages may be missing.
-type GapReason uint8
-
-// The reasons, as in aether.v1.HistoryGap.
-const (
-	GapRetention GapReason = 1
-	GapLagged    GapReason = 2
-	GapRecreated GapReason = 3
-	GapDamaged   GapReason = 4
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // Gap reports that a session may have missed messages of an address.
 type Gap struct {
 	Topic  string
-	Reason GapReason
+	Reason store.GapReason
 	// First is the first position that may be missing, or [NoPosition] if that is unknown.
 	First int64
 	// Dropped and Bytes count the messages that a slow reader of a shared address has missed.
@@ -43,7 +34,7 @@ type notice struct {
 
 // ReportGap queues a gap notice before all deliveries that the pump has not taken. first is the first
 // position that may be missing, or [NoPosition].
-func (in *Inbox) ReportGap(reason GapReason, first int64) {
+func (in *Inbox) ReportGap(reason store.GapReason, first int64) {
 	in.box.mu.Lock()
 	defer in.box.mu.Unlock()
 	in.reportGap(reason, first)
@@ -58,7 +49,7 @@ func (in *Inbox) GapArrived() bool {
 
 // The functions below need the mailbox's lock.
 
-func (in *Inbox) reportGap(reason GapReason, first int64) {
+func (in *Inbox) reportGap(reason store.GapReason, first int64) {
 	m := in.box
 	if in.notice == nil {
 		in.notice, in.notified = &notice{inbox: in, hold: math.MaxInt64}, true

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // Only a delivery that was written after a notice shows that the notice has arrived (delivery rule C12).
@@ -12,8 +13,8 @@ func TestGapHoldsTheWatermarkUntilALaterAck(t *testing.T) {
 	b := setup(t, delivery.Options{Mode: delivery.Client})
 	b.show("before", 1, 10)
 	b.take()
-	b.in.ReportGap(delivery.GapDamaged, 30)
-	b.in.ReportGap(delivery.GapDamaged, 20)
+	b.in.ReportGap(store.GapDamaged, 30)
+	b.in.ReportGap(store.GapDamaged, 20)
 	b.show("after", 2, 40)
 	b.in.Advance(50)
 	if b.box.Take(&b.batch); len(b.batch.Gaps) != 1 || b.batch.Gaps[0].First != 20 {

@@ -1,5 +1,7 @@
 package delivery
 
+import "github.com/aether-gateway/gateway/internal/store"
+
 // Batch holds the frames that the pump writes next, in order. The pump reuses it, and its
 // frames are valid until the next Take.
 type Batch struct {
@@ -103,7 +105,7 @@ func (m *Mailbox) takeCursors(b *Batch) {
 			var gap Gap
 			b.shared, gap, more = c.read(b.shared[:0], frames, bytes)
 			if gap.Dropped > 0 {
-				gap.Reason, gap.First = GapLagged, none
+				gap.Reason, gap.First = store.GapLagged, none
 				b.Gaps = append(b.Gaps, gap)
 			}
 			m.takeShared(b, c)

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -61,7 +60,7 @@ func (p *Pool) rewind(to int64) {
 	voidJob := func(position uint64, _ *job) bool { return void(position) }
 	for _, w := range p.workers {
 		w.o.Inbox.VoidAfter(to)
-		w.o.Inbox.ReportGap(delivery.GapRecreated, to+1)
+		w.o.Inbox.ReportGap(store.GapRecreated, to+1)
 		maps.DeleteFunc(w.jobs, voidJob)
 		w.unsent = slices.DeleteFunc(w.unsent, func(j *job) bool { return void(j.Position) })
 	}

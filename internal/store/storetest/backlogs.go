@@ -106,7 +106,7 @@ func (b *fixture) setFloor(address string, floor int64) {
 func indexMarkMovesConditionally(t *testing.T, b *fixture) {
 	ctx := t.Context()
 	first := store.IndexMark{Generation: 1, Position: -1}
-	next := store.IndexMark{Generation: 1, Position: 9, Checksum: 1 << 50, EntryMS: 3, Origin: 4, Gap: store.IndexGap{Reason: 1, First: 5, Last: 6, AtMS: 7}}
+	next := store.IndexMark{Generation: 1, Position: 9, Checksum: 1 << 50, EntryMS: 3, Origin: 4, Gap: store.IndexGap{Reason: store.GapRetention, First: 5, Last: 6, AtMS: 7}}
 	for i, step := range []struct {
 		from, to store.IndexMark
 		want     error
@@ -242,7 +242,7 @@ func resetIndex(t *testing.T, b *fixture) {
 		t.Fatal(err)
 	}
 	owns := func(address string) bool { return address != "foreign" }
-	mark := store.IndexMark{Generation: 2, Resetting: true, Position: 10, Gap: store.IndexGap{Reason: 3, First: 11, Last: 11}}
+	mark := store.IndexMark{Generation: 2, Resetting: true, Position: 10, Gap: store.IndexGap{Reason: store.GapRecreated, First: 11, Last: 11}}
 	if err := b.s.ResetIndex(ctx, mark, owns, lowerFloor); !errors.Is(err, store.ErrMarkMoved) {
 		t.Errorf("a reset that has not begun: %v", err)
 	}

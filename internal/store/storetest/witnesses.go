@@ -90,7 +90,7 @@ func resetLowersPoolsAndRetries(t *testing.T, b *fixture) {
 	b.index()
 	succeeds(t, errors.Join(b.writeAll(1)))
 	b.setFloor("tb::w::foreign", 50)
-	mark := store.IndexMark{Generation: 2, Resetting: true, Gap: store.IndexGap{Reason: 3, First: 5, Last: 5}}
+	mark := store.IndexMark{Generation: 2, Resetting: true, Gap: store.IndexGap{Reason: store.GapRecreated, First: 5, Last: 5}}
 	_, err := b.s.AdvanceIndex(ctx, b.indexMark(), mark, nil, nil, farEnd)
 	succeeds(t, err)
 	succeeds(t, b.s.ResetIndex(ctx, mark, func(address string) bool { return address != "past" && address != "tb::w::foreign" }, lowerFloor))

@@ -36,7 +36,7 @@ type markValues [11]int64
 func valuesOf(m store.IndexMark) []any {
 	return []any{
 		int64(m.Partition), m.Generation, zeroOrOne(m.Resetting), m.Position, m.Checksum, m.EntryMS, m.Origin,
-		m.Gap.Reason, m.Gap.First, m.Gap.Last, m.Gap.AtMS,
+		int64(m.Gap.Reason), m.Gap.First, m.Gap.Last, m.Gap.AtMS,
 	}
 }
 
@@ -51,7 +51,7 @@ func (v *markValues) targets() []any {
 func (v *markValues) mark() store.IndexMark {
 	return store.IndexMark{
 		Partition: int(v[0]), Generation: v[1], Resetting: v[2] != 0, Position: v[3], Checksum: v[4], EntryMS: v[5], Origin: v[6],
-		Gap: store.IndexGap{Reason: v[7], First: v[8], Last: v[9], AtMS: v[10]},
+		Gap: store.IndexGap{Reason: store.GapReason(v[7]), First: v[8], Last: v[9], AtMS: v[10]},
 	}
 }
 
