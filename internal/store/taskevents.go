@@ -9,10 +9,9 @@ import (
 type TaskEventKind string
 
 // The kinds. The store itself writes status and reset events, in the transaction
-// that creates or changes the task.
+// that creates or changes the task; see [Task.FirstEvents] and [Task.TransitionEvents].
 const (
-	// EventStatus has the status as its name and the reason as its data. The status
-	// is the task's state, "queued" for assigned and starting, or [StatusPaused].
+	// EventStatus has [Task.Status] as its name and the reason as its data.
 	EventStatus TaskEventKind = "status"
 	// EventReset begins a new attempt.
 	EventReset TaskEventKind = "reset"

@@ -120,6 +120,10 @@ type Task struct {
 	// Rev rises with each update. NotifiedRev is the last revision for which the creator needs
 	// no further notice.
 	Rev, NotifiedRev int64
+	// StoredStatus and StoredAttempt are the [Task.Status] and the attempt of revision Rev. The store
+	// sets them in every task that it returns, and an update derives its events from them.
+	StoredStatus  string
+	StoredAttempt int32
 
 	// BeatTasks changes HeartbeatAt.
 	HeartbeatAt time.Time
@@ -226,7 +230,7 @@ type Tasks interface {
 	// the task with the next revision. Otherwise nothing changes and done is false; the caller
 	// reads the task and decides again. Of concurrent updates of one revision exactly one
 	// succeeds, which is the only guard that transitions need. A second active launch of an
-	// identity fails with [ErrActive].
+	// identity fails with [ErrActive]. t is a changed copy of a task that the store has returned.
 	UpdateTask(ctx context.Context, t Task) (stored Task, done bool, err error)
 	// SaveTasks creates and updates tasks in one transaction, and sets the results of the
 	// writes. The tasks must be distinct, and none may be a launch.
@@ -287,11 +291,10 @@ type TaskWrite struct {
 	Create bool
 
 	// Done is false if the revision has changed, or if the id or the idempotency key
-	// of a new task exists, also from an earlier try of the same call. It is also false
-	// for a new task that the storage quota leaves to CreateTask.
+	// of a new task exists. It is also false for a new task that the storage quota leaves to
+	// CreateTask.
 	Done bool
-	// Events are all events of a new task. After an update they are the last event, if that is
-	// a status event and the store has read it.
+	// Events are the events that the write has added. They may be missing after a retry.
 	Events []TaskEvent
 	// Err is [ErrText] or [ErrRange] for an invalid task, which affects no other write.
 	Err error

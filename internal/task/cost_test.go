@@ -34,7 +34,7 @@ const (
 
 // meter is a [tables.DB] that counts statements and passes each query to inspect.
 type meter struct {
-	tables.Writer // only Query and Exec are used
+	tables.Writer // only Query, Exec and Pipeline are used
 	db            *sql.DB
 	inspect       func(query string, args []any)
 
@@ -59,6 +59,20 @@ func (m *meter) Exec(query string, args ...any) (int64, error) {
 		return 0, err
 	}
 	return result.RowsAffected()
+}
+
+// Pipeline runs the steps one row at a time, because database/sql cannot encode records.
+func (m *meter) Pipeline(steps ...tables.Step) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.statements++
+	for _, s := range steps {
+		_, err := tables.ByRow(s.N, s.Args, func(values []any) (int64, error) { return 0, eachRow(m.db, s.Bulk.Row, values, s.Row) })
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (m *meter) Query(query string, args []any, row func(tables.Scan) error) error {

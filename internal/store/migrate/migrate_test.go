@@ -71,7 +71,9 @@ func schema(t *testing.T, engine migrate.Engine, db *sql.DB) []string {
 		query = `select 'column ' || table_name || ' ' || column_name || ' ' || data_type || ' ' || is_nullable || ' ' || coalesce(collation_name, '')
 				from information_schema.columns where table_schema = 'public' and table_name <> 'gateway_schema_version'
 			union all select indexdef from pg_indexes where schemaname = 'public' and tablename <> 'gateway_schema_version'
-			union all select conname || pg_get_constraintdef(oid) from pg_constraint where connamespace = 'public'::regnamespace and conrelid <> 'gateway_schema_version'::regclass`
+			union all select conname || pg_get_constraintdef(oid) from pg_constraint where connamespace = 'public'::regnamespace and conrelid <> 'gateway_schema_version'::regclass
+			union all select pg_get_functiondef(oid) from pg_proc where pronamespace = 'public'::regnamespace
+			union all select pg_get_triggerdef(oid) from pg_trigger where not tgisinternal`
 	}
 	rows, err := db.Query(query)
 	if err != nil {

@@ -96,8 +96,11 @@ func (c conn) Pipeline(steps ...tables.Step) error {
 	b := &pgx.Batch{}
 	b.Queue(byKey)
 	for _, s := range steps {
-		if s.N > 0 {
-			b.Queue(s.Bulk.Rows, s.Args...).Query(func(rows pgx.Rows) error { return each(rows, s.Row) })
+		if s.N == 0 {
+			continue
+		}
+		if q := b.Queue(s.Bulk.Rows, s.Args...); s.Row != nil {
+			q.Query(func(rows pgx.Rows) error { return each(rows, s.Row) })
 		}
 	}
 	err := c.q.SendBatch(c.ctx, b).Close()

@@ -245,4 +245,26 @@ func TestRetriedSaveRecognisesTheCommitThatItWaitedFor(t *testing.T) {
 	if got, _, err := s.Task(t.Context(), "t"); err != nil || got.State != store.TaskRunning || got.Rev != want {
 		t.Errorf("stored: %s at revision %d, %v; want revision %d", got.State, got.Rev, err, want)
 	}
+	if last, _, err := s.LastTaskEvent(t.Context(), "t", ""); err != nil || last.Seq != 2 {
+		t.Errorf("the task has %d events, want 2: %v", last.Seq, err)
+	}
+}
+
+// A transition that loses its seq to an append takes the next one.
+func TestTransitionFollowsTheAppendThatItWaitedFor(t *testing.T) {
+	t.Parallel()
+	url := withTables(t).URL()
+	s := open(t, url, postgres.Options{})
+	task, _, err := s.CreateTask(t.Context(), store.Task{ID: "t", Mode: store.TaskPool, State: store.TaskRunning, MaxAttempts: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	w := &store.TaskWrite{Task: task}
+	w.Task.State = store.TaskCancelled
+	interleave(t, url, `insert into task_events values ('t', 2, 1, 'text', '', '', 'x', 0, 1, 1, 129, 0)`, func() error {
+		return s.SaveTasks(t.Context(), []*store.TaskWrite{w})
+	})
+	if e := w.Events; len(e) != 1 || e[0].Seq != 3 || e[0].Name != "cancelled" || e[0].Written != 1 || e[0].Bytes != 129+store.TaskEventOverhead {
+		t.Errorf("the events are %+v", e)
+	}
 }

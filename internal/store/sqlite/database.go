@@ -102,7 +102,7 @@ func (w *writer) Changed(subject store.Subject) error {
 
 // Bulk implements [tables.Writer].
 func (w *writer) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args ...any) (int64, error) {
-	return byRow(n, args, func(values []any) (int64, error) {
+	return tables.ByRow(n, args, func(values []any) (int64, error) {
 		if row != nil {
 			return 0, w.Query(b.Row, values, row)
 		}
@@ -122,34 +122,5 @@ func (w *writer) Pipeline(steps ...tables.Step) error {
 
 // Bulk implements [tables.Reader].
 func (r reader) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args ...any) (int64, error) {
-	return byRow(n, args, func(values []any) (int64, error) { return 0, r.Query(b.Row, values, row) })
-}
-
-// byRow runs a bulk statement one row at a time. SQLite would need arrays as JSON, which was
-// not faster.
-func byRow(n int, args []any, run func(values []any) (int64, error)) (int64, error) {
-	var total int64
-	values := make([]any, len(args))
-	for i := range n {
-		for k, arg := range args {
-			switch column := arg.(type) {
-			case []string:
-				values[k] = column[i]
-			case []int64:
-				values[k] = column[i]
-			case [][]byte:
-				values[k] = column[i]
-			case tables.Records:
-				values = column[i]
-			default:
-				values[k] = arg
-			}
-		}
-		changed, err := run(values)
-		if err != nil {
-			return 0, err
-		}
-		total += changed
-	}
-	return total, nil
+	return tables.ByRow(n, args, func(values []any) (int64, error) { return 0, r.Query(b.Row, values, row) })
 }

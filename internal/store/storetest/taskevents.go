@@ -21,6 +21,7 @@ var taskEventTests = []test{
 	{"AppendFollowsTheLastEvent", appendFollowsTheLastEvent},
 	{"AppendsRaceWithTransitions", appendsRaceWithTransitions},
 	{"UpdateWithEventsIsAtomic", updateWithEventsIsAtomic},
+	{"RestartRepeatsOutputBetweenItsStatuses", restartRepeatsOutputBetweenItsStatuses},
 	{"EventPagesAreBounded", eventPagesAreBounded},
 	{"EventsExpireWithTheirTask", eventsExpireWithTheirTask},
 	{"CallKeysCountPerOwner", callKeysCountPerOwner},
@@ -141,6 +142,18 @@ func updateWithEventsIsAtomic(t *testing.T, b *fixture) {
 	b.wantHistory("a", "1 status queued", "1 text first", "1 text second", "1 text last", "1 status completed")
 }
 
+func restartRepeatsOutputBetweenItsStatuses(t *testing.T, b *fixture) {
+	b.createTask(task(0, "a"))
+	asking := b.change("a", func(x *store.Task) { x.State = store.TaskWaitingInput })
+	r := store.TaskRestart{Task: asking, Reason: "lost", Output: []store.TaskEvent{{Kind: store.EventText, Data: []byte("kept"), Written: 1}}}
+	r.Task.Attempt, r.Task.Reason = 2, "why?"
+	stored, done, err := b.s.RestartTask(t.Context(), r)
+	if diff := cmp.Diff(b.task("a"), stored); !done || err != nil || diff != "" {
+		t.Fatal(done, err, diff)
+	}
+	b.wantHistory("a", "1 status queued", "1 status waiting_input", "2 reset", "2 status queued lost", "2 text kept", "2 status waiting_input why?")
+}
+
 func eventPagesAreBounded(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"))
 	b.appendEvents(b.following("a", "2", "3", "4", strings.Repeat("5", 5000), "6", "7"))
@@ -190,7 +203,7 @@ func callKeysCountPerOwner(t *testing.T, b *fixture) {
 	}
 }
 
-// SaveTasks may add status events in another way than UpdateTask does.
+// The transitions of one statement differ in the events that they add.
 func savedTransitionsStoreTheSameEvents(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	changes := map[string]func(*store.Task){
@@ -223,9 +236,9 @@ func savedTransitionsStoreTheSameEvents(t *testing.T, b *fixture) {
 	if alone, together := b.usage("alone"), b.usage("together"); alone[store.UsageTaskEvents] < 2000 || !maps.Equal(alone, together) {
 		t.Errorf("the workspaces have %v and %v bytes", alone, together)
 	}
-	// The next change by UpdateTask gets its event from the trigger again.
-	b.change("togetherassigned", changes["running"])
-	b.wantHistory("togetherassigned", b.history("alonerunning")...)
+	b.wantHistory("togetherassigned", "1 status queued")
+	b.wantHistory("togetherpaused", "1 status queued", "1 status paused")
+	b.wantHistory("togetherretried", "1 status queued", "2 reset", "2 status queued")
 }
 
 func savedTasksHaveTheirOwnResults(t *testing.T, b *fixture) {

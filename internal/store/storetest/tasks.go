@@ -141,7 +141,7 @@ func createTask(t *testing.T, b *fixture) {
 	if err != nil || !created {
 		t.Fatal(created, err)
 	}
-	want.Rev = 1
+	want.Rev, want.StoredStatus, want.StoredAttempt = 1, store.StatusPaused, 2
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}
@@ -274,7 +274,7 @@ func updateTask(t *testing.T, b *fixture) {
 	if err != nil || !done {
 		t.Fatal(done, err)
 	}
-	want.Rev = 2
+	want.Rev, want.StoredStatus, want.StoredAttempt = 2, store.StatusPaused, 2
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)
 	}

@@ -74,6 +74,35 @@ type Step struct {
 	Args []any
 }
 
+// ByRow calls run with the arguments of [Bulk.Row] for each of n rows, and adds up its results.
+// SQLite would need arrays as JSON, which is not faster.
+func ByRow(n int, args []any, run func(values []any) (int64, error)) (int64, error) {
+	var total int64
+	values := make([]any, len(args))
+	for i := range n {
+		for k, arg := range args {
+			switch column := arg.(type) {
+			case []string:
+				values[k] = column[i]
+			case []int64:
+				values[k] = column[i]
+			case [][]byte:
+				values[k] = column[i]
+			case Records:
+				values = column[i]
+			default:
+				values[k] = arg
+			}
+		}
+		changed, err := run(values)
+		if err != nil {
+			return 0, err
+		}
+		total += changed
+	}
+	return total, nil
+}
+
 // Options configure [Tables].
 type Options struct {
 	// Now is the clock for the times of rows. Required.

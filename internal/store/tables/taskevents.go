@@ -19,7 +19,7 @@ const (
 
 	lastEvent       = `select ` + eventColumns + ` from task_events where task_id = $1 order by seq desc limit 1`
 	lastEventOfKind = `select ` + eventColumns + ` from task_events where task_id = $1 and kind = $2 order by seq desc limit 1`
-	lockTask        = `select rev, step, state from tasks where id = $1`
+	lockTask        = `select rev, write_id from tasks where id = $1`
 
 	trashHead   = `select task_id from task_event_trash order by task_id limit $1`
 	purgeEvents = `delete from task_events where (task_id, seq) in
@@ -80,12 +80,9 @@ func checkEvents(events []store.TaskEvent) error {
 	return nil
 }
 
-// insert stores the events whose seq is free, and returns their tasks.
-func insert(w Writer, statement *Bulk, events []store.TaskEvent) (map[string]bool, error) {
+// eventArgs returns the arguments of eventArrays.
+func eventArgs(events []store.TaskEvent) []any {
 	n := len(events)
-	if n == 0 {
-		return nil, nil
-	}
 	var texts [4][]string
 	var numbers [7][]int64
 	data := make([][]byte, n)
@@ -102,13 +99,21 @@ func insert(w Writer, statement *Bulk, events []store.TaskEvent) (map[string]boo
 			data[i] = []byte{}
 		}
 	}
-	stored := make(map[string]bool, n)
-	_, err := w.Bulk(statement, n, func(scan Scan) error {
+	return []any{texts[0], numbers[0], numbers[1], texts[1], texts[2], texts[3], data, numbers[2], numbers[3], numbers[4], numbers[5], numbers[6]}
+}
+
+// insert stores the events whose seq is free, and returns their tasks.
+func insert(w Writer, statement *Bulk, events []store.TaskEvent) (map[string]bool, error) {
+	if len(events) == 0 {
+		return nil, nil
+	}
+	stored := make(map[string]bool, len(events))
+	_, err := w.Bulk(statement, len(events), func(scan Scan) error {
 		var id string
 		err := scan(&id)
 		stored[id] = true
 		return err
-	}, texts[0], numbers[0], numbers[1], texts[1], texts[2], texts[3], data, numbers[2], numbers[3], numbers[4], numbers[5], numbers[6])
+	}, eventArgs(events)...)
 	return stored, err
 }
 
@@ -166,10 +171,15 @@ func (t *Tables) UpdateTaskWithEvents(ctx context.Context, task store.Task, even
 	if err := checkEvents(events); err != nil {
 		return store.Task{}, false, err
 	}
-	return t.updateAfter(ctx, task, events, func(w Writer, task store.Task, step string) error {
-		_, err := w.Exec(updateTask, updateArgs(&task, step)...)
-		return err
+	return t.updateAfter(ctx, task, events, func(w Writer, task store.Task, writeID string) error {
+		return update(w, &task, task.TransitionEvents(), writeID)
 	})
+}
+
+// update stores a locked task and the events of its transition.
+func update(w Writer, task *store.Task, events []store.TaskEvent, writeID string) error {
+	change := Step{updateTasks, 1, nil, []any{Records{updateArgs(task, writeID)}}}
+	return w.Pipeline(append([]Step{change}, appendSteps(events, writeID, nil)...)...)
 }
 
 // RestartTask implements [store.TaskEvents].
@@ -181,19 +191,17 @@ func (t *Tables) RestartTask(ctx context.Context, r store.TaskRestart) (store.Ta
 	if err != nil {
 		return store.Task{}, false, err
 	}
-	// The trigger adds the reset and the statuses. The step lets the second update find the
-	// row.
-	return t.updateAfter(ctx, r.Task, r.Events, func(w Writer, task store.Task, step string) error {
+	return t.updateAfter(ctx, r.Task, r.Events, func(w Writer, task store.Task, writeID string) error {
 		queued := task
 		queued.State, queued.Reason = store.TaskQueued, r.Reason
-		if _, err := w.Exec(updateTask, updateArgs(&queued, step)...); err != nil {
+		if err := update(w, &task, queued.TransitionEvents(), writeID); err != nil {
 			return err
 		}
 		if err := repeatOutput(w, &task, r.Output); err != nil || task.State == store.TaskQueued {
 			return err
 		}
-		_, err := w.Exec(updateTask, updateArgs(&task, step)...)
-		return err
+		task.StoredStatus, task.StoredAttempt = queued.Status(), queued.Attempt
+		return w.Pipeline(appendSteps(task.TransitionEvents(), writeID, nil)...)
 	})
 }
 
@@ -224,27 +232,27 @@ func repeatOutput(w Writer, task *store.Task, output []store.TaskEvent) error {
 	return chargeEvents(w, task.Workspace, charge)
 }
 
-// updateAfter stores events, which may be empty, and then calls update, all in one transaction. It does
+// updateAfter stores events, which may be empty, and then calls change, all in one transaction. It does
 // neither if the task's revision has changed or the first seq is taken.
-func (t *Tables) updateAfter(ctx context.Context, task store.Task, events []store.TaskEvent, update func(Writer, store.Task, string) error) (store.Task, bool, error) {
+func (t *Tables) updateAfter(ctx context.Context, task store.Task, events []store.TaskEvent, change func(Writer, store.Task, string) error) (store.Task, bool, error) {
 	if err := checkTask(&task); err != nil {
 		return store.Task{}, false, err
 	}
 	task = rounded(task)
-	step, done := uuid.NewString(), false
+	writeID, done := uuid.NewString(), false
 	err := t.db.Transact(ctx, "change a task", func(w Writer) error {
-		// The task is locked before its events, as by the trigger of a transition.
+		// The task is locked before its events, as in every transition.
 		var rev int64
-		var last, state string
-		found, err := one(w, lockTask+t.o.ForUpdate, []any{task.ID}, &rev, &last, &state)
-		done = last == step // an earlier run of this transaction has committed
+		var last string
+		found, err := one(w, lockTask+t.o.ForUpdate, []any{task.ID}, &rev, &last)
+		done = last == writeID // an earlier run of this transaction has committed
 		if err != nil || !found || rev != task.Rev {
 			return err
 		}
 		if len(events) > 0 {
-			// Without a transition, no trigger charges the events.
+			// Without a transition, no status event charges the events.
 			rows, charge := events, int64(0)
-			if state == string(task.State) {
+			if task.TransitionEvents() == nil {
 				rows, charge = counted(events)
 			}
 			if stored, err := insertBatches(w, [][]store.TaskEvent{rows}); err != nil || !stored[task.ID] {
@@ -255,12 +263,13 @@ func (t *Tables) updateAfter(ctx context.Context, task store.Task, events []stor
 			}
 		}
 		done = true
-		return update(w, task, step)
+		return change(w, task, writeID)
 	})
 	if err != nil || !done {
 		return store.Task{}, false, err
 	}
 	task.Rev++
+	task.MarkStored()
 	return task, true, nil
 }
 

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/google/uuid"
 )
 
 var _ store.Tasks = (*Tables)(nil)
@@ -22,7 +21,7 @@ const (
 		spec, created_at, owner`
 	mutableColumns = `state, attempt, assigned_to, holder, holder_session, holder_gateway, launch, token_hash, profile, reason,
 		wait, resume_to, missed,
-		changed_at, started_at, ended_at, disconnected_at, paused_at, due_at, holder_instance, operations, turn, rev, told, step`
+		changed_at, started_at, ended_at, disconnected_at, paused_at, due_at, holder_instance, operations, turn, rev, told, write_id`
 
 	// Lists are read without the payloads, which may be large.
 	selectTasks   = `select ` + fixedColumns + `, ` + mutableColumns + `, heartbeat_at from tasks `
@@ -32,21 +31,6 @@ const (
 	selectByKey   = selectTasks + `where (case when owner = '' then creator else owner end) = $1 and workspace = $2
 		and idempotency_key = $3 and idempotency_key <> ''`
 	selectLaunch = selectTasks + `where launch = $1 and launch <> '' and ended_at = 0`
-
-	insertTaskInto   = `insert into tasks (` + fixedColumns + `, ` + mutableColumns + `, heartbeat_at, payload) `
-	insertTaskValues = `$1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25,
-			$26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40, $41, $42, $43, $44, $45, $46, $47, $48, $49, $50, $51, 0, $52`
-	insertTask = insertTaskInto + `values (` + insertTaskValues + `) on conflict do nothing`
-	// updateTask is guarded by the revision. step is a random id of the write, so that a retry
-	// after a lost response matches the row that it has already changed.
-	updateTask    = updateTaskSet + updateTaskWhere
-	updateTaskSet = `update tasks set state = $3, attempt = $4, assigned_to = $5, holder = $6, holder_session = $7, holder_gateway = $8,
-			launch = $9, token_hash = $10, profile = $11, reason = $12, wait = $13, resume_to = $14, missed = $15,
-			changed_at = $16, started_at = $17, ended_at = $18, disconnected_at = $19, paused_at = $20, due_at = $21,
-			holder_instance = $22, operations = $23, turn = $24, rev = $2 + 1, told = $25, step = $26, max_attempts = $27`
-	updateTaskWhere = ` where id = $1 and (rev = $2 or rev = $2 + 1 and step = $26)`
-	// onlyLaunch keeps an update from creating a second active launch of an identity.
-	onlyLaunch = ` and not exists (select 1 from tasks o where o.launch = $9 and o.launch <> '' and o.ended_at = 0 and o.id <> $1)`
 
 	insertWait    = `insert into task_waits (task, awaited) values ($1, $2) on conflict do nothing`
 	deleteWaits   = `delete from task_waits where task = $1`
@@ -83,17 +67,18 @@ var beatTasks = &Bulk{
 func readTasks(r Reader, query string, args ...any) (all []store.Task, err error) {
 	err = r.Query(query, args, func(scan Scan) error {
 		var t store.Task
-		var mode, state, resume, step string
+		var mode, state, resume, writeID string
 		var created, changed, started, ended, lost, paused, due, beat int64
 		err := scan(&t.ID, &t.Type, &t.Workspace, &t.Creator, &t.Target, &t.Implementation, &mode,
 			&t.ParentID, &t.RootID, &t.ContextID, &t.CorrelationID, &t.IdempotencyKey, &t.Class, &t.Priority, &t.MaxAttempts,
 			&t.Grant.Mode, &t.Grant.SubjectType, &t.Grant.SubjectID, &t.Grant.RootSubjectType, &t.Grant.RootSubjectID,
 			&t.Grant.GrantID, &t.Grant.RootGrantID, &t.Grant.ParentGrantID, &t.Spec, &created, &t.Owner,
 			&state, &t.Attempt, &t.AssignedTo, &t.Holder, &t.HolderSession, &t.HolderGateway, &t.Launch, &t.TokenHash, &t.Profile, &t.Reason, &t.Wait, &resume, &t.Missed,
-			&changed, &started, &ended, &lost, &paused, &due, &t.HolderInstance, &t.Operations, &t.Turn, &t.Rev, &t.NotifiedRev, &step, &beat)
+			&changed, &started, &ended, &lost, &paused, &due, &t.HolderInstance, &t.Operations, &t.Turn, &t.Rev, &t.NotifiedRev, &writeID, &beat)
 		t.Mode, t.State, t.ResumeTo = store.TaskMode(mode), store.TaskState(state), store.TaskState(resume)
 		t.CreatedAt, t.ChangedAt, t.StartedAt, t.EndedAt = timeOf(created), timeOf(changed), timeOf(started), timeOf(ended)
 		t.DisconnectedAt, t.PausedAt, t.DueAt, t.HeartbeatAt = timeOf(lost), timeOf(paused), timeOf(due), timeOf(beat)
+		t.MarkStored()
 		all = append(all, t)
 		return err
 	})
@@ -138,7 +123,7 @@ func rounded(t store.Task) store.Task {
 	return t
 }
 
-// mutableArgs returns the arguments of mutableColumns, without rev, told and step.
+// mutableArgs returns the arguments of mutableColumns, without rev, told and write_id.
 func mutableArgs(t *store.Task) []any {
 	return []any{
 		string(t.State), t.Attempt, t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway, t.Launch, t.TokenHash, t.Profile,
@@ -148,14 +133,13 @@ func mutableArgs(t *store.Task) []any {
 	}
 }
 
-// updateArgs are the arguments of updateTask.
-func updateArgs(t *store.Task, step string) []any {
-	return slices.Concat([]any{t.ID, t.Rev}, mutableArgs(t), []any{t.NotifiedRev, step, t.MaxAttempts})
+// updateArgs are the arguments of updateTasks.
+func updateArgs(t *store.Task, writeID string) []any {
+	return slices.Concat([]any{t.ID, t.Rev}, mutableArgs(t), []any{t.NotifiedRev, writeID, t.MaxAttempts})
 }
 
 // asCreated is a new task as it is stored.
 func asCreated(task store.Task) store.Task {
-	task = rounded(task)
 	task.Attempt, task.Rev, task.NotifiedRev, task.HeartbeatAt = max(task.Attempt, 1), 1, max(min(task.NotifiedRev, 1), 0), time.Time{}
 	if task.Payload == nil {
 		task.Payload = []byte{}
@@ -163,44 +147,15 @@ func asCreated(task store.Task) store.Task {
 	return task
 }
 
-// insertArgs are the arguments of insertTask.
-func insertArgs(task *store.Task, step string) []any {
+// insertArgs are the arguments of insertTasks.
+func insertArgs(task *store.Task, writeID string) []any {
 	g := &task.Grant
 	return slices.Concat([]any{
 		task.ID, task.Type, task.Workspace, task.Creator, task.Target, task.Implementation, string(task.Mode),
 		task.ParentID, task.RootID, task.ContextID, task.CorrelationID, task.IdempotencyKey, task.Class, task.Priority, task.MaxAttempts,
 		g.Mode, g.SubjectType, g.SubjectID, g.RootSubjectType, g.RootSubjectID, g.GrantID, g.RootGrantID, g.ParentGrantID,
 		task.Spec, millis(task.CreatedAt), task.Owner,
-	}, mutableArgs(task), []any{task.Rev, task.NotifiedRev, step, task.Payload})
-}
-
-// CreateTask implements [store.Tasks].
-func (t *Tables) CreateTask(ctx context.Context, task store.Task) (stored store.Task, created bool, err error) {
-	if err := checkTask(&task); err != nil {
-		return store.Task{}, false, err
-	}
-	task = asCreated(task)
-	args := insertArgs(&task, uuid.NewString())
-	// The conflicting launch may end before it is read. The insert is then tried again.
-	for range 3 {
-		var changed int64
-		err = t.db.Write(ctx, "create a task", func(w Writer) (err error) {
-			changed, err = w.Exec(insertTask, args...)
-			return err
-		})
-		if err != nil {
-			return store.Task{}, false, err
-		}
-		if changed > 0 {
-			return task, true, nil
-		}
-		var found bool
-		if stored, found, err = t.ExistingTask(ctx, &task); err != nil || found {
-			// After a lost response, the existing task is this one.
-			return stored, found && stored.ID == task.ID, err
-		}
-	}
-	return store.Task{}, false, store.ErrActive
+	}, mutableArgs(task), []any{task.Rev, task.NotifiedRev, writeID, task.Payload})
 }
 
 // ExistingTask implements [store.Usage].
@@ -249,39 +204,6 @@ func (t *Tables) task(ctx context.Context, query, arg string) (task store.Task, 
 		return err
 	})
 	return task, ok && err == nil, err
-}
-
-// UpdateTask implements [store.Tasks].
-func (t *Tables) UpdateTask(ctx context.Context, task store.Task) (store.Task, bool, error) {
-	if err := checkTask(&task); err != nil {
-		return store.Task{}, false, err
-	}
-	task = rounded(task)
-	query := updateTask
-	launch := task.Launch != "" && task.EndedAt.IsZero()
-	if launch {
-		query += onlyLaunch
-	}
-	args := updateArgs(&task, uuid.NewString())
-	var changed int64
-	err := t.db.Write(ctx, "change a task", func(w Writer) (err error) {
-		changed, err = w.Exec(query, args...)
-		return err
-	})
-	if err != nil {
-		return store.Task{}, false, err
-	}
-	if changed == 0 {
-		if launch {
-			other, found, err := t.task(ctx, selectLaunch, task.Launch)
-			if err == nil && found && other.ID != task.ID {
-				return store.Task{}, false, store.ErrActive
-			}
-		}
-		return store.Task{}, false, nil
-	}
-	task.Rev++
-	return task, true, nil
 }
 
 // MarkNotified implements [store.Tasks].

@@ -1,155 +1,253 @@
 package tables
 
 import (
+	"cmp"
 	"context"
-	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/google/uuid"
 )
 
-const noEvent = `0, 0, '', '', '', cast('' as bytea), 0, 0, 0, 0, 0`
+// Every write of a task stores a random write_id in its row. The later statements of the pipeline
+// add events only to the tasks that have it, so the events need no round trip of their own.
 
-var (
-	insertTasks = &Bulk{
-		Row: insertTask + ` returning id`,
-		Rows: insertTaskInto + `select ` + fromRecords(insertTaskValues) + ` from ` + records("task_insert", insertArgs(&store.Task{}, "")) +
-			` on conflict do nothing returning id`,
-	}
-	// updateTasks returns a row for each changed task: its new status event, or its id with noEvent.
-	updateTasks = &Bulk{
-		Row: updateTask + ` returning id, ` + noEvent,
-		// A trigger call for each row would cost as much as the update. So one insert adds the status
-		// events of the tasks that keep their attempt, have nothing to charge, and lose their seq to no
-		// concurrent append.
-		Rows: `with changed as (
-				` + fromRecords(strings.Replace(updateTaskSet, "tasks", "tasks t", 1)) + `
-				from (select set_config('aether.adds_events', 'on', true)) as own, ` + records("task_update", updateArgs(&store.Task{}, "")) + `, tasks o
-				where o.id = u.c1 and t.id = o.id and t.rev = o.rev and (t.rev = u.c2 or t.rev = u.c2 + 1 and t.step = u.c26)
-				returning t.id, t.workspace, t.attempt, t.reason, t.changed_at, t.attempt <> o.attempt as restarts,
-					task_status(t.state, t.paused_at) as status, task_status(o.state, o.paused_at) as was
-			), added as (
-				` + insertEvent + `select c.id, e.seq + 1, c.attempt, 'status', c.status, '', convert_to(c.reason, 'UTF8'), c.changed_at,
-					e.turn, e.written, e.bytes + 64 + octet_length(c.reason), e.counted
-				from changed c, lateral (select * from task_events where task_id = c.id order by seq desc limit 1) as e
-				where not c.restarts and c.status <> c.was and e.bytes - e.counted < 1024
-				on conflict do nothing returning ` + eventColumns + `
-			)
-			select * from added union all
-			select id, ` + noEvent + ` from changed where case when id in (select task_id from added) then false
-				when restarts or status <> was then task_transition(id, workspace, restarts, attempt, status, reason, changed_at) else true end`,
-	}
-	// lastStatuses reads the events that the trigger has added, on an engine without WritableWith.
-	lastStatuses = &Bulk{Row: `select * from (` + lastEvent + `) as e where kind = 'status'`}
+const (
+	insertTaskInto = `insert into tasks (` + fixedColumns + `, ` + mutableColumns + `, payload, heartbeat_at) `
+
+	updateTaskRow = `update tasks set state = $3, attempt = $4, assigned_to = $5, holder = $6, holder_session = $7, holder_gateway = $8,
+			launch = $9, token_hash = $10, profile = $11, reason = $12, wait = $13, resume_to = $14, missed = $15,
+			changed_at = $16, started_at = $17, ended_at = $18, disconnected_at = $19, paused_at = $20, due_at = $21,
+			holder_instance = $22, operations = $23, turn = $24, rev = $2 + 1, told = $25, write_id = $26, max_attempts = $27
+		where id = $1 and rev = $2`
+	updateTaskRows = `update tasks t set state = u.state, attempt = u.attempt, assigned_to = u.assigned_to, holder = u.holder,
+			holder_session = u.holder_session, holder_gateway = u.holder_gateway, launch = u.launch, token_hash = u.token_hash,
+			profile = u.profile, reason = u.reason, wait = u.wait, resume_to = u.resume_to, missed = u.missed,
+			changed_at = u.changed_at, started_at = u.started_at, ended_at = u.ended_at, disconnected_at = u.disconnected_at,
+			paused_at = u.paused_at, due_at = u.due_at, holder_instance = u.holder_instance, operations = u.operations,
+			turn = u.turn, rev = u.rev + 1, told = u.told, write_id = u.write_id, max_attempts = u.max_attempts
+		from unnest($1::task_update[]) as u where t.id = u.id and t.rev = u.rev`
 )
 
-// fromRecords replaces the parameters of a text with the columns of [records].
-func fromRecords(text string) string {
-	return regexp.MustCompile(`\$(\d+)`).ReplaceAllString(text, "u.c$1")
+var insertTasks = &Bulk{
+	Row: insertTaskInto + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20,
+			$21, $22, $23, $24, $25, $26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40,
+			$41, $42, $43, $44, $45, $46, $47, $48, $49, $50, $51, $52, 0)
+		on conflict do nothing returning id`,
+	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert[]) on conflict do nothing returning id`,
 }
 
-// records is a PostgreSQL table made of [Records] like the sample, which have a composite type.
-func records(composite string, sample []any) string {
-	columns := make([]string, len(sample))
-	for i := range sample {
-		columns[i] = fmt.Sprint("c", i+1)
-	}
-	return "unnest($1::" + composite + "[]) as u (" + strings.Join(columns, ", ") + ")"
+var updateTasks = &Bulk{Row: updateTaskRow + ` returning id`, Rows: updateTaskRows + ` returning t.id`}
+
+// updateLaunches skips an update that would create a second active launch of an identity.
+var updateLaunches = &Bulk{
+	Row: updateTaskRow + ` and not exists (select 1 from tasks o where o.launch = $9 and o.launch <> '' and o.ended_at = 0 and o.id <> $1)
+		returning id`,
+	Rows: updateTaskRows + ` and not exists (select 1 from tasks o where o.launch = u.launch and o.launch <> '' and o.ended_at = 0 and o.id <> u.id)
+		returning t.id`,
 }
 
-// SaveTasks implements [store.Tasks].
-func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
-	// Concurrent transactions lock in one order.
-	writes = slices.SortedFunc(slices.Values(writes), func(a, b *store.TaskWrite) int { return strings.Compare(a.Task.ID, b.Task.ID) })
-	step, by := uuid.NewString(), make(map[string]*store.TaskWrite, len(writes))
-	var inserts, updates Records
-	var updated []string
-	for _, w := range writes {
-		w.Err = checkTask(&w.Task)
-		if w.Err != nil {
+var insertFirstEvents = &Bulk{
+	Row: insertEvent + `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12
+		where (select write_id from tasks where id = $1) = $13`,
+	Rows: insertEvent + `select * from ` + eventArrays + ` as e (task_id)
+		where (select write_id from tasks where id = e.task_id) = $13`,
+}
+
+// appendEvents adds one event to the end of each task's history, and returns the stored events. The
+// schema charges the earlier events to the workspace once 1 KiB of them is uncounted.
+var appendEvents = &Bulk{
+	Row: insertEvent + `select task_id, seq + 1, $2, $3, $4, '', $5, $6, turn, written, bytes + $7,
+			case when bytes - counted < 1024 then counted else bytes end
+		from task_events where task_id = $1 and (select write_id from tasks where id = $1) = $8 order by seq desc limit 1
+		returning ` + eventColumns,
+	// A function call for each row would cost as much as the update. So the function gets only the events
+	// that need a charge, or that lose their seq to a concurrent append.
+	Rows: `with pending as (
+			select * from unnest($1::text[], $2::bigint[], $3::text[], $4::text[], $5::bytea[], $6::bigint[], $7::bigint[])
+				as e (id, attempt, kind, name, data, at, size)
+			where (select write_id from tasks where id = e.id) = $8
+		), added as (
+			` + insertEvent + `select p.id, e.seq + 1, p.attempt, p.kind, p.name, '', p.data, p.at, e.turn, e.written, e.bytes + p.size, e.counted
+			from pending p, lateral (select * from task_events where task_id = p.id order by seq desc limit 1) as e
+			where e.bytes - e.counted < 1024
+			on conflict do nothing returning ` + eventColumns + `
+		)
+		select * from added union all
+		select e.* from (select * from pending where id not in (select task_id from added) offset 0) as p,
+			append_task_event(p.id, p.attempt, p.kind, p.name, p.data, p.at, p.size) as e`,
+}
+
+var selectWritten = &Bulk{
+	Row:  `select id from tasks where id = $1 and write_id = $2`,
+	Rows: `select id from tasks where id = any($1::text[]) and write_id = $2`,
+}
+
+// taskWrites are the writes of one transaction, by task id.
+type taskWrites map[string]*store.TaskWrite
+
+// steps returns the statements that store the writes with their events, and that set Done and Events.
+func (ws taskWrites) steps(ids []string, writeID string) []Step {
+	var inserts, updates, launches Records
+	var first, transitions []store.TaskEvent
+	for _, id := range ids {
+		w := ws[id]
+		w.Done, w.Events = false, nil
+		switch t := &w.Task; {
+		case w.Create:
+			w.Events = t.FirstEvents()
+			inserts, first = append(inserts, insertArgs(t, writeID)), append(first, w.Events...)
 			continue
+		case isActiveLaunch(t):
+			launches = append(launches, updateArgs(t, writeID))
+		default:
+			updates = append(updates, updateArgs(t, writeID))
 		}
-		if w.Create {
-			w.Task = asCreated(w.Task)
-			inserts = append(inserts, insertArgs(&w.Task, step))
-		} else {
-			w.Task = rounded(w.Task)
-			updates, updated = append(updates, updateArgs(&w.Task, step)), append(updated, w.Task.ID)
-		}
-		by[w.Task.ID] = w
+		transitions = append(transitions, w.Task.TransitionEvents()...)
 	}
-	done := func(scan Scan) error {
-		var id string
-		err := scan(&id)
-		if err == nil {
-			by[id].Done = true
-		}
-		return err
-	}
-	changed := func(scan Scan) error {
-		e, err := scanEvent(scan)
-		if err == nil {
-			by[e.TaskID].Done = true
-			if e.Seq > 0 {
-				by[e.TaskID].Events = []store.TaskEvent{e}
+	return append([]Step{
+		{insertTasks, len(inserts), ws.markDone, []any{inserts}},
+		{updateTasks, len(updates), ws.markDone, []any{updates}},
+		{updateLaunches, len(launches), ws.markDone, []any{launches}},
+		{insertFirstEvents, len(first), nil, append(eventArgs(first), writeID)},
+	}, appendSteps(transitions, writeID, ws.addEvent)...)
+}
+
+func isActiveLaunch(t *store.Task) bool { return t.Launch != "" && t.EndedAt.IsZero() }
+
+// appendSteps returns the statements that add the events of transitions. A statement numbers only one
+// event of a task, so the resets have their own. row, which may be nil, gets the stored events.
+func appendSteps(events []store.TaskEvent, writeID string, row func(Scan) error) (steps []Step) {
+	for _, kind := range []store.TaskEventKind{store.EventReset, store.EventStatus} {
+		var ids, kinds, names []string
+		var attempts, times, sizes []int64
+		var data [][]byte
+		for _, e := range events {
+			if e.Kind == kind {
+				ids, kinds, names, data = append(ids, e.TaskID), append(kinds, string(kind)), append(names, e.Name), append(data, e.Data)
+				attempts, times, sizes = append(attempts, int64(e.Attempt)), append(times, millis(e.At)), append(sizes, e.Bytes)
 			}
 		}
-		return err
+		steps = append(steps, Step{appendEvents, len(ids), row, []any{ids, attempts, kinds, names, data, times, sizes, writeID}})
 	}
-	status := func(scan Scan) error {
-		e, err := scanEvent(scan)
-		if err == nil {
-			by[e.TaskID].Events = []store.TaskEvent{e}
-		}
-		return err
-	}
-	if t.o.WritableWith {
-		updated = nil // updateTasks returns the events
-	}
-	update := Step{updateTasks, len(updates), changed, []any{updates}}
-	tries := 0
-	err := t.db.Write(ctx, "save tasks", func(w Writer) error {
-		for _, x := range by {
-			x.Done, x.Events = false, nil
-		}
-		err := w.Pipeline(Step{insertTasks, len(inserts), done, []any{inserts}}, update, Step{lastStatuses, len(updated), status, []any{updated}})
-		// A retry that has waited for the commit of the first try sees that only in its next statement.
-		if tries++; err == nil && tries > 1 {
-			err = w.Pipeline(update)
-		}
-		return err
-	})
-	for _, w := range by {
-		w.Done = w.Done && err == nil
-		switch {
-		case w.Done && w.Create:
-			w.Events = firstEvents(&w.Task)
-		case w.Done:
-			w.Task.Rev++
-		}
+	return steps
+}
+
+func (ws taskWrites) markDone(scan Scan) error {
+	var id string
+	err := scan(&id)
+	if err == nil {
+		ws[id].Done = true
 	}
 	return err
 }
 
-// firstEvents are the events that the schema's trigger stores for a new task. It returns
-// nil for the states in which no call is created.
-func firstEvents(t *store.Task) []store.TaskEvent {
-	const eventBytes = 64
-	queued := store.TaskEvent{
-		TaskID: t.ID, Seq: 1, Attempt: t.Attempt, Kind: store.EventStatus, Name: string(store.TaskQueued),
-		Data: []byte(t.Reason), At: t.ChangedAt, Bytes: int64(eventBytes + len(t.Reason)),
+func (ws taskWrites) addEvent(scan Scan) error {
+	e, err := scanEvent(scan)
+	if err == nil {
+		ws[e.TaskID].Events = append(ws[e.TaskID].Events, e)
 	}
-	switch {
-	case !t.PausedAt.IsZero():
-	case t.State == store.TaskQueued, t.State == store.TaskAssigned:
-		return []store.TaskEvent{queued}
-	case t.State == store.TaskRunning && t.IsCall():
-		running := queued
-		running.Seq, running.Name, running.Data, running.Bytes = 2, string(t.State), []byte{}, queued.Bytes+eventBytes
-		return []store.TaskEvent{queued, running}
+	return err
+}
+
+// SaveTasks implements [store.Tasks].
+func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
+	return t.save(ctx, "save tasks", writes)
+}
+
+func (t *Tables) save(ctx context.Context, what string, writes []*store.TaskWrite) error {
+	ws, ids := make(taskWrites, len(writes)), make([]string, 0, len(writes))
+	for _, w := range writes {
+		w.Err = prepare(w)
+		if w.Err == nil {
+			ws[w.Task.ID], ids = w, append(ids, w.Task.ID)
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	slices.Sort(ids) // concurrent transactions lock in one order
+	var tried []string
+	err := t.db.Write(ctx, what, func(w Writer) error {
+		// A try whose response was lost may have committed, even while this one waited for its locks.
+		// Each try has its own id, so that this one then adds no events.
+		writeID := uuid.NewString()
+		steps := ws.steps(ids, writeID)
+		for _, earlier := range tried {
+			steps = append(steps, Step{selectWritten, len(ids), ws.markDone, []any{ids, earlier}})
+		}
+		tried = append(tried, writeID)
+		return w.Pipeline(steps...)
+	})
+	for _, w := range ws {
+		w.Done = w.Done && err == nil
+		finish(w)
+	}
+	return err
+}
+
+// prepare validates a write, and gives its task the values that will be stored.
+func prepare(w *store.TaskWrite) error {
+	if err := checkTask(&w.Task); err != nil {
+		return err
+	}
+	w.Task = rounded(w.Task)
+	if w.Create {
+		w.Task = asCreated(w.Task)
 	}
 	return nil
+}
+
+// finish makes the task of a successful write the stored one.
+func finish(w *store.TaskWrite) {
+	if !w.Done {
+		w.Events = nil
+		return
+	}
+	w.Task.MarkStored()
+	if !w.Create {
+		w.Task.Rev++
+	}
+}
+
+// saveOne stores one write in a transaction of its own.
+func (t *Tables) saveOne(ctx context.Context, what string, w *store.TaskWrite) error {
+	return cmp.Or(t.save(ctx, what, []*store.TaskWrite{w}), w.Err)
+}
+
+// CreateTask implements [store.Tasks].
+func (t *Tables) CreateTask(ctx context.Context, task store.Task) (store.Task, bool, error) {
+	// The conflicting launch may end before it is read. The insert is then tried again.
+	for range 3 {
+		w := &store.TaskWrite{Task: task, Create: true}
+		if err := t.saveOne(ctx, "create a task", w); err != nil {
+			return store.Task{}, false, err
+		}
+		if w.Done {
+			return w.Task, true, nil
+		}
+		if stored, found, err := t.ExistingTask(ctx, &task); err != nil || found {
+			// After a lost response, the existing task is this one.
+			return stored, found && stored.ID == task.ID, err
+		}
+	}
+	return store.Task{}, false, store.ErrActive
+}
+
+// UpdateTask implements [store.Tasks].
+func (t *Tables) UpdateTask(ctx context.Context, task store.Task) (store.Task, bool, error) {
+	w := &store.TaskWrite{Task: task}
+	if err := t.saveOne(ctx, "change a task", w); err != nil {
+		return store.Task{}, false, err
+	}
+	if w.Done {
+		return w.Task, true, nil
+	}
+	if isActiveLaunch(&task) {
+		other, found, err := t.task(ctx, selectLaunch, task.Launch)
+		if err == nil && found && other.ID != task.ID {
+			return store.Task{}, false, store.ErrActive
+		}
+	}
+	return store.Task{}, false, nil
 }

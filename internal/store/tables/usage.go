@@ -28,7 +28,7 @@ func counted(events []store.TaskEvent) (rows []store.TaskEvent, charge int64) {
 	return rows, charge
 }
 
-// chargeEvents adds bytes of events to a workspace, as the trigger of a transition does.
+// chargeEvents adds bytes of events to a workspace, as appendEvents does.
 func chargeEvents(w Writer, workspace string, bytes int64) error {
 	if bytes == 0 {
 		return nil

@@ -1,0 +1,50 @@
+package store
+
+// Status returns the name of the status event for a task's state.
+func (t *Task) Status() string {
+	switch {
+	case !t.PausedAt.IsZero():
+		return StatusPaused
+	case t.State == TaskAssigned, t.State == TaskStarting:
+		return string(TaskQueued)
+	}
+	return string(t.State)
+}
+
+// FirstEvents returns the history of a new task. A call can be stored together with its worker's
+// claim, and its history still starts as queued.
+func (t *Task) FirstEvents() []TaskEvent {
+	first := t.event(EventStatus, t.Status(), t.Reason)
+	first.Seq = 1
+	if !t.IsCall() || first.Name != string(TaskRunning) {
+		return []TaskEvent{first}
+	}
+	running := t.event(EventStatus, first.Name, "")
+	running.Seq, running.Bytes = 2, first.Bytes+running.Bytes
+	first.Name = string(TaskQueued)
+	return []TaskEvent{first, running}
+}
+
+// TransitionEvents returns the events that an update of a task adds: a reset for a new attempt, and
+// a status event for a new attempt or a new status. They are not numbered, and the Bytes of each
+// is its own size.
+func (t *Task) TransitionEvents() []TaskEvent {
+	switch {
+	case t.Attempt != t.StoredAttempt:
+		return []TaskEvent{t.event(EventReset, "", ""), t.event(EventStatus, t.Status(), t.Reason)}
+	case t.Status() != t.StoredStatus:
+		return []TaskEvent{t.event(EventStatus, t.Status(), t.Reason)}
+	}
+	return nil
+}
+
+// MarkStored records that the task's history includes its status and its attempt.
+func (t *Task) MarkStored() { t.StoredStatus, t.StoredAttempt = t.Status(), t.Attempt }
+
+// event returns an event that the store writes. Its name does not count as content.
+func (t *Task) event(kind TaskEventKind, name, reason string) TaskEvent {
+	return TaskEvent{
+		TaskID: t.ID, Attempt: t.Attempt, Kind: kind, Name: name, Data: []byte(reason), At: t.ChangedAt,
+		Bytes: int64(TaskEventOverhead + len(reason)),
+	}
+}
