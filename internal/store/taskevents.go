@@ -107,6 +107,9 @@ type TaskEvents interface {
 	// LastTaskEvent returns a task's last event of a kind, or of any kind if that is
 	// empty. ok is false if there is none.
 	LastTaskEvent(ctx context.Context, id string, kind TaskEventKind) (e TaskEvent, ok bool, err error)
+	// LastTransitions returns a task's last reset and its last status event of each name, in any
+	// order. Only their Seq, Kind and Name are set.
+	LastTransitions(ctx context.Context, id string) ([]TaskEvent, error)
 	// ReadTaskEvents returns one page for each cursor. A page has up to limit events,
 	// and those after its first one have less than maxBytes.
 	ReadTaskEvents(ctx context.Context, cursors []TaskCursor, limit, maxBytes int) ([]TaskEventPage, error)

@@ -39,7 +39,9 @@ func (s *Service) checkQuestion(ctx context.Context, t *store.Task, op *aetherv1
 // restart stores a new attempt of a call. The attempt keeps the output of the finished turns. If the
 // call was at a question, it waits at that question again, and no handler runs.
 func (s *Service) restart(ctx context.Context, before *store.Task, after store.Task, events []store.TaskEvent) (*store.TaskWrite, error) {
+	resume := yield(ctx) // Turns bounds its own reads
 	turns, err := s.events.Turns(ctx, before.ID)
+	resume()
 	if err != nil {
 		return nil, err
 	}

@@ -12,8 +12,8 @@ const gatherSaves = 16
 type yieldKey struct{}
 
 // WithYield returns a context for a request that holds a permit to use the store.
-// The service calls yield while the request only waits for a shared statement, and
-// resume before the request continues.
+// The service calls yield while the request waits for a shared statement or for a read
+// with a bound of its own, and resume before the request continues.
 func WithYield(ctx context.Context, yield func() (resume func())) context.Context {
 	return context.WithValue(ctx, yieldKey{}, yield)
 }

@@ -152,6 +152,11 @@ func restartRepeatsOutputBetweenItsStatuses(t *testing.T, b *fixture) {
 		t.Fatal(done, err, diff)
 	}
 	b.wantHistory("a", "1 status queued", "1 status waiting_input", "2 reset", "2 status queued lost", "2 text kept", "2 status waiting_input why?")
+	last, err := b.s.LastTransitions(t.Context(), "a")
+	want := []store.TaskEvent{{Seq: 3, Kind: store.EventReset}, {Seq: 4, Kind: store.EventStatus, Name: "queued"}, {Seq: 6, Kind: store.EventStatus, Name: "waiting_input"}}
+	if diff := cmp.Diff(want, last, cmpopts.SortSlices(func(a, b store.TaskEvent) bool { return a.Seq < b.Seq })); err != nil || diff != "" {
+		t.Error(err, diff)
+	}
 }
 
 func eventPagesAreBounded(t *testing.T, b *fixture) {

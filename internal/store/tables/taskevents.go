@@ -19,6 +19,7 @@ const (
 
 	lastEvent       = `select ` + eventColumns + ` from task_events where task_id = $1 order by seq desc limit 1`
 	lastEventOfKind = `select ` + eventColumns + ` from task_events where task_id = $1 and kind = $2 order by seq desc limit 1`
+	lastTransitions = `select max(seq), kind, name from task_events where task_id = $1 and kind in ('status', 'reset') group by kind, name`
 	lockTask        = `select rev, write_id from tasks where id = $1`
 
 	trashHead   = `select task_id from task_event_trash order by task_id limit $1`
@@ -290,6 +291,23 @@ func (t *Tables) LastTaskEvent(ctx context.Context, id string, kind store.TaskEv
 		})
 	})
 	return e, ok && err == nil, err
+}
+
+// LastTransitions implements [store.TaskEvents].
+func (t *Tables) LastTransitions(ctx context.Context, id string) (events []store.TaskEvent, err error) {
+	if err := checkTexts(id); err != nil {
+		return nil, err
+	}
+	err = t.db.Read(ctx, "read a task's last transitions", func(r Reader) error {
+		events = nil
+		return r.Query(lastTransitions, []any{id}, func(scan Scan) error {
+			var e store.TaskEvent
+			err := scan(&e.Seq, (*string)(&e.Kind), &e.Name)
+			events = append(events, e)
+			return err
+		})
+	})
+	return events, err
 }
 
 // ReadTaskEvents implements [store.TaskEvents].

@@ -36,24 +36,19 @@ func (s *Service) Read(ctx context.Context, id string, after int64) (store.TaskE
 // attempts before t.Attempt, and stops before a later attempt.
 func (s *Service) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folded, error) {
 	f := &Folded{}
-	for more := true; more; {
-		page, err := s.Read(ctx, t.ID, f.LastSeq)
-		if err != nil {
-			return nil, err
+	err := s.each(ctx, t.ID, 0, func(e *store.TaskEvent) bool {
+		if e.Attempt > t.Attempt {
+			return false
 		}
-		for i := range page.Events {
-			e := &page.Events[i]
-			if e.Attempt > t.Attempt {
-				return f, nil
-			}
-			keep := e.Kind == store.EventInput || Asks(e) || isOutput(e) && e.Attempt == t.Attempt
-			f.Truncated = keep && !f.add(e, maxBytes)
-			if f.Truncated {
-				return f, nil
-			}
+		keep := e.Kind == store.EventInput || Asks(e) || isOutput(e) && e.Attempt == t.Attempt
+		f.Truncated = keep && !f.add(e, maxBytes)
+		if !f.Truncated {
 			f.LastSeq = e.Seq
 		}
-		more = page.More
+		return !f.Truncated
+	})
+	if err != nil {
+		return nil, err
 	}
 	return f, nil
 }

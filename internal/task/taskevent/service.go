@@ -52,9 +52,10 @@ type Service struct {
 	wg     sync.WaitGroup
 	stop   func()
 
-	tails   tails
-	commits batch.Queue[*pending]
-	hub     hub
+	tails      tails
+	commits    batch.Queue[*pending]
+	hub        hub
+	restarting chan struct{} // a semaphore of maxRestarting
 }
 
 const (
@@ -73,7 +74,7 @@ func New(o Options) *Service {
 	if o.Reserve == nil {
 		o.Reserve = func(context.Context, string, int64, int64) (func(), error) { return func() {}, nil }
 	}
-	s := &Service{o: o}
+	s := &Service{o: o, restarting: make(chan struct{}, maxRestarting)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.commits.Flush = s.flush
 	s.tails.init()

@@ -8,8 +8,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// maxJoined bounds the text that one repeated event joins.
-const maxJoined = 64 << 10
+const (
+	// maxJoined bounds the text that one repeated event joins.
+	maxJoined = 64 << 10
+	// maxRestarting bounds the calls of [Service.Turns] that read output concurrently; further ones wait.
+	maxRestarting = 2
+)
 
 // Turns is the state of a call's conversation, derived from its events.
 type Turns struct {
@@ -25,12 +29,35 @@ type Turns struct {
 	running []store.TaskEvent // the output since the last wait
 }
 
-// Turns reads the whole history of a call.
+// Turns returns the Question and the Output of a call's current attempt. It reads no earlier attempt,
+// and stops at the output of the unfinished turn.
 func (s *Service) Turns(ctx context.Context, id string) (*Turns, error) {
+	transitions, err := s.o.Store.LastTransitions(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	var reset, wait int64
+	for i := range transitions {
+		if e := &transitions[i]; e.Kind == store.EventReset {
+			reset = e.Seq
+		} else if waits(e) {
+			wait = max(wait, e.Seq)
+		}
+	}
 	t := &Turns{}
-	return t, s.each(ctx, id, 0, func(e *store.TaskEvent) {
+	if reset == 0 && wait == 0 {
+		return t, nil
+	}
+	select {
+	case s.restarting <- struct{}{}:
+		defer func() { <-s.restarting }()
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	return t, s.each(ctx, id, reset, func(e *store.TaskEvent) bool {
 		t.follow(e)
 		t.collect(e)
+		return e.Seq < wait || !isOutput(e) || e.Origin() != 0
 	})
 }
 
@@ -41,15 +68,20 @@ func (s *Service) Reply(ctx context.Context, id string) (*store.TaskEvent, error
 		return nil, err
 	}
 	t := &Turns{}
-	if err = s.each(ctx, id, last.Seq-2, t.follow); err == nil && t.Reply == nil && !t.asked {
+	follow := func(e *store.TaskEvent) bool {
+		t.follow(e)
+		return true
+	}
+	err = s.each(ctx, id, last.Seq-2, follow)
+	if err == nil && t.Reply == nil && !t.asked {
 		t = &Turns{} // the last input is an interjection
-		err = s.each(ctx, id, 0, t.follow)
+		err = s.each(ctx, id, 0, follow)
 	}
 	return t.Reply, err
 }
 
-// each calls take for every event after a seq.
-func (s *Service) each(ctx context.Context, id string, after int64, take func(*store.TaskEvent)) error {
+// each calls take for every event after a seq, until take returns false.
+func (s *Service) each(ctx context.Context, id string, after int64, take func(*store.TaskEvent) bool) error {
 	for more := true; more; {
 		page, err := s.Read(ctx, id, after)
 		if err != nil {
@@ -57,7 +89,9 @@ func (s *Service) each(ctx context.Context, id string, after int64, take func(*s
 		}
 		for i := range page.Events {
 			after = page.Events[i].Seq
-			take(&page.Events[i])
+			if !take(&page.Events[i]) {
+				return nil
+			}
 		}
 		more = page.More
 	}
