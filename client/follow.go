@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // TaskChanged is a notice about a followed task: a state change, a progress report or,
@@ -165,7 +166,7 @@ func (l *link) refollow(all []*aetherv1.TaskSubscriptionOperation) {
 				l.c.notices.put(Refused{Err: e})
 				break
 			}
-			if !pause(l.ctx, time.Second) {
+			if !delay.Sleep(l.ctx, time.Second) {
 				return
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/grpc"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
@@ -360,7 +361,7 @@ func (l *link) signal(s *aetherv1.Signal) error {
 		if hint == 0 {
 			hint = drainFor
 		}
-		if pause(l.ctx, hint) {
+		if delay.Sleep(l.ctx, hint) {
 			l.cancel(broken("the gateway is closing the connection: %s", s.GetReason()))
 		}
 	})
@@ -376,7 +377,7 @@ func (l *link) watch() {
 			l.cancel(broken("no data from the gateway for %s", limit))
 			return
 		}
-		if !pause(l.ctx, limit-silent) {
+		if !delay.Sleep(l.ctx, limit-silent) {
 			return
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"net"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"google.golang.org/grpc"
@@ -225,13 +224,14 @@ func TestPlaintextStaysOnTheMachine(t *testing.T) {
 
 func TestBackoff(t *testing.T) {
 	t.Parallel()
-	b := backoff{least: 100 * time.Millisecond, most: 2 * time.Second}
+	c := &Client{opts: Options{MinBackoff: 100 * time.Millisecond, MaxBackoff: 2 * time.Second}}
+	p := c.newPolicy(true)
 	seen := make(map[time.Duration]bool)
 	for range 50 {
-		b.reset()
+		p.lost(time.Hour)
 		for limit := 100 * time.Millisecond; limit < 10*time.Second; limit *= 2 {
-			d := b.next(0)
-			if d < 0 || d > min(limit, b.most) {
+			d := p.backoff(0)
+			if d < 0 || d > min(limit, c.opts.MaxBackoff) {
 				t.Fatalf("%s after a limit of %s", d, limit)
 			}
 			seen[d] = true
@@ -240,16 +240,9 @@ func TestBackoff(t *testing.T) {
 	if len(seen) < 100 {
 		t.Errorf("only %d different pauses", len(seen))
 	}
-	if d := b.next(time.Minute); d != time.Minute {
+	if d := p.backoff(time.Minute); d != time.Minute {
 		t.Errorf("%s instead of the hint", d)
 	}
-	synctest.Test(t, func(t *testing.T) {
-		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-		defer cancel()
-		if !pause(ctx, 999*time.Millisecond) || pause(ctx, time.Hour) {
-			t.Error("pause")
-		}
-	})
 }
 
 func TestErrors(t *testing.T) {

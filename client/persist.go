@@ -5,6 +5,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // query is a request that outlasts a session.
@@ -34,7 +35,7 @@ func always(*link) bool { return true }
 func hasTaskExtension(l *link) bool { return l.supports(extensionTasks) }
 
 // The backoff between two tries of a query that the gateway could not serve.
-const minQueryBackoff, maxQueryBackoff = 100 * time.Millisecond, 2 * time.Second
+var queryBackoff = delay.Exponential{First: 100 * time.Millisecond, Max: 2 * time.Second, Jitter: 1}
 
 // persist waits for a session, sends a query and returns its answer. It retries
 // an idempotent query after a lost connection, a store outage or throttling,
@@ -45,7 +46,7 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 			return nil, e
 		}
 	}
-	pauses := backoff{least: minQueryBackoff, most: maxQueryBackoff}
+	failures := 0
 	var last *Error // of the try before
 	for {
 		l, e := c.awaitLink(ctx)
@@ -77,7 +78,8 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 		case q.final || !transient(e.Code) || c.opts.FailFast && !q.patient && e.Code != CodeUnavailable:
 			return nil, e
 		default:
-			pause(ctx, pauses.next(e.RetryAfter)) // awaitLink reports the end of ctx
+			delay.Sleep(ctx, max(queryBackoff.Delay(failures), e.RetryAfter)) // awaitLink reports the end of ctx
+			failures++
 		}
 		if last == nil || last.Code != CodeUnknownOutcome {
 			last = e

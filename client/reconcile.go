@@ -8,6 +8,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // reconcilePage is the number of tasks that one query covers.
@@ -56,7 +57,7 @@ func (l *link) reconcileTasks() {
 	for {
 		for ids := range slices.Chunk(tr.open(), reconcilePage) {
 			for !l.reconcile(ids) {
-				if !pause(l.ctx, time.Second) {
+				if !delay.Sleep(l.ctx, time.Second) {
 					return
 				}
 			}

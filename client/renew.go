@@ -7,6 +7,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // renewals are a link's credential renewals, one at a time.
@@ -58,19 +59,19 @@ var errSameToken = errors.New("the TokenSource returned the token that is about 
 // one or the session ends.
 func (l *link) renew(before time.Time) {
 	defer l.renewals.running.Store(false)
-	pauses := backoff{least: min(max(time.Until(before)/renewalShare, leastRenewal), time.Second)}
-	for {
+	backoff := delay.Exponential{First: min(max(time.Until(before)/renewalShare, leastRenewal), time.Second), Jitter: 1}
+	for n := 0; ; n++ {
 		err := l.renewOnce()
 		if err == nil || l.ctx.Err() != nil {
 			return
 		}
 		l.c.opts.Logger.Warn("credential renewal failed", "identity", l.c.opts.Identity.String(), "error", err)
-		pauses.most = min(max(time.Until(before)/2, pauses.least), mostRenewal)
+		backoff.Max = min(max(time.Until(before)/2, backoff.First), mostRenewal)
 		hint := time.Duration(0)
 		if e, ok := errors.AsType[*Error](err); ok {
 			hint = e.RetryAfter
 		}
-		if !pause(l.ctx, pauses.next(hint)) {
+		if !delay.Sleep(l.ctx, max(backoff.Delay(n), hint)) {
 			return
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"time"
 	"unicode/utf8"
+
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // maxUnauthenticated is how many tokens of a TokenSource may be rejected in a row.
@@ -35,7 +37,7 @@ func (c *Client) connectFirst(ctx context.Context) (*link, error) {
 		if !p.again(e) {
 			return nil, e
 		}
-		if !pause(ctx, p.pauses.next(e.RetryAfter)) {
+		if !delay.Sleep(ctx, p.backoff(e.RetryAfter)) {
 			told := *e
 			told.Message += fmt.Sprintf(" (tried %d times)", tries)
 			return nil, &told
@@ -108,12 +110,12 @@ func (c *Client) reconnect(p *policy, e *Error, lasted time.Duration) *link {
 			if what == "connection lost" {
 				c.notices.put(Disconnected{Err: e})
 			}
-			wait = p.pauses.next(e.RetryAfter)
+			wait = p.backoff(e.RetryAfter)
 			c.opts.Logger.Warn(what, "addr", c.addr(), "identity", c.opts.Identity.String(), "error", e, "next_attempt_in", wait)
 			c.moveOn()
 			what = "cannot connect"
 		}
-		if !pause(ctx, wait) {
+		if !delay.Sleep(ctx, wait) {
 			c.finish(nil)
 			return nil
 		}
@@ -168,21 +170,28 @@ func (c *Client) finish(e *Error) {
 // policy decides whether to try again, and when.
 type policy struct {
 	c         *Client
-	first     bool // nothing has been held yet
-	pauses    backoff
+	first     bool      // nothing has been held yet
+	delays    int       // since the last long session
 	refusals  int       // credentials refused in a row
 	heldSince time.Time // since when another session has held the identity
 }
 
 func (c *Client) newPolicy(first bool) *policy {
-	return &policy{c: c, first: first, pauses: backoff{least: c.opts.MinBackoff, most: c.opts.MaxBackoff}}
+	return &policy{c: c, first: first}
+}
+
+// backoff returns the delay before the next attempt, which is at least the gateway's hint.
+func (p *policy) backoff(hint time.Duration) time.Duration {
+	d := delay.Exponential{First: p.c.opts.MinBackoff, Max: p.c.opts.MaxBackoff, Jitter: 1}.Delay(p.delays)
+	p.delays++
+	return max(d, hint)
 }
 
 // lost records the end of a session. A short session does not reset the backoff, which protects a
 // gateway that accepts and then drops connections.
 func (p *policy) lost(after time.Duration) {
 	if after > p.c.opts.MaxBackoff {
-		p.pauses.reset()
+		p.delays = 0
 	}
 	p.refusals, p.heldSince = 0, time.Time{}
 }

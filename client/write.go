@@ -6,6 +6,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
@@ -167,7 +168,7 @@ func (l *link) leave(p *packet) {
 	if err := l.stream.CloseSend(); err != nil {
 		return
 	}
-	if pause(l.ctx, leaveFor) {
+	if delay.Sleep(l.ctx, leaveFor) {
 		l.cancel(broken("the gateway did not end the stream within %s", leaveFor))
 	}
 }

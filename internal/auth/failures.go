@@ -11,6 +11,8 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/types/known/durationpb"
+
+	"github.com/aether-gateway/gateway/internal/base/bucket"
 )
 
 // DefaultFailureRate is the number of failures per second that one address is allowed.
@@ -47,7 +49,7 @@ type FailuresOptions struct {
 // those that fail get a retry delay. Any other throttled address is rejected before
 // verification, except for ten probes a second, which let a first success through.
 type Failures struct {
-	rate  float64
+	rate  bucket.Rate
 	clock func() time.Time
 
 	mu   sync.Mutex
@@ -58,10 +60,9 @@ type Failures struct {
 // peerState holds the token buckets of one address.
 type peerState struct {
 	prefix      netip.Prefix
-	budget      float64 // remaining failures; negative while throttled
-	probes      float64 // remaining connections to verify while throttled
-	at          time.Time
-	lastSuccess time.Time // zero if none
+	budget      bucket.Bucket // remaining failures; in debt while throttled
+	probes      bucket.Bucket // remaining connections to verify while throttled
+	lastSuccess time.Time     // zero if none
 }
 
 // NewFailures returns an empty Failures.
@@ -72,7 +73,7 @@ func NewFailures(o FailuresOptions) *Failures {
 	if o.Clock == nil {
 		o.Clock = time.Now
 	}
-	return &Failures{rate: o.Rate, clock: o.Clock, byIP: map[netip.Prefix]*list.Element{}, used: list.New()}
+	return &Failures{rate: bucket.Rate{PerSecond: o.Rate, Burst: o.Rate * failureBurst}, clock: o.Clock, byIP: map[netip.Prefix]*list.Element{}, used: list.New()}
 }
 
 // Admit returns 0 if a connection from the address may be verified, and otherwise its retry delay.
@@ -83,15 +84,15 @@ func (f *Failures) Admit(peer netip.Addr) (wait time.Duration) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	now := f.clock()
-	a := f.find(peer, now)
-	if a == nil || a.budget >= 0 || !a.lastSuccess.IsZero() && now.Sub(a.lastSuccess) < trustedFor {
+	a := f.find(peer)
+	if a == nil || !a.lastSuccess.IsZero() && now.Sub(a.lastSuccess) < trustedFor {
 		return 0
 	}
-	if a.probes >= 1 {
-		a.probes--
+	budget := a.budget.Tokens(f.rate, now)
+	if budget >= 0 || a.probes.Take(bucket.Rate{PerSecond: probesPerSecond, Burst: probesPerSecond}, now) {
 		return 0
 	}
-	return f.wait(a)
+	return f.wait(budget)
 }
 
 // Failed counts a failure. If the address is throttled, it returns the retry delay, and
@@ -103,19 +104,19 @@ func (f *Failures) Failed(peer netip.Addr) (wait time.Duration, begins bool) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	now := f.clock()
-	a := f.find(peer, now)
+	a := f.find(peer)
 	if a == nil {
-		a = &peerState{prefix: prefixOf(peer), budget: f.rate * failureBurst, probes: probesPerSecond, at: now}
+		a = &peerState{prefix: prefixOf(peer)}
 		f.remember(a)
 	}
-	throttled := a.budget < 0
-	a.budget--
-	if a.budget >= 0 {
+	before := a.budget.Tokens(f.rate, now)
+	// Cap the debt, so that it is repaid within the longest delay.
+	after := max(before-1, -f.rate.PerSecond*maxFailureWait.Seconds())
+	a.budget.Add(after - before)
+	if after >= 0 {
 		return 0, false
 	}
-	// Cap the debt, so that it is repaid within the longest delay.
-	a.budget = max(a.budget, -f.rate*maxFailureWait.Seconds())
-	return f.wait(a), !throttled
+	return f.wait(after), before >= 0
 }
 
 // Succeeded records a valid credential from the address.
@@ -126,11 +127,11 @@ func (f *Failures) Succeeded(peer netip.Addr) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	now := f.clock()
-	if a := f.find(peer, now); a != nil {
+	if a := f.find(peer); a != nil {
 		a.lastSuccess = now
 		return
 	}
-	f.remember(&peerState{prefix: prefixOf(peer), budget: f.rate * failureBurst, probes: probesPerSecond, at: now, lastSuccess: now})
+	f.remember(&peerState{prefix: prefixOf(peer), lastSuccess: now})
 }
 
 // Slowed returns the RESOURCE_EXHAUSTED error for a throttled client. Its RetryInfo adds up to
@@ -151,19 +152,14 @@ func (f *Failures) Len() int {
 	return len(f.byIP)
 }
 
-// find returns the address's state with its buckets refilled, or nil.
-func (f *Failures) find(peer netip.Addr, now time.Time) *peerState {
+// find returns the address's state, or nil.
+func (f *Failures) find(peer netip.Addr) *peerState {
 	e := f.byIP[prefixOf(peer)]
 	if e == nil {
 		return nil
 	}
 	f.used.MoveToFront(e)
-	a := e.Value.(*peerState)
-	elapsed := max(0, now.Sub(a.at).Seconds())
-	a.at = now
-	a.budget = min(f.rate*failureBurst, a.budget+elapsed*f.rate)
-	a.probes = min(probesPerSecond, a.probes+elapsed*probesPerSecond)
-	return a
+	return e.Value.(*peerState)
 }
 
 func (f *Failures) remember(a *peerState) {
@@ -174,9 +170,9 @@ func (f *Failures) remember(a *peerState) {
 	f.byIP[a.prefix] = f.used.PushFront(a)
 }
 
-// wait returns the time until the address is allowed another failure.
-func (f *Failures) wait(a *peerState) time.Duration {
-	return min(time.Duration((1-a.budget)/f.rate*float64(time.Second)), maxFailureWait)
+// wait returns the time until a budget allows another failure.
+func (f *Failures) wait(budget float64) time.Duration {
+	return min(time.Duration((1-budget)/f.rate.PerSecond*float64(time.Second)), maxFailureWait)
 }
 
 // prefixOf returns the key of an address. For IPv6 it is the /64 network, because one machine

@@ -6,12 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"math/rand/v2"
 	"net/http"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // The defaults of JWKSOptions, and the limits of a fetch.
@@ -183,22 +184,19 @@ func (j *JWKS) Err() error {
 // Watch fetches the keys at the refresh interval until the context ends. It retries a failed
 // fetch sooner, with exponential backoff.
 func (j *JWKS) Watch(ctx context.Context) {
-	backoff := time.Second
-	for {
-		wait := j.o.Refresh
-		if err := j.Fetch(ctx); err != nil {
-			wait = min(backoff, j.o.Refresh)
-			backoff = min(2*backoff, maxBackoff)
+	// Jitter keeps gateways that started together from fetching together.
+	regular := delay.Exponential{First: j.o.Refresh, Max: j.o.Refresh, Jitter: 0.2}
+	retry := delay.Exponential{First: time.Second, Max: min(maxBackoff, j.o.Refresh), Jitter: 0.2}
+	for failures := 0; ; {
+		wait := regular.Delay(0)
+		if j.Fetch(ctx) == nil {
+			failures = 0
 		} else {
-			backoff = time.Second
+			wait = retry.Delay(failures)
+			failures++
 		}
-		// Jitter keeps gateways that started together from fetching together.
-		timer := time.NewTimer(wait - rand.N(wait/5+1))
-		select {
-		case <-ctx.Done():
-			timer.Stop()
+		if !delay.Sleep(ctx, wait) {
 			return
-		case <-timer.C:
 		}
 	}
 }

@@ -18,6 +18,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
@@ -85,7 +86,7 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 		if failure == nil || code != codes.DeadlineExceeded {
 			failure = err
 		}
-		if code != codes.Unavailable && code != codes.DeadlineExceeded || !sleep(ctx, redialPause) {
+		if code != codes.Unavailable && code != codes.DeadlineExceeded || !delay.Sleep(ctx, redialPause) {
 			return nil, o.explain(failure)
 		}
 	}
@@ -93,17 +94,6 @@ func (f *adminFlags) operate(ctx context.Context, p *program) (*operator, error)
 
 // redialPause is the delay between two attempts to reach a gateway.
 const redialPause = 200 * time.Millisecond
-
-func sleep(ctx context.Context, d time.Duration) bool {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
-}
 
 // credential returns the operator's token, or "" if a certificate replaces it.
 func (f *adminFlags) credential(p *program, t *target, certificate bool) (string, error) {

@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -47,11 +48,7 @@ func lockDatabase(ctx context.Context, log *slog.Logger, s *postgres.Store, shar
 			told = true
 			log.Warn("another gateway is using this database; waiting for it to stop")
 		}
-		pause := time.NewTimer(lockRetry)
-		select {
-		case <-pause.C:
-		case <-ctx.Done():
-			pause.Stop()
+		if !delay.Sleep(ctx, lockRetry) {
 			if shared {
 				return nil, errors.New("a gateway without redis.url has exclusive use of this database: stop it, or give it the same redis.url as the others")
 			}

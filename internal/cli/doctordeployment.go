@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
@@ -85,7 +86,7 @@ func examineHeartbeats(ctx context.Context, r *report, cfg *config.Config, s *po
 			r.ok("the running gateways use this Redis")
 			return
 		}
-		if time.Now().After(end) || !sleep(ctx, heartbeatRetry) {
+		if time.Now().After(end) || !delay.Sleep(ctx, heartbeatRetry) {
 			r.add(levelProblem, fmt.Sprintf("%d of %d running gateways have no heartbeat in this Redis; with separate leases, two sessions can hold one identity", absent, running),
 				"give all gateways the same redis.url, including its database number; if they have it, their logs say what they are waiting for")
 			return

@@ -12,6 +12,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile/tlstest"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/input/inputtest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -137,7 +138,7 @@ func TestPeekAfterRetentionHasEmptiedTheLog(t *testing.T) {
 		defer db.Close()
 		ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
 		defer cancel()
-		for entries := 1; entries > 0; sleep(ctx, 50*time.Millisecond) {
+		for entries := 1; entries > 0; delay.Sleep(ctx, 50*time.Millisecond) {
 			if err := db.QueryRowContext(ctx, "select count(*) from log_entry_0").Scan(&entries); err != nil {
 				t.Fatal(err)
 			}

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 )
@@ -86,11 +87,7 @@ func (w *waits) until(ctx context.Context, d dependency, try func() error, trans
 			return err
 		}
 		w.report(d, err)
-		pause := time.NewTimer(retryPause)
-		select {
-		case <-pause.C:
-		case <-ctx.Done():
-			pause.Stop()
+		if !delay.Sleep(ctx, retryPause) {
 			return err
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"google.golang.org/protobuf/encoding/protowire"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -218,10 +219,7 @@ func (w *Replies) search(ctx context.Context) {
 			return
 		}
 		if pause := w.scan(ctx, from, since); pause > 0 {
-			select {
-			case <-time.After(pause):
-			case <-ctx.Done():
-			}
+			delay.Sleep(ctx, pause)
 		}
 	}
 }

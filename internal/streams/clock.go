@@ -3,7 +3,7 @@ package streams
 import (
 	"time"
 
-	"github.com/cenkalti/backoff/v5"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // Clock is a source of time that tests can replace. It is safe for concurrent use.
@@ -40,18 +40,12 @@ func (t realTimer) Reset(d time.Duration) { t.t.Reset(d) }
 func (t realTimer) ResetAt(due time.Time) { t.t.Reset(time.Until(due)) }
 func (t realTimer) Stop()                 { t.t.Stop() }
 
-// newBackoff returns the backoff between connection attempts. It starts short, because most outages
-// are brief. The jitter keeps gateways from reconnecting at the same time.
-func newBackoff() *backoff.ExponentialBackOff {
-	b := &backoff.ExponentialBackOff{
-		InitialInterval:     50 * time.Millisecond,
-		RandomizationFactor: 0.5,
-		Multiplier:          1.6,
-		MaxInterval:         2 * time.Second,
-	}
-	b.Reset()
-	return b
-}
+// reconnect is the backoff between connection attempts. It starts short, because most outages are
+// brief.
+var reconnect = delay.Exponential{First: 75 * time.Millisecond, Max: 3 * time.Second, Factor: 1.6, Jitter: 2.0 / 3}
+
+// stableAfter is how long a connection must last to reset the backoff.
+const stableAfter = 2 * time.Second
 
 // pause sleeps for d. It reports false if stop was closed first.
 func pause(clock Clock, d time.Duration, stop <-chan struct{}) bool {

@@ -46,9 +46,8 @@ func (s *writerConn) drop() {
 
 // run keeps the writer connected, with backoff, until it stops.
 func (w *Writer[T]) run() {
-	retry := newBackoff()
 	failures := 0
-	for {
+	for n := 0; ; n++ {
 		s := newWriterConn()
 		p, err := guardOpen(&w.guard, w.stop, func(ctx context.Context) (Producer, error) {
 			return w.o.Driver.OpenProducer(ctx, w.o.Partition, w.o.Name, func(id uint64) { w.confirmed(s, id) })
@@ -70,8 +69,8 @@ func (w *Writer[T]) run() {
 			if !errors.Is(reason, errStopped) {
 				w.o.Logger.Warn("writer lost its connection", "error", reason)
 			}
-			if w.o.Clock.Now().Sub(before) > retry.MaxInterval {
-				retry.Reset()
+			if w.o.Clock.Now().Sub(before) > stableAfter {
+				n = 0
 			}
 		case !errors.Is(err, errStopped):
 			w.setDownReason(err)
@@ -79,7 +78,7 @@ func (w *Writer[T]) run() {
 				w.o.Logger.Warn("writer cannot connect; retrying", "error", err)
 			}
 		}
-		if !pause(w.o.Clock, retry.NextBackOff(), w.stop) {
+		if !pause(w.o.Clock, reconnect.Delay(n), w.stop) {
 			return
 		}
 	}

@@ -152,9 +152,8 @@ func (t *Tail) Close() {
 
 func (t *Tail) run() {
 	defer close(t.stopped)
-	retry := newBackoff()
 	failures := 0
-	for {
+	for n := 0; ; n++ {
 		o := &tailConn{up: make(chan struct{}), over: make(chan struct{})}
 		c, err := guardOpen(&t.guard, t.stop, func(ctx context.Context) (Consumer, error) {
 			return t.o.Driver.OpenConsumer(ctx, t.o.Partition, t.from(o), func(e Entry) { t.handle(o, e) })
@@ -166,8 +165,8 @@ func (t *Tail) run() {
 			before := t.o.Clock.Now()
 			t.setDownReason(nil)
 			t.setDownReason(t.serve(o, c))
-			if t.o.Clock.Now().Sub(before) > retry.MaxInterval {
-				retry.Reset()
+			if t.o.Clock.Now().Sub(before) > stableAfter {
+				n = 0
 			}
 		default:
 			// An abandoned open may still succeed and deliver entries.
@@ -177,7 +176,7 @@ func (t *Tail) run() {
 				t.o.Logger.Warn("tail cannot connect; retrying", "error", err)
 			}
 		}
-		if !pause(t.o.Clock, retry.NextBackOff(), t.stop) {
+		if !pause(t.o.Clock, reconnect.Delay(n), t.stop) {
 			return
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/bucket"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -39,18 +40,10 @@ const (
 
 // rates limits the records per kind, so that a flood of them cannot fill the disk. Events
 // beyond the rate only count as overflow. The other kinds have no rate limit.
-var rates = map[Kind]rate{
-	Refusal: {perSecond: 20, burst: 2000},
-	Connect: {perSecond: 200, burst: 20_000},
-	Task:    {perSecond: 200, burst: 20_000},
-}
-
-type rate struct{ perSecond, burst float64 }
-
-// bucket is the token bucket of one kind.
-type bucket struct {
-	tokens float64
-	at     time.Time
+var rates = map[Kind]bucket.Rate{
+	Refusal: {PerSecond: 20, Burst: 2000},
+	Connect: {PerSecond: 200, Burst: 20_000},
+	Task:    {PerSecond: 200, Burst: 20_000},
 }
 
 // Recorder records events. All methods are safe for concurrent use. It must be
@@ -70,7 +63,7 @@ type Recorder struct {
 	order     []*store.AuditRecord         // the same records, in order of creation
 	pending   []store.AuditRecord          // unwritten records of earlier windows
 	overflows map[Kind]*store.AuditRecord  // the overflow record of each kind
-	buckets   map[Kind]*bucket
+	buckets   map[Kind]*bucket.Bucket
 }
 
 // New starts a recorder, which writes until it is closed.
@@ -80,10 +73,10 @@ func New(o Options) *Recorder {
 	}
 	r := &Recorder{
 		o: o, writer: maintenance.New(nil, o.Logger),
-		open: map[Event]*store.AuditRecord{}, overflows: map[Kind]*store.AuditRecord{}, buckets: map[Kind]*bucket{},
+		open: map[Event]*store.AuditRecord{}, overflows: map[Kind]*store.AuditRecord{}, buckets: map[Kind]*bucket.Bucket{},
 	}
-	for kind, rate := range rates {
-		r.buckets[kind] = &bucket{tokens: rate.burst, at: o.Now()}
+	for kind := range rates {
+		r.buckets[kind] = &bucket.Bucket{}
 	}
 	r.writer.Add(maintenance.Job{Name: "write the audit log", Every: window, Run: r.flush})
 	return r
@@ -118,17 +111,7 @@ func (r *Recorder) Record(e Event) {
 // allowed takes a token from the kind's bucket. Like overflow and record, it requires mu.
 func (r *Recorder) allowed(kind Kind, now time.Time) bool {
 	b := r.buckets[kind]
-	if b == nil {
-		return true
-	}
-	rate := rates[kind]
-	b.tokens = min(rate.burst, b.tokens+max(0, now.Sub(b.at).Seconds())*rate.perSecond)
-	b.at = now
-	if b.tokens < 1 {
-		return false
-	}
-	b.tokens--
-	return true
+	return b == nil || b.Take(rates[kind], now)
 }
 
 func (r *Recorder) overflow(kind Kind, now time.Time) {

@@ -150,7 +150,7 @@ func TestEverythingIsCounted(t *testing.T) {
 				t.Errorf("%s: %d events went in, %d came out", kind, n, out[kind])
 			}
 		}
-		limit := int(rates[Refusal].burst+31*rates[Refusal].perSecond) + 30*300 + 30 + 2*31
+		limit := int(rates[Refusal].Burst+31*rates[Refusal].PerSecond) + 30*300 + 30 + 2*31
 		if records > limit {
 			t.Errorf("a flood made %d records, at most %d should be", records, limit)
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -65,7 +66,7 @@ type Service struct {
 	ctx    context.Context // cancelled by Close
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
-	jobs   chan func(context.Context) // drops jobs when full; the sweep makes up for them
+	jobs   fifo.Queue[func(context.Context)] // drops jobs beyond maxJobs; the sweep makes up for them
 
 	mu        sync.Mutex
 	onRevoked func([]Revoked)
@@ -90,13 +91,12 @@ func New(o Options) *Service {
 	if o.MaxLifetime <= 0 {
 		o.MaxLifetime = 30 * 24 * time.Hour
 	}
-	s := &Service{o: o, jobs: make(chan func(context.Context), maxJobs)}
+	s := &Service{o: o}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.lookups = cache.NewLookups(lookupInterval, s.refresh)
 	s.refresher = cache.Start(cache.Options{
 		Name: "grants", Feed: o.Feed, Subjects: []store.Subject{store.SubjectGrants}, Refresh: s.refresh, Logger: o.Logger,
 	})
-	s.wg.Go(s.run)
 	return s
 }
 
@@ -109,6 +109,7 @@ func (s *Service) Close() {
 		return
 	}
 	s.lookups.Close()
+	s.jobs.Close()
 	s.cancel()
 	s.refresher.Close()
 	s.wg.Wait()
@@ -151,10 +152,7 @@ func (s *Service) notifyRevoked(list []*entry) {
 
 // enqueue schedules a store operation in the background.
 func (s *Service) enqueue(job func(context.Context)) {
-	select {
-	case s.jobs <- job:
-	default:
-	}
+	_ = s.jobs.Put(job, maxJobs, func() { s.wg.Go(s.runJobs) })
 }
 
 const (
@@ -172,15 +170,9 @@ func (s *Service) Jobs() []maintenance.Job {
 	}
 }
 
-// run executes the queued jobs until Close.
-func (s *Service) run() {
-	for {
-		select {
-		case <-s.ctx.Done():
-			return
-		case job := <-s.jobs:
-			withTimeout(s.ctx, job)
-		}
+func (s *Service) runJobs() {
+	for job := range s.jobs.All() {
+		withTimeout(s.ctx, job)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -93,9 +94,7 @@ func (c *Caller) follow(ctx context.Context, r *aetherv1.SubscribeTaskEvents) it
 				}
 				return
 			}
-			select {
-			case <-time.After(memoryBackoff):
-			case <-ctx.Done(): // the next subscription reports it
+			if !delay.Sleep(ctx, memoryBackoff) { // the next subscription reports it
 				backoffs = maxBackoffs - 1
 			}
 		}

@@ -13,6 +13,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 	"github.com/aether-gateway/gateway/internal/wire/catalog"
@@ -99,9 +100,7 @@ func whenOnline(ctx context.Context, call func() error) error {
 		if !offline(err) || n == maxSummons {
 			return err
 		}
-		select {
-		case <-time.After(time.Duration(n*n) * summonStep):
-		case <-ctx.Done():
+		if !delay.Sleep(ctx, time.Duration(n*n)*summonStep) {
 			return err
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"google.golang.org/grpc/codes"
+
+	"github.com/aether-gateway/gateway/internal/base/bucket"
 )
 
 // maxAdmissionWait bounds the retry delay of a rejected connection.
@@ -18,13 +20,12 @@ type admission struct {
 	now  func() time.Time
 
 	mu       sync.Mutex
-	tokens   float64
-	deferred float64 // rejected clients that are expected back; drains at the rate
-	at       time.Time
+	tokens   bucket.Bucket
+	deferred bucket.Bucket // in debt by the rejected clients that are expected back
 }
 
 func newAdmission(rate int, now func() time.Time) *admission {
-	return &admission{rate: float64(rate), now: now, tokens: float64(rate), at: now()}
+	return &admission{rate: float64(rate), now: now}
 }
 
 // admit returns nil, or the status that rejects a connection. It runs before the first frame is
@@ -34,19 +35,14 @@ func (a *admission) admit() error {
 		return nil
 	}
 	a.mu.Lock()
+	defer a.mu.Unlock()
 	now := a.now()
-	passed := max(0, now.Sub(a.at).Seconds()) * a.rate
-	a.at = now
-	a.tokens = min(a.rate, a.tokens+passed)
-	a.deferred = max(0, a.deferred-passed)
-	if a.tokens >= 1 {
-		a.tokens--
-		a.mu.Unlock()
+	if a.tokens.Take(bucket.Rate{PerSecond: a.rate, Burst: a.rate}, now) {
 		return nil
 	}
-	a.deferred++
-	wait := time.Duration(a.deferred / a.rate * float64(time.Second))
-	a.mu.Unlock()
+	ahead := -a.deferred.Tokens(bucket.Rate{PerSecond: a.rate}, now)
+	a.deferred.Add(-1)
+	wait := time.Duration((ahead + 1) / a.rate * float64(time.Second))
 	return retryStatus(codes.ResourceExhausted, min(wait, maxAdmissionWait), "too many new connections at once; retry later")
 }
 
@@ -57,6 +53,6 @@ func (a *admission) refund() {
 		return
 	}
 	a.mu.Lock()
-	a.tokens = min(a.rate, a.tokens+1)
+	a.tokens.Add(1)
 	a.mu.Unlock()
 }

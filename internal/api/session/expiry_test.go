@@ -53,24 +53,18 @@ func TestRenewalsAreBounded(t *testing.T) {
 	for range 2 { // an emptied queue starts again
 		starts, queued := 0, 0
 		for range 100 {
-			start, ok := r.put(renewal{})
-			if start {
-				starts++
-			}
-			if ok {
+			if r.put(renewal{}, func() { starts++ }) {
 				queued++
 			}
 		}
 		if queued != maxRenewals || starts != 1 {
 			t.Errorf("%d queued, %d starts", queued, starts)
 		}
-		for range queued {
-			if _, ok := r.next(); !ok {
-				t.Error("one is lost")
-			}
+		for range r.queue.All() {
+			queued--
 		}
-		if _, ok := r.next(); ok {
-			t.Error("one too many")
+		if queued != 0 {
+			t.Errorf("%d were lost", queued)
 		}
 	}
 }

@@ -13,6 +13,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/bucket"
+	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -20,11 +22,10 @@ import (
 // receive loop, because each may fetch a key and store a membership. Their number and rate are
 // bounded. A request above either bound is rejected, and the session keeps its credential.
 type renewals struct {
-	mu      sync.Mutex
-	waiting []renewal
-	running bool
-	tokens  float64 // a token bucket of renewalBurst
-	at      time.Time
+	queue fifo.Queue[renewal]
+
+	mu     sync.Mutex
+	tokens bucket.Bucket
 }
 
 type renewal struct {
@@ -47,44 +48,12 @@ const (
 func (r *renewals) allow(now time.Time) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.at.IsZero() {
-		r.tokens = renewalBurst
-	} else if passed := now.Sub(r.at); passed > 0 {
-		r.tokens = min(renewalBurst, r.tokens+passed.Seconds()/renewalRefill.Seconds())
-	}
-	r.at = now
-	if r.tokens < 1 {
-		return false
-	}
-	r.tokens--
-	return true
+	return r.tokens.Take(bucket.Rate{PerSecond: 1 / renewalRefill.Seconds(), Burst: renewalBurst}, now)
 }
 
-// put queues a request; ok is false if the queue is full. If start is true, the caller must start
-// the goroutine that runs the queue.
-func (r *renewals) put(p renewal) (start, ok bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if len(r.waiting) >= maxRenewals {
-		return false, false
-	}
-	r.waiting = append(r.waiting, p)
-	start = !r.running
-	r.running = true
-	return start, true
-}
-
-// next returns the oldest request. If there is none, ok is false and the goroutine must exit; the
-// next put starts another.
-func (r *renewals) next() (p renewal, ok bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if len(r.waiting) == 0 {
-		r.waiting, r.running = nil, false
-		return p, false
-	}
-	p, r.waiting = r.waiting[0], r.waiting[1:]
-	return p, true
+// put queues a request, and reports false if the queue is full. See [fifo.Queue.Put] for start.
+func (r *renewals) put(p renewal, start func()) bool {
+	return r.queue.Put(p, maxRenewals, start) == nil
 }
 
 // reauthenticate queues a new credential. The session keeps the old one until the new one is
@@ -103,14 +72,10 @@ func (s *frameHandler) reauthenticate(f *aetherv1.Reauthenticate) {
 		return
 	}
 	s.collector.hold()
-	start, ok := s.renewals.put(renewal{presented, s})
-	if !ok {
+	start := func() { s.m.wg.Go(func() { s.guard(s.renew) }) }
+	if !s.renewals.put(renewal{presented, s}, start) {
 		s.collector.release()
 		s.tooManyRenewals()
-		return
-	}
-	if start {
-		s.m.wg.Go(func() { s.guard(s.renew) })
 	}
 }
 
@@ -122,11 +87,7 @@ func (s *frameHandler) tooManyRenewals() {
 
 // renew runs the queued renewals until none is left.
 func (s *Session) renew() {
-	for {
-		r, ok := s.renewals.next()
-		if !ok {
-			return
-		}
+	for r := range s.renewals.queue.All() {
 		if err := r.handler.renewWith(r.presented); err != nil {
 			r.handler.rejectRenewal(err)
 		}

@@ -3,7 +3,9 @@
 package delay
 
 import (
+	"cmp"
 	"context"
+	"math"
 	"math/rand/v2"
 	"time"
 )
@@ -20,9 +22,28 @@ func Sleep(ctx context.Context, d time.Duration) bool {
 	}
 }
 
-// Backoff returns the delay after a number of consecutive failures. Its upper bound doubles from
-// 50 ms to 2 s, and jitter takes off up to half.
+// Exponential is a policy of exponential backoff.
+type Exponential struct {
+	// First is the first delay, and Max the longest.
+	First, Max time.Duration
+	// Factor is the growth from one delay to the next; default 2.
+	Factor float64
+	// Jitter is the largest share, from 0 to 1, that is randomly taken off a delay. It keeps
+	// clients that failed together from retrying together.
+	Jitter float64
+}
+
+// Delay returns the delay with the number n, counted from 0.
+func (e Exponential) Delay(n int) time.Duration {
+	growth := min(math.Pow(cmp.Or(e.Factor, 2), float64(max(n, 0))), math.MaxInt64)
+	d := e.Max
+	if grown := float64(e.First) * growth; grown < float64(d) {
+		d = time.Duration(grown)
+	}
+	return d - time.Duration(rand.Float64()*e.Jitter*float64(d))
+}
+
+// Backoff returns the usual delay after a number of consecutive failures of the store or the log.
 func Backoff(failures int) time.Duration {
-	d := min(50*time.Millisecond<<min(failures, 6), 2*time.Second)
-	return d/2 + rand.N(d/2)
+	return Exponential{First: 50 * time.Millisecond, Max: 2 * time.Second, Jitter: 0.5}.Delay(failures)
 }

@@ -1,4 +1,4 @@
-// Package fifo provides a map of bounded size that evicts its oldest key.
+// Package fifo provides a map that evicts its oldest key, and a queue. Both are bounded.
 package fifo
 
 import "iter"

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // wordsPerStep is how many words the greeter writes in one [Options.Pace].
@@ -65,8 +66,8 @@ func (g *greeter) stream(ctx context.Context, call *client.Call, text string) er
 		if _, err := call.WriteString(word); err != nil {
 			return err
 		}
-		if err := pause(ctx, g.o.Pace/wordsPerStep); err != nil {
-			return err
+		if !delay.Sleep(ctx, g.o.Pace/wordsPerStep) {
+			return ctx.Err()
 		}
 	}
 	return nil

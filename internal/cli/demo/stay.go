@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 const (
@@ -121,8 +122,8 @@ func (g *greeter) count(ctx context.Context, id string, counted func(n int) erro
 			TaskID: id, State: "counting", Completion: float64(step) / workSteps, Summary: fmt.Sprintf("counted to %d of %d", step, workSteps),
 			Step: client.Step{Name: "count", Number: step + 1, Of: workSteps},
 		})
-		if err := pause(ctx, g.o.Pace); err != nil {
-			return err
+		if !delay.Sleep(ctx, g.o.Pace) {
+			return ctx.Err()
 		}
 		if err := counted(step + 1); err != nil {
 			return err
@@ -130,18 +131,6 @@ func (g *greeter) count(ctx context.Context, id string, counted func(n int) erro
 	}
 	_ = g.c.Report(ctx, client.Progress{TaskID: id, State: "done", Completion: 1, Summary: fmt.Sprintf("counted to %d", workSteps)})
 	return nil
-}
-
-// pause waits for d, or until ctx ends.
-func pause(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
 }
 
 // shorten truncates a text to maxQuoted bytes.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // The bounds of Options.
@@ -129,9 +130,9 @@ func Run(ctx context.Context, o Options) (r Result, err error) {
 	for _, p := range b.pairs {
 		sending.Go(func() { p.send(stop, sends) })
 	}
-	wait(ctx, max(o.Warmup, 0))
+	delay.Sleep(ctx, max(o.Warmup, 0))
 	begin, before := time.Now(), b.measure(true)
-	wait(ctx, o.Duration)
+	delay.Sleep(ctx, o.Duration)
 	after := b.measure(false)
 	r.Elapsed, r.Messages = time.Since(begin), min(after.stored-before.stored, after.delivered-before.delivered)
 	end()
@@ -146,15 +147,6 @@ func Run(ctx context.Context, o Options) (r Result, err error) {
 		return r, ended
 	}
 	return r, nil
-}
-
-func wait(ctx context.Context, d time.Duration) {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-	case <-ctx.Done():
-	}
 }
 
 // drawn returns a random id for the run, so that the messages of earlier runs do not count.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // pair is a sender and a receiver.
@@ -138,7 +139,7 @@ func (p *pair) turn(stop context.Context, begin time.Time, number uint64) bool {
 		}
 	}
 	if pause := time.Until(due); pause > 0 {
-		wait(stop, pause)
+		delay.Sleep(stop, pause)
 	}
 	return stop.Err() == nil
 }

@@ -1,18 +1,22 @@
 package presence
 
-import "sync"
+import (
+	"errors"
+	"sync"
+
+	"github.com/aether-gateway/gateway/internal/base/fifo"
+)
 
 // Dispatcher passes notices to their listeners, one at a time, for the implementations of
 // [Notices]. Its goroutine runs only while notices are queued. The zero value is ready to use.
 type Dispatcher struct {
+	// queue holds at most maxQueued notices. Further ones are dropped and counted.
+	queue fifo.Queue[Notice]
+	wg    sync.WaitGroup
+
 	mu        sync.Mutex
 	listeners map[string]*listener
-	// queue holds at most maxQueued notices. Further ones are dropped and counted.
-	queue   []Notice
-	running bool
-	closed  bool
-	dropped uint64
-	wg      sync.WaitGroup
+	dropped   uint64
 }
 
 const maxQueued = 4096
@@ -41,31 +45,13 @@ func (d *Dispatcher) Listen(kind string, f func(Notice)) (stop func()) {
 func (d *Dispatcher) Put(n Notice) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.closed || d.listeners[n.Kind] == nil {
-		return
-	}
-	if len(d.queue) >= maxQueued {
+	if d.listeners[n.Kind] != nil && errors.Is(d.queue.Put(n, maxQueued, func() { d.wg.Go(d.run) }), fifo.ErrFull) {
 		d.dropped++
-		return
-	}
-	d.queue = append(d.queue, n)
-	if !d.running {
-		d.running = true
-		d.wg.Go(d.run)
 	}
 }
 
 func (d *Dispatcher) run() {
-	for {
-		d.mu.Lock()
-		batch := d.queue
-		d.queue = nil
-		if len(batch) == 0 {
-			d.running = false
-			d.mu.Unlock()
-			return
-		}
-		d.mu.Unlock()
+	for batch := range d.queue.Batches(maxQueued) {
 		for _, n := range batch {
 			d.mu.Lock()
 			l := d.listeners[n.Kind]
@@ -86,8 +72,9 @@ func (d *Dispatcher) Dropped() uint64 {
 
 // Close drops the queued notices and waits for a running listener.
 func (d *Dispatcher) Close() {
+	d.queue.Close()
 	d.mu.Lock()
-	d.closed, d.queue, d.listeners = true, nil, nil
+	d.listeners = nil
 	d.mu.Unlock()
 	d.wg.Wait()
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
@@ -16,7 +17,7 @@ const MaxBulkPayload = 5 << 20
 var bulkProtocol = protocol{
 	requestKind: "relay.ask", responseKind: "relay.answer",
 	maxCalls: 1024, maxCallBytes: 64 << 20,
-	firstResend: 300 * time.Millisecond, maxResend: 2 * time.Second,
+	resend: delay.Exponential{First: 300 * time.Millisecond, Max: 2 * time.Second},
 }
 
 // Bulk makes and serves requests that are too large or too slow for [Peers]. Its handler may run

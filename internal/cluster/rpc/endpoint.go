@@ -15,6 +15,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
@@ -46,8 +47,8 @@ type protocol struct {
 	requestKind, responseKind string
 	// maxCalls and maxCallBytes bound the calls in flight; further calls fail with [ErrBusy].
 	maxCalls, maxCallBytes int
-	// The resend delay starts at firstResend and doubles up to maxResend.
-	firstResend, maxResend time.Duration
+	// resend gives the delays between the sends of one request.
+	resend delay.Exponential
 }
 
 // endpoint is the part that [Peers] and [Bulk] share: the table of calls in flight, resending,
@@ -128,7 +129,7 @@ func (e *endpoint) roundTrip(ctx context.Context, to string, size int, send func
 	defer e.unregister(c)
 	resend := time.NewTimer(0)
 	defer resend.Stop()
-	for delay := e.firstResend; ; delay = min(2*delay, e.maxResend) {
+	for n := 0; ; n++ {
 		select {
 		case r := <-c.done:
 			return r.payload, r.err
@@ -141,7 +142,7 @@ func (e *endpoint) roundTrip(ctx context.Context, to string, size int, send func
 		if err := send(c); err != nil {
 			return nil, err
 		}
-		resend.Reset(delay)
+		resend.Reset(e.resend.Delay(n))
 	}
 }
 

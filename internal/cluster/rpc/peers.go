@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
@@ -27,7 +28,7 @@ const (
 var peersProtocol = protocol{
 	requestKind: "peers.ask", responseKind: "peers.answer",
 	maxCalls: 4096, maxCallBytes: math.MaxInt,
-	firstResend: 200 * time.Millisecond, maxResend: DefaultTimeout,
+	resend: delay.Exponential{First: 200 * time.Millisecond, Max: DefaultTimeout},
 }
 
 // Peers makes and serves small requests. A resent request gets the cached response, so its

@@ -16,6 +16,7 @@ import (
 	"github.com/a2aproject/a2a-go/v2/a2aclient"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/connector/join"
 )
 
@@ -105,14 +106,11 @@ func (c *Connector) park(call *client.Call, id a2a.TaskID, release func()) {
 	go func() {
 		defer release()
 		// The gateway does not notify a worker about a call that it no longer holds.
-		for wait := 250 * time.Millisecond; ctx.Err() == nil; wait = min(2*wait, 10*time.Second) {
-			select {
-			case <-ctx.Done():
-			case <-time.After(wait):
-				if info, err := c.gateway.Task(ctx, call.ID); client.CodeOf(err) == client.CodeNotFound || err == nil && info.Status.Over() {
-					c.cancel(ctx, call, id)
-					c.unpark(call.ID)
-				}
+		polls := delay.Exponential{First: 250 * time.Millisecond, Max: 10 * time.Second}
+		for n := 0; delay.Sleep(ctx, polls.Delay(n)); n++ {
+			if info, err := c.gateway.Task(ctx, call.ID); client.CodeOf(err) == client.CodeNotFound || err == nil && info.Status.Over() {
+				c.cancel(ctx, call, id)
+				c.unpark(call.ID)
 			}
 		}
 	}()

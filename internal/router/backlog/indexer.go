@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -40,10 +41,7 @@ func (x *Index) Run(ctx context.Context) {
 				x.o.Logger.Warn("backlog indexing failed; retrying", "error", err)
 			}
 			failing = true
-			select {
-			case <-time.After(retryPause):
-			case <-ctx.Done():
-			}
+			delay.Sleep(ctx, retryPause)
 		}
 		select {
 		case <-ticker.C:

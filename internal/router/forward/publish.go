@@ -61,7 +61,8 @@ func (b *batch) settle(id uint64, err *wireerr.Error) {
 // forward publishes messages, and retries in order those that fail with a retryable error. It
 // reports false if ctx ends or the lease is lost first.
 func (r *reader) forward(ctx context.Context, list []match) bool {
-	for backoff := firstBackoff; !r.lease.Lost(); backoff = min(2*backoff, maxBackoff) {
+	backoff := delay.Exponential{First: firstBackoff, Max: maxBackoff}
+	for n := 0; !r.lease.Lost(); n++ {
 		b := r.publish(list)
 		select {
 		case <-b.settled:
@@ -83,7 +84,7 @@ func (r *reader) forward(ctx context.Context, list []match) bool {
 		if list = failed; len(list) == 0 {
 			return true
 		}
-		if !delay.Sleep(ctx, backoff) {
+		if !delay.Sleep(ctx, backoff.Delay(n)) {
 			break
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/router/backlog"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -89,9 +90,7 @@ func (x *Inspector) awaitIndex(ctx context.Context) error {
 		if polls == indexPolls {
 			return ErrIndexIncomplete
 		}
-		select {
-		case <-time.After(indexPoll):
-		case <-ctx.Done():
+		if !delay.Sleep(ctx, indexPoll) {
 			return ctx.Err()
 		}
 	}

@@ -3,6 +3,7 @@ package pool
 import (
 	"context"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -46,7 +47,7 @@ func (p *Pool) committed(ctx context.Context, r *round) error {
 	p.answerJoins(nil)
 	if r.shared {
 		p.deliver(ctx)
-		sleep(ctx, maxYield)
+		delay.Sleep(ctx, maxYield)
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -32,7 +33,7 @@ func (p *Pool) step(ctx context.Context) time.Duration {
 		return due.Sub(now)
 	}
 	if load := pl.leastLoad(); load > 0 && p.elsewhere.Load() > 0 && !p.changes.urgent {
-		sleep(ctx, min(time.Duration(load)*yieldPerJob, maxYield))
+		delay.Sleep(ctx, min(time.Duration(load)*yieldPerJob, maxYield))
 	}
 	if err := p.round(ctx); err != nil {
 		p.failed(ctx, err)
@@ -73,7 +74,7 @@ func (p *Pool) failed(ctx context.Context, err error) {
 		return
 	}
 	if errors.Is(err, store.ErrOtherLog) { // this gateway learns of the reset within seconds
-		sleep(ctx, storeRetry)
+		delay.Sleep(ctx, storeRetry)
 		return
 	}
 	if time.Since(p.warned) > pollInterval {
@@ -82,7 +83,7 @@ func (p *Pool) failed(ctx context.Context, err error) {
 	}
 	p.changes.urgent = true
 	p.answerJoins(err)
-	sleep(ctx, storeRetry)
+	delay.Sleep(ctx, storeRetry)
 }
 
 // answerJoins reports the result of a round to the workers that wait for it. A worker that
@@ -119,14 +120,5 @@ func (p *Pool) stopReading() {
 		p.reader.Close()
 		p.reader = nil
 		p.queue.Remove(len(p.queue.Items()), 0)
-	}
-}
-
-func sleep(ctx context.Context, d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-	case <-ctx.Done():
 	}
 }

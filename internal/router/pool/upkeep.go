@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -27,7 +28,7 @@ func (m *Manager) keepUp(ctx context.Context) {
 		if err == nil {
 			break
 		}
-		if sleep(ctx, storeRetry); ctx.Err() != nil {
+		if !delay.Sleep(ctx, storeRetry) {
 			return
 		}
 		m.o.Logger.Debug("the pools of the first release cannot be imported; retrying", "error", err)
@@ -36,7 +37,7 @@ func (m *Manager) keepUp(ctx context.Context) {
 	close(m.imported)
 	var absent []string
 	var idleAt time.Time
-	for ; ctx.Err() == nil; sleep(ctx, upkeepInterval) {
+	for ; ctx.Err() == nil; delay.Sleep(ctx, upkeepInterval) {
 		live, serving := m.o.Gateways()
 		var err error
 		if serving {

@@ -6,9 +6,9 @@ package retry
 
 import (
 	"cmp"
-	"math/rand/v2"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -54,22 +54,18 @@ func (p Policy) Fail(r *store.Retry, n Nack, now time.Time) {
 	r.Nacks++
 	r.Suspicion, r.Loss, r.Holder = none, none, ""
 	r.Delivered, r.Consumer = true, n.Consumer
-	delay := min(n.After, MaxDelay)
-	if delay <= 0 {
-		delay = p.backoff(r.Nacks)
+	after := min(n.After, MaxDelay)
+	if after <= 0 {
+		after = p.backoff(r.Nacks)
 	}
-	r.DueMS = now.Add(delay).UnixMilli() + 1 // rounded up
+	r.DueMS = now.Add(after).UnixMilli() + 1 // rounded up
 }
 
 // backoff returns the delay after a number of nacks. Jitter shortens it by up to a
 // fifth.
 func (p Policy) backoff(nacks int) time.Duration {
-	d := p.InitialDelay
-	for i := 1; i < nacks && d < p.MaxDelay; i++ {
-		d *= 2
-	}
-	d = max(min(d, p.MaxDelay), p.InitialDelay) // the two may come from different settings
-	return d - rand.N(d/5+1)
+	longest := max(p.MaxDelay, p.InitialDelay) // the two may come from different settings
+	return delay.Exponential{First: p.InitialDelay, Max: longest, Jitter: 0.2}.Delay(nacks - 1)
 }
 
 // Failed returns the number of attempts that failed.

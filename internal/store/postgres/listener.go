@@ -9,6 +9,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/feed"
 )
@@ -92,20 +93,12 @@ func (l *listener) reconcile(ctx context.Context) {
 // run listens until ctx ends, and reconnects with exponential backoff. It logs nothing, because
 // the readers of the store report the same failure.
 func (l *listener) run(ctx context.Context) {
-	pause := time.NewTimer(0)
-	defer pause.Stop()
-	for wait := listenCheck; ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-pause.C:
-		}
+	backoff := delay.Exponential{First: listenCheck, Max: l.s.o.Timeout}
+	for failures := 0; ctx.Err() == nil; delay.Sleep(ctx, backoff.Delay(failures)) {
+		failures++
 		if l.listen(ctx) {
-			wait = listenCheck
-		} else {
-			wait = min(2*wait, l.s.o.Timeout)
+			failures = 0
 		}
-		pause.Reset(wait)
 	}
 }
 

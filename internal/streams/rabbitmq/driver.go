@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
@@ -105,8 +106,8 @@ func Open(ctx context.Context, opts Options) (*Driver, error) {
 	if err != nil {
 		return nil, err
 	}
-	pause := 100 * time.Millisecond
-	for {
+	backoff := delay.Exponential{First: 100 * time.Millisecond, Max: 2 * time.Second}
+	for n := 0; ; n++ {
 		attempt, cancel := context.WithTimeout(ctx, openLimit)
 		err := d.declare(attempt)
 		if err == nil {
@@ -123,17 +124,13 @@ func Open(ctx context.Context, opts Options) (*Driver, error) {
 			d.Close()
 			return nil, err
 		}
+		pause := backoff.Delay(n)
 		if opts.OnRetry != nil {
 			opts.OnRetry(err)
 		} else {
 			d.log.Warn("the broker is not ready; retrying", "error", err, "pause", pause)
 		}
-		timer := time.NewTimer(pause)
-		select {
-		case <-timer.C:
-			pause = min(2*pause, 2*time.Second)
-		case <-ctx.Done():
-			timer.Stop()
+		if !delay.Sleep(ctx, pause) {
 			d.Close()
 			return nil, err
 		}

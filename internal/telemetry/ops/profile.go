@@ -8,6 +8,8 @@ import (
 	"runtime/pprof"
 	"strconv"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // maxProfileSeconds bounds a CPU profile, and so the memory it takes.
@@ -34,10 +36,7 @@ func cpuProfile(w http.ResponseWriter, r *http.Request) {
 	_ = control.SetWriteDeadline(time.Now().Add(duration + writeTimeout))
 	w.Header().Set("Content-Type", "application/octet-stream")
 	_ = control.Flush()
-	select {
-	case <-time.After(duration):
-	case <-r.Context().Done():
-	}
+	delay.Sleep(r.Context(), duration)
 	pprof.StopCPUProfile()
 	_, _ = profile.WriteTo(w)
 }

@@ -3,29 +3,23 @@ package redis
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"net"
 	"time"
 
 	goredis "github.com/redis/go-redis/v9"
+
+	"github.com/aether-gateway/gateway/internal/base/delay"
 )
 
 // listen runs the connection that receives changes and notices. After any failure it reconnects and
 // scans the directory, because missed changes cannot be requested.
 func (p *Presence) listen() {
-	backoff := p.o.Beat / 10
-	for p.ctx.Err() == nil {
-		ok := p.subscribe()
-		if ok {
-			backoff = p.o.Beat / 10
+	backoff := delay.Exponential{First: p.o.Beat * 3 / 20, Max: p.o.Beat * 3 / 2, Jitter: 2.0 / 3}
+	for n := 0; p.ctx.Err() == nil; n++ {
+		if p.subscribe() {
+			n = 0
 		}
-		wait := time.NewTimer(backoff/2 + rand.N(backoff))
-		select {
-		case <-wait.C:
-		case <-p.ctx.Done():
-			wait.Stop()
-		}
-		backoff = min(2*backoff, p.o.Beat)
+		delay.Sleep(p.ctx, backoff.Delay(n))
 	}
 }
 

@@ -2,11 +2,14 @@ package redis
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"unsafe"
 
 	"github.com/aether-gateway/gateway/internal/base/bufpool"
+	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
@@ -37,15 +40,10 @@ func parseFrame(message string) (from, kind string, payload []byte, err error) {
 // sender publishes notices in batches, one batch at a time to keep their order. Its goroutine runs
 // only while notices are queued.
 type sender struct {
-	p *Presence
-
-	mu sync.Mutex
-	// queue holds at most maxOutgoing notices. Further ones are rejected.
-	queue   []outgoing
-	running bool
-	closed  bool
-	lost    uint64
-	wg      sync.WaitGroup
+	p     *Presence
+	queue fifo.Queue[outgoing] // holds at most maxOutgoing; further notices are rejected
+	lost  atomic.Uint64
+	wg    sync.WaitGroup
 }
 
 type outgoing struct {
@@ -76,37 +74,19 @@ func (p *Presence) Listen(kind string, f func(presence.Notice)) (stop func()) {
 }
 
 func (s *sender) put(o outgoing) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.closed {
+	switch err := s.queue.Put(o, maxOutgoing, func() { s.wg.Go(s.run) }); {
+	case errors.Is(err, fifo.ErrClosed):
 		return presence.ErrClosed
-	}
-	if len(s.queue) >= maxOutgoing {
+	case err != nil:
 		return presence.ErrOverflow
-	}
-	s.queue = append(s.queue, o)
-	if !s.running {
-		s.running = true
-		s.wg.Go(s.run)
 	}
 	return nil
 }
 
 func (s *sender) run() {
-	for {
-		s.mu.Lock()
-		batch := s.queue[:min(len(s.queue), maxPipeline)]
-		s.queue = s.queue[len(batch):]
-		if len(batch) == 0 {
-			s.queue, s.running = nil, false
-			s.mu.Unlock()
-			return
-		}
-		s.mu.Unlock()
+	for batch := range s.queue.Batches(maxPipeline) {
 		if err := s.send(batch); err != nil {
-			s.mu.Lock()
-			s.lost += uint64(len(batch))
-			s.mu.Unlock()
+			s.lost.Add(uint64(len(batch)))
 		}
 	}
 }
@@ -134,9 +114,7 @@ func (s *sender) send(batch []outgoing) error {
 }
 
 func (s *sender) close() {
-	s.mu.Lock()
-	s.closed, s.queue = true, nil
-	s.mu.Unlock()
+	s.queue.Close()
 	s.wg.Wait()
 }
 

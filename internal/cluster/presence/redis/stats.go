@@ -19,9 +19,7 @@ func (p *Presence) Stats() Stats {
 	s.Leases = len(p.own)
 	p.mu.RUnlock()
 	s.Names = p.dir.size()
-	p.out.mu.Lock()
-	s.NoticesLost = p.out.lost
-	p.out.mu.Unlock()
+	s.NoticesLost = p.out.lost.Load()
 	s.NoticesDropped = p.inbox.Dropped()
 	return s
 }
