@@ -260,7 +260,7 @@ var table = []Key{
 	},
 	{
 		Name: "limits.request_bytes", Type: TypeSize, Default: "256MiB", Min: 64 * mib, Max: 1 * tib,
-		Doc:   "The memory that the open requests of all callers may hold in one gateway. One caller gets at most about half. Below the default, the largest tasks cannot be read over A2A or MCP.",
+		Doc:   "The memory that the open requests and unread frames of all callers may hold in one gateway. One caller gets at most about half. Below the default, the largest tasks cannot be read over A2A or MCP.",
 		field: func(c *Config) any { return &c.Limits.RequestBytes },
 	},
 	{
@@ -384,7 +384,7 @@ var table = []Key{
 	{
 		Name: "session.buffer_bytes", Type: TypeSize, Default: "256MiB", DevDefault: "8MiB", Min: 1 * mib, Max: 1 * tib,
 		Doc: "The memory budget for the buffers of all sessions. A session may queue a quarter of the free budget, up to " +
-			"`session.queue_bytes`, and always 32 KiB or one message. The rest of its backlog stays in the log.",
+			"`session.queue_bytes`, and always 32 KiB or, within its caller's share, one message. The rest of its backlog stays in the log.",
 		field: func(c *Config) any { return &c.Session.BufferBytes },
 	},
 	{

@@ -133,18 +133,18 @@ func (s *Server) subscribe(st grpc.ServerStream) error {
 	if in.bad {
 		return status.Error(codes.InvalidArgument, "the request is not a BrowserSubscribe")
 	}
-	d := &downlink{st: st, init: in.GetInit(), streams: &s.streams}
+	d := &downlink{sender: newSender(st), st: st, init: in.GetInit(), streams: &s.streams}
 	defer d.leave()
 	return s.o.Sessions.Serve(d)
 }
 
 // downlink adapts a Subscribe stream to [session.Downlink].
 type downlink struct {
+	sender
 	st      grpc.ServerStream
 	init    *aetherv1.InitConnection // returned by the first Recv
 	begun   bool
-	size    int   // the memory of the last decoded frame
-	out     frame // reused by the session's pump
+	size    int // the memory of the last decoded frame
 	streams *streamCounts
 	keys    []streamKey
 }
@@ -169,11 +169,6 @@ func (d *downlink) Recv() (*aetherv1.UpstreamMessage, error) {
 	return nil, io.ErrUnexpectedEOF
 }
 
-func (d *downlink) Send(b []byte) error {
-	d.out.b = b
-	return d.st.SendMsg(&d.out)
-}
-
 // Lost treats every end of the stream as a lost connection. Proxies may sit between the browser and
 // the gateway, so the gateway cannot know which frames the browser has read.
 func (d *downlink) Lost() bool { return d.Context().Err() != nil }
@@ -195,8 +190,6 @@ func (d *downlink) Decode(b []byte) (*aetherv1.UpstreamMessage, error) {
 	}
 	return f, nil
 }
-
-func (d *downlink) AfterSent(then func()) { d.out.afterSent(then) }
 
 func (d *downlink) FrameSize() int { return d.size }
 

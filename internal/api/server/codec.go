@@ -1,7 +1,6 @@
 package server
 
 import (
-	"context"
 	"fmt"
 
 	"google.golang.org/grpc/encoding"
@@ -19,8 +18,6 @@ import (
 type frame struct {
 	b     []byte
 	batch [][]byte
-	// sending ends when the last large message has left; it is nil before the first.
-	sending context.Context
 }
 
 // batchTag precedes each frame of a batch, in both directions.
@@ -50,6 +47,13 @@ func (f *frame) appendTo(dst []byte) []byte {
 	return dst
 }
 
+// encode copies the message into a pooled buffer.
+func (f *frame) encode() mem.BufferSlice {
+	buf := bufpool.Frames.Get(f.size())
+	f.appendTo((*buf)[:0])
+	return mem.BufferSlice{mem.NewBuffer(buf, bufpool.Frames)}
+}
+
 // codec is a protobuf codec with fast paths. It sends encoded frames unchanged, and passes the
 // bytes of upstream frames to [inbound].
 type codec struct {
@@ -72,9 +76,7 @@ func (c codec) Marshal(v any) (mem.BufferSlice, error) {
 	if !ok {
 		return c.proto.Marshal(v)
 	}
-	buf := bufpool.Frames.Get(f.size())
-	f.appendTo((*buf)[:0])
-	return mem.BufferSlice{mem.NewBuffer(buf, f.pool(len(*buf)))}, nil
+	return f.encode(), nil
 }
 
 func (c codec) Unmarshal(data mem.BufferSlice, v any) error {

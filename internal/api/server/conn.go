@@ -1,8 +1,8 @@
 package server
 
 import (
+	"context"
 	"net"
-	"sync/atomic"
 
 	"google.golang.org/grpc/mem"
 
@@ -18,7 +18,8 @@ func (l listener) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	wrapped := &conn{Conn: socket.Wrap(c), remote: &remoteAddr{Addr: c.RemoteAddr()}}
+	open, gone := context.WithCancel(context.Background())
+	wrapped := &conn{Conn: socket.Wrap(c), remote: &remoteAddr{Addr: c.RemoteAddr(), open: open}, gone: gone}
 	if ready, ok := wrapped.Conn.(socket.ReadyReader); ok {
 		return &readyConn{wrapped, ready}, nil
 	}
@@ -29,13 +30,14 @@ func (l listener) Accept() (net.Conn, error) {
 type conn struct {
 	net.Conn
 	remote *remoteAddr
+	gone   context.CancelFunc // ends remote.open
 }
 
 // remoteAddr is a peer's address with the state of its connection. gRPC puts it in the context of
 // each stream.
 type remoteAddr struct {
 	net.Addr
-	gone atomic.Bool
+	open context.Context // ends with the connection
 }
 
 func (c *conn) RemoteAddr() net.Addr { return c.remote }
@@ -43,13 +45,13 @@ func (c *conn) RemoteAddr() net.Addr { return c.remote }
 func (c *conn) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
 	if err != nil {
-		c.remote.gone.Store(true)
+		c.gone()
 	}
 	return n, err
 }
 
 func (c *conn) Close() error {
-	c.remote.gone.Store(true)
+	c.gone()
 	return c.Conn.Close()
 }
 
@@ -63,7 +65,7 @@ type readyConn struct {
 func (c *readyConn) ReadOnReady(size int, pool mem.BufferPool) (*[]byte, int, error) {
 	buf, n, err := c.ready.ReadOnReady(size, pool)
 	if err != nil {
-		c.remote.gone.Store(true)
+		c.gone()
 	}
 	return buf, n, err
 }

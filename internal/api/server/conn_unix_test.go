@@ -50,11 +50,11 @@ func TestAnIdleConnectionHoldsNoReadBuffer(t *testing.T) {
 		_ = peer.Close()
 	}()
 	buf, n, err := c.ReadOnReady(16, pool)
-	if err != nil || string((*buf)[:n]) != "data" || c.remote.gone.Load() {
+	if err != nil || string((*buf)[:n]) != "data" || c.remote.open.Err() != nil {
 		t.Fatalf("read %d bytes, error %v", n, err)
 	}
-	if _, _, err := c.ReadOnReady(16, pool); !errors.Is(err, io.EOF) || !c.remote.gone.Load() {
-		t.Errorf("after the peer closed: error %v, gone %v", err, c.remote.gone.Load())
+	if _, _, err := c.ReadOnReady(16, pool); !errors.Is(err, io.EOF) || c.remote.open.Err() == nil {
+		t.Errorf("after the peer closed: error %v, gone %v", err, c.remote.open.Err() != nil)
 	}
 	if out := pool.out.Load(); out != 1 {
 		t.Errorf("%d buffers are in use, want only the one with data", out)

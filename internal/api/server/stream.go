@@ -20,9 +20,9 @@ import (
 
 // stream adapts a Connect stream to [session.Stream].
 type stream struct {
+	sender
 	st       grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage]
 	in       inbound // used only by the session's receive loop
-	out      frame   // reused by the session's pump
 	batches  atomic.Bool
 	segments *segmentCache // shared by all streams
 }
@@ -35,7 +35,7 @@ var (
 )
 
 func newStream(st grpc.BidiStreamingServer[aetherv1.UpstreamMessage, aetherv1.DownstreamMessage], cache *segmentCache) *stream {
-	return &stream{st: st, segments: cache, in: inbound{first: true}}
+	return &stream{sender: newSender(st), st: st, segments: cache, in: inbound{first: true}}
 }
 
 func (s *stream) Context() context.Context { return s.st.Context() }
@@ -64,13 +64,6 @@ func (s *stream) ChargeTo(claim *budget.Claim) {
 	}
 }
 
-func (s *stream) AfterSent(then func()) { s.out.afterSent(then) }
-
-func (s *stream) Send(b []byte) error {
-	s.out.b = b
-	return s.st.SendMsg(&s.out)
-}
-
 func (s *stream) SendBatch(frames [][]byte) error {
 	s.out.batch = frames
 	err := s.st.SendMsg(&s.out)
@@ -79,6 +72,9 @@ func (s *stream) SendBatch(frames [][]byte) error {
 }
 
 func (s *stream) SendShared(frames [][]byte) error {
+	if len(frames[0]) > largeFrame { // a large frame is never in a batch
+		return s.sendParts(mem.BufferSlice{mem.SliceBuffer(frames[0])})
+	}
 	if segment := s.segments.of(frames); segment != nil {
 		return s.st.SendMsg(segment)
 	}
@@ -88,7 +84,7 @@ func (s *stream) SendShared(frames [][]byte) error {
 func (s *stream) ChunkData() mem.BufferSlice { return s.in.chunkData }
 
 func (s *stream) SendSpliced(head []byte, data mem.BufferSlice) error {
-	return s.st.SendMsg(append(mem.BufferSlice{mem.SliceBuffer(bytes.Clone(head))}, data...))
+	return s.sendParts(append(mem.BufferSlice{mem.SliceBuffer(bytes.Clone(head))}, data...))
 }
 
 func (s *stream) Lost() bool {
@@ -97,7 +93,7 @@ func (s *stream) Lost() bool {
 		return true
 	}
 	r, ok := p.Addr.(*remoteAddr)
-	return !ok || r.gone.Load()
+	return !ok || r.open.Err() != nil
 }
 
 func (s *stream) Authorization() []string {

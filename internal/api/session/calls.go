@@ -123,7 +123,7 @@ type eventSink struct{ s *Session }
 
 // Ready leaves half of maxUnread to assignments and responses.
 func (k eventSink) Ready() bool {
-	return k.s.box.Unread() <= maxUnread/2 && !k.s.unread.claim.Crowded()
+	return k.s.box.Unread() <= maxUnread/2 && !k.s.unread.crowded()
 }
 
 func (k eventSink) Send(b *aetherv1.TaskEventBatch) {

@@ -50,12 +50,10 @@ func (a *replyCollector) add(frame []byte) bool {
 	if a.closed {
 		return false
 	}
-	if len(frame) > largeResponse {
-		if a.memory.Grow(int64(len(frame))) != nil {
-			return false
-		}
-		a.charged += int64(len(frame))
+	if a.memory.Grow(int64(len(frame))) != nil {
+		return false
 	}
+	a.charged += int64(len(frame))
 	a.reply = protowire.AppendTag(a.reply, fieldReplies, protowire.BytesType)
 	a.reply = protowire.AppendBytes(a.reply, frame)
 	return true

@@ -1,6 +1,10 @@
 package session
 
-import "errors"
+import (
+	"errors"
+
+	"google.golang.org/grpc/mem"
+)
 
 // The bounds of a batch. A larger frame is sent alone.
 const (
@@ -16,7 +20,7 @@ func (s *Session) deliverAll(frames [][]byte, shared int, flushing bool) error {
 		if s.batches != nil {
 			n = batchLen(frames)
 		}
-		if err := s.deliver(frames[:n], len(frames) <= shared, flushing); err != nil {
+		if err := s.deliver(outgoing{frames: frames[:n], shared: len(frames) <= shared}, flushing); err != nil {
 			return err
 		}
 		for _, frame := range frames[:n] {
@@ -41,28 +45,36 @@ func batchLen(frames [][]byte) int {
 // errEvicted reports that a session may not deliver any more.
 var errEvicted = errors.New("session: its credential is no longer valid")
 
-// deliver writes frames as one message. It checks the credential first, because the previous write
-// may have blocked past the expiry. A flush skips the check, because it carries no deliveries.
-func (s *Session) deliver(frames [][]byte, shared, flushing bool) error {
-	return s.deliverBy(func() error { return s.sendOut(frames, shared) }, flushing)
+// outgoing is one message for the stream: a frame, or a batch of small ones.
+type outgoing struct {
+	frames [][]byte
+	shared bool            // other sessions send the same bytes
+	data   mem.BufferSlice // the rest of a single frame, for a [Splicing] stream
 }
 
-func (s *Session) deliverBy(send func() error, flushing bool) error {
+// deliver writes a message. It checks the credential first, because the previous write may have
+// blocked past the expiry. A flush skips the check, because it carries no deliveries.
+func (s *Session) deliver(out outgoing, flushing bool) error {
 	now := s.m.o.Now()
 	if !flushing && s.expired(now) {
 		return errEvicted
 	}
-	return s.writeAt(send, now.UnixMilli())
+	return s.writeAt(out, now.UnixMilli())
 }
 
+// write writes a frame that is no delivery.
 func (s *Session) write(frame []byte) error {
-	return s.writeAt(func() error { return s.st.Send(frame) }, s.m.o.Now().UnixMilli())
+	return s.writeAt(outgoing{frames: [][]byte{frame}}, s.m.o.Now().UnixMilli())
 }
 
-// writeAt runs a write and records its start, so that [Session.check] can detect a blocked stream.
-func (s *Session) writeAt(send func() error, now int64) error {
+// writeAt writes a message. It records the start, so that [Session.check] can detect a blocked stream.
+func (s *Session) writeAt(out outgoing, now int64) error {
 	s.blockedAt.Store(now)
-	if err := send(); err != nil {
+	send := s.sendOut
+	if out.size() > LargeFrame {
+		send = s.sendLarge
+	}
+	if err := send(out); err != nil {
 		return err // blockedAt stays set, so AUTO mode does not take the frames for received
 	}
 	s.blockedAt.Store(0)
@@ -70,13 +82,19 @@ func (s *Session) writeAt(send func() error, now int64) error {
 	return nil
 }
 
-// sendOut passes frames to the stream as one message.
-func (s *Session) sendOut(frames [][]byte, shared bool) error {
-	if st, ok := s.st.(Sharing); ok && shared {
-		return st.SendShared(frames)
+// size returns the bytes of the first frame. A large frame is never in a batch.
+func (o outgoing) size() int { return len(o.frames[0]) + o.data.Len() }
+
+// sendOut passes a message to the stream.
+func (s *Session) sendOut(out outgoing) error {
+	if out.data != nil {
+		return s.st.(Splicing).SendSpliced(out.frames[0], out.data)
 	}
-	if len(frames) == 1 {
-		return s.st.Send(frames[0])
+	if st, ok := s.st.(Sharing); ok && out.shared {
+		return st.SendShared(out.frames)
 	}
-	return s.batches.SendBatch(frames)
+	if len(out.frames) == 1 {
+		return s.st.Send(out.frames[0])
+	}
+	return s.batches.SendBatch(out.frames)
 }

@@ -39,8 +39,8 @@ func (s *frameHandler) urgent(frame []byte) {
 
 // respondInOrder responds with a frame that keeps its order among the receipts and other replies.
 func (s *frameHandler) respondInOrder(frame []byte) {
-	if !s.collector.add(frame) {
-		s.queue(s.box.Reply, frame)
+	if !s.collector.add(frame) && !s.box.Reply(frame) {
+		s.endSlowReader()
 	}
 }
 

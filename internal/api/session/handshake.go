@@ -229,7 +229,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		return nil, err
 	}
 	s.claimMemory(credential.Source(&s.principal))
-	mailbox.Lagged = s.lagged
+	mailbox.Lagged, mailbox.Shares = s.lagged, s.unread.mailbox
 	s.box = delivery.NewMailbox(mailbox)
 	s.sender = m.o.Router.NewSender(&s.principal, s.identity, s.lease, s.box, s.endSlowReader)
 	s.sender.Limit(s.account)

@@ -53,5 +53,5 @@ func (s *Session) sendHTTP(b *proxy.Batch, flushing bool) error {
 	if err := s.deliverAll(b.Frames[:last], 0, flushing); err != nil {
 		return err
 	}
-	return s.deliverBy(func() error { return s.st.(Splicing).SendSpliced(b.Frames[last], b.Data) }, flushing)
+	return s.deliver(outgoing{frames: b.Frames[last:], data: b.Data}, flushing)
 }

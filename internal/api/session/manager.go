@@ -119,7 +119,7 @@ type Options struct {
 	QueueBytes int
 	// Budget is the memory that the queues of all sessions share; nil is no limit.
 	Budget *delivery.Budget
-	// Memory is the budget for requests; nil is no limit.
+	// Memory is the budget for requests and unread frames; nil is no limit.
 	Memory *budget.Budget
 }
 
@@ -157,6 +157,7 @@ type Manager struct {
 	statusPermits chan struct{} // a semaphore of maxStatusLookups
 	jobPermits    chan struct{} // a semaphore of maxWorking
 	spare         chan func()   // unbuffered; see spawn
+	largeFrames   largeFrames
 
 	mu       sync.Mutex
 	sessions map[string]*Session

@@ -15,15 +15,16 @@ type Measuring interface {
 	FrameSize() int
 	// ChargeTo sets the claim for the frames after the first, which the stream releases. No Recv is running.
 	ChargeTo(*budget.Claim)
-	// AfterSent calls a function once the large frames so far have left the process. Only the pump calls it.
+	// AfterSent calls a function once the last message above [LargeFrame] has left the process, or its
+	// connection has closed. Only the pump calls it.
 	AfterSent(func())
 }
 
-// claimMemory makes the session's claims for a caller. Responses have shares of their own, so that
+// claimMemory makes the session's claims for a caller. Unread frames have shares of their own, so that
 // they never throttle the caller's requests.
 func (s *Session) claimMemory(caller string) {
 	memory := s.m.o.Memory
-	s.memory, s.unread.claim = memory.Claim(caller), memory.Claim("unread by "+caller)
+	s.memory, s.unread = memory.Claim(caller), newUnread(memory, caller)
 	if s.uploads != nil {
 		s.uploads.memory = memory.Claim("cached for " + caller)
 	}
@@ -32,9 +33,9 @@ func (s *Session) claimMemory(caller string) {
 	}
 }
 
+// releaseMemory ends the charges for requests. The mailbox and the transport end those for unread frames.
 func (s *Session) releaseMemory() {
 	s.memory.Release()
-	s.unread.claim.Release()
 	if s.uploads != nil {
 		s.uploads.memory.Release()
 	}

@@ -139,7 +139,8 @@ func (s *Session) setCause(why cause) {
 	close(s.ended)
 }
 
-// endSlowReader ends the session of a client whose unread responses have filled the mailbox.
+// endSlowReader ends the session of a client whose unread responses have filled the mailbox, or
+// its caller's share of the memory.
 func (s *Session) endSlowReader() {
 	s.m.stats.SlowReaders.Add(1)
 	s.end(cause{err: status.Error(codes.ResourceExhausted, "the client is not reading the responses to its requests")})
@@ -156,7 +157,11 @@ func (s *Session) lagged(topic string) {
 }
 
 // urgent queues a frame with the highest priority. It ends the session if that lane is full.
-func (s *Session) urgent(frame []byte) { s.queue(s.box.Urgent, frame) }
+func (s *Session) urgent(frame []byte) {
+	if !s.box.Urgent(frame) {
+		s.endSlowReader()
+	}
+}
 
 // run serves the session from its ConnectionAck on.
 func (s *Session) run() error {
@@ -351,8 +356,8 @@ func (s *Session) blocked() bool {
 }
 
 // check runs about once a second. It ends a session that is blocked, expired, or has lost its lease
-// or workspace. Otherwise it settles deliveries in AUTO mode, lets an idle pump park, and queues a
-// heartbeat if one is due.
+// or workspace. Otherwise it settles deliveries in AUTO mode, retries an oversize delivery, lets an
+// idle pump park, and queues a heartbeat if one is due.
 func (s *Session) check() {
 	now := s.m.o.Now()
 	if since := s.blockedAt.Load(); since != 0 && now.Sub(time.UnixMilli(since)) > s.m.o.WriteTimeout {
@@ -365,6 +370,7 @@ func (s *Session) check() {
 	}
 	s.checkExpiry()
 	s.box.Settle(autoWindow, s.m.uptime.Load()-(s.m.o.Keepalive+watchInterval).Milliseconds(), s.blocked())
+	s.box.RetryOversize()
 	silent := now.UnixMilli() - s.lastSent.Load()
 	if silent >= watchInterval.Milliseconds() {
 		select {
@@ -541,10 +547,9 @@ func (s *Session) pump() {
 // send writes a batch of the mailbox, its gap notices first, and records it as written. It then
 // resumes the catch-up of the inboxes that have room again.
 func (s *Session) send(b *delivery.Batch, flushing bool) error {
-	defer s.wroteResponses(s.takenResponses())
 	for _, g := range b.Gaps {
 		if s.extended {
-			if err := s.deliver([][]byte{gapFrame(g)}, false, flushing); err != nil {
+			if err := s.deliver(outgoing{frames: [][]byte{gapFrame(g)}}, flushing); err != nil {
 				return err
 			}
 		}

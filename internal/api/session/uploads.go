@@ -31,7 +31,7 @@ const (
 // uploads orders a session's uploaded frames, which the network may duplicate and reorder. Each
 // frame is handled once, one at a time, in the order of the sequence numbers.
 type uploads struct {
-	memory *budget.Claim // of the large replies in past
+	memory *budget.Claim // of the replies in past
 
 	mu      sync.Mutex
 	next    uint64 // the lowest sequence number whose handling has not begun

@@ -208,7 +208,7 @@ func (s *Session) runJob(ctx context.Context, do func(context.Context)) bool {
 	select {
 	case s.m.jobPermits <- struct{}{}:
 		defer func() { <-s.m.jobPermits }()
-		if ctx.Err() == nil && s.unread.claim.Crowded() {
+		if ctx.Err() == nil && s.unread.crowded() {
 			return false
 		}
 	case <-ctx.Done():

@@ -12,9 +12,9 @@ const (
 )
 
 // Budget is the memory that the mailboxes of a process share. It counts all their buffers.
-// A delivery that does not fit stays in the log. Receipts and errors count, but only
-// [Options.ControlBytes] rejects them. A nil Budget has no limit. It is safe for
-// concurrent use.
+// A delivery that does not fit stays in the log. Responses and one oversize delivery count,
+// but only [Options.ControlBytes] and [Shares] reject them. A nil Budget has no limit. It is
+// safe for concurrent use.
 type Budget struct {
 	limit int64
 	used  atomic.Int64
@@ -55,8 +55,10 @@ func (b *Budget) allow(limit int) int {
 // queueLimit is the present limit of the tracked lane, in bytes.
 func (m *Mailbox) queueLimit() int { return m.opts.Budget.allow(m.opts.QueueBytes) }
 
-// account charges the budget for the buffers that the mailbox holds now. The lock is held.
+// account charges the budget and the shares for the buffers that the mailbox holds now. The lock
+// is held.
 func (m *Mailbox) account() {
+	m.chargeShares()
 	size := 0
 	if !m.closed {
 		size = m.urgent.capacity + m.replies.capacity + m.tracked.capacity + m.writing + m.fenced

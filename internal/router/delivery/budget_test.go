@@ -1,10 +1,12 @@
 package delivery_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/router/delivery"
+	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
 
 // fill stores messages from a position on until the mailbox has no room, and returns how many fit.
@@ -84,5 +86,72 @@ func TestBudgetCountsEachBufferUntilItIsWritten(t *testing.T) {
 		if b.box.Take(&b.batch) || budget.Used() != 0 {
 			t.Errorf("%s: the budget counts %d bytes after the write", name, budget.Used())
 		}
+	}
+}
+
+func TestResponsesOfACallerShareOneLimit(t *testing.T) {
+	t.Parallel()
+	const limit = 4 << 20
+	memory, buffers, receipt := budget.New(limit), delivery.NewBudget(1<<20), make([]byte, 100)
+	open := func(caller string) *fixture {
+		return setup(t, delivery.Options{ControlBytes: 1 << 20, Budget: buffers, Shares: delivery.Shares{Responses: memory.Claim(caller)}})
+	}
+	stalled := make([]*fixture, 10)
+	for i := range stalled {
+		stalled[i] = open("ann")
+		for stalled[i].box.Reply(receipt) {
+			continue
+		}
+	}
+	if used := buffers.Used(); used < limit/2 || used > limit/2+int64(len(stalled))*96<<10 {
+		t.Fatalf("the mailboxes hold %d bytes of a budget of %d", used, limit)
+	}
+	if !open("bob").box.Reply(make([]byte, 500_000)) {
+		t.Error("another caller's response does not fit")
+	}
+	reader := open("ann")
+	for range 2000 {
+		if !reader.box.Reply(receipt) || !reader.box.Take(&reader.batch) {
+			t.Fatal("the response to a client that reads does not fit")
+		}
+	}
+	for stalled[0].box.Take(&stalled[0].batch) {
+		continue
+	}
+	for _, b := range stalled[1:] {
+		b.box.Close()
+	}
+	if memory.Claim("ann").Grow(limit/2) != nil {
+		t.Error("empty and closed mailboxes are still charged")
+	}
+}
+
+func TestOversizeDeliveryWaitsForItsCallersShare(t *testing.T) {
+	t.Parallel()
+	memory, large := budget.New(2<<20), strings.Repeat("x", 900_000)
+	open := func(caller string) *fixture {
+		return setup(t, delivery.Options{QueueBytes: 64 << 10, Shares: delivery.Shares{Oversize: memory.Claim(caller)}})
+	}
+	stalled, waiting := open("ann"), open("ann")
+	if !stalled.stored(large, 0) || !stalled.box.Take(&stalled.batch) {
+		t.Fatal("the first delivery does not fit")
+	}
+	if !waiting.stored("small", 0) || len(waiting.take()) != 1 || !open("bob").stored(large, 0) {
+		t.Fatal("a small delivery or that of another caller does not fit")
+	}
+	if waiting.stored(large, 1) {
+		t.Fatal("a delivery above the share was queued")
+	}
+	waiting.in.Starve(0)
+	if got := waiting.take(); len(got) != 0 {
+		t.Fatalf("got %v while the share is full", got)
+	}
+	stalled.take()
+	for len(waiting.box.Wake()) > 0 {
+		<-waiting.box.Wake()
+	}
+	waiting.box.RetryOversize()
+	if len(waiting.box.Wake()) == 0 || !slices.Equal(waiting.take(), []string{"feed"}) || !waiting.stored(large, 1) {
+		t.Fatal("the delivery did not continue once the share was free")
 	}
 }

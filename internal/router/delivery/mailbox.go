@@ -23,11 +23,13 @@ type Options struct {
 	// MaxUnacked is the window: the maximum number of unacknowledged deliveries in Client
 	// mode. The default is 256.
 	MaxUnacked int
-	// QueueBytes limits the tracked lane. An empty lane accepts one larger frame. The default
-	// is 1 MiB.
+	// QueueBytes limits the tracked lane. An empty lane accepts one larger frame, called
+	// oversize. The default is 1 MiB.
 	QueueBytes int
 	// Budget, if set, is shared with other mailboxes, and lowers QueueBytes as it fills.
 	Budget *Budget
+	// Shares bound the mailboxes of one caller together.
+	Shares Shares
 	// ControlBytes limits the queued urgent frames and replies. A client that exceeds it has
 	// stopped reading. The default is 8 MiB.
 	ControlBytes int
@@ -96,6 +98,7 @@ type Mailbox struct {
 	writing int // capacity of the chunks that the pump's batch holds
 	fenced  int // bytes that the inboxes hold for a fence
 	charged int // bytes that the budget counts for this mailbox
+	charges charges
 }
 
 // NewMailbox returns an empty mailbox.
@@ -126,8 +129,8 @@ func (m *Mailbox) signal() {
 	m.Nudge()
 }
 
-// Urgent queues a frame with the highest priority. It reports false if ControlBytes is
-// exceeded, and the caller must then end the session.
+// Urgent queues a frame with the highest priority. It reports false if the frame exceeds
+// ControlBytes or [Shares.Responses], and the session must then end.
 func (m *Mailbox) Urgent(frame []byte) bool { return m.push(&m.urgent, frame) }
 
 // Reply queues the response to a client's request. It reports false like Urgent.
@@ -146,7 +149,7 @@ func (m *Mailbox) push(l *lane, frame []byte) bool {
 	if m.closed {
 		return true
 	}
-	if m.urgent.bytes+m.replies.bytes+len(frame) > m.opts.ControlBytes {
+	if !m.responseRoom(len(frame)) {
 		return false
 	}
 	l.pushFrame(frame)
@@ -167,8 +170,15 @@ func (m *Mailbox) room(size int) bool {
 }
 
 func (m *Mailbox) laneRoom(size int) bool {
-	return m.tracked.frames == 0 ||
-		m.tracked.bytes+size <= m.queueLimit() && m.tracked.frames < maxQueueFrames
+	if m.tracked.frames == 0 {
+		return !m.oversize(size) || m.oversizeRoom()
+	}
+	return m.tracked.bytes+size <= m.queueLimit() && m.tracked.frames < maxQueueFrames
+}
+
+// oversize reports whether a delivery alone exceeds the limit of the tracked lane.
+func (m *Mailbox) oversize(size int) bool {
+	return size > minQueueBytes && size > m.queueLimit()
 }
 
 // Roomy reports whether the tracked lane has room for at least a small delivery.
@@ -217,6 +227,9 @@ func (m *Mailbox) queue(in *Inbox, v *envelope.View, position int64, h History, 
 	id = m.ledger.add(entry)
 	m.register(in, v, id)
 	m.trackDeadline(in, v, id)
+	if m.tracked.frames == 0 && m.oversize(size) {
+		m.charges.queuedOversize = size
+	}
 	m.tracked.push(size, func(dst []byte) []byte { return v.AppendFrame(dst, d) })
 	m.account()
 	m.signal()
@@ -231,6 +244,7 @@ func (m *Mailbox) OnlyAnswers() {
 	m.tracked.clear()
 	m.ready.clear()
 	m.stalled = nil
+	m.charges.queuedOversize = 0
 	m.draining = true
 	m.account()
 }

@@ -76,15 +76,16 @@ func (m *Mailbox) takeOwn(b *Batch) {
 	}
 	b.takeAll(&m.urgent, 1)
 	b.takeAll(&m.replies, share)
+	m.charges.takenResponses = b.capacity()
 	if share = 1; m.ready.len() > 0 {
 		share = 2
 	}
 	before := m.highest
 	m.takeTracked(b, share)
 	m.takeGaps(b, before)
-	m.writing = 0
-	for _, c := range b.retired {
-		m.writing += cap(c.b)
+	m.writing, m.charges.takenOversize = b.capacity(), 0
+	if m.highest != before {
+		m.charges.takenOversize, m.charges.queuedOversize = m.charges.queuedOversize, 0
 	}
 	m.account()
 	m.takeStalled(b)
@@ -133,6 +134,14 @@ func (m *Mailbox) takeShared(b *Batch, c *Cursor) {
 			m.mu.Unlock()
 		}
 	}
+}
+
+// capacity returns the bytes of the chunks that the batch holds.
+func (b *Batch) capacity() (bytes int) {
+	for _, c := range b.retired {
+		bytes += cap(c.b)
+	}
+	return bytes
 }
 
 // room returns the remaining frames and bytes of the batch, divided by share.

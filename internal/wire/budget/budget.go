@@ -1,7 +1,7 @@
-// Package budget bounds the memory that requests hold, in all and for each caller. It also estimates
-// the decoded size of JSON and protobuf, so that a request is charged before it is decoded.
+// Package budget bounds the memory that requests and unread frames hold, in all and for each caller. It
+// also estimates the decoded size of JSON and protobuf, so that a request is charged before it is decoded.
 //
-// It does not bound messages that wait for a receiver; package delivery does.
+// The ordinary queues of deliveries have a budget of their own, in package delivery.
 package budget
 
 import (
@@ -104,6 +104,18 @@ func (c *Claim) Crowded() bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return 2*b.held[c.caller] > max(b.limit-b.total, 0)
+}
+
+// Exhausted reports whether the claim's caller holds more than is free, and more than least bytes. It is
+// the limit for memory that cannot wait while the caller is [Claim.Crowded].
+func (c *Claim) Exhausted(least int64) bool {
+	if c == nil {
+		return false
+	}
+	b := c.of
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.held[c.caller] > max(b.limit-b.total, least)
 }
 
 // Release ends the charge. Later changes have no effect.
