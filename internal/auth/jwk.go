@@ -1,17 +1,15 @@
 package auth
 
 import (
-	"crypto/ecdsa"
-	"crypto/ed25519"
-	"crypto/elliptic"
-	"crypto/rsa"
-	"crypto/sha256"
+	"cmp"
+	"crypto"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"math/big"
 	"slices"
+
+	"github.com/go-jose/go-jose/v4"
 )
 
 const (
@@ -86,7 +84,7 @@ func parseJWKS(document []byte) (keys []Key, problems []string, err error) {
 }
 
 // key converts the entry. The key type determines the algorithm, and an `alg` that does not
-// fit the type makes the entry foreign.
+// fit the type makes the entry foreign. A key without a `kid` gets its thumbprint as its id.
 func (j *jwk) key() (Key, error) {
 	if j.Type == "oct" || j.Secret != "" || j.Private != "" {
 		return Key{}, errors.New("it is a symmetric secret, which is not accepted from a public key set")
@@ -94,29 +92,22 @@ func (j *jwk) key() (Key, error) {
 	if j.Use != "" && j.Use != "sig" || j.Operations != nil && !slices.Contains(j.Operations, "verify") {
 		return Key{}, errForeign
 	}
-	var (
-		public any
-		thumb  string
-		err    error
-	)
+	var members map[string]string
 	switch {
 	case j.Type == "RSA" && (j.Algorithm == "" || j.Algorithm == RS256 || j.Algorithm == PS256):
-		public, thumb, err = j.rsa()
+		members = map[string]string{"n": j.N, "e": j.E}
 	case j.Type == "EC" && j.Curve == "P-256" && (j.Algorithm == "" || j.Algorithm == ES256):
-		public, thumb, err = j.ecdsa()
+		members = map[string]string{"x": j.X, "y": j.Y}
 	case j.Type == "OKP" && j.Curve == "Ed25519" && (j.Algorithm == "" || j.Algorithm == EdDSA || j.Algorithm == "Ed25519"):
-		public, thumb, err = j.ed25519()
+		members = map[string]string{"x": j.X}
 	default:
 		return Key{}, errForeign
 	}
-	if err != nil {
-		return Key{}, err
+	public, thumbprint, ok := j.decode(members)
+	if !ok {
+		return Key{}, errors.New("its parameters are not valid for its key type")
 	}
-	id := j.ID
-	if id == "" {
-		id = thumb
-	}
-	k, err := NewPublicKey(id, public)
+	k, err := NewPublicKey(cmp.Or(j.ID, thumbprint), public)
 	k.anyPadding = k.alg == RS256 && j.Algorithm == ""
 	if err == nil && j.Algorithm == PS256 {
 		k.alg = PS256
@@ -124,64 +115,25 @@ func (j *jwk) key() (Key, error) {
 	return k, err
 }
 
-var errMember = errors.New("its parameters are not valid for its key type")
+// go-jose's default is 4096 bits.
+func init() { jose.MaxRSAModulusBits = maxRSA }
 
-func member(text string, limit int) ([]byte, error) {
-	b, err := base64.RawURLEncoding.Strict().DecodeString(text)
-	if err != nil || len(b) == 0 || len(b) > limit {
-		return nil, errMember
+// decode returns the public key and its RFC 7638 thumbprint. go-jose gets only the members that define
+// the key, because it rejects a key for a fault in those that the gateway ignores, such as x5c and x5t.
+func (j *jwk) decode(members map[string]string) (public crypto.PublicKey, thumbprint string, ok bool) {
+	for name, text := range members {
+		// go-jose allows stray bits, any number of leading zeros, and exponents that crypto/rsa rejects.
+		b, err := base64.RawURLEncoding.Strict().DecodeString(text)
+		if err != nil || len(b) > maxRSA/8+1 || name == "e" && (len(b) > 4 || len(b) == 4 && b[0] >= 0x80) {
+			return nil, "", false
+		}
 	}
-	return b, nil
-}
-
-func (j *jwk) rsa() (public any, thumb string, err error) {
-	n, err := member(j.N, maxRSA/8+1)
-	if err != nil {
-		return nil, "", err
+	members["kty"], members["crv"] = j.Type, j.Curve
+	document, _ := json.Marshal(members) // strings always encode
+	var key jose.JSONWebKey
+	if key.UnmarshalJSON(document) != nil {
+		return nil, "", false
 	}
-	e, err := member(j.E, 4)
-	if err != nil {
-		return nil, "", err
-	}
-	exponent := new(big.Int).SetBytes(e).Int64()
-	if exponent > 1<<31-1 {
-		return nil, "", errMember
-	}
-	p := &rsa.PublicKey{N: new(big.Int).SetBytes(n), E: int(exponent)}
-	return p, thumbprint(`{"e":%q,"kty":"RSA","n":%q}`, new(big.Int).SetBytes(e).Bytes(), p.N.Bytes()), nil
-}
-
-func (j *jwk) ecdsa() (public any, thumb string, err error) {
-	const size = 32
-	x, err := member(j.X, size)
-	if err != nil {
-		return nil, "", err
-	}
-	y, err := member(j.Y, size)
-	if err != nil || len(x) != size || len(y) != size {
-		return nil, "", errMember
-	}
-	p, err := ecdsa.ParseUncompressedPublicKey(elliptic.P256(), append(append([]byte{4}, x...), y...))
-	if err != nil { // not on the curve
-		return nil, "", errMember
-	}
-	return p, thumbprint(`{"crv":"P-256","kty":"EC","x":%q,"y":%q}`, x, y), nil
-}
-
-func (j *jwk) ed25519() (public any, thumb string, err error) {
-	x, err := member(j.X, ed25519.PublicKeySize)
-	if err != nil || len(x) != ed25519.PublicKeySize {
-		return nil, "", errMember
-	}
-	return ed25519.PublicKey(x), thumbprint(`{"crv":"Ed25519","kty":"OKP","x":%q}`, x), nil
-}
-
-// thumbprint returns the RFC 7638 thumbprint, which is the id of a key without a kid.
-func thumbprint(format string, members ...[]byte) string {
-	texts := make([]any, len(members))
-	for i, m := range members {
-		texts[i] = base64.RawURLEncoding.EncodeToString(m)
-	}
-	sum := sha256.Sum256([]byte(fmt.Sprintf(format, texts...)))
-	return base64.RawURLEncoding.EncodeToString(sum[:])
+	sum, err := key.Thumbprint(crypto.SHA256)
+	return key.Key, base64.RawURLEncoding.EncodeToString(sum), err == nil
 }

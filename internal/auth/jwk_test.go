@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -47,6 +48,18 @@ func TestJWKSEntries(t *testing.T) {
 		"no kid, P-256":     {with(published("k", all[ES256]), "kid", ""), ES256, false},
 		"no kid, Ed25519":   {with(published("k", all[EdDSA]), "kid", ""), EdDSA, false},
 		"RSA called EC":     {with(published("k", all[RS256]), "kty", "EC"), "", false},
+		"8192 bits":         {with(published("k", all[RS256]), "n", b64(bytes.Repeat([]byte{0xff}, 1024))), RS256, false},
+		"8193 bits":         {with(published("k", all[RS256]), "n", b64(bytes.Repeat([]byte{1}, 1025))), "", true},
+		"leading zero":      {with(published("k", all[RS256]), "e", "AAEAAQ"), RS256, false},
+		"leading zeros":     {with(published("k", all[RS256]), "e", "AAABAAE"), "", true},
+		"exponent 2^31+1":   {with(published("k", all[RS256]), "e", "gAAAAQ"), "", true},
+		"stray bits":        {with(published("k", all[RS256]), "e", "Ax"), "", true},
+		"no exponent":       {with(published("k", all[RS256]), "e", ""), "", true},
+		"bad certificate":   {with(published("k", all[RS256]), "x5c", []string{"AA"}), RS256, false},
+		"padded x5t":        {with(published("k", all[RS256]), "x5t", "AA=="), RS256, false},
+		"foreign member":    {with(published("k", all[ES256]), "n", "?"), ES256, false},
+		"empty d":           {with(published("k", all[ES256]), "d", ""), ES256, false},
+		"low-order Ed25519": {with(published("k", all[EdDSA]), "x", b64(append([]byte{1}, make([]byte, 31)...))), "", true},
 		"Ed25519 as an RSA": {with(published("k", all[EdDSA]), "kty", "RSA"), "", true},
 	} {
 		document, _ := json.Marshal(map[string]any{"keys": []any{c.entry, published("other", all[ES256])}})
@@ -70,6 +83,15 @@ func TestThumbprint(t *testing.T) {
 	const n = "0vx7agoebGcQSuuPiLJXZptN9nndrQmbXEps2aiAFbWhM78LhWx4cbbfAAtVT86zwu1RK7aPFFxuhDR1L6tSoc_BJECPebWKRXjBZCiFV4n3oknjhMstn64tZ_2W-5JsGY4Hc5n9yBXArwl93lqt7_RN5w6Cf0h4QyQ5v-65YGjQR0_FDW2QvzqY368QQMicAtaSqzs8KJZgnYb9c7d0zgdAZHzu6qMQvRL5hajrn1n91CbOpbISD08qNLyrdkt-bFTWhAI4vMQFh6WeZu0fM4lFd2NcRwr3XPksINHaQ-G_xBniIqbw0Ls1jF44-csFCur-kEgU8awapJzKnqDKgw"
 	k, err := (&jwk{Type: "RSA", N: n, E: "AQAB"}).key()
 	if err != nil || k.ID() != "NzbLsXh8uDCcd-6MNwXF4W_7noWXFZAfHkxZsRGC9Xs" {
+		t.Errorf("%q, %v", k.ID(), err)
+	}
+}
+
+// The example of RFC 8037, appendix A.3.
+func TestThumbprintOfEd25519(t *testing.T) {
+	t.Parallel()
+	k, err := (&jwk{Type: "OKP", Curve: "Ed25519", X: "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"}).key()
+	if err != nil || k.ID() != "kPrK_qmxVWaYVA9wwBF6Iuo3vVzz7TxHCTwXBygrS4k" {
 		t.Errorf("%q, %v", k.ID(), err)
 	}
 }
