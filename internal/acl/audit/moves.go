@@ -2,6 +2,7 @@ package audit
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"time"
 
@@ -9,34 +10,37 @@ import (
 )
 
 // The [Operate] actions that move a receiver's position. Their target is the address. Their
-// details hold the positions, so that a status lookup can find out who skipped a message.
+// detail is a [Move], so that a status lookup can find out who skipped a message.
 const (
 	MailSkip   = "mail skip"
 	MailPurge  = "mail purge"
 	MailReplay = "mail replay"
 )
 
-// Stored records contain these formats, so they must not change.
-const (
-	skippedFormat  = "positions %d to %d were passed over"
-	replayedFormat = "from position %d on it comes again"
-)
-
-// PassedOver returns the detail of [MailSkip] and [MailPurge].
-func PassedOver(first, last uint64) string { return fmt.Sprintf(skippedFormat, first, last) }
-
-// ReplayedFrom returns the detail of [MailReplay].
-func ReplayedFrom(position uint64) string { return fmt.Sprintf(replayedFormat, position) }
-
-// parseSkipped is the inverse of PassedOver.
-func parseSkipped(detail string) (first, last uint64, ok bool) {
-	n, _ := fmt.Sscanf(detail, skippedFormat, &first, &last)
-	return first, last, n == 2 && PassedOver(first, last) == detail
+// Move is the range of positions that an action skipped or replays. Its record holds it as JSON in
+// the detail.
+type Move struct {
+	First uint64 `json:"first_position"`
+	// Last is the last skipped position. A replay has none.
+	Last uint64 `json:"last_position,omitzero"`
 }
 
-func parseReplayed(detail string) (position uint64, ok bool) {
-	n, _ := fmt.Sscanf(detail, replayedFormat, &position)
-	return position, n == 1 && ReplayedFrom(position) == detail
+// Detail returns the move as an [Event.Detail].
+func (m Move) Detail() string {
+	text, _ := json.Marshal(m) // numbers always encode
+	return string(text)
+}
+
+// moveIn returns the move in a record's detail. Releases 0.1.0 and 0.2.0 wrote sentences.
+func moveIn(detail string) (m Move, ok bool) {
+	if json.Unmarshal([]byte(detail), &m) == nil {
+		return m, true
+	}
+	_, err := fmt.Sscanf(detail, "positions %d to %d were passed over", &m.First, &m.Last)
+	if err != nil {
+		_, err = fmt.Sscanf(detail, "from position %d on it comes again", &m.First)
+	}
+	return m, err == nil
 }
 
 const (
@@ -48,10 +52,10 @@ const (
 // Moves searches the audit log for position moves. It is safe for concurrent use.
 type Moves struct{ Store store.Audit }
 
-// PassedOver returns the operator who skipped a message, and when. ok is false if no record
+// Skipped returns the operator who skipped a message, and when. ok is false if no record
 // shows a skip, or if a later replay covers the message. The search reads the newest 2,000
-// operator records since the send. The last second is not recorded yet.
-func (m Moves) PassedOver(ctx context.Context, address string, position uint64, sent time.Time) (by string, at time.Time, ok bool, err error) {
+// operator records since the send. The recorder may not have stored those of the last second.
+func (m Moves) Skipped(ctx context.Context, address string, position uint64, sent time.Time) (by string, at time.Time, ok bool, err error) {
 	f := store.AuditFilter{Kind: string(Operate), Since: sent.Add(-time.Minute)} // allow for clock skew
 	for range maxMovePages {
 		list, err := m.Store.AuditRecords(ctx, f, movesPage)
@@ -65,11 +69,11 @@ func (m Moves) PassedOver(ctx context.Context, address string, position uint64, 
 			}
 			switch x.Action {
 			case MailSkip, MailPurge:
-				if first, last, ok := parseSkipped(x.Detail); ok && first <= position && position <= last {
+				if move, ok := moveIn(x.Detail); ok && move.First <= position && position <= move.Last {
 					return x.Actor, x.At, true, nil
 				}
 			case MailReplay:
-				if first, ok := parseReplayed(x.Detail); ok && first <= position {
+				if move, ok := moveIn(x.Detail); ok && move.First <= position {
 					return "", at, false, nil
 				}
 			}

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
@@ -23,9 +24,25 @@ func (r recordsOf) AuditRecords(_ context.Context, f store.AuditFilter, limit in
 	return page, nil
 }
 
-// A skip is found unless a later replay covers it. Similar records do not match.
 func TestMoves(t *testing.T) {
 	t.Parallel()
+	testMoves(t,
+		func(first, last uint64) string { return Move{First: first, Last: last}.Detail() },
+		func(first uint64) string { return Move{First: first}.Detail() })
+}
+
+// Releases 0.1.0 and 0.2.0 wrote these details.
+func TestMovesOfEarlierReleases(t *testing.T) {
+	t.Parallel()
+	testMoves(t,
+		func(first, last uint64) string {
+			return fmt.Sprintf("positions %d to %d were passed over", first, last)
+		},
+		func(first uint64) string { return fmt.Sprintf("from position %d on it comes again", first) })
+}
+
+// testMoves checks that a skip is found unless a later replay covers it, and that similar records do not match.
+func testMoves(t *testing.T, skipped func(first, last uint64) string, replayed func(first uint64) string) {
 	at := time.UnixMilli(10_000_000)
 	r := recordsOf{}
 	add := func(action, target, outcome, detail string) {
@@ -35,52 +52,55 @@ func TestMoves(t *testing.T) {
 	}
 	expectSkipped := func(position uint64, want bool) {
 		t.Helper()
-		by, when, ok, err := Moves{r}.PassedOver(t.Context(), "ag::w::i::s", position, at)
+		by, when, ok, err := Moves{r}.Skipped(t.Context(), "ag::w::i::s", position, at)
 		if err != nil || ok != want || ok && (by != "ops" || when.IsZero()) {
 			t.Errorf("%d: %q, %v, %v, %v; want %v", position, by, when, ok, err, want)
 		}
 	}
 	expectSkipped(5, false)
-	add(MailSkip, "ag::w::i::other", OK, PassedOver(0, 100))
-	add(MailSkip, "ag::w::i::s", Failed, PassedOver(0, 100))
-	add("mail peek", "ag::w::i::s", OK, PassedOver(0, 100))
+	add(MailSkip, "ag::w::i::other", OK, skipped(0, 100))
+	add(MailSkip, "ag::w::i::s", Failed, skipped(0, 100))
+	add("mail peek", "ag::w::i::s", OK, skipped(0, 100))
 	add(MailSkip, "ag::w::i::s", OK, "positions were passed over")
+	add(MailPurge, "ag::w::i::s", OK, "") // the backlog was empty
+	expectSkipped(0, false)
 	expectSkipped(5, false)
-	add(MailSkip, "ag::w::i::s", OK, PassedOver(3, 7))
+	add(MailSkip, "ag::w::i::s", OK, skipped(3, 7))
 	for range movesPage + 1 { // push the skip to the second page
 		add("sessions kick", "x", OK, "")
 	}
 	for position, want := range map[uint64]bool{2: false, 3: true, 7: true, 8: false} {
 		expectSkipped(position, want)
 	}
-	add(MailReplay, "ag::w::i::s", OK, ReplayedFrom(5))
+	add(MailReplay, "ag::w::i::s", OK, replayed(5))
 	expectSkipped(4, true)
 	expectSkipped(5, false)
-	add(MailPurge, "ag::w::i::s", OK, PassedOver(5, 1<<60))
+	add(MailPurge, "ag::w::i::s", OK, skipped(5, 1<<60))
 	expectSkipped(5, true)
 }
 
-// FuzzMoves checks that only exactly formatted details parse.
-func FuzzMoves(f *testing.F) {
-	for _, s := range []string{"", PassedOver(1, 2), ReplayedFrom(1 << 63), "positions 01 to 2 were passed over", "from position -1 on it comes again", PassedOver(1, 2) + "x"} {
-		f.Add(s)
+func TestMoveDetail(t *testing.T) {
+	t.Parallel()
+	for detail, move := range map[string]Move{
+		`{"first_position":3,"last_position":9223372036854775809}`: {First: 3, Last: 1<<63 + 1},
+		`{"first_position":0}`: {},
+	} {
+		if got, ok := moveIn(detail); !ok || got != move || move.Detail() != detail {
+			t.Errorf("%s is read as %v, %v, and written as %s", detail, got, ok, move.Detail())
+		}
 	}
-	f.Fuzz(func(t *testing.T, s string) {
-		if first, last, ok := parseSkipped(s); ok && PassedOver(first, last) != s {
-			t.Errorf("%q is read as %d to %d", s, first, last)
-		}
-		if first, ok := parseReplayed(s); ok && ReplayedFrom(first) != s {
-			t.Errorf("%q is read as %d", s, first)
-		}
-	})
 }
 
-func TestMoveDetails(t *testing.T) {
-	t.Parallel()
-	if first, last, ok := parseSkipped(PassedOver(3, 1<<63)); !ok || first != 3 || last != 1<<63 {
-		t.Errorf("read as %d to %d, %v", first, last, ok)
+// FuzzMoves checks that a move that was read is written and read again without a change.
+func FuzzMoves(f *testing.F) {
+	for _, s := range []string{"", `{"first_position":1,"last_position":2}`, "positions 1 to 2 were passed over", "from position -1 on it comes again"} {
+		f.Add(s)
 	}
-	if first, ok := parseReplayed(ReplayedFrom(7)); !ok || first != 7 {
-		t.Errorf("read as %d, %v", first, ok)
-	}
+	f.Fuzz(func(t *testing.T, detail string) {
+		if move, ok := moveIn(detail); ok {
+			if again, ok := moveIn(move.Detail()); !ok || again != move {
+				t.Errorf("%q is read as %v, and then as %v", detail, move, again)
+			}
+		}
+	})
 }

@@ -123,7 +123,7 @@ func (s *Service) skip(ctx context.Context, a address.Address, r *adminv1.SkipMa
 		}
 		first, last, err := s.o.Inspector.Skip(ctx, a, lease, to)
 		if err == nil && first <= last {
-			detail = audit.PassedOver(first, last)
+			detail = audit.Move{First: first, Last: last}.Detail()
 		}
 		return err
 	})
@@ -142,7 +142,7 @@ func (s *Service) ReplayMail(ctx context.Context, r *adminv1.ReplayMailRequest) 
 	response, err := s.replay(ctx, a, r)
 	detail := ""
 	if err == nil {
-		detail = audit.ReplayedFrom(response.GetPosition())
+		detail = audit.Move{First: response.GetPosition()}.Detail()
 	}
 	s.recordActionDetail(ctx, audit.Operate, audit.MailReplay, a.String(), detail, err)
 	return response, err

@@ -38,8 +38,8 @@ type Status struct {
 
 // Moves lists the operators' moves of positions.
 type Moves interface {
-	// PassedOver reports whether an operator skipped a message.
-	PassedOver(ctx context.Context, address string, position uint64, sent time.Time) (by string, at time.Time, ok bool, err error)
+	// Skipped reports whether an operator skipped a message.
+	Skipped(ctx context.Context, address string, position uint64, sent time.Time) (by string, at time.Time, ok bool, err error)
 }
 
 // Router is the part of [inspect.Inspector] that a finder uses.
@@ -181,7 +181,7 @@ func (f *Finder) checkSkipped(ctx context.Context, s *Status) bool {
 	if f.moves == nil {
 		return false
 	}
-	by, at, ok, err := f.moves.PassedOver(ctx, s.Topic, s.Position, time.UnixMilli(s.TimestampMS))
+	by, at, ok, err := f.moves.Skipped(ctx, s.Topic, s.Position, time.UnixMilli(s.TimestampMS))
 	switch {
 	case err != nil:
 		s.Reason = "acknowledged or skipped by an operator; the record of skips is temporarily unavailable"
