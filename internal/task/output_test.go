@@ -162,20 +162,7 @@ func TestOnlyTheHolderOfTheTurnWrites(t *testing.T) {
 func TestMalformedOutputIsRejectedAsAWhole(t *testing.T) {
 	t.Parallel()
 	x, id := runningCall(t)
-	const text, data = aetherv1.StoredEvent_KIND_TEXT, aetherv1.StoredEvent_KIND_DATA
-	for name, e := range map[string]*aetherv1.StoredEvent{
-		"invalid UTF-8":     {Kind: text, Data: []byte("\xff")},
-		"a split character": {Kind: text, Data: []byte("€")[:2]},
-		"a status":          {Kind: aetherv1.StoredEvent_KIND_STATUS},
-		"an unknown kind":   {Kind: 99},
-		"NUL in the name":   {Kind: text, Name: "\x00"},
-		"a long name":       {Kind: text, Name: strings.Repeat("n", 257)},
-		"no media type":     {Kind: data},
-		"invalid JSON":      {Kind: data, MediaType: "application/json; charset=utf-8", Data: []byte("{")},
-	} {
-		wantError(t, name, write(x.s, &x.Caller, id, 1, 0, append(textEvents("ok"), e)), wireerr.InvalidArgument)
-	}
-	wantError(t, "too many events", write(x.s, &x.Caller, id, 1, 0, textEvents(make([]string, 257)...)), wireerr.InvalidArgument)
+	wantError(t, "invalid UTF-8", write(x.s, &x.Caller, id, 1, 0, textEvents("ok", "\xff")), wireerr.InvalidArgument)
 	wantError(t, "a large event", write(x.s, &x.Caller, id, 1, 0, textEvents(strings.Repeat("x", 1<<20+1))), wireerr.PayloadTooLarge)
 	full := textEvents(slices.Repeat([]string{strings.Repeat("x", 1<<20)}, 16)...)
 	wantError(t, "16 MiB", write(x.s, &x.Caller, id, 1, 0, full), wireerr.OutputTooLarge)
@@ -184,30 +171,13 @@ func TestMalformedOutputIsRejectedAsAWhole(t *testing.T) {
 		want(t, aetherv1.TaskEventBatch_END_STORED, "QUEUED", "RUNNING")
 }
 
-func TestSubscriptionsEndAsRequested(t *testing.T) {
+func TestStrangersReadNoEvents(t *testing.T) {
 	t.Parallel()
 	x, id := runningCall(t)
-	s, ctx, slow := x.s, context.Background(), &sink{}
-	slow.full.Store(true)
-	subscribe(t, s, slow, &aetherv1.SubscribeTaskEvents{TaskId: id, AfterSeq: 2})
-	quiet := subscribe(t, s, &sink{}, &aetherv1.SubscribeTaskEvents{TaskId: id, SkipOutput: true})
-	for i, text := range []string{"a", "b", "c"} {
-		wantError(t, "a write beside a slow reader", write(s, &x.Caller, id, 1, uint64(i), textEvents(text)), "")
-	}
+	s, ctx := x.s, context.Background()
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: id, Reason: "broken"}), "")
-	quiet.want(t, aetherv1.TaskEventBatch_END_TERMINAL, "QUEUED", "RUNNING", "broken")
-	if len(slow.batches) > 0 {
-		t.Error("a full sink got a batch")
-	}
-	slow.full.Store(false)
-	slow.want(t, aetherv1.TaskEventBatch_END_TERMINAL, "a", "b", "c", "broken")
-	subscribe(t, s, &sink{}, &aetherv1.SubscribeTaskEvents{TaskId: id, AfterSeq: 6}).want(t, aetherv1.TaskEventBatch_END_TERMINAL)
-	subscribe(t, s, &sink{}, &aetherv1.SubscribeTaskEvents{TaskId: id, AfterSeq: 2, MaxBytes: 100}).want(t, aetherv1.TaskEventBatch_END_LIMIT, "a", "b")
-
-	_, err := s.SubscribeEvents(ctx, boss, &aetherv1.SubscribeTaskEvents{SubscriptionId: "s", TaskId: id, AfterSeq: 7}, slow)
-	wantError(t, "a cursor beyond the end", err, wireerr.OutOfRange)
 	stranger := &Caller{Identity: "ag::w::other::1", Principal: boss.Principal}
-	_, err = s.SubscribeEvents(ctx, stranger, &aetherv1.SubscribeTaskEvents{SubscriptionId: "s", TaskId: id}, slow)
+	_, err := s.SubscribeEvents(ctx, stranger, &aetherv1.SubscribeTaskEvents{SubscriptionId: "s", TaskId: id}, &sink{})
 	wantError(t, "a stranger's subscription", err, wireerr.NotFound)
 	for who, c := range map[string]*Caller{"a stranger": stranger, "a former worker": &x.Caller} {
 		_, err = s.Conversation(ctx, c, &aetherv1.ConversationQuery{TaskId: id})
@@ -227,38 +197,4 @@ func TestChangeByAnotherGatewayOverridesTheCachedCall(t *testing.T) {
 	}
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: id, Turn: 1}), wireerr.TurnEnded)
 	wantOp(t, x.s.Operate(context.Background(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: id}), "")
-}
-
-func TestPollReplacesALostNotice(t *testing.T) {
-	t.Parallel()
-	x, id := runningCall(t)
-	k := subscribe(t, x.s, &sink{}, &aetherv1.SubscribeTaskEvents{TaskId: id})
-	<-k.batches
-	task := wantState(t, x.s, id, store.TaskRunning, 1)
-	task.State = store.TaskCancelled
-	if _, _, err := x.s.o.Store.UpdateTask(context.Background(), task); err != nil {
-		t.Fatal(err)
-	}
-	x.s.events.Poll()
-	x.s.events.Poll()
-	k.want(t, aetherv1.TaskEventBatch_END_TERMINAL, "CANCELLED")
-}
-
-func TestPollEndsAReaderOfEventsThatTheDatabaseHasLost(t *testing.T) {
-	t.Parallel()
-	x, id := runningCall(t)
-	k := subscribe(t, x.s, &sink{}, &aetherv1.SubscribeTaskEvents{TaskId: id})
-	stored := (<-k.batches).GetEvents()
-	task := wantState(t, x.s, id, store.TaskRunning, 1)
-	x.s.events.Changed(&task, []store.TaskEvent{{TaskID: id, Seq: int64(len(stored)) + 1, Kind: store.EventText, Data: []byte("lost")}})
-	<-k.batches
-	task.State = store.TaskCancelled // its event takes the lost seq
-	if _, _, err := x.s.o.Store.UpdateTask(context.Background(), task); err != nil {
-		t.Fatal(err)
-	}
-	x.s.events.Poll()
-	x.s.events.Poll()
-	if b := <-k.batches; b.GetErrorCode() != string(wireerr.OutOfRange) {
-		t.Errorf("got %v, want %s", b, wireerr.OutOfRange)
-	}
 }

@@ -73,7 +73,7 @@ func (s *Service) publishReports() {
 	list, certain := s.o.Presence.Instances()
 	alone := certain && len(list) < 2
 	for _, r := range by {
-		s.subs.reported(&r)
+		s.sendReport(&r)
 		if !alone {
 			_ = s.o.Presence.Send("", kindReported, encode(r)) // the next report replaces a lost one
 		}
@@ -83,28 +83,14 @@ func (s *Service) publishReports() {
 func (s *Service) onReportNotice(n presence.Notice) {
 	var r report
 	if json.Unmarshal(n.Payload, &r) == nil && r.ID != "" {
-		s.subs.reported(&r)
+		s.sendReport(&r)
 	}
 }
 
-// reported sends a report to the task's subscribers, unless they have seen the task end.
-func (l *subscriptions) reported(r *report) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	followers := l.of[r.ID]
-	if len(followers) == 0 {
-		return
-	}
+// sendReport sends a report to the task's followers on this gateway.
+func (s *Service) sendReport(r *report) {
 	p := &aetherv1.TaskProgressEvent{}
-	if proto.Unmarshal(r.Event, p) != nil {
-		return
-	}
-	for x := range followers {
-		if x.state[r.ID].Over() {
-			continue
-		}
-		e := x.event(&change{ID: r.ID, Workspace: r.Workspace, AtMS: r.AtMS})
-		e.Event = &aetherv1.TaskEvent_Progress{Progress: p}
-		x.send(e)
+	if proto.Unmarshal(r.Event, p) == nil {
+		s.events.Progress(r.ID, r.Workspace, r.AtMS, p)
 	}
 }

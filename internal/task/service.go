@@ -163,7 +163,6 @@ type Service struct {
 	reports    reports
 	notified   notifiedRevs
 	open       openTasks
-	subs       subscriptions
 	uptime     uptime
 	unknown    map[store.TaskHold]bool // the last reconcile's holds without a session; only tick uses it
 }
@@ -174,16 +173,15 @@ func New(o Options) *Service {
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.parts.Store(&parts{s.o.Launcher, s.o.Grants})
 	s.uptime.since = s.o.Now()
-	s.events = taskevent.New(taskevent.Options{Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, Logger: s.o.Logger, Now: s.o.Now})
 	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
 	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
 	s.workers.init()
+	s.events = taskevent.New(taskevent.Options{Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, OnRemote: s.workers.observeRemote, Logger: s.o.Logger, Now: s.o.Now})
 	s.chores.init(s)
-	s.subs.init()
 	s.o.Peers.Handle(kindCandidate, s.handleCandidate)
 	s.o.Peers.Handle(kindAssign, s.handleAssign)
 	s.o.Peers.Handle(kindRecall, s.handleRecall)
-	s.stops = append(s.stops, s.o.Presence.Listen(kindChanged, s.onChangeNotice), s.o.Presence.Listen(kindReported, s.onReportNotice))
+	s.stops = append(s.stops, s.o.Presence.Listen(kindReported, s.onReportNotice))
 	s.wg.Go(s.tick)
 	return s
 }
@@ -367,7 +365,7 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 		s.stats.Created.Add(1)
 		s.open.add(t.Workspace)
 		s.workers.observe(&w.Task)
-		s.publish(nil, w)
+		s.events.Publish(nil, w)
 	}
 	return w.Task, w.Done, err
 }
@@ -383,7 +381,7 @@ func (s *Service) afterChange(before *store.Task, w *store.TaskWrite) {
 		s.notifyCreator(before, after)
 	}
 	s.notifyWorker(before, after)
-	s.publish(before, w)
+	s.events.Publish(before, w)
 	if before.State == after.State && before.Attempt == after.Attempt {
 		return
 	}

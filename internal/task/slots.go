@@ -2,6 +2,7 @@ package task
 
 import (
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
 // reserve takes a slot for a queued task. It returns nil if the worker is full,
@@ -94,7 +95,7 @@ func (ws *workers) addHeld(w *Worker, t *store.Task) {
 }
 
 // observeRemote updates the slots after a change that another gateway stored.
-func (ws *workers) observeRemote(c *change) {
+func (ws *workers) observeRemote(c *taskevent.Transition) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if c.To.Over() || c.To == store.TaskQueued {

@@ -50,7 +50,6 @@ func (s *Service) round(n int) {
 	s.writeNotified(ctx)
 	s.publishReports()
 	s.chores.add(chore{kind: choreAdopt})
-	s.pollSubscribed(ctx)
 	if n%serveEvery == 0 {
 		s.reconcile(ctx)
 		s.servePools(ctx)

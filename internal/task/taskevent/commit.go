@@ -42,7 +42,7 @@ func (s *Service) flush(group []*pending) {
 		if p.stored {
 			s.hub.offer(p.events)
 		} else {
-			s.Wake(ids[i]) // an earlier try of the statement may have stored it
+			s.wake(ids[i]) // an earlier try of the statement may have stored it
 		}
 	}
 	s.notify(ids)

@@ -43,12 +43,18 @@ func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 		OriginSeq: uint64(e.Origin()),
 	}
 	if e.Kind == store.EventStatus {
-		w.Name, w.Status = "", aetherv1.TaskStatus(aetherv1.TaskStatus_value["TASK_STATUS_"+strings.ToUpper(e.Name)])
+		w.Name, w.Status = "", wireStatus(store.TaskState(e.Name))
 		if e.Name == store.StatusPaused {
 			w.Status, w.Paused = aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT, true
 		}
 	}
 	return w
+}
+
+// wireStatus returns the protocol's status for a state; unspecified for an unknown one.
+func wireStatus(state store.TaskState) aetherv1.TaskStatus {
+	t := store.Task{State: state}
+	return aetherv1.TaskStatus(aetherv1.TaskStatus_value["TASK_STATUS_"+strings.ToUpper(t.Status())])
 }
 
 func isOutput(e *store.TaskEvent) bool { return e.Kind == store.EventText || e.Kind == store.EventData }

@@ -29,14 +29,13 @@ func (s *Service) Expect(session, id string) {
 	}
 }
 
-// Changed passes the status events of a change that this gateway has stored to the
-// task's subscribers. It keeps t, which has no payload. It does not block.
-func (s *Service) Changed(t *store.Task, events []store.TaskEvent) {
-	h := &s.hub
+// changed passes the events of a transition that this gateway has stored to the task's subscribers.
+func (h *hub) changed(t store.Task, events []store.TaskEvent) {
+	t.Payload = nil
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if e := h.expected[t.ID]; e != nil && events[0].Seq == int64(len(e.events))+1 && len(e.events)+len(events) <= maxFresh {
-		e.task, e.events = t, append(e.events, events...)
+		e.task, e.events = &t, append(e.events, events...)
 	} else {
 		delete(h.expected, t.ID)
 	}

@@ -12,31 +12,35 @@ import (
 // pollPage is the number of tasks that one statement of the poll reads.
 const pollPage = 200
 
-// Poll authorises all subscriptions again, and makes those that were idle since the last poll
-// read the store. The service calls it every pollEvery.
-func (s *Service) Poll() {
+// poll reads all subscribed and followed tasks, and so replaces lost notices. It authorises the
+// subscriptions again, and makes those that were idle since the last poll read their events.
+func (s *Service) poll() {
 	s.hub.mu.Lock()
 	clear(s.hub.expected)
 	s.hub.mu.Unlock()
 	all := s.hub.subscribers()
-	for ids := range slices.Chunk(slices.Collect(maps.Keys(all)), pollPage) {
-		if err := s.poll(ids, all); err != nil {
+	tasks := slices.AppendSeq(s.followers.followed(), maps.Keys(all))
+	slices.Sort(tasks)
+	for ids := range slices.Chunk(slices.Compact(tasks), pollPage) {
+		if err := s.pollTasks(ids, all); err != nil {
 			s.warn("reading subscribed tasks failed; retrying", err)
 			return
 		}
 	}
 }
 
-// poll is Poll for the subscriptions of some tasks.
-func (s *Service) poll(ids []string, all map[string][]*subscription) error {
+// pollTasks is poll for some tasks.
+func (s *Service) pollTasks(ids []string, all map[string][]*subscription) error {
 	ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
 	defer cancel()
 	tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
 	if err != nil {
 		return err
 	}
+	slices.SortFunc(tasks, func(a, b store.Task) int { return a.ChangedAt.Compare(b.ChangedAt) })
 	visible := map[*subscription]int64{} // the ChangedAt of its task
 	for i := range tasks {
+		s.followers.catchUp(&tasks[i])
 		for _, x := range all[tasks[i].ID] {
 			if x.allowed(&tasks[i]) {
 				visible[x] = tasks[i].ChangedAt.UnixMilli()

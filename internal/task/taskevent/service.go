@@ -8,7 +8,8 @@
 //
 // A subscription is a cursor into the stored events. One goroutine serves all subscriptions
 // (serve.go): from memory if this gateway has just stored the next events, and otherwise from
-// the store. Notices between gateways only wake subscribers, and a poll covers lost ones.
+// the store. Notices between gateways only wake subscribers. A follower (follow.go) is the base
+// protocol's subscription, which gets the notices of transitions. One poll covers lost notices for both.
 package taskevent
 
 import (
@@ -33,14 +34,16 @@ type Presence interface {
 // storage quota. Unless it fails, the caller calls done when the store has answered.
 type Reserve func(ctx context.Context, workspace string, bytes, total int64) (done func(), err error)
 
-// Options configure a [Service]. All but Reserve are required.
+// Options configure a [Service]. All but Reserve and OnRemote are required.
 type Options struct {
 	Store    store.Tasks
 	Presence Presence
 	// Reserve is nil if there is no quota.
 	Reserve Reserve
-	Logger  *slog.Logger
-	Now     func() time.Time
+	// OnRemote gets the transitions that other gateways store, unless a notice is lost. It must not block.
+	OnRemote func(*Transition)
+	Logger   *slog.Logger
+	Now      func() time.Time
 }
 
 // Service writes and streams task events on one gateway. It is safe for concurrent use, and
@@ -50,11 +53,12 @@ type Service struct {
 	ctx    context.Context
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
-	stop   func()
+	stops  []func()
 
 	tails      tails
 	commits    batch.Queue[*pending]
 	hub        hub
+	followers  followers
 	restarting chan struct{} // a semaphore of maxRestarting
 }
 
@@ -74,12 +78,18 @@ func New(o Options) *Service {
 	if o.Reserve == nil {
 		o.Reserve = func(context.Context, string, int64, int64) (func(), error) { return func() {}, nil }
 	}
+	if o.OnRemote == nil {
+		o.OnRemote = func(*Transition) {}
+	}
 	s := &Service{o: o, restarting: make(chan struct{}, maxRestarting)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.commits.Flush = s.flush
 	s.tails.init()
 	s.hub.init()
-	s.stop = o.Presence.Listen(kindAppended, func(n presence.Notice) { s.Wake(strings.Fields(string(n.Payload))...) })
+	s.stops = []func(){
+		o.Presence.Listen(kindAppended, func(n presence.Notice) { s.wake(strings.Fields(string(n.Payload))...) }),
+		o.Presence.Listen(kindChanged, s.onTransition),
+	}
 	s.wg.Go(s.serve)
 	s.wg.Go(s.tick)
 	return s
@@ -87,7 +97,9 @@ func New(o Options) *Service {
 
 // Close stops the service and waits for its goroutines. All requests must have ended.
 func (s *Service) Close() {
-	s.stop()
+	for _, stop := range s.stops {
+		stop()
+	}
 	s.cancel()
 	s.commits.Wait()
 	s.wg.Wait()
@@ -102,22 +114,28 @@ func (s *Service) tick() {
 			return
 		case <-tick.C:
 			s.tails.evict()
-			s.Poll()
+			s.poll()
 		}
 	}
 }
 
 // Announce wakes a task's subscribers on all gateways. It does not block.
 func (s *Service) Announce(id string) {
-	s.Wake(id)
+	s.wake(id)
 	s.notify([]string{id})
 }
 
 // notify wakes subscribers on the other gateways. The poll replaces a lost notice.
 func (s *Service) notify(ids []string) {
-	if list, certain := s.o.Presence.Instances(); len(ids) > 0 && (!certain || len(list) > 1) {
+	if len(ids) > 0 && !s.alone() {
 		_ = s.o.Presence.Send("", kindAppended, []byte(strings.Join(ids, " ")))
 	}
+}
+
+// alone reports whether this gateway is certainly the only one.
+func (s *Service) alone() bool {
+	list, certain := s.o.Presence.Instances()
+	return certain && len(list) < 2
 }
 
 func (s *Service) warn(what string, err error) {

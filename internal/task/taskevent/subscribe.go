@@ -54,15 +54,14 @@ type subscription struct {
 // hub holds the subscriptions of a gateway. Its lock is a leaf.
 type hub struct {
 	mu       sync.Mutex
-	sessions map[string]map[string]*subscription   // by session and subscription id
-	tasks    map[string]map[*subscription]struct{} // by task id
-	expected map[string]*expected                  // by task id
-	queue    []*subscription                       // to be served; each at most once
-	work     chan struct{}                         // signals that queue is not empty
+	sessions index[string, *subscription]   // by session and subscription id
+	tasks    index[*subscription, struct{}] // by task id
+	expected map[string]*expected           // by task id
+	queue    []*subscription                // to be served; each at most once
+	work     chan struct{}                  // signals that queue is not empty
 }
 
 func (h *hub) init() {
-	h.sessions, h.tasks = map[string]map[string]*subscription{}, map[string]map[*subscription]struct{}{}
 	h.expected, h.work = map[string]*expected{}, make(chan struct{}, 1)
 }
 
@@ -100,14 +99,10 @@ func (h *hub) add(x *subscription) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "a subscription with that id already exists")
 	case len(own) >= maxSubscriptions:
 		return wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions to task events", maxSubscriptions).After(pollEvery)
-	case own == nil:
-		h.sessions[session] = map[string]*subscription{}
-	}
-	if h.tasks[r.GetTaskId()] == nil {
-		h.tasks[r.GetTaskId()] = map[*subscription]struct{}{}
 	}
 	x.cursor.Store(cursorAt(&x.last))
-	h.sessions[session][id], h.tasks[r.GetTaskId()][x] = x, struct{}{}
+	h.sessions.put(session, id, x)
+	h.tasks.put(r.GetTaskId(), x, struct{}{})
 	return nil
 }
 
@@ -121,8 +116,9 @@ func (s *Service) Unsubscribe(session, id string) {
 	}
 }
 
-// Forget ends the subscriptions of a session.
+// Forget ends the subscriptions and followers of a session.
 func (s *Service) Forget(session string) {
+	s.followers.remove(session, func(*follower) bool { return true })
 	h := &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -131,8 +127,8 @@ func (s *Service) Forget(session string) {
 	}
 }
 
-// Wake makes this gateway's subscribers of some tasks read the store. It does not block.
-func (s *Service) Wake(ids ...string) {
+// wake makes this gateway's subscribers of some tasks read the store. It does not block.
+func (s *Service) wake(ids ...string) {
 	h := &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -190,13 +186,8 @@ func (h *hub) remove(x *subscription) {
 		return
 	}
 	x.removed = true
-	task := x.request.GetTaskId()
-	if delete(h.tasks[task], x); len(h.tasks[task]) == 0 {
-		delete(h.tasks, task)
-	}
-	if delete(h.sessions[x.session], x.request.GetSubscriptionId()); len(h.sessions[x.session]) == 0 {
-		delete(h.sessions, x.session)
-	}
+	h.tasks.remove(x.request.GetTaskId(), x)
+	h.sessions.remove(x.session, x.request.GetSubscriptionId())
 }
 
 // subscribers returns a snapshot of the subscriptions, by task.
