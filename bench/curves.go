@@ -140,7 +140,8 @@ func (s *site) toAddresses(ctx context.Context, name string, l load, sizes []int
 	run := runs.Add(1)
 	templates := make([]*template, slices.Max(sizes))
 	for i := range templates {
-		if templates[i], err = newTemplate(address(fmt.Sprintf("far-%d-%d", run, i)), l.Payload, run, false); err != nil {
+		templates[i], err = newTemplate(address(fmt.Sprintf("far-%d-%d", run, i)), l.Payload, run, false)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -170,7 +170,8 @@ func (m *mute) send(ctx context.Context, f *feeder, run, each uint64) error {
 	templates := make([]*template, m.mute)
 	for i := range templates {
 		var err error
-		if templates[i], err = newTemplate(address(muteName(run, i)), m.load.Payload, run, false); err != nil {
+		templates[i], err = newTemplate(address(muteName(run, i)), m.load.Payload, run, false)
+		if err != nil {
 			return err
 		}
 	}

@@ -107,12 +107,14 @@ func (st *strangers) fill(ctx context.Context, foreign uint64, rounds int) error
 	}
 	own := make([]*template, len(names))
 	for i := range away {
-		if away[i], err = newTemplate(address(fmt.Sprintf("away-%d-%d", st.run1, i)), st.load.Payload, st.run1, false); err != nil {
+		away[i], err = newTemplate(address(fmt.Sprintf("away-%d-%d", st.run1, i)), st.load.Payload, st.run1, false)
+		if err != nil {
 			return err
 		}
 	}
 	for i := range own {
-		if own[i], err = newTemplate(address(names[i]), st.load.Payload, st.run1, false); err != nil {
+		own[i], err = newTemplate(address(names[i]), st.load.Payload, st.run1, false)
+		if err != nil {
 			return err
 		}
 	}

@@ -85,7 +85,8 @@ func dialogues(pairs, turns int) workload {
 			var all sync.WaitGroup
 			for i, open := range openers {
 				all.Go(func() {
-					if errs[i] = open(); errs[i] == nil {
+					errs[i] = open()
+					if errs[i] == nil {
 						errs[i] = errors.Join(t.await(askers[i], each), t.await(answerers[i], each))
 					}
 				})

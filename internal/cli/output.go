@@ -33,7 +33,8 @@ func printRows(p *program, header []string, rows [][]string) error {
 	fmt.Fprintln(w, strings.Join(header, "\t"))
 	for _, texts := range rows {
 		for i, text := range texts {
-			if texts[i] = printable(text); texts[i] == "" {
+			texts[i] = printable(text)
+			if texts[i] == "" {
 				texts[i] = "-"
 			}
 		}

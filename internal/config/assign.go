@@ -24,7 +24,8 @@ func assign(k *Key, field, raw any) error {
 			return err
 		}
 		for i, item := range items {
-			if items[i], err = parseURL(item, k.Schemes); err != nil {
+			items[i], err = parseURL(item, k.Schemes)
+			if err != nil {
 				return itemError(i, len(items), err)
 			}
 		}
@@ -240,7 +241,8 @@ func list(raw any) ([]string, error) {
 		}
 	}
 	for i := range items {
-		if items[i] = strings.TrimSpace(items[i]); items[i] == "" {
+		items[i] = strings.TrimSpace(items[i])
+		if items[i] == "" {
 			return nil, itemError(i, len(items), errors.New("is empty"))
 		}
 	}

@@ -57,7 +57,8 @@ func (c *Config) text(k *Key) string {
 	case *[]KeyFile:
 		shown := make([]string, len(*v))
 		for i, f := range *v {
-			if shown[i] = f.Path; f.Alg != "" {
+			shown[i] = f.Path
+			if f.Alg != "" {
 				shown[i] = f.Alg + ":" + f.Path
 			}
 		}

@@ -229,7 +229,8 @@ func (r *catchUpReader) read(ctx context.Context, p *pass) error {
 		case alive <- struct{}{}:
 		default:
 		}
-		if p.entries++; p.entries == 1 {
+		p.entries++
+		if p.entries == 1 {
 			p.opening = time.Since(since)
 		} else {
 			p.waited += time.Since(since)

@@ -54,7 +54,8 @@ func (r *catchUpReader) checkRetention(ctx context.Context, p *pass) (some bool,
 // the last check.
 func (r *catchUpReader) mayHaveGap(p *pass, e streams.Entry) bool {
 	expected := p.next
-	if p.next = e.Offset + 1; e.Offset <= expected {
+	p.next = e.Offset + 1
+	if e.Offset <= expected {
 		return false
 	}
 	r.mu.Lock()

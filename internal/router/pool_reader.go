@@ -121,7 +121,8 @@ func (rd *poolReader) pause(position int64) {
 }
 
 func (rd *poolReader) moveTo(position int64) {
-	if rd.position = max(rd.position, position); rd.position >= rd.skipFrom && rd.position < rd.skipTo {
+	rd.position = max(rd.position, position)
+	if rd.position >= rd.skipFrom && rd.position < rd.skipTo {
 		rd.position = rd.skipTo
 	}
 }

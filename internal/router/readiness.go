@@ -24,7 +24,8 @@ func (x *readiness) add(steps int) {
 func (x *readiness) done() {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if x.pending--; x.pending == 0 && x.err == nil {
+	x.pending--
+	if x.pending == 0 && x.err == nil {
 		close(x.ready)
 	}
 }

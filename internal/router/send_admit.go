@@ -61,7 +61,8 @@ func (s *Sender) admit(to address.Address, e *envelope.Envelope, msg *aetherv1.S
 
 // checkFrame checks the workspace, the grant and the sizes in a client's frame.
 func (s *Sender) checkFrame(to address.Address, e *envelope.Envelope, msg *aetherv1.SendMessage) (grant *pendingGrant, err *wireerr.Error) {
-	if e.Workspace, err = s.workspace(msg, to); err != nil {
+	e.Workspace, err = s.workspace(msg, to)
+	if err != nil {
 		return nil, err
 	}
 	if err := s.decideMetrics(to, e.Workspace); err != nil {

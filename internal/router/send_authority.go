@@ -117,7 +117,8 @@ func (s *Sender) nextLookup() *grantLookup {
 	}
 	l := s.lookups.next
 	if !s.lookups.busy {
-		if s.lookups.busy = s.r.spawn(s.runLookups); !s.lookups.busy {
+		s.lookups.busy = s.r.spawn(s.runLookups)
+		if !s.lookups.busy {
 			s.lookups.next = nil
 			l.done, l.err = true, context.Canceled // no send waits for it yet
 		}

@@ -13,7 +13,8 @@ func fenced(l presence.Lease) bool { return l.Hold != nil && l.Hold.Fence() != n
 // inherit reads the watermark that the predecessor saved in the lease.
 func (s *Subscription) inherit() {
 	var err error
-	if s.inherited, err = parseWatermark(s.reads.Watermark); err != nil {
+	s.inherited, err = parseWatermark(s.reads.Watermark)
+	if err != nil {
 		// Another version wrote it. The committed positions apply.
 		s.r.log.Warn("cannot decode the previous session's watermark in the lease", "identity", s.reads.Identity, "error", err)
 	}

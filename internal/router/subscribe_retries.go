@@ -132,7 +132,8 @@ func (in *inbox) deadLetter(row *store.Retry, lastError string, done func()) {
 func (in *inbox) scheduleRetry(row *store.Retry) {
 	position := row.Position
 	in.sub.retryQueue.Add(time.Until(time.UnixMilli(row.DueMS)), func() time.Duration {
-		if in.retries.due = append(in.retries.due, position); len(in.retries.due) == 1 {
+		in.retries.due = append(in.retries.due, position)
+		if len(in.retries.due) == 1 {
 			in.sub.retryQueue.Add(0, in.deliverDue)
 		}
 		return 0

@@ -75,7 +75,8 @@ func parseWatermark(b []byte) (watermark, error) {
 		m := addressProgress{log: store.LogRef{Generation: 1}}
 		for _, n := range m.numbers(version) {
 			var ok bool
-			if *n, b, ok = cutPosition(b); !ok {
+			*n, b, ok = cutPosition(b)
+			if !ok {
 				return nil, errWatermark
 			}
 		}

@@ -135,7 +135,8 @@ func stamp(m *aetherv1.ProxyHttpRequest, p *acl.Principal, workspace string, aut
 	set("X-Auth-Tenant-ID", workspace)
 	if authority == nil {
 		h["X-Auth-Authority-Mode"], h["X-Auth-User-ID"], h["X-Auth-Principal-Type"] = "direct", id, kind
-		if h["X-Auth-Workspace-Access"] = "0"; workspace != "" {
+		h["X-Auth-Workspace-Access"] = "0"
+		if workspace != "" {
 			h["X-Auth-Workspace-Access"] = readWrite
 		}
 		return

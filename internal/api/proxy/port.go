@@ -204,7 +204,8 @@ func (p *Port) shed() {
 	sizes := map[*call]int{}
 	var largest *call
 	for _, q := range p.queue {
-		if sizes[q.call] += q.size(); sizes[q.call] > sizes[largest] {
+		sizes[q.call] += q.size()
+		if sizes[q.call] > sizes[largest] {
 			largest = q.call
 		}
 	}

@@ -67,7 +67,8 @@ func (w *webWriter) Write(b []byte) (int, error) {
 	if w.rejected {
 		return len(b), nil
 	}
-	if w.pending = append(w.pending, b...); len(b) > largeFrame {
+	w.pending = append(w.pending, b...)
+	if len(b) > largeFrame {
 		w.Flush() // gRPC frees b after this call, which must mean that it has left
 	}
 	return len(b), nil

@@ -132,7 +132,8 @@ func (b *batch) dataOf(list [][]byte, address string) [][]byte {
 // clip appends the parts of ranges that lie above after and not above upTo.
 func clip(list []store.Range, after, upTo int64, ranges ...store.Range) []store.Range {
 	for _, r := range ranges {
-		if r.First, r.Last = max(r.First, after+1), min(r.Last, upTo); r.First <= r.Last {
+		r.First, r.Last = max(r.First, after+1), min(r.Last, upTo)
+		if r.First <= r.Last {
 			list = append(list, r)
 		}
 	}

@@ -128,7 +128,8 @@ func (x *Index) drop(upTo int64) {
 func (x *Index) Reopened(seek bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	if x.reopened = true; seek {
+	x.reopened = true
+	if seek {
 		x.drop(x.tail)
 	}
 }

@@ -117,7 +117,8 @@ func (x *Index) advance(ctx context.Context, at *verified, upTo int64, standby b
 	if to.Gap != from.Gap {
 		x.o.Logger.Error("entries were removed or damaged before they were indexed; consumers get a history gap", "first", to.Gap.First, "last", to.Gap.Last)
 	}
-	if at.mark = to; missing {
+	at.mark = to
+	if missing {
 		x.o.Recovered(slices.Compact(stored))
 		if to.Position >= after {
 			x.o.Logger.Info("backlog index rebuilt from the log", "mark", to.Position)

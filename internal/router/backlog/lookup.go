@@ -56,7 +56,8 @@ func (x *Index) Lookup(ctx context.Context, address string, after int64) (Page, 
 		}
 	}
 	for _, data := range r.data {
-		if p.Messages, err = decode(p.Messages, data, p.UpTo, r.upTo); err != nil {
+		p.Messages, err = decode(p.Messages, data, p.UpTo, r.upTo)
+		if err != nil {
 			return Page{}, err
 		}
 	}
@@ -73,7 +74,8 @@ func (p *Page) addStored(stored *store.Backlog, upTo int64) (err error) {
 		indexed = stored.Segments[n-1].Last
 	}
 	for _, s := range stored.Segments {
-		if p.Messages, err = decode(p.Messages, s.Data, p.After, indexed); err != nil {
+		p.Messages, err = decode(p.Messages, s.Data, p.After, indexed)
+		if err != nil {
 			return err
 		}
 	}

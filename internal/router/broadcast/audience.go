@@ -85,7 +85,8 @@ func (a *audience) leave(was, who *Listener) {
 		a.unclassed--
 	default:
 		s := &a.sets[was.class]
-		if s.readers--; s.readers == 0 {
+		s.readers--
+		if s.readers == 0 {
 			*s = filterSet{}
 		}
 	}

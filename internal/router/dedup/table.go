@@ -156,7 +156,8 @@ func (t *Table[W]) remove(i slot) {
 	} else {
 		t.slots[r.newerInPair].olderInPair = r.olderInPair
 	}
-	if pair.n--; pair.n == 0 {
+	pair.n--
+	if pair.n == 0 {
 		delete(t.pairs, r.key.pair)
 	} else {
 		t.pairs[r.key.pair] = pair

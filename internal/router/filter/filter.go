@@ -106,7 +106,8 @@ func (d *filterDraft) add(entry *aetherv1.TopicFilter) *wireerr.Error {
 		if _, again := own[text]; again {
 			continue
 		}
-		if own[text] = struct{}{}; len(own) > maxFilters {
+		own[text] = struct{}{}
+		if len(own) > maxFilters {
 			return invalidFilter("a subscription has more than %d filters", maxFilters).With("limit", strconv.Itoa(maxFilters))
 		}
 		if _, known := k.texts[text]; known {
@@ -116,7 +117,8 @@ func (d *filterDraft) add(entry *aetherv1.TopicFilter) *wireerr.Error {
 			return invalidPattern(fmt.Errorf("%.64q: %w", text, err)).With("subject", strconv.Itoa(i))
 		}
 		k.texts[text] = struct{}{}
-		if d.all++; d.all > maxAllFilters {
+		d.all++
+		if d.all > maxAllFilters {
 			return invalidFilter("a session has more than %d filters", maxAllFilters).With("limit", strconv.Itoa(maxAllFilters))
 		}
 	}

@@ -77,7 +77,8 @@ func (c *Offline) Add(v *envelope.View, position int64) {
 		r = c.begin(string(v.Topic), v.TimestampMS)
 	}
 	size := len(v.Raw()) + messageOverhead
-	if r.closed = r.closed || r.bytes+size > c.o.Limit/addressShare; !r.closed {
+	r.closed = r.closed || r.bytes+size > c.o.Limit/addressShare
+	if !r.closed {
 		r.messages = append(r.messages, cached{position, bytes.Clone(v.Raw())})
 		r.bytes, c.bytes = r.bytes+size, c.bytes+size
 		c.order.MoveToBack(r.place)

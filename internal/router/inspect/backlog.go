@@ -46,7 +46,8 @@ func (x *Inspector) consumed(ctx context.Context, a address.Address) (c consumed
 		return c, fmt.Errorf("position of %s: %w", key, err)
 	}
 	c.from = backlog.ConsumedUpTo(position, known, mark.Generation) + 1
-	if c.retries, err = x.o.Store.Retries(ctx, key); err != nil {
+	c.retries, err = x.o.Store.Retries(ctx, key)
+	if err != nil {
 		return c, fmt.Errorf("retries of %s: %w", key, err)
 	}
 	c.retries = slices.DeleteFunc(c.retries, func(row store.Retry) bool { return int64(row.Position) >= c.from })

@@ -129,7 +129,8 @@ func (x *Inspector) adder(t *counter) func(backlog.Message) {
 		if m.Duplicate || m.ExpiresMS != 0 && now > m.ExpiresMS || deleted(m) || holds(t.omit, m.Position) {
 			return
 		}
-		if t.Count++; t.Count == 1 || m.TimeMS < t.Oldest.UnixMilli() {
+		t.Count++
+		if t.Count == 1 || m.TimeMS < t.Oldest.UnixMilli() {
 			t.Oldest = time.UnixMilli(m.TimeMS)
 		}
 	}

@@ -111,7 +111,8 @@ func (x *Inspector) observe(name string, parts []*Partition, scope Scope, filter
 		for _, p := range parts {
 			p.Lock.Lock()
 			left := slices.DeleteFunc(p.observers[name], func(other *Observer) bool { return other == o })
-			if p.observers[name] = left; len(left) == 0 {
+			p.observers[name] = left
+			if len(left) == 0 {
 				delete(p.observers, name)
 			}
 			p.Lock.Unlock()

@@ -61,7 +61,8 @@ func (t *Table) Parse(msg *aetherv1.SendMessage, to address.Address) (*Request, 
 	if mode == aetherv1.TrackingMode_TRACKING_MODE_UNSPECIFIED || mode == aetherv1.TrackingMode_TRACKING_MODE_STORED {
 		return nil, nil
 	}
-	if req.mode = modeOf(mode); req.mode == 0 {
+	req.mode = modeOf(mode)
+	if req.mode == 0 {
 		return nil, wireerr.New(wireerr.InvalidArgument, "tracking mode %d is unknown", mode)
 	}
 	if msg.GetRequestId() == "" {

@@ -167,7 +167,8 @@ func (t *Table) Begin(partition int, e *envelope.Envelope, s *Session, req *Requ
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	var ok bool
-	if send.ref, ok = t.open.Register(send, send.mode, e.UntilMS); !ok {
+	send.ref, ok = t.open.Register(send, send.mode, e.UntilMS)
+	if !ok {
 		return wireerr.New(wireerr.RateLimited, "%d tracked sends of this gateway have no outcome yet", maxSends)
 	}
 	t.sends[send.key] = send
@@ -248,7 +249,8 @@ func (t *Table) clearOrphan(send *trackedSend) {
 		return
 	}
 	send.orphan = false
-	if t.orphans[send.source]--; t.orphans[send.source] <= 0 {
+	t.orphans[send.source]--
+	if t.orphans[send.source] <= 0 {
 		delete(t.orphans, send.source)
 	}
 }
@@ -366,7 +368,8 @@ func (t *Table) advance(swept *time.Time) (due []conclusion, sleep time.Duration
 		t.sweep()
 	}
 	due, t.conclusions = t.conclusions, nil
-	if t.wakeMS = t.nextWake(); t.wakeMS == 0 {
+	t.wakeMS = t.nextWake()
+	if t.wakeMS == 0 {
 		return due, -1
 	}
 	return due, max(0, time.Duration(t.wakeMS-now)*time.Millisecond)

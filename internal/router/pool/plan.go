@@ -86,7 +86,8 @@ func (pl *plan) assign(j *job) bool {
 
 // drainFor closes the least loaded worker that may be emptied for a suspect.
 func (pl *plan) drainFor(r *store.Retry) {
-	if pl.waiting = true; pl.draining {
+	pl.waiting = true
+	if pl.draining {
 		return
 	}
 	overdue := time.Since(time.UnixMilli(r.DueMS)) > drainAfter

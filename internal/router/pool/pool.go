@@ -174,7 +174,8 @@ func (p *Pool) finish(j *job) {
 func (p *Pool) requeue(j *job, delay time.Duration) {
 	// Without a delay, the clocks of other gateways must not hold the job back. A possible
 	// suspect needs the time, because its wait is measured.
-	if j.DueMS = 0; delay > 0 || j.Loss != 0 {
+	j.DueMS = 0
+	if delay > 0 || j.Loss != 0 {
 		j.DueMS = time.Now().Add(delay).UnixMilli()
 	}
 	p.store(j)
@@ -233,7 +234,8 @@ func (p *Pool) removeWorker(w *Worker, how retry.End) {
 		if j == nil {
 			continue
 		}
-		if j.Delivered = u.Attempts > 0; u.Out {
+		j.Delivered = u.Attempts > 0
+		if u.Out {
 			out, history = append(out, w.take(u.Position)), append(history, &j.Retry)
 		}
 	}
@@ -304,7 +306,8 @@ func (p *Pool) send(w *Worker, j *job) bool {
 	if j.Sender == 0 {
 		j.Sender = senderOf(j.view)
 	}
-	if j.view = nil; j.Delivered {
+	j.view = nil
+	if j.Delivered {
 		p.m.o.Redelivered.Add(1)
 	}
 	return true

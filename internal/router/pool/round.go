@@ -61,7 +61,8 @@ func (p *Pool) round(ctx context.Context) error {
 	err := p.m.o.Store.ChangePool(ctx, p.address, nil, run)
 	if errors.Is(err, store.ErrNotFound) && len(p.workers) > 0 {
 		initial := store.PoolState{Workspace: p.settings.Workspace}
-		if initial.Floor, err = p.log.FirstFloor(ctx); err == nil {
+		initial.Floor, err = p.log.FirstFloor(ctx)
+		if err == nil {
 			creates = true
 			err = p.m.o.Store.ChangePool(ctx, p.address, &initial, run)
 		}
@@ -263,10 +264,12 @@ func (r *round) claimQueued() error {
 	var passed []store.Retry
 	for i := r.consumed; i < len(queued) && !r.blocked && r.plan.free > 0; i++ {
 		j := queued[i]
-		if r.shared = share == 0; r.shared {
+		r.shared = share == 0
+		if r.shared {
 			break
 		}
-		if r.blocked = r.collides(j.Position); r.blocked {
+		r.blocked = r.collides(j.Position)
+		if r.blocked {
 			break
 		}
 		if p.log.Obsolete(j.view) {

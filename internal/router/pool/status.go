@@ -34,7 +34,8 @@ func (m *Manager) Status(ctx context.Context, address string) (Status, error) {
 		return Status{}, err
 	}
 	s := Status{Durable: state.Durable, Workers: Workers(&state)}
-	if s.Keeps = s.Durable || s.Workers > 0; !s.Keeps && m.inGrace(&state, time.Now()) {
+	s.Keeps = s.Durable || s.Workers > 0
+	if !s.Keeps && m.inGrace(&state, time.Now()) {
 		s.Keeps, s.Until = true, m.graceEnd(&state)
 	}
 	return s, nil

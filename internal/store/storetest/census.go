@@ -55,7 +55,8 @@ func countRetries(t *testing.T, b *fixture) {
 	counts, err := b.s.CountRetries(t.Context(), "a", "unread")
 	got := map[string]int64{}
 	for _, c := range counts {
-		if got[c.Address] = c.Retries; c.OldestMS <= 0 {
+		got[c.Address] = c.Retries
+		if c.OldestMS <= 0 {
 			t.Errorf("%+v has no time", c)
 		}
 	}

@@ -82,7 +82,8 @@ func raceOfPlacements(t *testing.T, b *fixture) {
 	for g := range fns {
 		fns[g] = func() {
 			var err error
-			if got[g], err = b.s.SettlePlacement(context.Background(), fmt.Sprint("p", g)); err != nil {
+			got[g], err = b.s.SettlePlacement(context.Background(), fmt.Sprint("p", g))
+			if err != nil {
 				t.Error(err)
 			}
 		}
@@ -106,7 +107,8 @@ func raceOfReplacements(t *testing.T, b *fixture) {
 	for o := range fns {
 		fns[o] = func() {
 			var err error
-			if won[o], err = b.s.ReplacePlacement(context.Background(), "p1", fmt.Sprint("to ", o)); err != nil {
+			won[o], err = b.s.ReplacePlacement(context.Background(), "p1", fmt.Sprint("to ", o))
+			if err != nil {
 				t.Error(err)
 			}
 		}

@@ -412,7 +412,8 @@ func raceOfWorkspaces(t *testing.T, b *fixture) {
 		for g := range fns {
 			fns[g] = func() {
 				var err error
-				if gone[g], err = b.s.DeleteWorkspace(ctx, "w"); err != nil {
+				gone[g], err = b.s.DeleteWorkspace(ctx, "w")
+				if err != nil {
 					t.Error(err)
 				}
 				if err := b.s.LearnMembership(ctx, fmt.Sprint("v", g), []string{"w", "v"}, sec(int64(generation))); err != nil {

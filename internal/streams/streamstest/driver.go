@@ -94,7 +94,8 @@ func manyProducers(t *testing.T, h Harness) {
 		if _, err := fmt.Sscanf(text(e), "%d/%d", &i, &n); err != nil {
 			t.Fatalf("entry %q: %v", text(e), err)
 		}
-		if next[i]++; n != next[i] {
+		next[i]++
+		if n != next[i] {
 			t.Fatalf("producer %d: got entry %d, want %d", i, n, next[i])
 		}
 	}

@@ -45,7 +45,8 @@ func decode(b []byte) (value any, rest []byte, ok bool) {
 	case header[0] == '*' && n >= 0 && n <= int64(len(rest)):
 		list := make([]any, n)
 		for i := range list {
-			if list[i], rest, ok = decode(rest); !ok {
+			list[i], rest, ok = decode(rest)
+			if !ok {
 				return nil, nil, false
 			}
 		}
