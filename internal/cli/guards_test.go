@@ -98,7 +98,7 @@ func TestEveryRouteIsGuarded(t *testing.T) {
 			continue
 		}
 		if publicRoutes[route] == "" && len(guardedPaths[route]) == 0 {
-			t.Errorf("the route %s is new: serve it through front.Serve and add it to guardedPaths", route)
+			t.Errorf("the route %s is new: serve it through Frontend.Serve and add it to guardedPaths", route)
 		}
 		for _, path := range guardedPaths[route] {
 			cases := map[string][3]string{

@@ -17,8 +17,8 @@ import (
 
 // mountMCP adds the MCP endpoints and their OAuth metadata to the services of the HTTP port.
 func (g *running) mountMCP(services map[string]http.Handler) {
-	metadata := mcpMetadata(g.cfg, g.front.PublicURL())
-	services[mcp.Path] = mcp.New(g.front, connectors{g})
+	metadata := mcpMetadata(g.cfg, g.frontend.PublicURL())
+	services[mcp.Path] = mcp.New(g.frontend, connectors{g})
 	services[mcp.MetadataPath], services[mcp.MetadataPath+"/"] = metadata, metadata
 }
 
@@ -37,10 +37,10 @@ func joinMCP(flag string, connector join.Connector, url string) joinProtocol {
 	}
 }
 
-// connectors adapts a gateway to [mcp.Connectors]. The front admits no request before the core exists.
+// connectors adapts a gateway to [mcp.Connectors]. The frontend admits no request before the core exists.
 type connectors struct{ g *running }
 
-// RoundTrip implements [mcp.Connectors]. It charges no account, because the front has done so.
+// RoundTrip implements [mcp.Connectors]. It charges no account, because the frontend has done so.
 func (c connectors) RoundTrip(from *acl.Principal, to address.Address, r *http.Request, mayGrow func(int) bool) (*http.Response, error) {
 	return c.g.core.Load().Proxy.RoundTrip(proxy.Caller{Principal: from, MayGrow: mayGrow}, to.String(), r)
 }

@@ -48,7 +48,7 @@ type running struct {
 	tracer   *tracing.Tracer                 // nil without tracing
 	servers  []*ops.Server
 	web      *server.Web
-	front    *httpapi.Frontend
+	frontend *httpapi.Frontend
 	codes    *console.Codes
 	direct   *direct.Port // nil: HTTP calls reach other gateways through Redis
 	grpcAddr net.Addr
@@ -86,9 +86,9 @@ func startHTTP(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *
 // routes makes the services of the HTTP port, by path. TestEveryRouteIsGuarded checks each.
 func (g *running) routes() map[string]http.Handler {
 	g.web = newWeb(g.cfg)
-	g.front = newFront(g.cfg, g.httpAddr, g.web)
+	g.frontend = newFrontend(g.cfg, g.httpAddr, g.web)
 	g.codes = &console.Codes{}
-	services := map[string]http.Handler{"/": console.New(g.codes), a2a.Path: a2a.New(g.front, g.log)}
+	services := map[string]http.Handler{"/": console.New(g.codes), a2a.Path: a2a.New(g.frontend, g.log)}
 	for _, path := range server.WebPaths {
 		services[path] = g.web
 	}
@@ -111,7 +111,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	g.tracer = openTracer(ctx, cfg, log)
 	o := gateway.Configured(cfg)
 	o.Driver, o.Store, o.Presence, o.Boot = b.driver, b.store, b.presence, b.boot
-	o.Verifier, o.TLS, o.Direct, o.Front = c.verifier, g.tls, g.direct, g.front
+	o.Verifier, o.TLS, o.Direct, o.Frontend = c.verifier, g.tls, g.direct, g.frontend
 	o.Name, o.Version, o.Logger, o.Tracer, o.State = instanceID(cfg), version.Version(), log, g.tracer, g.state
 	o.Console = &consoleAccess{codes: g.codes, addr: g.httpAddr, tls: g.tls != nil}
 	core := gateway.New(o)

@@ -82,9 +82,9 @@ type Options struct {
 	State func() (ready bool, parts []*adminv1.Dependency)
 	// Console issues the console's sign-in codes. Nil disables the console.
 	Console admin.Console
-	// Front serves callers over HTTP; nil means none. The gateway connects it when it is ready, and
+	// Frontend serves callers over HTTP; nil means none. The gateway connects it when it is ready, and
 	// closes it. PublicCards permits public cards.
-	Front       *httpapi.Frontend
+	Frontend    *httpapi.Frontend
 	PublicCards bool
 	// Presence connects this gateway to its peers; nil means none. The gateway starts it in
 	// [Gateway.Join] and closes it.
@@ -162,7 +162,7 @@ type Gateway struct {
 	Server    *server.Server
 	Presence  presence.Gateway
 	Peers     *rpc.Peers
-	Relay     *rpc.Bulk
+	Bulk      *rpc.Bulk
 	Proxy     *proxy.Service
 	Admin     *admin.Service
 	Census    *census.Census
@@ -181,9 +181,9 @@ type Gateway struct {
 	// Maintenance runs the periodic jobs of the parts. Stop closes it before them.
 	Maintenance *maintenance.Runner
 
-	front       *httpapi.Frontend
-	memory      *budget.Budget
-	behindFront httpapi.Services
+	frontend       *httpapi.Frontend
+	memory         *budget.Budget
+	behindFrontend httpapi.Services
 	// announcements coalesces the requests of [Gateway.announceMembers].
 	announcements *cache.Lookups
 }
@@ -301,13 +301,13 @@ func gateways(p presence.Directory) func() int {
 
 // startRelay starts the relay that carries browsers' frames between gateways.
 func (g *Gateway) startRelay(o Options) session.Relay {
-	g.Relay = rpc.NewBulk(o.Presence, func(ctx context.Context, request []byte) []byte {
+	g.Bulk = rpc.NewBulk(o.Presence, func(ctx context.Context, request []byte) []byte {
 		if g.Sessions == nil {
 			return nil // no session exists yet
 		}
 		return g.Sessions.Relayed(ctx, request)
 	}, o.Logger)
-	return g.Relay
+	return g.Bulk
 }
 
 // Join announces the gateway to its peers. It is called once, before Ready.
@@ -338,7 +338,7 @@ func (g *Gateway) Ready(ctx context.Context) error {
 	for {
 		err := g.Presence.Status()
 		if err == nil {
-			g.front.Use(g.behindFront)
+			g.frontend.Use(g.behindFrontend)
 			g.Server.SetServing(true)
 			return nil
 		}
@@ -365,7 +365,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 		clients, cancel = context.WithDeadline(ctx, deadline.Add(-time.Until(deadline)/4))
 	}
 	defer cancel()
-	g.front.Close(clients)
+	g.frontend.Close(clients)
 	drained := g.Sessions.Drain(clients)
 	g.Proxy.Close()
 	// All sessions have ended. Do not wait for a client that does not read the end of its stream.
@@ -378,7 +378,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	g.Tasks.Close()
 	g.announcements.Close()
 	g.Peers.Close()
-	g.Relay.Close()
+	g.Bulk.Close()
 	closed := g.Sessions.Close(ctx)
 	g.Limits.Close()
 	g.Trust.Close()

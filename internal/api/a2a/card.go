@@ -48,9 +48,9 @@ func agentOf(ctx context.Context, c *httpapi.Caller, target address.Address) (ca
 func isMCP(e *card.Entry) bool { return e.Card.GetProtocol() == aetherv1.AgentCard_PROTOCOL_MCP }
 
 func (s *Server) serveCard(w http.ResponseWriter, r *http.Request, route httpapi.Route, target address.Address) {
-	e, public := s.front.PublicCard(r.Context(), target)
+	e, public := s.frontend.PublicCard(r.Context(), target)
 	route.Public = public && !isMCP(&e)
-	s.front.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	s.frontend.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		var body []byte
 		var err error
 		scope := "public"
@@ -62,10 +62,10 @@ func (s *Server) serveCard(w http.ResponseWriter, r *http.Request, route httpapi
 			err = httpapi.Hold(r.Context(), cardCopies*int64(proto.Size(e.Card))+budget.JSON(e.Card.GetDocument(), budget.AllLevels).Overhead)
 		}
 		if err == nil {
-			body, err = encodeCard(r, cardOf(&e, card.URL(s.front.PublicURL(), "a2a", target)))
+			body, err = encodeCard(r, cardOf(&e, card.URL(s.frontend.PublicURL(), "a2a", target)))
 		}
 		if err != nil {
-			s.front.Reject(w, r, route, err)
+			s.frontend.Reject(w, r, route, err)
 			return
 		}
 		h := w.Header()

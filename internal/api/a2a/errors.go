@@ -51,7 +51,7 @@ func invalid(format string, args ...any) error {
 	return a2a.NewError(a2a.ErrInvalidParams, fmt.Sprintf(format, args...))
 }
 
-// failed returns the A2A error for an error of the front. An error that A2A does not define also
+// failed returns the A2A error for an error of the frontend. An error that A2A does not define also
 // sets the HTTP status.
 func (x *agentRequest) failed(err error) error {
 	rejection := httpapi.RejectionOf(err)
@@ -94,7 +94,7 @@ const versionHint = `send the header "A2A-Version: 1.0"`
 // rejectNewMethod answers a JSON-RPC request for version 0.3 whose method is named as in version 1.0,
 // with a capital letter. It reports whether it did.
 func rejectNewMethod(w http.ResponseWriter, r *http.Request) bool {
-	body, _ := io.ReadAll(r.Body) // the front has read it into memory
+	body, _ := io.ReadAll(r.Body) // the frontend has read it into memory
 	r.Body = io.NopCloser(bytes.NewReader(body))
 	var call struct {
 		ID     json.RawMessage `json:"id"`

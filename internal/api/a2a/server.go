@@ -2,7 +2,7 @@
 // version 0.3 by JSON-RPC. An A2A task is a view of a call.
 //
 // It uses only the transports and types of the A2A library, and keeps no state between requests.
-// Package front authenticates the callers.
+// Package httpapi authenticates the callers.
 package a2a
 
 import (
@@ -39,11 +39,11 @@ var quiet = slog.New(slog.DiscardHandler)
 
 // Server serves the A2A URLs of all agents. It is safe for concurrent use.
 type Server struct {
-	front             *httpapi.Frontend
+	frontend          *httpapi.Frontend
 	rpc, legacy, rest http.Handler
 }
 
-// New returns a server behind a front. It logs only panics.
+// New returns a server behind a frontend. It logs only panics.
 func New(f *httpapi.Frontend, logger *slog.Logger) *Server {
 	h := &a2asrv.InterceptedHandler{Handler: handler{}, Logger: quiet} // it checks the version
 	options := []a2asrv.TransportOption{
@@ -54,7 +54,7 @@ func New(f *httpapi.Frontend, logger *slog.Logger) *Server {
 		}),
 	}
 	return &Server{
-		front: f, rpc: a2asrv.NewJSONRPCHandler(h, options...), legacy: a2av0.NewJSONRPCHandler(h, options...), rest: a2asrv.NewRESTHandler(h, options...),
+		frontend: f, rpc: a2asrv.NewJSONRPCHandler(h, options...), legacy: a2av0.NewJSONRPCHandler(h, options...), rest: a2asrv.NewRESTHandler(h, options...),
 	}
 }
 
@@ -117,11 +117,11 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}}
 	switch {
 	case err != nil:
-		s.front.Reject(w, r, route, err)
+		s.frontend.Reject(w, r, route, err)
 	case reads && (rest == "" || rest == cardPath):
 		s.serveCard(w, r, route, target)
 	default:
-		s.front.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.dispatch(w, r, target, rest) }))
+		s.frontend.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.dispatch(w, r, target, rest) }))
 	}
 }
 

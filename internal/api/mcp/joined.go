@@ -48,7 +48,7 @@ const (
 
 // serveJoined passes a request to a joined server, or answers it from the stored catalog.
 func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address.Address) {
-	body, _ := io.ReadAll(r.Body) // the front has read it into memory
+	body, _ := io.ReadAll(r.Body) // the frontend has read it into memory
 	if r.Method != http.MethodPost && r.Method != http.MethodGet && r.Method != http.MethodDelete {
 		w.Header().Set("Allow", "GET, POST, DELETE")
 		catalog.Fail(w, body, http.StatusMethodNotAllowed, string(wireerr.InvalidArgument), "the method must be GET, POST or DELETE")
@@ -63,13 +63,13 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 		err = httpapi.Keep(ctx, callCost)
 	}
 	if err != nil {
-		h.front.Reject(w, r, httpapi.Route{Reject: rejectFor(body)}, err)
+		h.frontend.Reject(w, r, httpapi.Route{Reject: rejectFor(body)}, err)
 		return
 	}
 	response, err := h.send(r, body, to)
 	if offline(err) {
 		if err := httpapi.Hold(ctx, catalogCopies*int64(len(entry.Card.GetDocument()))+budget.JSON(body, catalog.Depth).Overhead); err != nil {
-			h.front.Reject(w, r, httpapi.Route{Reject: rejectFor(body)}, err)
+			h.frontend.Reject(w, r, httpapi.Route{Reject: rejectFor(body)}, err)
 			return
 		}
 		if stored, bad := catalog.Decode(entry.Card.GetDocument()); bad == nil && stored.Answer(w, r, body, address.Owner(c.Identity)) {
@@ -143,7 +143,7 @@ func copyHeaders(to, from http.Header, names ...string) {
 	}
 }
 
-// cause prefers the reason for which the front has ended a request to the error that this caused.
+// cause prefers the reason for which the frontend has ended a request to the error that this caused.
 func cause(ctx context.Context, err error) error {
 	if ctx.Err() != nil {
 		return context.Cause(ctx)

@@ -2,7 +2,7 @@
 // workspace's agents as four tools, which are views of calls. /mcp/ag/... passes requests on to a
 // joined MCP server, over the HTTP proxy.
 //
-// It keeps no state, so any gateway can answer any request. Package front authenticates the caller.
+// It keeps no state, so any gateway can answer any request. Package httpapi authenticates the caller.
 package mcp
 
 import (
@@ -24,14 +24,14 @@ const Path = "/mcp/"
 
 // Handler serves [Path]. It is safe for concurrent use.
 type Handler struct {
-	front      *httpapi.Frontend
+	frontend   *httpapi.Frontend
 	connectors Connectors
 	tools      http.Handler
 }
 
 // New returns a handler. It uses connectors only for requests that f has admitted.
 func New(f *httpapi.Frontend, connectors Connectors) *Handler {
-	return &Handler{front: f, connectors: connectors, tools: catalog.JSONErrors(newTools())}
+	return &Handler{frontend: f, connectors: connectors, tools: catalog.JSONErrors(newTools())}
 }
 
 // ServeHTTP implements [http.Handler].
@@ -40,11 +40,11 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	route := httpapi.Route{Workspace: workspace, Opaque: !joined.IsZero(), Decoded: transcript.Cost, Reject: rejectFor(nil)}
 	switch {
 	case err != nil:
-		h.front.Reject(w, r, route, err)
+		h.frontend.Reject(w, r, route, err)
 	case joined.IsZero():
-		h.front.Serve(w, r.WithContext(context.WithValue(r.Context(), workspaceKey{}, workspace)), route, h.tools)
+		h.frontend.Serve(w, r.WithContext(context.WithValue(r.Context(), workspaceKey{}, workspace)), route, h.tools)
 	default:
-		h.front.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { h.serveJoined(w, r, joined) }))
+		h.frontend.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { h.serveJoined(w, r, joined) }))
 	}
 }
 

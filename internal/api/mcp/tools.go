@@ -48,7 +48,7 @@ type cancelInput struct {
 	TaskID string `json:"task_id" jsonschema:"The task_id of an earlier result."`
 }
 
-// newTools returns the stateless server of the four tools. Its requests must have passed the front.
+// newTools returns the stateless server of the four tools. Its requests must have passed the frontend.
 func newTools() http.Handler {
 	server := sdk.NewServer(&sdk.Implementation{Name: "aether-gateway", Title: "Aether Gateway", Version: version.Version()}, &sdk.ServerOptions{
 		Instructions: instructions, Capabilities: &sdk.ServerCapabilities{Tools: &sdk.ToolCapabilities{}},
@@ -71,7 +71,7 @@ func newTools() http.Handler {
 		Name: "cancel_task", Title: "Cancel a task", Annotations: &sdk.ToolAnnotations{IdempotentHint: true},
 		Description: "Cancel a task that ask has started. Its output stays readable.",
 	})
-	// The front checks the host and bounds the body.
+	// The frontend checks the host and bounds the body.
 	handler := sdk.NewStreamableHTTPHandler(func(*http.Request) *sdk.Server { return server }, &sdk.StreamableHTTPOptions{
 		Stateless: true, JSONResponse: true, DisableLocalhostProtection: true, MaxRequestBodyBytes: -1,
 	})

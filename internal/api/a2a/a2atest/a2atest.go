@@ -39,7 +39,7 @@ type Gateway struct {
 func Start(tb testing.TB, o httpapi.Options, options ...gatewaytest.Option) *Gateway {
 	tb.Helper()
 	o.ReadTimeout, o.EndTimeout = cmp.Or(o.ReadTimeout, testtier.HangGuard), cmp.Or(o.EndTimeout, testtier.HangGuard)
-	option, url := gatewaytest.WithFront(tb, o, func(f *httpapi.Frontend) http.Handler {
+	option, url := gatewaytest.WithFrontend(tb, o, func(f *httpapi.Frontend) http.Handler {
 		return server.New(f, slog.New(slog.NewTextHandler(tb.Output(), nil)))
 	})
 	ctx, cancel := context.WithTimeout(tb.Context(), testtier.HangGuard)

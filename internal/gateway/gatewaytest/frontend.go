@@ -13,9 +13,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// WithFront serves a handler behind a front, on a free port, until the test ends. It returns the
+// WithFrontend serves a handler behind a frontend, on a free port, until the test ends. It returns the
 // option for one gateway, which allows public cards, and the port's URL.
-func WithFront(tb testing.TB, o httpapi.Options, handler func(*httpapi.Frontend) http.Handler) (option Option, url string) {
+func WithFrontend(tb testing.TB, o httpapi.Options, handler func(*httpapi.Frontend) http.Handler) (option Option, url string) {
 	tb.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	check(tb, err)
@@ -28,5 +28,5 @@ func WithFront(tb testing.TB, o httpapi.Options, handler func(*httpapi.Frontend)
 		defer cancel()
 		s.Close(ctx)
 	})
-	return func(o *gateway.Options) { o.Front, o.PublicCards = f, true }, url
+	return func(o *gateway.Options) { o.Frontend, o.PublicCards = f, true }, url
 }

@@ -5,16 +5,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/card"
 )
 
-// startCards builds the registry of cards and the services of the HTTP front. o.Verifier does not
+// startCards builds the registry of cards and the services of the HTTP frontend. o.Verifier does not
 // accept task tokens yet: only a session notices the end of their task.
 func (g *Gateway) startCards(o Options) {
 	g.Cards = &card.Registry{Store: o.Store, AllowPublic: o.PublicCards, Logger: o.Logger}
-	g.front = o.Front
-	if g.front == nil {
+	g.frontend = o.Frontend
+	if g.frontend == nil {
 		return
 	}
-	g.Cards.BaseURL = g.front.PublicURL()
-	g.behindFront = httpapi.Services{
+	g.Cards.BaseURL = g.frontend.PublicURL()
+	g.behindFrontend = httpapi.Services{
 		Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Memory: g.memory, Audit: g.Audit,
 		Router: g.Router, Tasks: g.Tasks, Events: o.Store, Cards: g.Cards, Now: o.Now,
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 )
 
-// newFront returns the front for callers without a session. It allows the same origins as web.
-func newFront(cfg *config.Config, listener net.Addr, web *server.Web) *httpapi.Frontend {
+// newFrontend returns the frontend for callers without a session. It allows the same origins as web.
+func newFrontend(cfg *config.Config, listener net.Addr, web *server.Web) *httpapi.Frontend {
 	publicURL := cmp.Or(cfg.HTTP.PublicURL, webURL(dialable(listener), "", cfg.TLS.CertFile != ""))
 	return httpapi.New(httpapi.Options{
 		PublicURL: publicURL, Challenge: mcpMetadata(cfg, publicURL).Challenge,
