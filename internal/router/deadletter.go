@@ -19,7 +19,7 @@ import (
 )
 
 // DeadLetters returns the dead-letter queue.
-func (r *Router) DeadLetters() *deadletter.Log { return r.dead }
+func (r *Router) DeadLetters() *deadletter.Queue { return r.dead }
 
 // deadLetter moves an exhausted retry to the dead-letter queue, and calls done once it is stored
 // there (delivery rule S8). It retries on q until that is closed. A message that can never be stored

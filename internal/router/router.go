@@ -48,7 +48,7 @@ type Router struct {
 	redeliveries redeliveries
 	hub          *broadcast.Hub
 	pools        *pool.Manager
-	dead         *deadletter.Log
+	dead         *deadletter.Queue
 	deadJobs     *delay.Queue // moves exhausted jobs to dead
 	inspector    *inspect.Inspector
 

@@ -61,7 +61,7 @@ type Options struct {
 	Sessions    Sessions
 	Router      Router
 	Inspector   *inspect.Inspector
-	DeadLetters *deadletter.Log
+	DeadLetters *deadletter.Queue
 	Leases      Leases
 	Mailboxes   Mailboxes
 	Census      *census.Census

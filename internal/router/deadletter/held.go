@@ -62,56 +62,56 @@ func (x *index) release(from, end uint64) {
 }
 
 // deleted reports whether a generation of a workspace is deleted. Its dead letters are gone with it.
-func (l *Log) deleted(workspace string, generation uint32) bool {
-	return workspace != "" && l.o.Workspaces.Deleted([]byte(workspace), generation)
+func (q *Queue) deleted(workspace string, generation uint32) bool {
+	return workspace != "" && q.o.Workspaces.Deleted([]byte(workspace), generation)
 }
 
 // candidate reports whether a held dead letter may match a filter.
-func (l *Log) candidate(h held, f *Filter) bool {
-	return (f.Original == nil || h.original == *f.Original) && !l.deleted(h.workspace.Value(), h.generation)
+func (q *Queue) candidate(h held, f *Filter) bool {
+	return (f.Original == nil || h.original == *f.Original) && !q.deleted(h.workspace.Value(), h.generation)
 }
 
-// Count returns the number of dead letters that [Log.List] returns without a filter. Every scrape of
+// Count returns the number of dead letters that [Queue.List] returns without a filter. Every scrape of
 // the metrics counts, so Count writes a barrier record only if the queue has changed.
-func (l *Log) Count(ctx context.Context) (n int, err error) {
-	err = l.eachHeld(ctx, func(held) { n++ })
+func (q *Queue) Count(ctx context.Context) (n int, err error) {
+	err = q.eachHeld(ctx, func(held) { n++ })
 	return n, err
 }
 
-// Bytes returns the size of the dead letters that [Log.Count] counts, by workspace.
-func (l *Log) Bytes(ctx context.Context) (map[string]int64, error) {
+// Bytes returns the size of the dead letters that [Queue.Count] counts, by workspace.
+func (q *Queue) Bytes(ctx context.Context) (map[string]int64, error) {
 	bytes := map[string]int64{}
-	if !l.exists() {
+	if !q.exists() {
 		return bytes, nil
 	}
-	err := l.eachHeld(ctx, func(h held) { bytes[h.workspace.Value()] += int64(h.size) })
+	err := q.eachHeld(ctx, func(h held) { bytes[h.workspace.Value()] += int64(h.size) })
 	delete(bytes, "")
 	return bytes, err
 }
 
 // eachHeld updates the index and calls visit for each dead letter, unless it fails.
-func (l *Log) eachHeld(ctx context.Context, visit func(held)) error {
-	done, err := l.admit(ctx)
+func (q *Queue) eachHeld(ctx context.Context, visit func(held)) error {
+	done, err := q.admit(ctx)
 	if err != nil {
 		return err
 	}
 	defer done()
-	changed, err := l.changed(ctx)
+	changed, err := q.changed(ctx)
 	if err == nil && changed {
-		err = l.refresh(ctx)
+		err = q.refresh(ctx)
 	}
 	if err != nil {
 		return err
 	}
-	if len(l.index.held) > 0 {
-		first, err := l.o.Driver.First(ctx, l.o.Partition)
+	if len(q.index.held) > 0 {
+		first, err := q.o.Driver.First(ctx, q.o.Partition)
 		if err != nil {
 			return err
 		}
-		l.index.release(0, uint64(streams.At(first.Offset, 0))) // retention
+		q.index.release(0, uint64(streams.At(first.Offset, 0))) // retention
 	}
-	for _, h := range l.index.held {
-		if l.candidate(h, &Filter{}) {
+	for _, h := range q.index.held {
+		if q.candidate(h, &Filter{}) {
 			visit(h)
 		}
 	}
@@ -121,11 +121,11 @@ func (l *Log) eachHeld(ctx context.Context, visit func(held)) error {
 // changed reports whether the queue has records other than barriers that the index lacks. It writes
 // nothing, so it cannot find the end of the queue: it may miss a record that a slow log delivers
 // late, and the next call then finds it.
-func (l *Log) changed(ctx context.Context) (bool, error) {
-	last, from := l.index.last, l.index.last.position // a barrier record, or 0
+func (q *Queue) changed(ctx context.Context) (bool, error) {
+	last, from := q.index.last, q.index.last.position // a barrier record, or 0
 	// The consumer passes on each barrier. It closes news at any other record, and if last is gone.
-	barriers, news, found, checked := make(chan stamp, 1), make(chan struct{}), false, l.index.read == 0
-	c, err := l.o.Driver.OpenConsumer(ctx, l.o.Partition, streams.From(streams.Position(from).Offset()), func(e streams.Entry) {
+	barriers, news, found, checked := make(chan stamp, 1), make(chan struct{}), false, q.index.read == 0
+	c, err := q.o.Driver.OpenConsumer(ctx, q.o.Partition, streams.From(streams.Position(from).Offset()), func(e streams.Entry) {
 		for it := streams.Open(e.Data); !found && it.Next(); {
 			position := uint64(streams.At(e.Offset, it.Index()))
 			var m aetherv1.MessageEnvelope
@@ -152,8 +152,8 @@ func (l *Log) changed(ctx context.Context) (bool, error) {
 	defer idle.Stop()
 	for vanished := from > 0; ; {
 		select {
-		case l.index.last = <-barriers:
-			l.index.read, vanished = l.index.last.position, false
+		case q.index.last = <-barriers:
+			q.index.read, vanished = q.index.last.position, false
 			idle.Reset(nextRecordWait)
 		case <-news:
 			return true, nil

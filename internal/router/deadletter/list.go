@@ -12,7 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// maxPageBytes bounds a page of [Log.List]. A page holds at least one record.
+// maxPageBytes bounds a page of [Queue.List]. A page holds at least one record.
 const maxPageBytes = 4 << 20
 
 // Record is a dead letter.
@@ -66,23 +66,23 @@ func (f *Filter) matches(r *Record) bool {
 // List returns up to limit dead letters from a position on, in order. next is the position of the
 // following page, or 0. If ctx ends during the read, List returns the page so far. A gateway's
 // first call reads the whole queue.
-func (l *Log) List(ctx context.Context, from uint64, limit int, f Filter) (list []Record, next uint64, err error) {
-	end, done, err := l.begin(ctx, f.Stale)
+func (q *Queue) List(ctx context.Context, from uint64, limit int, f Filter) (list []Record, next uint64, err error) {
+	end, done, err := q.begin(ctx, f.Stale)
 	if err != nil {
 		return nil, 0, err
 	}
 	defer done()
-	if x := &l.index; from >= x.heldFrom { // skip to the first candidate
+	if x := &q.index; from >= x.heldFrom { // skip to the first candidate
 		rest := x.held[x.search(from):]
-		i := slices.IndexFunc(rest, func(h held) bool { return l.candidate(h, &f) })
+		i := slices.IndexFunc(rest, func(h held) bool { return q.candidate(h, &f) })
 		if i < 0 {
 			return nil, 0, nil
 		}
 		from = rest[i].position
 	}
 	size, last := 0, uint64(0)
-	err = l.read(ctx, from, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
-		if l.listed(position, e) {
+	err = q.read(ctx, from, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+		if q.listed(position, e) {
 			stored := proto.Size(e)
 			if r := recordOf(position, e); f.matches(&r) {
 				if size += stored; len(list) >= limit || len(list) > 0 && size > maxPageBytes {
@@ -101,23 +101,23 @@ func (l *Log) List(ctx context.Context, from uint64, limit int, f Filter) (list 
 	return list, next, err
 }
 
-// newestChunk bounds the dead letters that [Log.ListNewest] reads at once.
+// newestChunk bounds the dead letters that [Queue.ListNewest] reads at once.
 const newestChunk = 2048
 
-// ListNewest is [Log.List] in reverse order, for the dead letters below a position.
-func (l *Log) ListNewest(ctx context.Context, below uint64, limit int, f Filter) (list []Record, next uint64, err error) {
-	end, done, err := l.begin(ctx, f.Stale)
+// ListNewest is [Queue.List] in reverse order, for the dead letters below a position.
+func (q *Queue) ListNewest(ctx context.Context, below uint64, limit int, f Filter) (list []Record, next uint64, err error) {
+	end, done, err := q.begin(ctx, f.Stale)
 	if err != nil {
 		return nil, 0, err
 	}
 	defer done()
-	size, rest := 0, l.index.held[:l.index.search(below)]
+	size, rest := 0, q.index.held[:q.index.search(below)]
 	for want := limit + 1; len(rest) > 0; want = min(4*want, newestChunk) {
 		// The log reads forward, so each chunk is read from its oldest record.
 		last, first, n, bytes := rest[len(rest)-1].position, uint64(0), 0, 0
 		for len(rest) > 0 && n < want && bytes < maxPageBytes {
 			h := rest[len(rest)-1]
-			if rest = rest[:len(rest)-1]; l.candidate(h, &f) {
+			if rest = rest[:len(rest)-1]; q.candidate(h, &f) {
 				first, n, bytes = h.position, n+1, bytes+int(h.size)
 			}
 		}
@@ -126,8 +126,8 @@ func (l *Log) ListNewest(ctx context.Context, below uint64, limit int, f Filter)
 		}
 		var chunk []Record
 		var sizes []int
-		err := l.read(ctx, first, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
-			if position <= last && l.listed(position, e) {
+		err := q.read(ctx, first, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+			if position <= last && q.listed(position, e) {
 				stored := proto.Size(e)
 				if r := recordOf(position, e); f.matches(&r) {
 					chunk, sizes = append(chunk, r), append(sizes, stored)
@@ -151,21 +151,21 @@ func (l *Log) ListNewest(ctx context.Context, below uint64, limit int, f Filter)
 }
 
 // Get returns the dead letter at a position. It fails with [ErrReplayed] or [ErrNotFound].
-func (l *Log) Get(ctx context.Context, position uint64) (Record, error) {
-	end, done, err := l.begin(ctx, 0)
+func (q *Queue) Get(ctx context.Context, position uint64) (Record, error) {
+	end, done, err := q.begin(ctx, 0)
 	if err != nil {
 		return Record{}, err
 	}
 	defer done()
-	return l.get(ctx, position, end)
+	return q.get(ctx, position, end)
 }
 
-func (l *Log) get(ctx context.Context, position, end uint64) (r Record, err error) {
-	if s, removed := l.index.removed.at(position); removed && s.replayed {
+func (q *Queue) get(ctx context.Context, position, end uint64) (r Record, err error) {
+	if s, removed := q.index.removed.at(position); removed && s.replayed {
 		return r, ErrReplayed
 	}
-	err = l.read(ctx, position, end, func(at uint64, e *aetherv1.MessageEnvelope) bool {
-		if at == position && l.listed(at, e) {
+	err = q.read(ctx, position, end, func(at uint64, e *aetherv1.MessageEnvelope) bool {
+		if at == position && q.listed(at, e) {
 			r = recordOf(at, e)
 		}
 		return false
@@ -178,22 +178,22 @@ func (l *Log) get(ctx context.Context, position, end uint64) (r Record, err erro
 
 // listed reports whether an envelope is a dead letter that has no tombstone, and whose workspace
 // was not deleted.
-func (l *Log) listed(position uint64, e *aetherv1.MessageEnvelope) bool {
-	return e.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER && !l.index.removed.has(position) &&
-		!l.deleted(workspaceOf(e), e.GetWorkspaceEra())
+func (q *Queue) listed(position uint64, e *aetherv1.MessageEnvelope) bool {
+	return e.GetKind() == aetherv1.MessageEnvelope_KIND_DEAD_LETTER && !q.index.removed.has(position) &&
+		!q.deleted(workspaceOf(e), e.GetWorkspaceEra())
 }
 
 // Purge removes the dead letters at the positions from to to, inclusive, and returns their number.
 // It never affects later dead letters. Retention frees the space.
-func (l *Log) Purge(ctx context.Context, from, to uint64) (n int, err error) {
-	end, done, err := l.begin(ctx, reread)
+func (q *Queue) Purge(ctx context.Context, from, to uint64) (n int, err error) {
+	end, done, err := q.begin(ctx, reread)
 	if err != nil {
 		return 0, err
 	}
 	defer done()
 	to = min(to, end)
-	err = l.read(ctx, from, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
-		if position <= to && l.listed(position, e) {
+	err = q.read(ctx, from, end, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+		if position <= to && q.listed(position, e) {
 			n++
 		}
 		return position <= to
@@ -201,5 +201,5 @@ func (l *Log) Purge(ctx context.Context, from, to uint64) (n int, err error) {
 	if err != nil || n == 0 {
 		return 0, err
 	}
-	return n, l.remove(ctx, span{first: from, last: to})
+	return n, q.remove(ctx, span{first: from, last: to})
 }

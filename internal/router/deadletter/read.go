@@ -33,49 +33,49 @@ func stampOf(position uint64, e *aetherv1.MessageEnvelope) stamp {
 }
 
 // admit waits for the running operation. Unless it fails, the caller calls done.
-func (l *Log) admit(ctx context.Context) (done func(), err error) {
-	if !l.exists() {
+func (q *Queue) admit(ctx context.Context) (done func(), err error) {
+	if !q.exists() {
 		return nil, ErrNoQueue
 	}
 	select {
-	case l.operation <- struct{}{}:
-		return func() { <-l.operation }, nil
+	case q.operation <- struct{}{}:
+		return func() { <-q.operation }, nil
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
 }
 
-// reread makes [Log.begin] update the index in any case, as an operation that changes the queue must.
+// reread makes [Queue.begin] update the index in any case, as an operation that changes the queue must.
 const reread time.Duration = math.MinInt64
 
 // begin waits for the running operation, updates the index unless it was newer than stale at the
 // call, and returns the end of the queue. Callers that wait together therefore share one update.
 // Unless it fails, the caller calls done.
-func (l *Log) begin(ctx context.Context, stale time.Duration) (end uint64, done func(), err error) {
-	called := l.o.Now()
-	if done, err = l.admit(ctx); err != nil {
+func (q *Queue) begin(ctx context.Context, stale time.Duration) (end uint64, done func(), err error) {
+	called := q.o.Now()
+	if done, err = q.admit(ctx); err != nil {
 		return 0, nil, err
 	}
-	if now := l.o.Now(); called.Sub(l.index.readAt) >= stale {
-		if err := l.refresh(ctx); err != nil {
+	if now := q.o.Now(); called.Sub(q.index.readAt) >= stale {
+		if err := q.refresh(ctx); err != nil {
 			done()
 			return 0, nil, err
 		}
-		l.index.readAt = now
+		q.index.readAt = now
 	}
-	return l.index.read, done, nil
+	return q.index.read, done, nil
 }
 
 // refresh reads the new records.
-func (l *Log) refresh(ctx context.Context) error {
-	end, err := l.findEnd(ctx)
+func (q *Queue) refresh(ctx context.Context) error {
+	end, err := q.findEnd(ctx)
 	if err != nil {
 		return err
 	}
-	x := &l.index
+	x := &q.index
 	if x.read > 0 {
 		intact := false
-		err = l.read(ctx, x.last.position, end.position, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+		err = q.read(ctx, x.last.position, end.position, func(position uint64, e *aetherv1.MessageEnvelope) bool {
 			intact = stampOf(position, e) == x.last
 			return false
 		})
@@ -87,7 +87,7 @@ func (l *Log) refresh(ctx context.Context) error {
 		}
 	}
 	first := x.read == 0
-	err = l.read(ctx, x.read, end.position, func(position uint64, e *aetherv1.MessageEnvelope) bool {
+	err = q.read(ctx, x.read, end.position, func(position uint64, e *aetherv1.MessageEnvelope) bool {
 		if first {
 			first = false
 			x.removed.forgetBelow(position)
@@ -109,9 +109,9 @@ func (l *Log) refresh(ctx context.Context) error {
 }
 
 // remove writes a tombstone and waits until it is stored.
-func (l *Log) remove(ctx context.Context, s span) error {
-	l.index.readAt = time.Time{}
-	_, outcomes, err := l.writeControl(s.metadata())
+func (q *Queue) remove(ctx context.Context, s span) error {
+	q.index.readAt = time.Time{}
+	_, outcomes, err := q.writeControl(s.metadata())
 	if err != nil {
 		return err
 	}
@@ -131,11 +131,11 @@ func (l *Log) remove(ctx context.Context, s span) error {
 }
 
 // findEnd writes a barrier record and returns it (delivery rule M1).
-func (l *Log) findEnd(ctx context.Context) (end stamp, err error) {
+func (q *Queue) findEnd(ctx context.Context) (end stamp, err error) {
 	written := make(chan uint64, 1)
 	found := make(chan struct{})
 	seq, stopped := uint64(0), false
-	c, err := l.o.Driver.OpenConsumer(ctx, l.o.Partition, streams.Next(), func(e streams.Entry) {
+	c, err := q.o.Driver.OpenConsumer(ctx, q.o.Partition, streams.Next(), func(e streams.Entry) {
 		if seq == 0 {
 			select {
 			case seq = <-written:
@@ -145,7 +145,7 @@ func (l *Log) findEnd(ctx context.Context) (end stamp, err error) {
 		}
 		var v envelope.View
 		for it := streams.Open(e.Data); !stopped && it.Next(); {
-			if v.Parse(it.Bytes()) == nil && v.Origin == l.o.Origin && v.Seq >= seq {
+			if v.Parse(it.Bytes()) == nil && v.Origin == q.o.Origin && v.Seq >= seq {
 				end, stopped = stamp{uint64(streams.At(e.Offset, it.Index())), v.Origin, v.Seq}, true
 				close(found)
 			}
@@ -155,7 +155,7 @@ func (l *Log) findEnd(ctx context.Context) (end stamp, err error) {
 		return stamp{}, err
 	}
 	defer func() { _ = c.Close() }()
-	barrier, outcomes, err := l.writeControl(nil)
+	barrier, outcomes, err := q.writeControl(nil)
 	if err != nil {
 		return stamp{}, err
 	}
@@ -177,12 +177,12 @@ func (l *Log) findEnd(ctx context.Context) (end stamp, err error) {
 }
 
 // read passes the envelopes from a position up to end, exclusive, to visit until that returns false.
-func (l *Log) read(ctx context.Context, from, end uint64, visit func(uint64, *aetherv1.MessageEnvelope) bool) error {
+func (q *Queue) read(ctx context.Context, from, end uint64, visit func(uint64, *aetherv1.MessageEnvelope) bool) error {
 	if from >= end {
 		return nil
 	}
 	done, stopped := make(chan struct{}), false
-	c, err := l.o.Driver.OpenConsumer(ctx, l.o.Partition, streams.From(streams.Position(from).Offset()), func(e streams.Entry) {
+	c, err := q.o.Driver.OpenConsumer(ctx, q.o.Partition, streams.From(streams.Position(from).Offset()), func(e streams.Entry) {
 		for it := streams.Open(e.Data); !stopped && it.Next(); {
 			position := uint64(streams.At(e.Offset, it.Index()))
 			m := new(aetherv1.MessageEnvelope)

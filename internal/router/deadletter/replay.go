@@ -28,22 +28,22 @@ type Republisher func(ctx context.Context, p *acl.Principal, to address.Address,
 // Replay fails with [ErrReplayed], [ErrNotFound], or a [wireerr.Error] if the message was denied or
 // not stored. After any other error, the message may be both sent and still listed.
 // It returns the ids of the replay and of the dead-lettered message.
-func (l *Log) Replay(ctx context.Context, position uint64) (messageID, originalID string, err error) {
-	end, done, err := l.begin(ctx, reread)
+func (q *Queue) Replay(ctx context.Context, position uint64) (messageID, originalID string, err error) {
+	end, done, err := q.begin(ctx, reread)
 	if err != nil {
 		return "", "", err
 	}
 	defer done()
-	r, err := l.get(ctx, position, end)
+	r, err := q.get(ctx, position, end)
 	if err != nil {
 		return "", "", err
 	}
 	id := fmt.Sprintf("replay-%d-%s", position, strconv.FormatInt(r.At.UnixMilli(), 36))
-	duplicate, err := l.resend(ctx, r.Message, id)
+	duplicate, err := q.resend(ctx, r.Message, id)
 	if err != nil {
 		return "", "", err
 	}
-	if err := l.remove(ctx, span{first: position, last: position, replayed: true}); err != nil {
+	if err := q.remove(ctx, span{first: position, last: position, replayed: true}); err != nil {
 		return "", "", err
 	}
 	if duplicate {
@@ -54,12 +54,12 @@ func (l *Log) Replay(ctx context.Context, position uint64) (messageID, originalI
 
 // resend republishes a message under a new id. It keeps the subject of a grant without checking
 // the grant again.
-func (l *Log) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id string) (duplicate bool, err error) {
+func (q *Queue) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id string) (duplicate bool, err error) {
 	to, err := address.Parse(m.GetTopic())
 	if err != nil {
 		return false, wireerr.New(wireerr.InvalidTopic, "%v", err)
 	}
-	sender, denied := l.senderOf(m, to)
+	sender, denied := q.senderOf(m, to)
 	if denied != nil {
 		return false, denied
 	}
@@ -79,7 +79,7 @@ func (l *Log) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id string
 	if e.Metadata[envelope.ReplayOf] == "" { // a second replay still names the first message
 		e.Metadata[envelope.ReplayOf] = m.GetMessageId()
 	}
-	duplicate, err = l.o.Republish(ctx, sender, to, &e)
+	duplicate, err = q.o.Republish(ctx, sender, to, &e)
 	if denied, ok := errors.AsType[*wireerr.Error](err); ok && denied.Code == wireerr.PermissionDenied {
 		return false, wireerr.New(wireerr.PermissionDenied, "its sender is no longer allowed to send it: %s", denied.Message)
 	}
@@ -87,8 +87,8 @@ func (l *Log) resend(ctx context.Context, m *aetherv1.MessageEnvelope, id string
 }
 
 // senderOf rebuilds the principal that sent a message. It makes the checks that a connect would make.
-func (l *Log) senderOf(m *aetherv1.MessageEnvelope, to address.Address) (*acl.Principal, *wireerr.Error) {
-	generation, name, exists := l.o.Workspaces.Stamp(to, m.GetWorkspace())
+func (q *Queue) senderOf(m *aetherv1.MessageEnvelope, to address.Address) (*acl.Principal, *wireerr.Error) {
+	generation, name, exists := q.o.Workspaces.Stamp(to, m.GetWorkspace())
 	if !exists || name != "" && generation != m.GetWorkspaceEra() {
 		return nil, wireerr.New(wireerr.NotFound, "workspace %q has been deleted", name)
 	}
@@ -97,7 +97,7 @@ func (l *Log) senderOf(m *aetherv1.MessageEnvelope, to address.Address) (*acl.Pr
 	if err != nil {
 		return nil, wireerr.New(wireerr.InvalidPrincipal, "its sender: %v", err)
 	}
-	if p.Kind == acl.User && p.Workspace != "" && l.o.Workspaces.Members().Barred(p.Address.UserID(), p.Workspace) {
+	if p.Kind == acl.User && p.Workspace != "" && q.o.Workspaces.Members().Barred(p.Address.UserID(), p.Workspace) {
 		return nil, wireerr.New(wireerr.PermissionDenied, "its sender is no longer a member of workspace %q: an operator removed them", p.Workspace)
 	}
 	return p, nil

@@ -27,7 +27,7 @@ var (
 type Options struct {
 	Store       store.Census
 	Inspector   *inspect.Inspector
-	DeadLetters *deadletter.Log
+	DeadLetters *deadletter.Queue
 	// Storage returns what each workspace stores.
 	Storage func(context.Context) (map[string]store.WorkspaceUsage, error)
 }

@@ -53,7 +53,7 @@ var (
 	errUnavailable = errors.New("deadletter: the log is not available")
 )
 
-// Options configure a [Log].
+// Options configure a [Queue].
 type Options struct {
 	Driver streams.Driver
 	// Partition is the stream of the dead letters. There are none if the driver lacks it.
@@ -65,15 +65,15 @@ type Options struct {
 	Timeout time.Duration
 	// Workspaces hides the dead letters of deleted workspaces.
 	Workspaces *workspace.Registry
-	// Republish serves [Log.Replay].
+	// Republish serves [Queue.Replay].
 	Republish Republisher
 	Now       func() time.Time
 	Logger    *slog.Logger
 }
 
-// Log is this gateway's access to the dead-letter queue. It is safe for concurrent use, and must
+// Queue is this gateway's access to the dead-letter queue. It is safe for concurrent use, and must
 // be closed.
-type Log struct {
+type Queue struct {
 	o Options
 
 	// operation is a semaphore that admits one read or change of the queue. It guards index.
@@ -87,9 +87,9 @@ type Log struct {
 }
 
 // New returns a log. It connects on first use.
-func New(o Options) *Log { return &Log{o: o, operation: make(chan struct{}, 1)} }
+func New(o Options) *Queue { return &Queue{o: o, operation: make(chan struct{}, 1)} }
 
-func (l *Log) exists() bool { return l.o.Partition < l.o.Driver.Partitions() }
+func (q *Queue) exists() bool { return q.o.Partition < q.o.Driver.Partitions() }
 
 // Failure describes why a message is dead-lettered.
 type Failure struct {
@@ -102,14 +102,14 @@ type Failure struct {
 	LastError, FailedBy string
 }
 
-// Permanent reports whether an error of [Log.Append] would recur on every attempt.
+// Permanent reports whether an error of [Queue.Append] would recur on every attempt.
 func Permanent(err error) bool {
 	return errors.Is(err, ErrNoQueue) || errors.Is(err, streams.ErrTooLarge) || errors.Is(err, proto.Error)
 }
 
 // Append adds an encoded envelope to the queue. Unless it returns an error, it calls settled with
 // the outcome, and again with Stored if that follows Unknown. settled must not block.
-func (l *Log) Append(raw []byte, f Failure, settled func(streams.Outcome)) error {
+func (q *Queue) Append(raw []byte, f Failure, settled func(streams.Outcome)) error {
 	e := new(aetherv1.MessageEnvelope)
 	if err := proto.Unmarshal(raw, e); err != nil {
 		return err
@@ -121,23 +121,23 @@ func (l *Log) Append(raw []byte, f Failure, settled func(streams.Outcome)) error
 	e.Metadata[metaReason], e.Metadata[metaError], e.Metadata[metaBy] = f.Reason, f.LastError, f.FailedBy
 	e.Metadata[metaPosition] = strconv.FormatUint(f.Original, 10)
 	e.Metadata[metaAttempts] = strconv.Itoa(f.Attempts)
-	e.Metadata[metaAt] = strconv.FormatInt(l.o.Now().UnixMilli(), 10)
-	return l.write(e, settled)
+	e.Metadata[metaAt] = strconv.FormatInt(q.o.Now().UnixMilli(), 10)
+	return q.write(e, settled)
 }
 
 // write numbers an envelope and hands it to the writer.
-func (l *Log) write(e *aetherv1.MessageEnvelope, settled func(streams.Outcome)) error {
-	if !l.exists() {
+func (q *Queue) write(e *aetherv1.MessageEnvelope, settled func(streams.Outcome)) error {
+	if !q.exists() {
 		return ErrNoQueue
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.closed {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.closed {
 		return streams.ErrClosed
 	}
-	if l.writer == nil {
-		l.writer = streams.NewWriter(streams.WriterOptions[func(streams.Outcome)]{
-			Driver: l.o.Driver, Partition: l.o.Partition, Name: l.o.Producer, Logger: l.o.Logger, Timeout: l.o.Timeout,
+	if q.writer == nil {
+		q.writer = streams.NewWriter(streams.WriterOptions[func(streams.Outcome)]{
+			Driver: q.o.Driver, Partition: q.o.Partition, Name: q.o.Producer, Logger: q.o.Logger, Timeout: q.o.Timeout,
 			Settled: func(callbacks []func(streams.Outcome), o streams.Outcome) {
 				for _, f := range callbacks {
 					f(o)
@@ -145,21 +145,21 @@ func (l *Log) write(e *aetherv1.MessageEnvelope, settled func(streams.Outcome)) 
 			},
 		})
 	}
-	l.seq++
-	e.Origin, e.OriginSeq = l.o.Origin, l.seq
+	q.seq++
+	e.Origin, e.OriginSeq = q.o.Origin, q.seq
 	b, err := proto.Marshal(e)
 	if err != nil {
 		return err
 	}
-	return l.writer.Append(b, settled)
+	return q.writer.Append(b, settled)
 }
 
 // writeControl appends a tombstone, or a barrier record if metadata is nil.
-func (l *Log) writeControl(metadata map[string]string) (seq uint64, outcomes <-chan streams.Outcome, err error) {
+func (q *Queue) writeControl(metadata map[string]string) (seq uint64, outcomes <-chan streams.Outcome, err error) {
 	e := control(metadata)
-	e.TimestampMs = l.o.Now().UnixMilli()
+	e.TimestampMs = q.o.Now().UnixMilli()
 	c := make(chan streams.Outcome, 2) // Unknown, then Stored
-	err = l.write(e, func(o streams.Outcome) { c <- o })
+	err = q.write(e, func(o streams.Outcome) { c <- o })
 	return e.GetOriginSeq(), c, err
 }
 
@@ -168,11 +168,11 @@ func control(metadata map[string]string) *aetherv1.MessageEnvelope {
 }
 
 // Close stores what was appended, as long as ctx allows.
-func (l *Log) Close(ctx context.Context) error {
-	l.mu.Lock()
-	l.closed = true
-	w := l.writer
-	l.mu.Unlock()
+func (q *Queue) Close(ctx context.Context) error {
+	q.mu.Lock()
+	q.closed = true
+	w := q.writer
+	q.mu.Unlock()
 	if w == nil {
 		return nil
 	}
