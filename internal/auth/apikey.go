@@ -22,14 +22,14 @@ type APIKeys interface {
 	Find(ctx context.Context, key string) (id string, c Claims, err error)
 }
 
-// KeyOver is the ErrAPIKey of a key that was revoked or has expired. The client sees the same
+// EndedKeyError is the ErrAPIKey of a key that was revoked or has expired. The client sees the same
 // text as for an unknown key. The id is for the audit log.
-type KeyOver struct{ ID string }
+type EndedKeyError struct{ ID string }
 
-func (*KeyOver) Error() string { return ErrAPIKey.Error() }
+func (*EndedKeyError) Error() string { return ErrAPIKey.Error() }
 
 // Unwrap returns ErrAPIKey.
-func (*KeyOver) Unwrap() error { return ErrAPIKey }
+func (*EndedKeyError) Unwrap() error { return ErrAPIKey }
 
 func isAPIKey(text string) bool { return strings.HasPrefix(text, APIKeyPrefix) }
 
@@ -43,7 +43,7 @@ func (v *Verifier) verifyAPIKey(ctx context.Context, key string) (*Credential, e
 	}
 	// A key's expiry does not come from an external issuer's clock, so it gets no leeway.
 	if !claims.ExpiresAt.IsZero() && !v.clock().Before(claims.ExpiresAt) {
-		return nil, &KeyOver{ID: id}
+		return nil, &EndedKeyError{ID: id}
 	}
 	if err := claims.check(); err != nil {
 		return nil, err

@@ -21,8 +21,8 @@ type Transport struct {
 	Certificates []*x509.Certificate
 }
 
-// Shown holds all inputs by which a connection can authenticate.
-type Shown struct {
+// Request holds all inputs by which a connection can authenticate.
+type Request struct {
 	Authorization []string          // the values of the authorization metadata
 	Init          map[string]string // the credentials of the init frame
 	Transport     Transport
@@ -37,9 +37,9 @@ const anonymousLifetime = 24 * time.Hour
 // A token or API key takes precedence over a client certificate. Without either, the
 // certificate is the credential, and needs an entry in the table. If there is no certificate
 // and Options.Anonymous is set, agents, tasks and users on loopback need no credential.
-func (v *Verifier) Authenticate(ctx context.Context, shown Shown, id Identity) (acl.Principal, *Credential, error) {
-	c, err := v.Shown(ctx, shown)
-	if errors.Is(err, ErrNoCredential) && v.allowsAnonymous(shown.Transport, id.Kind) {
+func (v *Verifier) Authenticate(ctx context.Context, request Request, id Identity) (acl.Principal, *Credential, error) {
+	c, err := v.VerifyRequest(ctx, request)
+	if errors.Is(err, ErrNoCredential) && v.allowsAnonymous(request.Transport, id.Kind) {
 		c, err = v.anonymousCredential(id), nil
 	}
 	if err != nil {
@@ -52,15 +52,15 @@ func (v *Verifier) Authenticate(ctx context.Context, shown Shown, id Identity) (
 	return p, c, nil
 }
 
-// Shown finds and verifies the credential of a call that claims no identity, such as an
+// VerifyRequest finds and verifies the credential of a call that claims no identity, such as an
 // operator's. It never allows anonymous access.
-func (v *Verifier) Shown(ctx context.Context, shown Shown) (*Credential, error) {
-	presented, err := FromMetadataAndInit(shown.Authorization, shown.Init)
+func (v *Verifier) VerifyRequest(ctx context.Context, request Request) (*Credential, error) {
+	presented, err := FromMetadataAndInit(request.Authorization, request.Init)
 	switch {
 	case err == nil:
 		return v.Verify(ctx, presented.Token())
-	case errors.Is(err, ErrNoCredential) && len(shown.Transport.Certificates) > 0:
-		return v.certificates.credential(shown.Transport.Certificates, v.clock())
+	case errors.Is(err, ErrNoCredential) && len(request.Transport.Certificates) > 0:
+		return v.certificates.credential(request.Transport.Certificates, v.clock())
 	}
 	return nil, err
 }

@@ -72,7 +72,7 @@ func TestCertificates(t *testing.T) {
 			changes = append(changes, c.change)
 		}
 		chain := certificate(t, changes...)
-		p, cred, err := v.Authenticate(context.Background(), Shown{Transport: Transport{Certificates: chain}}, c.id)
+		p, cred, err := v.Authenticate(context.Background(), Request{Transport: Transport{Certificates: chain}}, c.id)
 		if !errors.Is(err, c.want) || (err == nil) != (cred != nil) || (err == nil) != (p.Kind == acl.Agent) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)
 		}
@@ -90,21 +90,21 @@ func TestCertificateAlone(t *testing.T) {
 	with, key := setup(t, func(o *Options) { o.Certificates, o.Anonymous = table, true })
 	without, _ := setup(t)
 	transport := Transport{Peer: netip.MustParseAddr("127.0.0.1"), Certificates: certificate(t)}
-	if _, _, err := without.Authenticate(context.Background(), Shown{Transport: transport}, coder); !errors.Is(err, ErrCertificate) {
+	if _, _, err := without.Authenticate(context.Background(), Request{Transport: transport}, coder); !errors.Is(err, ErrCertificate) {
 		t.Errorf("without an entry: %v", err)
 	}
 	other := Identity{Kind: acl.User, UserID: "u", Window: "w"}
 	token := mint(t, key, Claims{Kind: KindUser, User: "u", ExpiresAt: now.Add(time.Hour)})
-	p, c, err := with.Authenticate(context.Background(), Shown{Authorization: []string{"Bearer " + token}, Transport: transport}, other)
+	p, c, err := with.Authenticate(context.Background(), Request{Authorization: []string{"Bearer " + token}, Transport: transport}, other)
 	if err != nil || p.Kind != acl.User || c.Type != TypeToken {
 		t.Errorf("a token and a certificate: %v", err)
 	}
-	if _, _, err := with.Authenticate(context.Background(), Shown{Authorization: []string{token + "x"}, Transport: transport}, coder); err == nil {
+	if _, _, err := with.Authenticate(context.Background(), Request{Authorization: []string{token + "x"}, Transport: transport}, coder); err == nil {
 		t.Error("a bad token is replaced by a certificate")
 	}
 	dropped := must[*Certificates](t)(NewCertificates(func([]*x509.Certificate) error { return errors.New("unknown authority") }, entry))
 	v, _ := setup(t, func(o *Options) { o.Certificates = dropped })
-	if _, _, err := v.Authenticate(context.Background(), Shown{Transport: transport}, coder); !errors.Is(err, ErrCertificate) {
+	if _, _, err := v.Authenticate(context.Background(), Request{Transport: transport}, coder); !errors.Is(err, ErrCertificate) {
 		t.Errorf("an authority that was dropped: %v", err)
 	}
 }
@@ -144,36 +144,36 @@ func TestAnonymous(t *testing.T) {
 		id := Identity{Kind: k, Workspace: "w", Implementation: "i", Specifier: "s", UserID: "u", Window: "x"}
 		for peer, local := range map[string]bool{"127.0.0.1": true, "127.9.9.9": true, "::1": true, "::ffff:127.0.0.1": true, "10.0.0.1": false, "fe80::1": false} {
 			for _, forwarded := range []bool{false, true} {
-				shown := Shown{Transport: Transport{Peer: netip.MustParseAddr(peer), Forwarded: forwarded}}
+				request := Request{Transport: Transport{Peer: netip.MustParseAddr(peer), Forwarded: forwarded}}
 				want := ErrNoCredential
 				if may[k] && local && !forwarded {
 					want = nil
 				}
-				p, c, err := on.Authenticate(context.Background(), shown, id)
+				p, c, err := on.Authenticate(context.Background(), request, id)
 				if !errors.Is(err, want) {
 					t.Errorf("%s from %s, forwarded %v: %v, want %v", k, peer, forwarded, err, want)
 				}
 				if err == nil && (p.Kind != k || p.Workspace != "w" || c.Type != TypeAnonymous || !c.ExpiresAt.After(now)) {
 					t.Errorf("%s from %s: %+v, %+v", k, peer, p, c)
 				}
-				if _, _, err := off.Authenticate(context.Background(), shown, id); !errors.Is(err, ErrNoCredential) {
+				if _, _, err := off.Authenticate(context.Background(), request, id); !errors.Is(err, ErrNoCredential) {
 					t.Errorf("switched off: %v", err)
 				}
 			}
 		}
 	}
 	local := Transport{Peer: netip.MustParseAddr("127.0.0.1")}
-	if _, _, err := on.Authenticate(context.Background(), Shown{}, coder); !errors.Is(err, ErrNoCredential) {
+	if _, _, err := on.Authenticate(context.Background(), Request{}, coder); !errors.Is(err, ErrNoCredential) {
 		t.Errorf("a peer without an address: %v", err)
 	}
-	if _, _, err := on.Authenticate(context.Background(), Shown{Authorization: []string{"Bearer x"}, Transport: local}, coder); !errors.Is(err, ErrMalformedToken) {
+	if _, _, err := on.Authenticate(context.Background(), Request{Authorization: []string{"Bearer x"}, Transport: local}, coder); !errors.Is(err, ErrMalformedToken) {
 		t.Errorf("a bad token falls back to anonymous access: %v", err)
 	}
-	if _, _, err := on.Authenticate(context.Background(), Shown{Authorization: []string{mint(t, key, agentClaims())}, Transport: local}, Identity{Kind: acl.Agent, Workspace: "other", Implementation: "coder", Specifier: "1"}); !errors.Is(err, ErrNotCovered) {
+	if _, _, err := on.Authenticate(context.Background(), Request{Authorization: []string{mint(t, key, agentClaims())}, Transport: local}, Identity{Kind: acl.Agent, Workspace: "other", Implementation: "coder", Specifier: "1"}); !errors.Is(err, ErrNotCovered) {
 		t.Errorf("a token covers more on this machine: %v", err)
 	}
 	for _, id := range []Identity{{Kind: acl.Agent, Workspace: "*", Implementation: "i", Specifier: "s"}, {Kind: acl.User, UserID: "u", Window: "w", Workspace: "*"}, {Kind: acl.Agent, Workspace: "w", Implementation: "i", Specifier: "*"}} {
-		if _, _, err := on.Authenticate(context.Background(), Shown{Transport: local}, id); !errors.Is(err, ErrInvalidIdentity) {
+		if _, _, err := on.Authenticate(context.Background(), Request{Transport: local}, id); !errors.Is(err, ErrInvalidIdentity) {
 			t.Errorf("%s: %v", id, err)
 		}
 	}
@@ -201,7 +201,7 @@ func TestAPIKeys(t *testing.T) {
 	})
 	none, _ := setup(t)
 	show := func(v *Verifier, key string) (*Credential, error) {
-		_, c, err := v.Authenticate(context.Background(), Shown{Init: map[string]string{"x-api-key": key}}, coder)
+		_, c, err := v.Authenticate(context.Background(), Request{Init: map[string]string{"x-api-key": key}}, coder)
 		return c, err
 	}
 	c, err := show(v, "ak_good")

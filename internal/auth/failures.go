@@ -134,9 +134,9 @@ func (f *Failures) Succeeded(peer netip.Addr) {
 	f.remember(&peerState{prefix: prefixOf(peer), lastSuccess: now})
 }
 
-// Slowed returns the RESOURCE_EXHAUSTED error for a throttled client. Its RetryInfo adds up to
+// ThrottledStatus returns the RESOURCE_EXHAUSTED error for a throttled client. Its RetryInfo adds up to
 // 50% of jitter. The error does not reveal whether the client's own credential is valid.
-func Slowed(wait time.Duration) error {
+func ThrottledStatus(wait time.Duration) error {
 	st := status.New(codes.ResourceExhausted, "too many failed authentications from this address; retry later")
 	wait += rand.N(wait/2 + 1)
 	if with, err := st.WithDetails(&errdetails.RetryInfo{RetryDelay: durationpb.New(wait)}); err == nil {

@@ -220,7 +220,7 @@ func TestGrantsOnTwoGateways(t *testing.T) {
 	// One refresh of the cache brings the revocation of the grant and of its derived grants. The
 	// feed's tests cover how soon that refresh happens.
 	for _, g := range []*gatewaytest.Gateway{a, b} {
-		check(t, g.Grants.Look(ctx))
+		check(t, g.Grants.Lookup(ctx))
 	}
 	for peer, id := range map[*grantor]string{first: grant.GetGrantId(), second: derived.GetGrantId(), third: last.GetGrantId()} {
 		peer.Send(under(id, "ag::w::echo::7", "revoked"))

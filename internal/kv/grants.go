@@ -12,13 +12,13 @@ import (
 
 // Grants checks authority grants. [grants.Service] implements it.
 type Grants interface {
-	// May checks an operation under a grant, and returns the grant's subject.
-	May(ctx context.Context, u *grants.Use) (*acl.Principal, *wireerr.Error)
+	// AuthorizeUse checks an operation under a grant, and returns the grant's subject.
+	AuthorizeUse(ctx context.Context, u *grants.Use) (*acl.Principal, *wireerr.Error)
 }
 
 // checkAuthorization validates the request's authorization, and records whether it names a grant.
 func (o *Operation) checkAuthorization() (err *wireerr.Error) {
-	o.onBehalf, err = grants.Names(&o.caller.Principal, o.op.GetAuthorization())
+	o.onBehalf, err = grants.ActsOnBehalf(&o.caller.Principal, o.op.GetAuthorization())
 	switch {
 	case err != nil || !o.onBehalf:
 		return err
@@ -46,8 +46,8 @@ func (o *Operation) authorize(ctx context.Context) *wireerr.Error {
 		if action == acl.ActionKVWrite {
 			level = grants.LevelWrite
 		}
-		subject, err := o.s.o.Grants.May(ctx, &grants.Use{
-			Actor: &c.Principal, Session: c.Session, Under: o.op.GetAuthorization(), Operation: action.String(), Level: level, Workspace: workspace,
+		subject, err := o.s.o.Grants.AuthorizeUse(ctx, &grants.Use{
+			Actor: &c.Principal, Session: c.Session, Authorization: o.op.GetAuthorization(), Operation: action.String(), Level: level, Workspace: workspace,
 		})
 		if err != nil {
 			return err

@@ -17,9 +17,9 @@ type fakeGrants map[string]struct {
 	level   int32
 }
 
-// May implements [Grants]. It accepts only the session "s" and the workspace "w".
-func (b fakeGrants) May(_ context.Context, u *grants.Use) (*acl.Principal, *wireerr.Error) {
-	g, ok := b[u.Under.GetGrantId()]
+// AuthorizeUse implements [Grants]. It accepts only the session "s" and the workspace "w".
+func (b fakeGrants) AuthorizeUse(_ context.Context, u *grants.Use) (*acl.Principal, *wireerr.Error) {
+	g, ok := b[u.Authorization.GetGrantId()]
 	if !ok || g.level < u.Level || u.Session != "s" || u.Workspace != "w" {
 		return nil, wireerr.New(wireerr.GrantInvalid, "no")
 	}
@@ -34,7 +34,7 @@ func userWindow(id string) acl.Principal {
 	return acl.Principal{Kind: acl.User, Address: a, Workspace: "w", Workspaces: acl.Workspaces("w")}
 }
 
-// Under a grant, both the caller and the subject need access to the keys. A request that names
+// Authorization a grant, both the caller and the subject need access to the keys. A request that names
 // another subject without a grant is rejected.
 func TestKeysUnderAGrant(t *testing.T) {
 	t.Parallel()

@@ -19,8 +19,8 @@ type Authorities interface {
 	// been checked. onBehalf is the subject as an encoded, immutable PrincipalRef, or nil if the
 	// sender acts for itself. unknown reports that an outdated cache may be the cause of err.
 	Authorize(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (onBehalf []byte, unknown bool, err *wireerr.Error)
-	// Look refreshes the cache. It fails if the store is unavailable.
-	Look(ctx context.Context) error
+	// Lookup refreshes the cache. It fails if the store is unavailable.
+	Lookup(ctx context.Context) error
 }
 
 // SetAuthorities enables grants. It is called before the first sender exists.
@@ -138,7 +138,7 @@ func (s *Sender) runLookups(ctx context.Context) {
 		}
 		s.lookups.mu.Unlock()
 		bounded, cancel := context.WithTimeout(ctx, s.r.opts.PublishTimeout/2)
-		l.finish(s.r.authorities.Look(bounded))
+		l.finish(s.r.authorities.Lookup(bounded))
 		cancel()
 	}
 }

@@ -7,16 +7,16 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// Authority is [Service.Authorize] for an HTTP call, whose target also receives the terms of
+// AuthorizeHTTP is [Service.Authorize] for an HTTP call, whose target also receives the terms of
 // the grant. The result is nil if the caller acts for itself.
-func (s *Service) Authority(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (resolved *aetherv1.AuthorizationContext, unknown bool, err *wireerr.Error) {
-	named, err := Names(p, a)
+func (s *Service) AuthorizeHTTP(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (resolved *aetherv1.AuthorizationContext, cacheMiss bool, err *wireerr.Error) {
+	named, err := ActsOnBehalf(p, a)
 	if err != nil || !named {
 		return nil, false, err
 	}
-	e, unknown, err := s.use(&Use{Actor: p, Session: session, Under: a, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to})
+	e, cacheMiss, err := s.use(&Use{Actor: p, Session: session, Authorization: a, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to})
 	if err != nil {
-		return nil, unknown, err
+		return nil, cacheMiss, err
 	}
 	subject := ref{e.SubjectType, e.SubjectID}
 	terms := &aetherv1.ResolvedAuthorityInfo{

@@ -50,7 +50,8 @@ func (c *grantCache) put(e *entry) {
 
 func (c *grantCache) unbind(e *entry) {
 	if ids := c.bound[e.AudienceID]; ids != nil {
-		if delete(ids, e.ID); len(ids) == 0 {
+		delete(ids, e.ID)
+		if len(ids) == 0 {
 			delete(c.bound, e.AudienceID)
 		}
 	}
@@ -162,15 +163,15 @@ func (s *Service) apply(changes []store.Grant, reload bool) (revoked []*entry) {
 
 // isVoid reports whether the credential that issued the grant has been revoked.
 func (s *Service) isVoid(e *entry) bool {
-	return s.o.Revoked != nil && e.terms.Proof != nil && s.o.Revoked(e.terms.Proof, e.terms.As)
+	return s.o.Revoked != nil && e.terms.Proof != nil && s.o.Revoked(e.terms.Proof, e.terms.Identity)
 }
 
-// settleAfter is the minimum age at which a void grant is revoked permanently. A younger grant
+// revokeVoidAfter is the minimum age at which a void grant is revoked permanently. A younger grant
 // may come from an API key that this gateway has not loaded yet.
-const settleAfter = 30 * time.Second
+const revokeVoidAfter = 30 * time.Second
 
 // Recheck voids the grants whose issuing credential has been revoked. They are denied at once,
-// and revoked in the store soon after. The owner calls Recheck when credentials change, and
+// and revoked in the store soon after. The gateway calls Recheck when credentials change, and
 // each sweep calls it too.
 func (s *Service) Recheck() {
 	s.cache.mu.RLock()
@@ -182,7 +183,7 @@ func (s *Service) Recheck() {
 		}
 		void := s.isVoid(e)
 		e.void.Store(void)
-		if void && now.Sub(e.CreatedAt) > settleAfter {
+		if void && now.Sub(e.CreatedAt) > revokeVoidAfter {
 			voided = append(voided, id)
 		}
 	}
@@ -210,6 +211,6 @@ func (s *Service) revokeAll(ctx context.Context, ids []string, reason string) {
 // lookupInterval is the minimum time between two refreshes caused by cache misses.
 const lookupInterval = 50 * time.Millisecond
 
-// Look refreshes the cache. If it returns nil, a grant that the cache lacks did not exist when
-// Look was called.
-func (s *Service) Look(ctx context.Context) error { return s.lookups.Lookup(ctx) }
+// Lookup refreshes the cache. If it returns nil, a grant that the cache lacks did not exist when
+// Lookup was called.
+func (s *Service) Lookup(ctx context.Context) error { return s.lookups.Lookup(ctx) }

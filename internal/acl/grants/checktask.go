@@ -12,7 +12,7 @@ import (
 func (s *Service) CheckTask(ctx context.Context, grantID, workspace string, to address.Address) *wireerr.Error {
 	e := s.find(grantID)
 	if e == nil {
-		if err := s.Look(ctx); err != nil {
+		if err := s.Lookup(ctx); err != nil {
 			return unavailable(err)
 		}
 		if e = s.find(grantID); e == nil {
@@ -23,11 +23,11 @@ func (s *Service) CheckTask(ctx context.Context, grantID, workspace string, to a
 		return err
 	}
 	p := e.subjectIn(workspace)
-	if err := s.subjectIsIn(p, workspace); err != nil || to.IsZero() {
+	if err := s.checkSubjectWorkspace(p, workspace); err != nil || to.IsZero() {
 		return err
 	}
 	if d := s.o.Decide(p, to); !d.Allowed {
-		return errInvalid("the grant's subject lacks permission: %s", d.Message(p, to))
+		return errGrantInvalid("the grant's subject lacks permission: %s", d.Message(p, to))
 	}
 	return nil
 }

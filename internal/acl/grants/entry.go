@@ -43,7 +43,7 @@ func compile(g store.Grant) (*entry, error) {
 		return nil, err
 	}
 	e.operations, _ = operationsOf(t.Operations) // an unknown operation, from a newer gateway, leaves the set empty
-	p, err := policy.PrincipalOf(t.As, t.Scope...)
+	p, err := policy.PrincipalOf(t.Identity, t.CredentialWorkspaces...)
 	if err != nil {
 		return nil, err
 	}
@@ -57,8 +57,8 @@ func compile(g store.Grant) (*entry, error) {
 	return e, err
 }
 
-// ended returns the reason why the grant is invalid, or "". It ignores the grant's ancestors.
-func (e *entry) ended(now time.Time) string {
+// endReason returns the reason why the grant is invalid, or "". It ignores the grant's ancestors.
+func (e *entry) endReason(now time.Time) string {
 	switch {
 	case !e.RevokedAt.IsZero(), e.void.Load():
 		return "the grant was revoked"
@@ -68,17 +68,17 @@ func (e *entry) ended(now time.Time) string {
 	return ""
 }
 
-// isFor reports whether the principal, in this session, is the grant's delegate.
-func (e *entry) isFor(p *acl.Principal, session string) bool {
+// hasDelegate reports whether the principal, in this session, is the grant's delegate.
+func (e *entry) hasDelegate(p *acl.Principal, session string) bool {
 	if e.AudienceType == audienceSession && e.AudienceID != session {
 		return false
 	}
 	return isRef(e.DelegateType, e.DelegateID, p)
 }
 
-// ofTask reports whether the grant is bound to a stored task. The audience type "task" also
+// boundToTask reports whether the grant is bound to a stored task. The audience type "task" also
 // names task principals, whose ids contain "::".
-func (e *entry) ofTask() bool {
+func (e *entry) boundToTask() bool {
 	return e.AudienceType == audienceTask && !strings.Contains(e.AudienceID, "::")
 }
 

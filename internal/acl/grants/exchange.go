@@ -35,25 +35,25 @@ type audience struct {
 	delegate ref
 }
 
-// audienceOf resolves the requested audience. own is the delegate if the request names none.
-func (s *Service) audienceOf(ctx context.Context, c *Caller, a *request, own ref) (audience, *wireerr.Error) {
-	switch a.audienceType {
+// audienceOf resolves the requested audience. fallback is the delegate if the request names none.
+func (s *Service) audienceOf(ctx context.Context, c *Caller, req *request, fallback ref) (audience, *wireerr.Error) {
+	switch req.audienceType {
 	case "":
-		if a.audienceID != "" {
+		if req.audienceID != "" {
 			return audience{}, errArgument("audience_id is set without audience_type")
 		}
-		return audience{delegate: own}, nil
+		return audience{delegate: fallback}, nil
 	case audienceSession:
-		return s.sessionAudience(ctx, c, a.audienceID)
+		return s.sessionAudience(ctx, c, req.audienceID)
 	}
-	if a.audienceID == "" {
-		return audience{}, errArgument("audience_id is missing: it must identify the %.32s", a.audienceType)
+	if req.audienceID == "" {
+		return audience{}, errArgument("audience_id is missing: it must identify the %.32s", req.audienceType)
 	}
-	r, err := parseRef("audience", a.audienceType, a.audienceID)
+	r, err := parseRef("audience", req.audienceType, req.audienceID)
 	if err != nil {
 		return audience{}, err
 	}
-	return audience{a.audienceType, a.audienceID, r}, nil
+	return audience{req.audienceType, req.audienceID, r}, nil
 }
 
 // sessionAudience resolves a connected session. An empty id means the caller's session.
@@ -64,22 +64,22 @@ func (s *Service) sessionAudience(ctx context.Context, c *Caller, id string) (au
 	if id == "" || len(id) > presence.MaxSessionID {
 		return audience{}, errArgument("audience_id is not the id of a session")
 	}
-	at, err := s.o.Presence.Find(ctx, id)
+	session, err := s.o.Presence.Find(ctx, id)
 	switch {
-	case errors.Is(err, presence.ErrNotFound), errors.Is(err, presence.ErrInvalid), err == nil && (at.Ended || at.SessionID != id || len(at.Names) == 0):
-		return audience{}, errInvalid("the audience is not a connected session")
+	case errors.Is(err, presence.ErrNotFound), errors.Is(err, presence.ErrInvalid), err == nil && (session.Ended || session.SessionID != id || len(session.Names) == 0):
+		return audience{}, errGrantInvalid("the audience is not a connected session")
 	case err != nil:
 		return audience{}, unavailable(err)
 	}
-	r, parseErr := parseAny(at.Names[0])
+	r, parseErr := parseIdentity(session.Names[0])
 	if parseErr != nil {
-		return audience{}, errInvalid("the audience is not a connected session")
+		return audience{}, errGrantInvalid("the audience is not a connected session")
 	}
 	return audience{audienceSession, id, r}, nil
 }
 
-// parseAny returns the reference to an identity of any kind.
-func parseAny(identity string) (ref, *wireerr.Error) {
+// parseIdentity returns the reference to an identity of any kind.
+func parseIdentity(identity string) (ref, *wireerr.Error) {
 	for kind, kinds := range refKinds {
 		if len(kinds) == 1 {
 			if r, err := parseRef("identity", kind, identity); err == nil && r.id == identity {
@@ -96,25 +96,25 @@ func (s *Service) exchange(ctx context.Context, c *Caller, r *aetherv1.Authority
 		// The error does not reveal whether that session exists.
 		return store.Grant{}, wireerr.New(wireerr.PermissionDenied, "source_session_id is not the calling session: a session can delegate only its own authority")
 	}
-	a := fromExchange(r)
-	if err := a.check(); err != nil {
+	req := fromExchange(r)
+	if err := req.check(); err != nil {
 		return store.Grant{}, err
 	}
 	own := refOf(c.Principal)
-	to, err := s.audienceOf(ctx, c, a, own)
+	to, err := s.audienceOf(ctx, c, req, own)
 	if err != nil {
 		return store.Grant{}, err
 	}
-	g, err := s.newRoot(c.Principal, c.Proof, a, to)
+	g, err := s.newRoot(c.Principal, c.Proof, req, to)
 	if err != nil {
 		return store.Grant{}, err
 	}
-	return g, s.mayIssue(c.Principal, to.delegate, workspaceSet(g.Workspaces))
+	return g, s.checkIssueRule(c.Principal, to.delegate, workspaceSet(g.Workspaces))
 }
 
 // newRoot builds the root grant of a chain.
-func (s *Service) newRoot(subject *acl.Principal, proof *Proof, a *request, to audience) (store.Grant, *wireerr.Error) {
-	t, err := a.rootTerms(subject)
+func (s *Service) newRoot(subject *acl.Principal, proof *Proof, req *request, to audience) (store.Grant, *wireerr.Error) {
+	t, err := req.rootTerms(subject)
 	if err != nil {
 		return store.Grant{}, err
 	}
@@ -125,16 +125,16 @@ func (s *Service) newRoot(subject *acl.Principal, proof *Proof, a *request, to a
 		}
 	}
 	now := s.o.Now()
-	expires, renewable, err := a.rootTimes(now, lifetime{s.o.Lifetime, s.o.MaxLifetime})
+	expires, renewable, err := req.rootTimes(now, s.o.Lifetime, s.o.MaxLifetime)
 	if err != nil {
 		return store.Grant{}, err
 	}
-	of := refOf(subject)
+	subjectRef := refOf(subject)
 	g := store.Grant{
-		ID: newID(), SubjectType: of.kind, SubjectID: of.id, IssuedBy: subject.Name(), ExpiresAt: expires, RenewableUntil: renewable, CreatedAt: now,
+		ID: newID(), SubjectType: subjectRef.kind, SubjectID: subjectRef.id, IssuedBy: subject.Name(), ExpiresAt: expires, RenewableUntil: renewable, CreatedAt: now,
 	}
 	g.RootID = g.ID
-	to.put(&g)
+	to.bind(&g)
 	setTerms(&g, &t)
 	return g, nil
 }
@@ -146,13 +146,14 @@ func (s *Service) checkMember(user string, workspaces []string) *wireerr.Error {
 			return errArgument("workspace_scope: a user's workspaces must be listed explicitly")
 		}
 		if !s.o.Members.InWorkspace(user, ws) || s.o.Members.Barred(user, ws) {
-			return errInvalid("workspace_scope: the user is not a member of workspace %.128q", ws)
+			return errGrantInvalid("workspace_scope: the user is not a member of workspace %.128q", ws)
 		}
 	}
 	return nil
 }
 
-func (to *audience) put(g *store.Grant) {
+// bind makes this the audience and the delegate of a grant.
+func (to *audience) bind(g *store.Grant) {
 	g.AudienceType, g.AudienceID, g.DelegateType, g.DelegateID = to.kind, to.id, to.delegate.kind, to.delegate.id
 }
 
@@ -167,22 +168,22 @@ func setTerms(g *store.Grant, t *terms) {
 	g.Terms = t.encode()
 }
 
-// mayIssue returns an error if an access rule denies grant:issue towards the delegate. Issuing
+// checkIssueRule returns an error if an access rule denies grant:issue towards the delegate. Issuing
 // is allowed by default.
-func (s *Service) mayIssue(p *acl.Principal, delegate ref, workspaces acl.WorkspaceSet) *wireerr.Error {
-	at := delegate.ruleAddress(workspaces)
-	if at.IsZero() {
-		at = p.Address
+func (s *Service) checkIssueRule(p *acl.Principal, delegate ref, workspaces acl.WorkspaceSet) *wireerr.Error {
+	target := delegate.ruleAddress(workspaces)
+	if target.IsZero() {
+		target = p.Address
 	}
-	if d := acl.Permit(p, acl.ActionGrantIssue, at, acl.Decision{Allowed: true}, s.o.Rules); !d.Allowed {
+	if d := acl.Permit(p, acl.ActionGrantIssue, target, acl.Decision{Allowed: true}, s.o.Rules); !d.Allowed {
 		return wireerr.New(wireerr.PermissionDenied, "no grant may be issued to %.128q: %s", delegate.id, d.Reason)
 	}
 	return nil
 }
 
 // derive builds a child of a grant whose delegate is the caller. It does not store the child.
-func (s *Service) derive(ctx context.Context, c *Caller, parentID string, a *request, delegate *aetherv1.PrincipalRef) (store.Grant, *wireerr.Error) {
-	if err := a.check(); err != nil {
+func (s *Service) derive(ctx context.Context, c *Caller, parentID string, req *request, delegate *aetherv1.PrincipalRef) (store.Grant, *wireerr.Error) {
+	if err := req.check(); err != nil {
 		return store.Grant{}, err
 	}
 	parent, err := s.delegatedTo(ctx, c, parentID)
@@ -196,28 +197,28 @@ func (s *Service) derive(ctx context.Context, c *Caller, parentID string, a *req
 			return store.Grant{}, err
 		}
 	}
-	if a.audienceType != "" || delegate == nil {
-		at, err := s.audienceOf(ctx, c, a, ref{})
+	if req.audienceType != "" || delegate == nil {
+		named, err := s.audienceOf(ctx, c, req, ref{})
 		switch {
 		case err != nil:
 			return store.Grant{}, err
-		case at.delegate.kind == "":
+		case named.delegate.kind == "":
 			return store.Grant{}, errArgument("delegate is missing: it names the principal that may use the grant")
-		case delegate != nil && !at.delegate.same(to.delegate):
-			return store.Grant{}, errInvalid("the audience is not the delegate")
+		case delegate != nil && !named.delegate.same(to.delegate):
+			return store.Grant{}, errGrantInvalid("the audience is not the delegate")
 		}
-		if delegate != nil && at.kind != audienceSession {
-			at.delegate = to.delegate // it may name a single window of the user
+		if delegate != nil && named.kind != audienceSession {
+			named.delegate = to.delegate // it may name a single window of the user
 		}
-		to = at
+		to = named
 	}
-	if err := s.notInChain(parent, to.delegate); err != nil {
+	if err := s.checkNoCycle(parent, to.delegate); err != nil {
 		return store.Grant{}, err
 	}
-	if err := s.mayIssue(c.Principal, to.delegate, parent.workspaces); err != nil {
+	if err := s.checkIssueRule(c.Principal, to.delegate, parent.workspaces); err != nil {
 		return store.Grant{}, err
 	}
-	return s.newChild(parent, parent.terms.Hops, c.Principal.Name(), a, to)
+	return s.newChild(parent, parent.terms.Hops, c.Principal.Name(), req, to)
 }
 
 // delegatedTo returns the grant with this id, if it is valid and the caller is its delegate.
@@ -226,34 +227,34 @@ func (s *Service) delegatedTo(ctx context.Context, c *Caller, id string) (*entry
 		return nil, errNoGrant()
 	}
 	e := s.find(id)
-	if e == nil || !e.isFor(c.Principal, c.Session) {
-		if lookupErr := s.Look(ctx); lookupErr != nil {
+	if e == nil || !e.hasDelegate(c.Principal, c.Session) {
+		if lookupErr := s.Lookup(ctx); lookupErr != nil {
 			return nil, unavailable(lookupErr)
 		}
-		if e = s.find(id); e == nil || !e.isFor(c.Principal, c.Session) {
+		if e = s.find(id); e == nil || !e.hasDelegate(c.Principal, c.Session) {
 			return nil, errNoGrant()
 		}
 	}
 	return e, s.checkChain(e, nil)
 }
 
-// notInChain rejects a delegate that is already a subject or delegate in the chain.
-func (s *Service) notInChain(parent *entry, delegate ref) *wireerr.Error {
+// checkNoCycle rejects a delegate that is already a subject or delegate in the chain.
+func (s *Service) checkNoCycle(parent *entry, delegate ref) *wireerr.Error {
 	for g, depth := parent, 0; g != nil && depth <= MaxDepth; g, depth = s.find(g.ParentID), depth+1 {
 		if delegate.same(ref{g.SubjectType, g.SubjectID}) || delegate.same(ref{g.DelegateType, g.DelegateID}) {
-			return errInvalid("the grant would be delegated back to %.128q, which is already in its chain", delegate.id)
+			return errGrantInvalid("the grant would be delegated back to %.128q, which is already in its chain", delegate.id)
 		}
 	}
 	return nil
 }
 
-// newChild builds a grant derived from parent, treating parent as having hops left.
-func (s *Service) newChild(parent *entry, hops int32, by string, a *request, to audience) (store.Grant, *wireerr.Error) {
+// newChild builds a grant derived from parent. hops replaces the parent's remaining hops.
+func (s *Service) newChild(parent *entry, hops int32, by string, req *request, to audience) (store.Grant, *wireerr.Error) {
 	if parent.Depth >= MaxDepth {
-		return store.Grant{}, errInvalid("the delegation chain already has %d grants", parent.Depth)
+		return store.Grant{}, errGrantInvalid("the delegation chain already has %d grants", parent.Depth)
 	}
 	now := s.o.Now()
-	t, expires, renewable, err := a.childTerms(parent, hops, now)
+	t, expires, renewable, err := req.childTerms(parent, hops, now)
 	if err != nil {
 		return store.Grant{}, err
 	}
@@ -261,7 +262,7 @@ func (s *Service) newChild(parent *entry, hops int32, by string, a *request, to 
 		ID: newID(), RootID: parent.RootID, ParentID: parent.ID, Depth: parent.Depth + 1, SubjectType: parent.SubjectType, SubjectID: parent.SubjectID,
 		IssuedBy: by, ExpiresAt: expires, RenewableUntil: renewable, CreatedAt: now,
 	}
-	to.put(&g)
+	to.bind(&g)
 	setTerms(&g, &t)
 	return g, nil
 }
@@ -278,7 +279,7 @@ func (s *Service) add(ctx context.Context, action string, list ...store.Grant) *
 	case err != nil && wireerr.From(err).Code == wireerr.QuotaExceeded:
 		return wireerr.From(err)
 	case errors.Is(err, store.ErrNotFound):
-		return errInvalid("the parent grant is no longer valid")
+		return errGrantInvalid("the parent grant is no longer valid")
 	case errors.Is(err, store.ErrText):
 		return errArgument("a string is not valid UTF-8 or contains a zero byte")
 	case err != nil:

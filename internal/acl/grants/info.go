@@ -29,7 +29,7 @@ func Info(g *store.Grant) *aetherv1.ACLAuthorityGrantInfo {
 
 // issuer returns the reference to a grant's issuer, which is a principal or an operator.
 func issuer(by string) *aetherv1.PrincipalRef {
-	if r, err := parseAny(by); err == nil {
+	if r, err := parseIdentity(by); err == nil {
 		return r.wire()
 	}
 	return &aetherv1.PrincipalRef{PrincipalType: "operator", PrincipalId: by}

@@ -55,7 +55,7 @@ func TestGrantRenewals(t *testing.T) {
 }
 
 // A revoked credential voids its grants at once. The revocation becomes permanent only after
-// settleAfter.
+// revokeVoidAfter.
 func TestRevokedCredentialEndsItsGrants(t *testing.T) {
 	t.Parallel()
 	w := newWorld()
@@ -111,7 +111,7 @@ func TestNames(t *testing.T) {
 		{&aetherv1.AuthorizationContext{GrantId: "g", Subject: long}, false, "ERR_INVALID_ARGUMENT"},
 		{&aetherv1.AuthorizationContext{GrantId: "g", AuthorityMode: "whatever"}, true, ""},
 	} {
-		named, err := Names(c.Principal, c2.a)
+		named, err := ActsOnBehalf(c.Principal, c2.a)
 		code := ""
 		if err != nil {
 			code = string(err.Code)
@@ -134,7 +134,7 @@ func TestGrantsDuringAStoreOutage(t *testing.T) {
 	if code := s.trySend(t, a, id, "ga::w", "w"); code != "" {
 		t.Errorf("a cached grant: %q", code)
 	}
-	if err := s.Look(context.Background()); err == nil {
+	if err := s.Lookup(context.Background()); err == nil {
 		t.Error("the lookup succeeded")
 	}
 	for name, op := range map[string]*aetherv1.AuthorityGrantOperation{
@@ -153,7 +153,7 @@ func TestSweepEndsOrphanedGrants(t *testing.T) {
 	w := newWorld()
 	over := map[string]bool{}
 	s := w.service(t, func(o *Options) {
-		o.TaskOver = func(_ context.Context, id string) (bool, error) { return over[id], nil }
+		o.TaskEnded = func(_ context.Context, id string) (bool, error) { return over[id], nil }
 	})
 	u, a, b := w.caller(t, userU, "w"), w.caller(t, agentA), w.caller(t, agentB)
 	id := s.mustGrant(t, u, exchangeOp(nil)).GetGrantId()

@@ -67,7 +67,7 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.Authority
 		g, err := s.derive(ctx, c, r.GetParentGrantId(), fromDeriveForTarget(r), r.GetTarget())
 		return s.addAndRespond(ctx, "grant derive", g, err)
 	case aetherv1.AuthorityGrantOperation_OP_TYPE_GET:
-		g, err := s.visible(ctx, c, op.GetGrantId())
+		g, err := s.visibleGrant(ctx, c, op.GetGrantId())
 		return s.respond(g, err)
 	case aetherv1.AuthorityGrantOperation_OP_TYPE_RENEW:
 		return s.renew(ctx, c, op.GetRenewRequest())
@@ -137,15 +137,15 @@ func (s *Service) batch(ctx context.Context, c *Caller, r *aetherv1.AuthorityGra
 	return response, first
 }
 
-// visible returns a grant that the caller may see: as its subject, delegate or issuer, or as
+// visibleGrant returns a grant that the caller may see: as its subject, delegate or issuer, or as
 // the delegate of an ancestor. Any other caller gets "not found".
-func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Grant, *wireerr.Error) {
+func (s *Service) visibleGrant(ctx context.Context, c *Caller, id string) (*store.Grant, *wireerr.Error) {
 	if id == "" || len(id) > maxID {
 		return nil, errNotFound()
 	}
 	g, ok, err := s.o.Store.Grant(ctx, id)
 	switch {
-	case err != nil && isInvalidText(err):
+	case isInvalidText(err):
 		return nil, errNotFound()
 	case err != nil:
 		return nil, s.storeFailed(err)
@@ -157,6 +157,7 @@ func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Gra
 
 func errNotFound() *wireerr.Error { return wireerr.New(wireerr.NotFound, "there is no such grant") }
 
+// isPartyTo reports whether the caller may see a grant; see [Service.visibleGrant].
 func (s *Service) isPartyTo(g *store.Grant, c *Caller) bool {
 	p := c.Principal
 	if isRef(g.SubjectType, g.SubjectID, p) || isRef(g.DelegateType, g.DelegateID, p) || g.IssuedBy == p.Name() {
@@ -183,7 +184,7 @@ func (s *Service) renew(ctx context.Context, c *Caller, r *aetherv1.ACLRenewAuth
 	if err := checkTime("expires_at", r.GetExpiresAt()); err != nil {
 		return nil, err
 	}
-	g, err := s.visible(ctx, c, r.GetGrantId())
+	g, err := s.visibleGrant(ctx, c, r.GetGrantId())
 	if err != nil {
 		return nil, err
 	}
@@ -199,32 +200,32 @@ func (s *Service) renew(ctx context.Context, c *Caller, r *aetherv1.ACLRenewAuth
 	case storeErr != nil:
 		return nil, s.storeFailed(storeErr)
 	case !done:
-		return nil, s.notRenewed(g, until)
+		return nil, s.renewalError(g, until)
 	}
 	s.record(c.Principal.Name(), "grant renew", &renewed)
 	_ = s.refresh(ctx) // on failure, the change feed refreshes the cache
 	return s.respond(&renewed, nil)
 }
 
-// notRenewed explains why the store rejected a renewal.
-func (s *Service) notRenewed(g *store.Grant, until time.Time) *wireerr.Error {
+// renewalError explains why the store rejected a renewal.
+func (s *Service) renewalError(g *store.Grant, until time.Time) *wireerr.Error {
 	switch {
 	case !g.RevokedAt.IsZero():
-		return errInvalid("the grant was revoked")
+		return errGrantInvalid("the grant was revoked")
 	case !s.o.Now().Before(g.ExpiresAt):
-		return errInvalid("the grant has expired")
+		return errGrantInvalid("the grant has expired")
 	case until.After(g.RenewableUntil):
-		return errInvalid("the grant may be renewed until %s at the latest", formatTime(g.RenewableUntil))
+		return errGrantInvalid("the grant may be renewed until %s at the latest", formatTime(g.RenewableUntil))
 	case !until.After(g.ExpiresAt):
 		return errArgument("the grant is already valid until %s", formatTime(g.ExpiresAt))
 	}
-	return errInvalid("the grant would outlive its parent, or has just ended")
+	return errGrantInvalid("the grant would outlive its parent, or has just ended")
 }
 
 // revoke ends a grant and its descendants. Any caller that may see the grant may revoke it,
 // including the delegate.
 func (s *Service) revoke(ctx context.Context, c *Caller, id string) (*aetherv1.AuthorityGrantResponse, *wireerr.Error) {
-	g, err := s.visible(ctx, c, id)
+	g, err := s.visibleGrant(ctx, c, id)
 	if err != nil {
 		return nil, err
 	}
@@ -237,8 +238,8 @@ func (s *Service) revoke(ctx context.Context, c *Caller, id string) (*aetherv1.A
 	if n > 0 {
 		s.o.Audit.Record(audit.Event{Kind: audit.Grant, Actor: by, Action: "grant revoke", Target: g.ID, Outcome: audit.OK, Detail: fmt.Sprintf("including derived grants: %d", n)})
 	}
-	if now, ok, err := s.o.Store.Grant(ctx, g.ID); err == nil && ok {
-		g = &now
+	if revoked, ok, err := s.o.Store.Grant(ctx, g.ID); err == nil && ok {
+		g = &revoked
 	} else {
 		g.RevokedAt = s.o.Now()
 	}

@@ -19,26 +19,26 @@ const operatorWindow = "operator"
 // audience, and its source session is ignored. Access rules for grant:issue do not apply to
 // operators.
 func (s *Service) Issue(ctx context.Context, by string, subject *aetherv1.PrincipalRef, r *aetherv1.AuthorityGrantExchangeRequest) (store.Grant, *wireerr.Error) {
-	a := fromExchange(r)
-	if err := a.check(); err != nil {
+	req := fromExchange(r)
+	if err := req.check(); err != nil {
 		return store.Grant{}, err
 	}
-	of, err := parseRef("subject", subject.GetPrincipalType(), subject.GetPrincipalId())
+	subjectRef, err := parseRef("subject", subject.GetPrincipalType(), subject.GetPrincipalId())
 	if err != nil {
 		return store.Grant{}, err
 	}
-	p, err := subjectOf(of, r.GetWorkspaceScope())
+	p, err := subjectOf(subjectRef, r.GetWorkspaceScope())
 	if err != nil {
 		return store.Grant{}, err
 	}
-	to, err := s.audienceOf(ctx, nil, a, ref{})
+	to, err := s.audienceOf(ctx, nil, req, ref{})
 	switch {
 	case err != nil:
 		return store.Grant{}, err
 	case to.delegate.kind == "":
 		return store.Grant{}, errArgument("audience is missing: it names the principal that may act")
 	}
-	g, err := s.newRoot(p, nil, a, to)
+	g, err := s.newRoot(p, nil, req, to)
 	if err != nil {
 		return store.Grant{}, err
 	}
@@ -47,9 +47,9 @@ func (s *Service) Issue(ctx context.Context, by string, subject *aetherv1.Princi
 }
 
 // subjectOf returns the principal on whose behalf an operator issues a grant.
-func subjectOf(of ref, workspaces []string) (*acl.Principal, *wireerr.Error) {
-	id := of.id
-	if of.kind == acl.User.String() && of.owner() == id {
+func subjectOf(subjectRef ref, workspaces []string) (*acl.Principal, *wireerr.Error) {
+	id := subjectRef.id
+	if subjectRef.kind == acl.User.String() && subjectRef.owner() == id {
 		id = fmt.Sprintf("us::%s::%s", id, operatorWindow)
 	}
 	p, err := policy.PrincipalOf(id)
@@ -85,8 +85,8 @@ func (s *Service) Revoke(ctx context.Context, id, by, reason string) (g store.Gr
 		return g, 0, err
 	}
 	_ = s.refresh(ctx) // on failure, the change feed refreshes the cache
-	if now, ok, err := s.o.Store.Grant(ctx, id); err == nil && ok {
-		g = now
+	if revoked, ok, err := s.o.Store.Grant(ctx, id); err == nil && ok {
+		g = revoked
 	}
 	return g, n, nil
 }

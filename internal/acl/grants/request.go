@@ -2,12 +2,14 @@ package grants
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/subject"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -16,14 +18,14 @@ const (
 	// MaxDepth is the maximum number of derived grants below a root grant.
 	MaxDepth = 8
 
-	maxWorkspaces = 64
-	maxPatterns   = 64
-	maxPatternLen = 8 << 10 // total bytes of all patterns
-	maxOperations = 32
-	maxMeta       = 32
-	maxMetaBytes  = 4096
-	maxReason     = 512
-	maxID         = 128
+	maxWorkspaces   = 64
+	maxPatterns     = 64
+	maxPatternBytes = 8 << 10 // total bytes of all patterns
+	maxOperations   = 32
+	maxMeta         = 32
+	maxMetaBytes    = 4096
+	maxReason       = 512
+	maxID           = 128
 )
 
 // The audience types that are bound to a lifetime.
@@ -72,39 +74,34 @@ func errArgument(format string, args ...any) *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, format, args...)
 }
 
-func errInvalid(format string, args ...any) *wireerr.Error {
+func errGrantInvalid(format string, args ...any) *wireerr.Error {
 	return wireerr.New(wireerr.GrantInvalid, format, args...)
 }
 
 // errWider rejects a grant that would allow more than its parent.
 func errWider(what string) *wireerr.Error {
-	return errInvalid("%s would be wider than that of the parent grant", what)
+	return errGrantInvalid("%s would be wider than that of the parent grant", what)
 }
 
 // check validates the fields that do not depend on the subject, and normalises the audience
 // type. After it, all numbers are in range.
-func (a *request) check() *wireerr.Error {
-	if err := a.checkScopes(); err != nil {
+func (req *request) check() *wireerr.Error {
+	if err := req.checkScopes(); err != nil {
 		return err
 	}
-	if _, known := levelNames[a.level]; !known {
-		return errArgument("max_access_level is %d; expected 10 (read), 20 (read-write), 30 (manage) or 40 (admin)", a.level)
+	if _, known := levelNames[req.level]; !known {
+		return errArgument("max_access_level is %d; expected 10 (read), 20 (read-write), 30 (manage) or 40 (admin)", req.level)
 	}
 	switch {
-	case a.hops < 0 || a.hops > MaxDepth:
-		return errArgument("remaining_hops is %d; expected 0 to %d", a.hops, MaxDepth)
-	case a.hops > 0 && !a.mayDelegate:
-		return errArgument("remaining_hops is %d, but may_delegate is not set", a.hops)
-	case len(a.audienceID) > maxIdentity:
+	case req.hops < 0 || req.hops > MaxDepth:
+		return errArgument("remaining_hops is %d; expected 0 to %d", req.hops, MaxDepth)
+	case req.hops > 0 && !req.mayDelegate:
+		return errArgument("remaining_hops is %d, but may_delegate is not set", req.hops)
+	case len(req.audienceID) > maxIdentity:
 		return errArgument("audience_id is too long")
 	}
-	a.audienceType = strings.ToLower(a.audienceType)
-	for _, t := range [][2]any{{"expires_at", a.expiresAt}, {"renewable_until", a.renewableUntil}} {
-		if err := checkTime(t[0].(string), t[1].(int64)); err != nil {
-			return err
-		}
-	}
-	return a.checkTexts()
+	req.audienceType = strings.ToLower(req.audienceType)
+	return cmp.Or(checkTime("expires_at", req.expiresAt), checkTime("renewable_until", req.renewableUntil), req.checkTexts())
 }
 
 // checkTime rejects a timestamp that could overflow later arithmetic.
@@ -116,27 +113,27 @@ func checkTime(what string, seconds int64) *wireerr.Error {
 	return nil
 }
 
-func (a *request) checkScopes() *wireerr.Error {
-	if len(a.workspaces) > maxWorkspaces {
-		return errArgument("workspace_scope has %d workspaces; the limit is %d", len(a.workspaces), maxWorkspaces)
+func (req *request) checkScopes() *wireerr.Error {
+	if len(req.workspaces) > maxWorkspaces {
+		return errArgument("workspace_scope has %d workspaces; the limit is %d", len(req.workspaces), maxWorkspaces)
 	}
-	for _, ws := range a.workspaces {
+	for _, ws := range req.workspaces {
 		if err := address.ValidWorkspace(ws); err != nil && ws != wildcard {
 			return errArgument("workspace_scope: %v", err)
 		}
 	}
-	if len(a.operations) > maxOperations {
-		return errArgument("operation_scope has %d operations; the limit is %d", len(a.operations), maxOperations)
+	if len(req.operations) > maxOperations {
+		return errArgument("operation_scope has %d operations; the limit is %d", len(req.operations), maxOperations)
 	}
-	if _, unknown := operationsOf(a.operations); unknown != "" {
+	if _, unknown := operationsOf(req.operations); unknown != "" {
 		return errArgument("operation_scope: %.64q is unknown; expected %s or *", unknown, strings.Join(operationNames, ", "))
 	}
-	patterns, err := a.patterns()
+	patterns, err := req.patterns()
 	if err != nil {
 		return err
 	}
-	if n := len(strings.Join(patterns, "")); n > maxPatternLen {
-		return errArgument("resource_scope has %d bytes of patterns; the limit is %d", n, maxPatternLen)
+	if n := len(strings.Join(patterns, "")); n > maxPatternBytes {
+		return errArgument("resource_scope has %d bytes of patterns; the limit is %d", n, maxPatternBytes)
 	}
 	if _, err := compilePatterns(patterns); err != nil {
 		return errArgument("%v", err)
@@ -145,8 +142,8 @@ func (a *request) checkScopes() *wireerr.Error {
 }
 
 // patterns returns the requested address patterns. An empty list means all addresses.
-func (a *request) patterns() (all []string, err *wireerr.Error) {
-	for _, r := range a.resources {
+func (req *request) patterns() (all []string, err *wireerr.Error) {
+	for _, r := range req.resources {
 		switch strings.ToLower(r.GetResourceType()) {
 		case "address", "topic":
 		default:
@@ -162,15 +159,15 @@ func (a *request) patterns() (all []string, err *wireerr.Error) {
 	return all, nil
 }
 
-func (a *request) checkTexts() *wireerr.Error {
-	if len(a.reason) > maxReason || strings.ContainsRune(a.reason, 0) {
+func (req *request) checkTexts() *wireerr.Error {
+	if len(req.reason) > maxReason || strings.ContainsRune(req.reason, 0) {
 		return errArgument("reason has more than %d bytes, or a zero byte", maxReason)
 	}
-	if len(a.meta) > maxMeta {
-		return errArgument("metadata has %d keys; the limit is %d", len(a.meta), maxMeta)
+	if len(req.meta) > maxMeta {
+		return errArgument("metadata has %d keys; the limit is %d", len(req.meta), maxMeta)
 	}
 	size := 0
-	for k, v := range a.meta {
+	for k, v := range req.meta {
 		size += len(k) + len(v)
 		if strings.ContainsRune(k, 0) || strings.ContainsRune(v, 0) {
 			return errArgument("metadata has a zero byte")
@@ -182,22 +179,20 @@ func (a *request) checkTexts() *wireerr.Error {
 	return nil
 }
 
-// lifetime holds the default and the maximum validity of a grant.
-type lifetime struct{ byDefault, limit time.Duration }
-
 // rootTimes returns the expiry and the renewal limit of a root grant.
-func (a *request) rootTimes(now time.Time, l lifetime) (expires, renewable time.Time, err *wireerr.Error) {
-	expires = now.Add(l.byDefault)
-	if a.expiresAt != 0 {
-		expires = time.Unix(a.expiresAt, 0)
+func (req *request) rootTimes(now time.Time, lifetime, maxLifetime time.Duration) (expires, renewable time.Time, err *wireerr.Error) {
+	expires = now.Add(lifetime)
+	if req.expiresAt != 0 {
+		expires = time.Unix(req.expiresAt, 0)
 	}
-	return a.renewal(now, expires, now.Add(l.limit))
+	return req.checkTimes(now, expires, now.Add(maxLifetime))
 }
 
-func (a *request) renewal(now, expires, latest time.Time) (time.Time, time.Time, *wireerr.Error) {
+// checkTimes returns the expiry and the renewal limit, if they are in order and no later than latest.
+func (req *request) checkTimes(now, expires, latest time.Time) (time.Time, time.Time, *wireerr.Error) {
 	renewable := expires
-	if a.renewableUntil != 0 {
-		renewable = time.Unix(a.renewableUntil, 0)
+	if req.renewableUntil != 0 {
+		renewable = time.Unix(req.renewableUntil, 0)
 	}
 	switch {
 	case !now.Before(expires):
@@ -213,95 +208,95 @@ func (a *request) renewal(now, expires, latest time.Time) (time.Time, time.Time,
 func formatTime(t time.Time) string { return t.UTC().Format(time.RFC3339) }
 
 // rootTerms returns the terms of a grant that the subject issues itself.
-func (a *request) rootTerms(subject *acl.Principal) (terms, *wireerr.Error) {
-	t := terms{Operations: a.operations, Level: cmp.Or(a.level, LevelWrite), Hops: a.hops, WhileActive: a.whileActive, As: subject.Name(), Reason: a.reason, Meta: a.meta}
-	t.Patterns, _ = a.patterns()
-	if a.mayDelegate && t.Hops == 0 {
+func (req *request) rootTerms(subject *acl.Principal) (terms, *wireerr.Error) {
+	t := terms{Operations: req.operations, Level: cmp.Or(req.level, LevelWrite), Hops: req.hops, WhileActive: req.whileActive, Identity: subject.Name(), Reason: req.reason, Meta: req.meta}
+	t.Patterns, _ = req.patterns()
+	if req.mayDelegate && t.Hops == 0 {
 		t.Hops = 1
 	}
-	reach := subject.Workspaces
+	covered := subject.Workspaces
 	switch {
-	case subject.Kind == acl.Bridge && reach.IsEmpty():
-		reach = acl.All() // exempt from the workspace rule
+	case subject.Kind == acl.Bridge && covered.IsEmpty():
+		covered = acl.All() // exempt from the workspace rule
 	case subject.Kind.WorkspaceScoped() && subject.Kind != acl.User:
-		reach = acl.Workspaces(subject.Workspace)
+		covered = acl.Workspaces(subject.Workspace)
 	}
 	switch {
-	case len(a.workspaces) > 0:
-		t.Workspaces = setNames(workspaceSet(a.workspaces))
+	case len(req.workspaces) > 0:
+		t.Workspaces = setNames(workspaceSet(req.workspaces))
 	case subject.Kind == acl.User:
 		if subject.Workspace == "" {
 			return terms{}, errArgument("workspace_scope is missing, and the user has no current workspace")
 		}
 		t.Workspaces = []string{subject.Workspace}
 	default:
-		t.Workspaces = setNames(reach)
+		t.Workspaces = setNames(covered)
 	}
 	switch {
 	case len(t.Workspaces) == 0:
-		return terms{}, errInvalid("the credential covers no workspace in which the grant could be used")
+		return terms{}, errGrantInvalid("the credential covers no workspace in which the grant could be used")
 	case len(t.Workspaces) > maxWorkspaces:
 		return terms{}, errArgument("the credential covers %d workspaces; name at most %d in workspace_scope", len(t.Workspaces), maxWorkspaces)
-	case !within(workspaceSet(t.Workspaces), reach):
-		return terms{}, errInvalid("workspace_scope has a workspace that the credential does not cover")
+	case !within(workspaceSet(t.Workspaces), covered):
+		return terms{}, errGrantInvalid("workspace_scope has a workspace that the credential does not cover")
 	}
 	if !subject.Kind.WorkspaceScoped() {
-		t.Scope = setNames(reach)
-		if len(t.Scope) > maxWorkspaces {
-			t.Scope = t.Workspaces // the grant is not valid in the others anyway
+		t.CredentialWorkspaces = setNames(covered)
+		if len(t.CredentialWorkspaces) > maxWorkspaces {
+			t.CredentialWorkspaces = t.Workspaces // the grant is not valid in the others anyway
 		}
 	}
 	return t, nil
 }
 
-// childTerms returns the terms and times of a grant derived from parent, which has hops left.
-// It rejects a request that is wider than the parent.
-func (a *request) childTerms(parent *entry, hops int32, now time.Time) (t terms, expires, renewable time.Time, err *wireerr.Error) {
+// childTerms returns the terms and times of a grant derived from parent. hops replaces the
+// parent's remaining hops. It rejects a request that is wider than the parent.
+func (req *request) childTerms(parent *entry, hops int32, now time.Time) (t terms, expires, renewable time.Time, err *wireerr.Error) {
 	p := &parent.terms
 	t = terms{
-		Workspaces: p.Workspaces, Patterns: p.Patterns, Operations: p.Operations, Level: cmp.Or(a.level, p.Level), Hops: a.hops,
-		WhileActive: a.whileActive, As: p.As, Scope: p.Scope, Proof: p.Proof, Reason: a.reason, Meta: a.meta,
+		Workspaces: p.Workspaces, Patterns: p.Patterns, Operations: p.Operations, Level: cmp.Or(req.level, p.Level), Hops: req.hops,
+		WhileActive: req.whileActive, Identity: p.Identity, CredentialWorkspaces: p.CredentialWorkspaces, Proof: p.Proof, Reason: req.reason, Meta: req.meta,
 	}
 	switch {
 	case hops < 1:
-		return t, now, now, errInvalid("the grant may not be delegated")
-	case t.Hops > hops-1 || a.mayDelegate && hops == 1:
+		return t, now, now, errGrantInvalid("the grant may not be delegated")
+	case t.Hops > hops-1 || req.mayDelegate && hops == 1:
 		return t, now, now, errWider("remaining_hops")
-	case a.mayDelegate && t.Hops == 0:
+	case req.mayDelegate && t.Hops == 0:
 		t.Hops = hops - 1
 	}
 	if t.Level > p.Level {
 		return t, now, now, errWider("max_access_level")
 	}
-	if len(a.workspaces) > 0 {
-		t.Workspaces = setNames(workspaceSet(a.workspaces))
-		if !within(workspaceSet(a.workspaces), parent.workspaces) {
+	if len(req.workspaces) > 0 {
+		t.Workspaces = setNames(workspaceSet(req.workspaces))
+		if !within(workspaceSet(req.workspaces), parent.workspaces) {
 			return t, now, now, errWider("workspace_scope")
 		}
 	}
-	if len(a.operations) > 0 {
-		t.Operations = a.operations
-		if set, _ := operationsOf(a.operations); set&^parent.operations != 0 {
+	if len(req.operations) > 0 {
+		t.Operations = req.operations
+		if set, _ := operationsOf(req.operations); set&^parent.operations != 0 {
 			return t, now, now, errWider("operation_scope")
 		}
 	}
-	if patterns, _ := a.patterns(); len(patterns) > 0 {
+	if patterns, _ := req.patterns(); len(patterns) > 0 {
 		t.Patterns = patterns
 		if !narrower(patterns, parent) {
 			return t, now, now, errWider("resource_scope")
 		}
 	}
 	expires = parent.ExpiresAt
-	if a.expiresAt != 0 {
-		expires = time.Unix(a.expiresAt, 0)
+	if req.expiresAt != 0 {
+		expires = time.Unix(req.expiresAt, 0)
 	}
 	if expires.After(parent.ExpiresAt) {
 		return t, now, now, errWider("expires_at")
 	}
-	if a.renewableUntil > ceilUnix(parent.RenewableUntil) {
+	if req.renewableUntil > ceilUnix(parent.RenewableUntil) {
 		return t, now, now, errWider("renewable_until")
 	}
-	expires, renewable, err = a.renewal(now, expires, parent.RenewableUntil.Add(time.Second))
+	expires, renewable, err = req.checkTimes(now, expires, parent.RenewableUntil.Add(time.Second))
 	if renewable.After(parent.RenewableUntil) {
 		renewable = parent.RenewableUntil // clients see whole seconds, so the excess is under a second
 	}
@@ -327,11 +322,7 @@ func narrower(patterns []string, parent *entry) bool {
 		return false
 	}
 	for _, p := range all {
-		covered := false
-		for _, q := range parent.patterns {
-			covered = covered || q.Covers(p)
-		}
-		if !covered {
+		if !slices.ContainsFunc(parent.patterns, func(q *subject.Pattern) bool { return q.Covers(p) }) {
 			return false
 		}
 	}

@@ -30,26 +30,27 @@ func (s *Service) resolve(ctx context.Context, c *Caller, r *aetherv1.ResolveAut
 			return nil, err
 		}
 	}
-	g, err := s.visible(ctx, c, r.GetGrantId())
+	g, err := s.visibleGrant(ctx, c, r.GetGrantId())
 	if err != nil {
 		return nil, err
 	}
+	// The cache is stale if it lacks the grant, or has missed a renewal.
 	e := s.find(g.ID)
-	if e == nil || e.ended(s.o.Now()) != "" && g.RevokedAt.IsZero() {
-		if lookupErr := s.Look(ctx); lookupErr != nil {
+	if e == nil || e.endReason(s.o.Now()) != "" && g.RevokedAt.IsZero() {
+		if lookupErr := s.Lookup(ctx); lookupErr != nil {
 			return nil, unavailable(lookupErr)
 		}
 		if e = s.find(g.ID); e == nil {
-			return nil, errInvalid("the grant ended long ago")
+			return nil, errGrantInvalid("the grant ended long ago")
 		}
 	}
 	switch {
 	case !isActor(actor, e):
-		return nil, errInvalid("the actor is not the grant's delegate")
+		return nil, errGrantInvalid("the actor is not the grant's delegate")
 	case r.GetSubject() != nil && !e.isSubject(r.GetSubject()):
-		return nil, errInvalid("the subject does not match the grant")
+		return nil, errGrantInvalid("the subject does not match the grant")
 	case r.GetAudienceType() != "" && r.GetAudienceType() != g.AudienceType, r.GetAudienceId() != "" && r.GetAudienceId() != g.AudienceID:
-		return nil, errInvalid("the audience does not match the grant")
+		return nil, errGrantInvalid("the audience does not match the grant")
 	}
 	if err := s.checkChain(e, nil); err != nil {
 		return nil, err

@@ -41,12 +41,12 @@ type Options struct {
 	// Revoked reports whether the credential that issued a grant has been revoked for the
 	// identity. It must answer from memory. Nil means that no credential is revoked.
 	Revoked func(p *Proof, identity string) bool
-	// TaskOver reports whether a task has ended or does not exist. Nil disables the sweep of
+	// TaskEnded reports whether a task has ended or does not exist. Nil disables the sweep of
 	// task grants.
-	TaskOver func(ctx context.Context, id string) (bool, error)
-	Audit    *audit.Recorder // nil records nothing
-	Logger   *slog.Logger
-	Now      func() time.Time
+	TaskEnded func(ctx context.Context, id string) (bool, error)
+	Audit     *audit.Recorder // nil records nothing
+	Logger    *slog.Logger
+	Now       func() time.Time
 
 	// MaxPerSubject limits the grants of one subject, including those that ended in the last
 	// hour. The default is 1000.

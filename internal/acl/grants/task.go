@@ -24,23 +24,23 @@ type Task struct {
 // task's worker may use until the task ends. It stores the grant before the task exists, so
 // the caller must call [Service.EndTask] if the creation fails. The result is zero if the
 // creator acts for itself.
-func (s *Service) ForTask(ctx context.Context, c *Caller, under *aetherv1.AuthorizationContext, t Task) (store.TaskGrant, *wireerr.Error) {
-	named, err := Names(c.Principal, under)
+func (s *Service) ForTask(ctx context.Context, c *Caller, authorization *aetherv1.AuthorizationContext, t Task) (store.TaskGrant, *wireerr.Error) {
+	named, err := ActsOnBehalf(c.Principal, authorization)
 	if err != nil || !named {
 		return store.TaskGrant{}, err
 	}
-	e, err := s.useOrLookup(ctx, &Use{
-		Actor: c.Principal, Session: c.Session, Under: under, Operation: OperationTaskCreate, Level: LevelWrite, Workspace: t.Workspace, To: t.To,
+	e, err := s.useAfterLookup(ctx, &Use{
+		Actor: c.Principal, Session: c.Session, Authorization: authorization, Operation: OperationTaskCreate, Level: LevelWrite, Workspace: t.Workspace, To: t.To,
 	})
 	if err != nil {
 		return store.TaskGrant{}, err
 	}
 	if p := e.subjectIn(t.Workspace); !t.To.IsZero() && t.To.String() != c.Principal.Name() {
 		if d := s.o.Decide(p, t.To); !d.Allowed {
-			return store.TaskGrant{}, errInvalid("the grant's subject lacks permission: %s", d.Message(p, t.To))
+			return store.TaskGrant{}, errGrantInvalid("the grant's subject lacks permission: %s", d.Message(p, t.To))
 		}
 	}
-	g, err := s.forTask(e, c, t)
+	g, err := s.deriveForTask(e, c, t)
 	if err != nil {
 		return store.TaskGrant{}, err
 	}
@@ -48,31 +48,32 @@ func (s *Service) ForTask(ctx context.Context, c *Caller, under *aetherv1.Author
 		return store.TaskGrant{}, err
 	}
 	return store.TaskGrant{
-		Mode: under.GetAuthorityMode(), SubjectType: g.SubjectType, SubjectID: g.SubjectID, RootSubjectType: g.SubjectType, RootSubjectID: g.SubjectID,
+		Mode: authorization.GetAuthorityMode(), SubjectType: g.SubjectType, SubjectID: g.SubjectID, RootSubjectType: g.SubjectType, RootSubjectID: g.SubjectID,
 		GrantID: g.ID, RootGrantID: g.RootID, ParentGrantID: g.ParentID,
 	}, nil
 }
 
-// forTask derives a task's grant. A creator that runs the task itself needs no remaining hop.
-func (s *Service) forTask(parent *entry, c *Caller, t Task) (store.Grant, *wireerr.Error) {
+// deriveForTask derives a task's grant. A creator that runs the task itself needs no remaining hop.
+func (s *Service) deriveForTask(parent *entry, c *Caller, t Task) (store.Grant, *wireerr.Error) {
 	to := audience{kind: audienceTask, id: t.ID}
 	if t.Delegate != "" {
-		r, err := parseAny(t.Delegate)
+		r, err := parseIdentity(t.Delegate)
 		if err != nil {
 			return store.Grant{}, err
 		}
 		to.delegate = r
 	}
-	a := &request{workspaces: []string{t.Workspace}, whileActive: true}
+	req := &request{workspaces: []string{t.Workspace}, whileActive: true}
+	hops := parent.terms.Hops
 	if t.Delegate == c.Principal.Name() {
-		return s.newChild(parent, max(parent.terms.Hops, 1), c.Principal.Name(), a, to)
+		hops = max(hops, 1)
 	}
-	return s.newChild(parent, parent.terms.Hops, c.Principal.Name(), a, to)
+	return s.newChild(parent, hops, c.Principal.Name(), req, to)
 }
 
 // AssignTask makes the identity the delegate of the task's grant.
 func (s *Service) AssignTask(ctx context.Context, taskID, identity string) error {
-	r, parseErr := parseAny(identity)
+	r, parseErr := parseIdentity(identity)
 	if parseErr != nil {
 		return parseErr
 	}
@@ -101,14 +102,14 @@ const (
 
 // sweepTasks revokes the grants of ended tasks for which EndTask was missed.
 func (s *Service) sweepTasks(ctx context.Context) {
-	if s.o.TaskOver == nil {
+	if s.o.TaskEnded == nil {
 		return
 	}
 	now := s.o.Now()
 	tasks := map[string]struct{}{}
 	s.cache.mu.RLock()
 	for _, e := range s.cache.grants { // map order makes each sweep a different sample
-		if e.ofTask() && e.terms.WhileActive && e.ended(now) == "" && now.Sub(e.CreatedAt) > minTaskGrantAge {
+		if e.boundToTask() && e.terms.WhileActive && e.endReason(now) == "" && now.Sub(e.CreatedAt) > minTaskGrantAge {
 			tasks[e.AudienceID] = struct{}{}
 			if len(tasks) == tasksPerSweep {
 				break
@@ -118,22 +119,22 @@ func (s *Service) sweepTasks(ctx context.Context) {
 	s.cache.mu.RUnlock()
 	for id := range tasks {
 		withTimeout(ctx, func(ctx context.Context) {
-			if over, err := s.o.TaskOver(ctx, id); err == nil && over {
+			if over, err := s.o.TaskEnded(ctx, id); err == nil && over {
 				_ = s.EndTask(ctx, id) // on failure, a later sweep retries
 			}
 		})
 	}
 }
 
-// May checks the authorization of an operation other than a send. It returns the subject as a
+// AuthorizeUse checks the authorization of an operation other than a send. It returns the subject as a
 // principal in the workspace, or nil if the actor acts for itself. The caller must check the
 // subject's permissions, as it does the actor's.
-func (s *Service) May(ctx context.Context, u *Use) (*acl.Principal, *wireerr.Error) {
-	named, err := Names(u.Actor, u.Under)
+func (s *Service) AuthorizeUse(ctx context.Context, u *Use) (*acl.Principal, *wireerr.Error) {
+	named, err := ActsOnBehalf(u.Actor, u.Authorization)
 	if err != nil || !named {
 		return nil, err
 	}
-	e, err := s.useOrLookup(ctx, u)
+	e, err := s.useAfterLookup(ctx, u)
 	if err != nil {
 		return nil, err
 	}

@@ -86,17 +86,21 @@ type terms struct {
 	// Patterns limits the target addresses. Empty means all.
 	Patterns []string `json:"patterns,omitempty"`
 	// Operations limits the operations. Empty means all.
-	Operations  []string `json:"operations,omitempty"`
-	Level       int32    `json:"level"`
-	Hops        int32    `json:"hops,omitempty"`
-	WhileActive bool     `json:"while_active,omitempty"`
-	// As is the identity under which the subject's permissions are checked. Scope lists the
-	// workspaces of the subject's credential, for kinds that are not workspace-scoped.
-	As     string            `json:"as"`
-	Scope  []string          `json:"scope,omitempty"`
-	Proof  *Proof            `json:"proof,omitempty"`
-	Reason string            `json:"reason,omitempty"`
-	Meta   map[string]string `json:"meta,omitempty"`
+	Operations []string `json:"operations,omitempty"`
+	Level      int32    `json:"level"`
+	// Hops is how many more times the grant may be delegated.
+	Hops int32 `json:"hops,omitempty"`
+	// WhileActive makes the grant valid only while its audience is connected, or its task is open.
+	WhileActive bool `json:"while_active,omitempty"`
+	// Identity is the identity under which the subject's permissions are checked. For a user it
+	// names a window.
+	Identity string `json:"as"`
+	// CredentialWorkspaces lists the workspaces of the subject's credential, for kinds that are not
+	// workspace-scoped.
+	CredentialWorkspaces []string          `json:"scope,omitempty"`
+	Proof                *Proof            `json:"proof,omitempty"`
+	Reason               string            `json:"reason,omitempty"`
+	Meta                 map[string]string `json:"meta,omitempty"`
 }
 
 func (t *terms) encode() string {
@@ -117,7 +121,7 @@ func parseTerms(text string) (terms, error) {
 		return terms{}, fmt.Errorf("grants: the terms cannot be read: %w", err)
 	}
 	if d.More() || len(t.Workspaces) == 0 || t.Hops < 0 {
-		return terms{}, fmt.Errorf("grants: invalid terms")
+		return terms{}, errors.New("grants: invalid terms")
 	}
 	return t, nil
 }

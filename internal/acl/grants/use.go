@@ -16,8 +16,8 @@ type Use struct {
 	// Actor performs the operation in Session. The caller has checked the actor's own permissions.
 	Actor   *acl.Principal
 	Session string
-	// Under is the authorization in the actor's request.
-	Under *aetherv1.AuthorizationContext
+	// Authorization comes from the actor's request.
+	Authorization *aetherv1.AuthorizationContext
 	// Operation is a name such as "send". Level is the access level that it requires.
 	Operation string
 	Level     int32
@@ -34,10 +34,10 @@ const (
 // Direct is the authority mode of a principal that acts for itself.
 const Direct = "direct"
 
-// Names reports whether a request names a grant, and so acts on behalf of another principal.
+// ActsOnBehalf reports whether a request names a grant, and so acts on behalf of another principal.
 // It rejects an inconsistent authorization, so that a delegated request never runs as the
 // actor's own.
-func Names(actor *acl.Principal, a *aetherv1.AuthorizationContext) (bool, *wireerr.Error) {
+func ActsOnBehalf(actor *acl.Principal, a *aetherv1.AuthorizationContext) (bool, *wireerr.Error) {
 	if a == nil {
 		return false, nil
 	}
@@ -54,55 +54,55 @@ func Names(actor *acl.Principal, a *aetherv1.AuthorizationContext) (bool, *wiree
 	case a.GetGrantId() != "":
 		return true, nil
 	case sub != nil && !isRef(sub.GetPrincipalType(), sub.GetPrincipalId(), actor):
-		return false, errInvalid("the request is on behalf of another principal but names no grant")
+		return false, errGrantInvalid("the request is on behalf of another principal but names no grant")
 	case sub == nil && mode != "" && mode != Direct:
-		return false, errInvalid("authority_mode is %.64q, but the request names no grant", mode)
+		return false, errGrantInvalid("authority_mode is %.64q, but the request names no grant", mode)
 	}
 	return false, nil
 }
 
 // errNoGrant is the same for a missing grant and for another delegate's grant.
-func errNoGrant() *wireerr.Error { return errInvalid("there is no such grant") }
+func errNoGrant() *wireerr.Error { return errGrantInvalid("there is no such grant") }
 
 // Authorize checks the authorization of a send, from memory. onBehalf is the subject as an
 // encoded PrincipalRef, which the caller must not modify; it is nil if the sender acts for
-// itself. If unknown is set, a stale cache may have caused the error, and the caller should
-// retry after [Service.Look].
-func (s *Service) Authorize(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (onBehalf []byte, unknown bool, err *wireerr.Error) {
-	named, err := Names(p, a)
+// itself. If cacheMiss is set, a stale cache may have caused the error, and the caller should
+// retry after [Service.Lookup].
+func (s *Service) Authorize(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (onBehalf []byte, cacheMiss bool, err *wireerr.Error) {
+	named, err := ActsOnBehalf(p, a)
 	if err != nil || !named {
 		return nil, false, err
 	}
-	u := Use{Actor: p, Session: session, Under: a, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to}
-	e, unknown, err := s.use(&u)
+	u := Use{Actor: p, Session: session, Authorization: a, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to}
+	e, cacheMiss, err := s.use(&u)
 	if err != nil {
-		return nil, unknown, err
+		return nil, cacheMiss, err
 	}
 	return e.onBehalf, false, nil
 }
 
 // use finds the grant that u names and checks that it covers u, from memory.
-func (s *Service) use(u *Use) (e *entry, unknown bool, err *wireerr.Error) {
-	e = s.find(u.Under.GetGrantId())
-	if e == nil || !e.isFor(u.Actor, u.Session) {
+func (s *Service) use(u *Use) (e *entry, cacheMiss bool, err *wireerr.Error) {
+	e = s.find(u.Authorization.GetGrantId())
+	if e == nil || !e.hasDelegate(u.Actor, u.Session) {
 		return nil, true, errNoGrant()
 	}
-	if sub := u.Under.GetSubject(); sub != nil && !e.isSubject(sub) {
-		return nil, false, errInvalid("the request's subject does not match the grant")
+	if sub := u.Authorization.GetSubject(); sub != nil && !e.isSubject(sub) {
+		return nil, false, errGrantInvalid("the request's subject does not match the grant")
 	}
 	if err := s.checkChain(e, u); err != nil {
 		return nil, false, err
 	}
-	return e, false, s.subjectMay(e, u)
+	return e, false, s.checkSubjectPermission(e, u)
 }
 
-// useOrLookup is use with one refresh after a cache miss. It may block, so sends do not call it.
-func (s *Service) useOrLookup(ctx context.Context, u *Use) (*entry, *wireerr.Error) {
-	e, unknown, err := s.use(u)
-	if err == nil || !unknown {
+// useAfterLookup is use with one refresh after a cache miss. It may block, so sends do not call it.
+func (s *Service) useAfterLookup(ctx context.Context, u *Use) (*entry, *wireerr.Error) {
+	e, cacheMiss, err := s.use(u)
+	if err == nil || !cacheMiss {
 		return e, err
 	}
-	if lookupErr := s.Look(ctx); lookupErr != nil {
+	if lookupErr := s.Lookup(ctx); lookupErr != nil {
 		return nil, unavailable(lookupErr)
 	}
 	e, _, err = s.use(u)
@@ -123,17 +123,17 @@ func (e *entry) isSubject(r *aetherv1.PrincipalRef) bool {
 func (s *Service) checkChain(e *entry, u *Use) *wireerr.Error {
 	now := s.o.Now()
 	for depth, g := 0, e; ; depth++ {
-		if why := g.ended(now); why != "" {
+		if why := g.endReason(now); why != "" {
 			if g != e {
 				why += ", from which this one derives"
 			}
-			return errInvalid("%s", why)
+			return errGrantInvalid("%s", why)
 		}
-		if g != e && g.terms.WhileActive && !s.active(g) {
-			return errInvalid("the grant derives from one whose audience is not connected")
+		if g != e && g.terms.WhileActive && !s.audienceConnected(g) {
+			return errGrantInvalid("the grant derives from one whose audience is not connected")
 		}
 		if u != nil {
-			if err := g.covers(u); err != nil {
+			if err := g.checkCovers(u); err != nil {
 				return err
 			}
 		}
@@ -142,79 +142,78 @@ func (s *Service) checkChain(e *entry, u *Use) *wireerr.Error {
 		}
 		parent := s.find(g.ParentID)
 		if parent == nil || depth >= MaxDepth {
-			return errInvalid("the grant derives from one that no longer exists")
+			return errGrantInvalid("the grant derives from one that no longer exists")
 		}
 		g = parent
 	}
 }
 
-// active reports whether the audience of an ancestor grant is connected. The grant in use
+// audienceConnected reports whether the audience of an ancestor grant is connected. The grant in use
 // needs no check, because its delegate is making the request. A task's grant counts as active
 // until the task revokes it.
-func (s *Service) active(e *entry) bool {
-	if e.ofTask() {
+func (s *Service) audienceConnected(e *entry) bool {
+	if e.boundToTask() {
 		return true
 	}
-	name := e.DelegateID
 	if e.DelegateType == acl.User.String() && e.AudienceType != audienceSession {
 		return true // the directory lists windows, and the grant may name only the user
 	}
-	connected, _ := s.o.Presence.Held(name)
+	connected, _ := s.o.Presence.Held(e.DelegateID)
 	return connected
 }
 
-// covers returns an error unless the grant's terms allow u.
-func (e *entry) covers(u *Use) *wireerr.Error {
+// checkCovers returns an error unless the grant's terms allow u.
+func (e *entry) checkCovers(u *Use) *wireerr.Error {
 	switch {
 	case e.operations&operation(u.Operation) == 0:
-		return errInvalid("the grant does not cover %s", u.Operation)
+		return errGrantInvalid("the grant does not cover %s", u.Operation)
 	case e.terms.Level < u.Level:
-		return errInvalid("the grant has access level %d; the request needs %d", e.terms.Level, u.Level)
+		return errGrantInvalid("the grant has access level %d; the request needs %d", e.terms.Level, u.Level)
 	case u.Workspace != "" && !e.workspaces.Covers(u.Workspace):
-		return errInvalid("the grant does not cover workspace %.128q", u.Workspace)
+		return errGrantInvalid("the grant does not cover workspace %.128q", u.Workspace)
 	case u.To.Workspace() != "" && !e.workspaces.Covers(u.To.Workspace()):
-		return errInvalid("the grant does not cover workspace %.128q", u.To.Workspace())
+		return errGrantInvalid("the grant does not cover workspace %.128q", u.To.Workspace())
 	case u.Workspace == "" && u.To.Workspace() == "" && !e.workspaces.IsAll():
-		return errInvalid("the grant is limited to certain workspaces, but the request has no workspace")
+		return errGrantInvalid("the grant is limited to certain workspaces, but the request has no workspace")
 	case u.To.IsZero() && e.patterns != nil:
-		return errInvalid("the grant is limited to certain addresses, but the request has no address")
+		return errGrantInvalid("the grant is limited to certain addresses, but the request has no address")
 	case !u.To.IsZero() && !e.matches(u.To.String()):
-		return errInvalid("the grant does not cover the address")
+		return errGrantInvalid("the grant does not cover the address")
 	}
 	return nil
 }
 
-// subjectMay returns an error unless the subject itself may perform u.
-func (s *Service) subjectMay(e *entry, u *Use) *wireerr.Error {
+// checkSubjectPermission returns an error unless the subject itself may perform u.
+func (s *Service) checkSubjectPermission(e *entry, u *Use) *wireerr.Error {
 	p := e.subjectIn(u.Workspace)
-	if err := s.subjectIsIn(p, u.Workspace); err != nil {
+	if err := s.checkSubjectWorkspace(p, u.Workspace); err != nil {
 		return err
 	}
 	if u.Operation != acl.ActionSend.String() {
 		return nil // the caller checks the subject, as it does the actor
 	}
 	if d := s.o.Decide(p, u.To); !d.Allowed {
-		return errInvalid("the grant's subject lacks permission: %s", d.Message(p, u.To))
+		return errGrantInvalid("the grant's subject lacks permission: %s", d.Message(p, u.To))
 	}
 	if u.To.Prefix() == address.PrefixMetric && u.To.Workspace() == "" && u.Workspace != "" {
 		if d := acl.DecideMetrics(p, u.Workspace, s.o.Rules); !d.Allowed {
-			return errInvalid("the grant's subject lacks permission: %s", d.Message(p, u.To))
+			return errGrantInvalid("the grant's subject lacks permission: %s", d.Message(p, u.To))
 		}
 	}
 	return nil
 }
 
-// subjectIsIn returns an error unless the subject currently has access to the workspace.
-func (s *Service) subjectIsIn(p *acl.Principal, workspace string) *wireerr.Error {
+// checkSubjectWorkspace returns an error unless the subject currently has access to the workspace.
+func (s *Service) checkSubjectWorkspace(p *acl.Principal, workspace string) *wireerr.Error {
 	switch {
 	case p.Kind == acl.User && p.Workspace == "":
-		return errInvalid("the grant's subject is a user, but the request has no workspace")
+		return errGrantInvalid("the grant's subject is a user, but the request has no workspace")
 	case p.Kind == acl.User:
 		if user := p.Address.UserID(); !s.o.Members.InWorkspace(user, p.Workspace) || s.o.Members.Barred(user, p.Workspace) {
-			return errInvalid("the grant's subject is not a member of workspace %.128q", p.Workspace)
+			return errGrantInvalid("the grant's subject is not a member of workspace %.128q", p.Workspace)
 		}
 	case workspace != "" && !acl.CoversWorkspace(p, workspace):
-		return errInvalid("the grant's subject has no access to workspace %.128q", workspace)
+		return errGrantInvalid("the grant's subject has no access to workspace %.128q", workspace)
 	}
 	return nil
 }

@@ -6,16 +6,16 @@ import "time"
 // call its methods. A nil Account allows every send.
 type Account struct {
 	l                *Limiter
-	identity, source *bucket // nil without a limit
-	workspace        *bucket // for the session's own workspace; nil without a workspace or a limit
-	own              string
-	visited          map[string]*bucket // other workspaces that the session sent to; at most maxVisited
+	identity, source *bucket            // nil without a limit
+	workspace        *bucket            // for the session's own workspace; nil without a workspace or a limit
+	workspaceName    string             // of workspace
+	foreign          map[string]*bucket // other workspaces that the session sent to; at most maxForeign
 	closed           bool
 }
 
-// maxVisited bounds the workspace buckets that an account caches. At the bound, the account
+// maxForeign bounds the workspace buckets that an account caches. At the bound, the account
 // releases them all.
-const maxVisited = 64
+const maxForeign = 64
 
 // Take charges one message of the given size to the identity, the source and the workspace: to all
 // three, or to none. workspace is empty for a message without one. Take does not block, and
@@ -27,13 +27,13 @@ func (a *Account) TakeShare(workspace string, share float64, bytes int) Verdict 
 	if a == nil {
 		return Verdict{}
 	}
-	in := a.workspace
-	if workspace != a.own {
-		in = a.visit(workspace)
+	workspaceBucket := a.workspace
+	if workspace != a.workspaceName {
+		workspaceBucket = a.foreignBucket(workspace)
 	}
 	c := cost{Messages: share, Bytes: float64(bytes)}
 	now := a.l.o.Now()
-	path := [scopes]*bucket{a.identity, a.source, in}
+	path := [scopes]*bucket{a.identity, a.source, workspaceBucket}
 	for i, b := range path {
 		if b == nil {
 			continue
@@ -77,12 +77,12 @@ func (l *Limiter) take(b *bucket, now time.Time, c *cost) Verdict {
 	return v
 }
 
-// visit returns the bucket of a workspace that is not the session's own.
-func (a *Account) visit(workspace string) *bucket {
+// foreignBucket returns the bucket of a workspace that is not the session's own.
+func (a *Account) foreignBucket(workspace string) *bucket {
 	if workspace == "" || a.l.o.Workspace.none() {
 		return nil
 	}
-	if b, ok := a.visited[workspace]; ok {
+	if b, ok := a.foreign[workspace]; ok {
 		return b
 	}
 	a.l.mu.Lock()
@@ -90,23 +90,23 @@ func (a *Account) visit(workspace string) *bucket {
 	if a.closed {
 		return nil
 	}
-	if len(a.visited) >= maxVisited {
-		a.releaseVisited()
+	if len(a.foreign) >= maxForeign {
+		a.releaseForeign()
 	}
-	if a.visited == nil {
-		a.visited = map[string]*bucket{}
+	if a.foreign == nil {
+		a.foreign = map[string]*bucket{}
 	}
 	b := a.l.acquire(Workspace, workspace, a.l.o.Workspace)
-	a.visited[workspace] = b
+	a.foreign[workspace] = b
 	return b
 }
 
-// releaseVisited releases the cached workspace buckets. The caller holds Limiter.mu.
-func (a *Account) releaseVisited() {
-	for _, b := range a.visited {
+// releaseForeign releases the cached workspace buckets. The caller holds Limiter.mu.
+func (a *Account) releaseForeign() {
+	for _, b := range a.foreign {
 		a.l.release(b, 0)
 	}
-	clear(a.visited)
+	clear(a.foreign)
 }
 
 // Close releases the account's buckets; it refunds nothing. It is idempotent. Any goroutine may
@@ -121,7 +121,7 @@ func (a *Account) Close() {
 		return
 	}
 	a.closed = true
-	a.releaseVisited()
+	a.releaseForeign()
 	for _, b := range []*bucket{a.identity, a.source, a.workspace} {
 		if b != nil {
 			a.l.release(b, 1)

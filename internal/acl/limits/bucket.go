@@ -14,35 +14,36 @@ type meter struct {
 	tokens         float64 // negative after a send that was larger than the burst
 	used, reported float64 // running totals; see [presence.Measure]
 	attempted      float64 // the cost of all sends since the last report, throttled or not
-	wanted         float64 // the demand in the last report, per second
+	demand         float64 // the demand in the last report, per second
 }
 
 // cost is the size of a send in each unit.
 type cost [units]float64
 
-// bucket is this gateway's state for one identity, source or workspace.
+// bucket is this gateway's state for one identity, source or workspace. The caller of each of its
+// methods holds mu.
 type bucket struct {
 	scope Scope
 	name  string // of the identity, source or workspace
 	key   string // in [presence.Counters]
 
 	// Limiter.mu guards these four fields.
-	refs        int  // accounts that use the bucket
-	holders     int  // those of refs that count towards the session limit
-	leaving     bool // refs is 0, and the other gateways do not know yet
-	sharedIndex int  // in Limiter.shared, or -1
+	refs           int  // accounts that use the bucket
+	sessions       int  // those of refs that count towards the session limit
+	leaving        bool // refs is 0, and the last report to the other gateways is still due
+	renewableIndex int  // in Limiter.renewable, or -1
 
-	mu         sync.Mutex
-	at         time.Time // when the meters were last refilled
-	meters     [units]meter
-	queued     bool // the bucket is in Limiter.queue
-	reportSoon bool // the next round must report it
-	reportedAt time.Time
-	others     int // sessions on other gateways
-	peers      int // other gateways that use the key
+	mu            sync.Mutex
+	at            time.Time // when the meters were last refilled
+	meters        [units]meter
+	queued        bool // the bucket is in Limiter.queue
+	reportSoon    bool // the next round must report it
+	reportedAt    time.Time
+	otherSessions int // sessions on other gateways
+	otherGateways int // other gateways that use the key
 }
 
-// refill adds the tokens for the elapsed time. The caller of any bucket method holds b.mu.
+// refill adds the tokens for the elapsed time.
 func (b *bucket) refill(now time.Time) {
 	elapsed := now.Sub(b.at).Seconds()
 	if elapsed <= 0 {
@@ -69,7 +70,7 @@ func (b *bucket) take(now time.Time, c *cost) Verdict {
 			for j := range b.meters {
 				b.meters[j].attempted += c[j]
 			}
-			return Verdict{Throttled: true, Scope: b.scope, Unit: Unit(i), Limit: m.rate, RetryAfter: m.wait(deficit)}
+			return Verdict{Throttled: true, Scope: b.scope, Unit: Unit(i), Limit: m.rate, RetryAfter: m.retryAfter(deficit)}
 		}
 	}
 	for i := range b.meters {
@@ -86,15 +87,15 @@ func (b *bucket) take(now time.Time, c *cost) Verdict {
 // shareWait is the time in which a busy gateway can expect its share to grow.
 const shareWait = 250 * time.Millisecond
 
-// wait estimates when the missing tokens will be available: at the current share, or at the whole
+// retryAfter estimates when the missing tokens will be available: at the current share, or at the whole
 // rate after shareWait, whichever is sooner.
-func (m *meter) wait(deficit float64) time.Duration {
-	whole := seconds(deficit / m.rate)
+func (m *meter) retryAfter(deficit float64) time.Duration {
+	whole := clampWait(deficit / m.rate)
 	if m.share >= 1 {
 		return whole
 	}
 	if part := deficit / (m.rate * max(m.share, 1e-6)); part < (whole + shareWait).Seconds() {
-		return seconds(part)
+		return clampWait(part)
 	}
 	return whole + shareWait
 }
@@ -102,7 +103,8 @@ func (m *meter) wait(deficit float64) time.Duration {
 // maxWait bounds [Verdict.RetryAfter].
 const maxWait = time.Minute
 
-func seconds(s float64) time.Duration {
+// clampWait converts seconds to a retry delay of a millisecond to maxWait.
+func clampWait(s float64) time.Duration {
 	return min(max(time.Duration(min(s, maxWait.Seconds())*float64(time.Second)), time.Millisecond), maxWait)
 }
 
@@ -137,7 +139,7 @@ func (b *bucket) needsEarlyReport() bool {
 		if m.rate <= 0 {
 			continue
 		}
-		if b.peers > 0 && m.share < 1 && m.tokens < m.burst*m.share/2 || m.used-m.reported >= m.burst/4 {
+		if b.otherGateways > 0 && m.share < 1 && m.tokens < m.burst*m.share/2 || m.used-m.reported >= m.burst/4 {
 			return true
 		}
 	}
@@ -159,7 +161,7 @@ func (b *bucket) due(now time.Time) bool {
 		if m.used-m.reported >= m.rate*reportFraction {
 			return true
 		}
-		if d := m.attempted/elapsed.Seconds() - m.wanted; d > m.rate*reportFraction || -d > m.rate*reportFraction {
+		if d := m.attempted/elapsed.Seconds() - m.demand; d > m.rate*reportFraction || -d > m.rate*reportFraction {
 			return true
 		}
 	}
@@ -177,11 +179,11 @@ func (b *bucket) report(now time.Time, u *presence.Usage) {
 	for i := range b.meters {
 		m := &b.meters[i]
 		rate := m.attempted / elapsed
-		if half := m.wanted / 2; rate < half && half > m.rate*reportFraction {
+		if half := m.demand / 2; rate < half && half > m.rate*reportFraction {
 			rate = half // demand decays, so a pause between bursts does not give up the share
 		}
-		m.wanted, m.attempted = min(rate, m.rate), 0
-		u.Measures[i] = presence.Measure{Rate: m.rate, Burst: m.burst, Used: m.used, Reported: m.reported, Wanted: m.wanted}
+		m.demand, m.attempted = min(rate, m.rate), 0
+		u.Measures[i] = presence.Measure{Rate: m.rate, Burst: m.burst, Used: m.used, Reported: m.reported, Wanted: m.demand}
 	}
 	b.reportedAt, b.reportSoon = now, false
 }
@@ -190,18 +192,18 @@ func (b *bucket) report(now time.Time, u *presence.Usage) {
 // since that report.
 func (b *bucket) apply(now time.Time, u *presence.Usage) {
 	b.refill(now)
-	b.others, b.peers = 0, len(u.Others)
+	b.otherSessions, b.otherGateways = 0, len(u.Others)
 	for _, o := range u.Others {
-		b.others += o.Holders
+		b.otherSessions += o.Holders
 	}
 	for i := range b.meters {
-		m, answer := &b.meters[i], &u.Measures[i]
-		m.reported = answer.Used
+		m, response := &b.meters[i], &u.Measures[i]
+		m.reported = response.Used
 		if m.rate <= 0 {
 			continue
 		}
-		m.share = share(m.rate, answer.Wanted, u.Others, Unit(i))
-		m.reconcile(answer.Left*m.share - (m.used - answer.Used))
+		m.share = share(m.rate, response.Wanted, u.Others, Unit(i))
+		m.reconcile(response.Left*m.share - (m.used - response.Used))
 	}
 }
 
@@ -209,20 +211,20 @@ func (b *bucket) apply(now time.Time, u *presence.Usage) {
 // difference comes from usage that is not reported yet, so reconcile corrects only a quarter of it.
 // A full correction would penalise the gateway that reports last.
 func (m *meter) reconcile(left float64) {
-	if d := left - m.tokens; d < m.rate*noise && -d < m.rate*noise {
+	if d := left - m.tokens; d < m.rate*smallDifference && -d < m.rate*smallDifference {
 		left = m.tokens + d/4
 	}
 	m.tokens = min(m.burst*m.share, left)
 }
 
-// noise is the largest difference that reconcile treats as small, in seconds of the rate.
-const noise = 0.2
+// smallDifference is the largest difference that reconcile treats as small, in seconds of the rate.
+const smallDifference = 0.2
 
-// settled reports whether the bucket has no demand and no unreported usage.
-func (b *bucket) settled() bool {
+// quiet reports whether the bucket has no demand and no unreported usage.
+func (b *bucket) quiet() bool {
 	for i := range b.meters {
 		m := &b.meters[i]
-		if m.attempted > 0 || m.wanted > 0 || m.used != m.reported {
+		if m.attempted > 0 || m.demand > 0 || m.used != m.reported {
 			return false
 		}
 	}

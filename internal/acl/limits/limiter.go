@@ -1,6 +1,7 @@
 package limits
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
@@ -35,8 +36,8 @@ type Options struct {
 	manual bool // the test runs the rounds, and no goroutine starts
 }
 
-// Limited reports whether any limit is set.
-func (o Options) Limited() bool {
+// limited reports whether any limit is set.
+func (o Options) limited() bool {
 	return !o.Identity.none() || !o.Source.none() || !o.sourceRate(true).none() || !o.Workspace.none() ||
 		o.SourceSessions > 0 || o.WorkspaceSessions > 0
 }
@@ -66,7 +67,7 @@ const (
 	// roundTimeout bounds one round.
 	roundTimeout = time.Second
 
-	// maxIdle bounds the unused buckets that are not full yet. At the bound, the limiter evicts one
+	// maxIdle bounds the unused buckets that have not refilled yet. At the bound, the limiter evicts one
 	// and keeps its debt in one of debtSlots hashed slots. A new bucket starts with the debt of its
 	// slot, so a client cannot clear its usage by opening many other identities.
 	maxIdle   = 1 << 16
@@ -81,20 +82,20 @@ type Limiter struct {
 	maxIdle   int // the constant maxIdle, except in tests
 	throttled [scopes]atomic.Uint64
 
-	wake   chan struct{} // capacity 1: requests a round, after minRoundInterval
-	begin  chan struct{} // capacity 1: requests a round at once, for a new session
-	stop   chan struct{}
-	once   sync.Once
-	wg     sync.WaitGroup
-	failed bool // the last round failed; only the goroutine of run uses it
+	wake    chan struct{} // capacity 1: requests a round, after minRoundInterval
+	wakeNow chan struct{} // capacity 1: requests a round at once, for a new session
+	stop    chan struct{}
+	once    sync.Once
+	wg      sync.WaitGroup
+	failed  bool // the last round failed; only the goroutine of run uses it
 
-	mu      sync.Mutex
-	buckets map[bucketName]*bucket
-	idle    map[*bucket]struct{} // unused buckets that are not full or are leaving
-	shared  []*bucket            // source and workspace buckets in use, which rounds renew in turn
-	renewAt int                  // the index in shared of the next bucket to renew
-	debts   [debtSlots]debt
-	opening []opening
+	mu        sync.Mutex
+	buckets   map[bucketName]*bucket
+	idle      map[*bucket]struct{} // unused buckets that have not refilled, or await their last report
+	renewable []*bucket            // source and workspace buckets in use, which rounds renew in turn
+	renewNext int                  // the index in renewable of the next bucket to renew
+	debts     [debtSlots]debt
+	waiters   []roundWaiter
 
 	queueMu sync.Mutex
 	queue   []*bucket // buckets with something to report; guarded by queueMu
@@ -108,11 +109,11 @@ type bucketName struct {
 // debt is the deficit of evicted buckets at a time, for each unit in seconds of its rate.
 type debt struct {
 	at      time.Time
-	missing [units]float64
+	deficit [units]float64
 }
 
-// opening is a session that waits for the first round on its buckets.
-type opening struct {
+// roundWaiter is a session that waits for the first round on its buckets.
+type roundWaiter struct {
 	buckets []*bucket
 	done    chan struct{}
 }
@@ -120,7 +121,7 @@ type opening struct {
 // New returns a limiter, which must be closed. It returns nil if no limit is set. All methods
 // accept a nil Limiter.
 func New(o Options) *Limiter {
-	if !o.Limited() {
+	if !o.limited() {
 		return nil
 	}
 	if o.Now == nil {
@@ -130,7 +131,7 @@ func New(o Options) *Limiter {
 		o.Gateways = func() int { return 1 }
 	}
 	l := &Limiter{
-		o: o, log: o.Logger, maxIdle: maxIdle, wake: make(chan struct{}, 1), begin: make(chan struct{}, 1), stop: make(chan struct{}),
+		o: o, log: o.Logger, maxIdle: maxIdle, wake: make(chan struct{}, 1), wakeNow: make(chan struct{}, 1), stop: make(chan struct{}),
 		buckets: map[bucketName]*bucket{}, idle: map[*bucket]struct{}{},
 	}
 	if l.log == nil {
@@ -162,17 +163,7 @@ func (l *Limiter) Throttled() (counts [scopes]uint64) {
 	return counts
 }
 
-// Len returns the number of buckets in memory.
-func (l *Limiter) Len() int {
-	if l == nil {
-		return 0
-	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return len(l.buckets)
-}
-
-// Party names the limits that apply to a session.
+// Party names a session's identity, source and workspace, whose limits apply to it.
 type Party struct {
 	// Identity is the identity string, and Source names the credential or user. Workspace is the
 	// session's own workspace, if it has one.
@@ -207,17 +198,17 @@ func (l *Limiter) Open(ctx context.Context, p Party) (*Account, error) {
 	if l == nil {
 		return nil, nil
 	}
-	a := &Account{l: l, own: p.Workspace}
-	var ask []*bucket
+	a := &Account{l: l, workspaceName: p.Workspace}
+	var toReport []*bucket
 	l.mu.Lock()
-	hold := func(scope Scope, name string, rate Rate, sessions int) *bucket {
-		if name == "" || rate.none() && sessions <= 0 {
+	hold := func(scope Scope, name string, rate Rate, sessionLimit int) *bucket {
+		if name == "" || rate.none() && sessionLimit <= 0 {
 			return nil
 		}
 		b := l.acquire(scope, name, rate)
-		b.holders++
+		b.sessions++
 		if l.o.Counters != nil && (scope != Identity || b.reportedAt.IsZero()) {
-			ask = append(ask, b)
+			toReport = append(toReport, b)
 		}
 		return b
 	}
@@ -225,32 +216,33 @@ func (l *Limiter) Open(ctx context.Context, p Party) (*Account, error) {
 	a.source = hold(Source, p.Source, l.o.sourceRate(p.User), l.o.SourceSessions)
 	a.workspace = hold(Workspace, p.Workspace, l.o.Workspace, l.o.WorkspaceSessions)
 	var done chan struct{}
-	if len(ask) > 0 {
+	if len(toReport) > 0 {
 		done = make(chan struct{})
-		l.opening = append(l.opening, opening{ask, done})
+		l.waiters = append(l.waiters, roundWaiter{toReport, done})
 	}
 	l.mu.Unlock()
 	if done != nil {
-		if err := l.await(ctx, done); err != nil {
+		if err := l.awaitRound(ctx, done); err != nil {
 			a.Close()
 			return nil, err
 		}
 	}
-	if err := l.checkSessions(a); err != nil && !p.Resumed {
+	err := cmp.Or(l.checkSessionLimit(a.source, l.o.SourceSessions), l.checkSessionLimit(a.workspace, l.o.WorkspaceSessions))
+	if err != nil && !p.Resumed {
 		a.Close()
 		return nil, err
 	}
 	return a, nil
 }
 
-// await requests a round, and waits until it closes done or openTimeout passes.
-func (l *Limiter) await(ctx context.Context, done chan struct{}) error {
+// awaitRound requests a round, and waits until it closes done or openTimeout passes.
+func (l *Limiter) awaitRound(ctx context.Context, done chan struct{}) error {
 	if l.o.manual {
 		l.round(l.o.Now())
 		return nil
 	}
 	select {
-	case l.begin <- struct{}{}:
+	case l.wakeNow <- struct{}{}:
 	default:
 	}
 	limit := time.NewTimer(openTimeout)
@@ -266,24 +258,16 @@ func (l *Limiter) await(ctx context.Context, done chan struct{}) error {
 	return nil
 }
 
-// checkSessions returns an error if the account exceeds a session limit.
-func (l *Limiter) checkSessions(a *Account) error {
-	if err := l.checkSessionLimit(a.source, l.o.SourceSessions); err != nil {
-		return err
-	}
-	return l.checkSessionLimit(a.workspace, l.o.WorkspaceSessions)
-}
-
 // checkSessionLimit returns an error if a bucket's sessions on all gateways exceed limit.
 func (l *Limiter) checkSessionLimit(b *bucket, limit int) error {
 	if b == nil || limit <= 0 {
 		return nil
 	}
 	l.mu.Lock()
-	own := b.holders
+	own := b.sessions
 	l.mu.Unlock()
 	b.mu.Lock()
-	others := b.others
+	others := b.otherSessions
 	b.mu.Unlock()
 	if own+others > limit {
 		return &SessionsError{b.scope, limit}
@@ -291,8 +275,7 @@ func (l *Limiter) checkSessionLimit(b *bucket, limit int) error {
 	return nil
 }
 
-// acquire returns the bucket for a name and adds a reference to it. The caller holds l.mu, as for
-// release, evict, debtOf and forget.
+// acquire returns the bucket for a name and adds a reference to it. The caller holds l.mu.
 func (l *Limiter) acquire(scope Scope, name string, rate Rate) *bucket {
 	b := l.buckets[bucketName{scope, name}]
 	if b == nil {
@@ -303,8 +286,8 @@ func (l *Limiter) acquire(scope Scope, name string, rate Rate) *bucket {
 		delete(l.idle, b)
 		b.leaving = false
 		if scope != Identity && l.o.Counters != nil {
-			b.sharedIndex = len(l.shared)
-			l.shared = append(l.shared, b)
+			b.renewableIndex = len(l.renewable)
+			l.renewable = append(l.renewable, b)
 		}
 	}
 	b.refs++
@@ -312,60 +295,58 @@ func (l *Limiter) acquire(scope Scope, name string, rate Rate) *bucket {
 }
 
 func (l *Limiter) newBucket(scope Scope, name string, rate Rate) *bucket {
-	b := &bucket{scope: scope, name: name, sharedIndex: -1, at: l.o.Now()}
-	if l.o.Counters != nil {
-		b.key = key(scope, name)
-	}
+	b := &bucket{scope: scope, name: name, renewableIndex: -1, at: l.o.Now()}
 	part := 1.0
 	if l.o.Counters != nil {
+		b.key = counterKey(scope, name)
 		part = 1 / float64(max(l.o.Gateways(), 1)) // until the first round
 	}
-	missing := l.debtOf(scope, name, b.at)
+	deficit := l.debtOf(scope, name, b.at)
 	for i := range b.meters {
 		m := &b.meters[i]
 		m.rate = rate.of(Unit(i))
 		m.burst, m.share = m.rate*burstSeconds, part
-		m.tokens = m.burst*part - missing[i]*m.rate
+		m.tokens = m.burst*part - deficit[i]*m.rate
 	}
 	return b
 }
 
-// key returns a bucket's key in the counters. The hash gives it a fixed length and hides the name.
-func key(scope Scope, name string) string {
+// counterKey returns a bucket's key in the counters. The hash gives it a fixed length and hides the name.
+func counterKey(scope Scope, name string) string {
 	sum := sha256.Sum256([]byte(name))
 	return scopeNames[scope][:1] + base64.RawURLEncoding.EncodeToString(sum[:16])
 }
 
 var seed = maphash.MakeSeed()
 
-// slot returns the index of a name in Limiter.debts.
-func slot(scope Scope, name string) int {
+// debtSlot returns the index of a name in Limiter.debts.
+func debtSlot(scope Scope, name string) int {
 	return int(maphash.Comparable(seed, bucketName{scope, name}) % debtSlots)
 }
 
 // release removes one reference and the given number of sessions from a bucket. An unused bucket
-// stays idle until it has refilled, or until a round has reported its usage.
+// stays idle until it has refilled, or until a round has reported its usage. The caller holds l.mu.
 func (l *Limiter) release(b *bucket, sessions int) {
 	b.refs--
-	b.holders -= sessions
+	b.sessions -= sessions
 	if b.refs > 0 {
 		if sessions > 0 && b.scope != Identity && l.o.Counters != nil {
-			l.recount(b)
+			l.reportSessions(b)
 		}
 		return
 	}
-	if b.sharedIndex >= 0 {
-		last := l.shared[len(l.shared)-1]
-		l.shared[b.sharedIndex], last.sharedIndex = last, b.sharedIndex
-		l.shared = l.shared[:len(l.shared)-1]
-		b.sharedIndex = -1
+	if b.renewableIndex >= 0 {
+		last := l.renewable[len(l.renewable)-1]
+		l.renewable[b.renewableIndex], last.renewableIndex = last, b.renewableIndex
+		l.renewable = l.renewable[:len(l.renewable)-1]
+		b.renewableIndex = -1
 	}
 	b.mu.Lock()
-	full, unknown := b.full(l.o.Now()), b.reportedAt.IsZero()
-	enqueue := l.o.Counters != nil && !unknown && !b.queued
+	full, neverReported := b.full(l.o.Now()), b.reportedAt.IsZero()
+	enqueue := l.o.Counters != nil && !neverReported && !b.queued
 	b.queued = b.queued || enqueue
 	b.mu.Unlock()
-	if l.o.Counters != nil && !unknown {
+	if l.o.Counters != nil && !neverReported {
 		b.leaving = true // the next round reports it
 	} else if full {
 		l.forget(b)
@@ -383,8 +364,8 @@ func (l *Limiter) release(b *bucket, sessions int) {
 	l.idle[b] = struct{}{}
 }
 
-// recount makes the next round report a bucket's lower session count.
-func (l *Limiter) recount(b *bucket) {
+// reportSessions makes the next round report a bucket's lower session count.
+func (l *Limiter) reportSessions(b *bucket) {
 	b.mu.Lock()
 	enqueue := !b.queued
 	b.queued, b.reportSoon = true, true
@@ -394,32 +375,32 @@ func (l *Limiter) recount(b *bucket) {
 	}
 }
 
-// evict drops an idle bucket, and records its debt in its slot.
+// evict drops an idle bucket, and records its debt in its slot. The caller holds l.mu.
 func (l *Limiter) evict(b *bucket) {
 	l.forget(b)
 	now := l.o.Now()
-	missing := l.debtOf(b.scope, b.name, now)
+	deficit := l.debtOf(b.scope, b.name, now)
 	b.mu.Lock()
 	b.refill(now)
 	for i := range b.meters {
 		if m := &b.meters[i]; m.rate > 0 {
-			missing[i] = max(missing[i], (m.burst*m.share-m.tokens)/m.rate)
+			deficit[i] = max(deficit[i], (m.burst*m.share-m.tokens)/m.rate)
 		}
 	}
 	b.mu.Unlock()
-	l.debts[slot(b.scope, b.name)] = debt{now, missing}
+	l.debts[debtSlot(b.scope, b.name)] = debt{now, deficit}
 }
 
-// debtOf returns the debt that a new bucket starts with, in seconds of its rate.
-func (l *Limiter) debtOf(scope Scope, name string, now time.Time) (missing [units]float64) {
-	d := &l.debts[slot(scope, name)]
+// debtOf returns the debt that a new bucket starts with, in seconds of its rate. The caller holds l.mu.
+func (l *Limiter) debtOf(scope Scope, name string, now time.Time) (deficit [units]float64) {
+	d := &l.debts[debtSlot(scope, name)]
 	if d.at.IsZero() {
-		return missing
+		return deficit
 	}
-	for i := range missing {
-		missing[i] = max(0, d.missing[i]-now.Sub(d.at).Seconds())
+	for i := range deficit {
+		deficit[i] = max(0, d.deficit[i]-now.Sub(d.at).Seconds())
 	}
-	return missing
+	return deficit
 }
 
 // sweep drops the idle buckets that have refilled.
@@ -436,7 +417,7 @@ func (l *Limiter) sweep(now time.Time) {
 	}
 }
 
-// forget drops an unused bucket.
+// forget drops an unused bucket. The caller holds l.mu.
 func (l *Limiter) forget(b *bucket) {
 	b.leaving = false
 	delete(l.idle, b)

@@ -258,7 +258,7 @@ func TestCloseReportsUsage(t *testing.T) {
 	}
 	account.Close()
 	a.Close()
-	u := presence.Usage{Key: key(Identity, "i")}
+	u := presence.Usage{Key: counterKey(Identity, "i")}
 	u.Measures[Messages] = presence.Measure{Rate: 1000, Burst: 2000}
 	if err := c.Of("b").Exchange(t.Context(), []*presence.Usage{&u}); err != nil {
 		t.Fatal(err)
@@ -280,7 +280,7 @@ func TestNoLimit(t *testing.T) {
 	}
 	a.Close()
 	l.Close()
-	if l.Len() != 0 || l.Throttled() != [scopes]uint64{} {
+	if l.Throttled() != [scopes]uint64{} {
 		t.Error("a nil limiter has counts")
 	}
 }

@@ -5,9 +5,9 @@ import "context"
 // PendingMove is a session's switch to another workspace. The session counts in both workspaces
 // until Commit or Cancel. A nil [Account] has a nil PendingMove.
 type PendingMove struct {
-	a   *Account
-	own string
-	to  *bucket // nil without a limit
+	a             *Account
+	workspaceName string
+	to            *bucket // nil without a limit
 }
 
 // Move prepares the session's switch to another workspace, or to none if workspace is empty. Like
@@ -18,7 +18,7 @@ func (a *Account) Move(ctx context.Context, workspace string) (*PendingMove, err
 		return nil, nil
 	}
 	l := a.l
-	m := &PendingMove{a: a, own: workspace}
+	m := &PendingMove{a: a, workspaceName: workspace}
 	if workspace == "" || l.o.Workspace.none() && l.o.WorkspaceSessions <= 0 {
 		return m, nil
 	}
@@ -29,15 +29,15 @@ func (a *Account) Move(ctx context.Context, workspace string) (*PendingMove, err
 		return nil, ErrClosed
 	}
 	m.to = l.acquire(Workspace, workspace, l.o.Workspace)
-	m.to.holders++
+	m.to.sessions++
 	if l.o.Counters != nil {
 		done = make(chan struct{})
-		l.opening = append(l.opening, opening{[]*bucket{m.to}, done})
+		l.waiters = append(l.waiters, roundWaiter{[]*bucket{m.to}, done})
 	}
 	l.mu.Unlock()
 	var err error
 	if done != nil {
-		err = l.await(ctx, done)
+		err = l.awaitRound(ctx, done)
 	}
 	if err == nil {
 		err = l.checkSessionLimit(m.to, l.o.WorkspaceSessions)
@@ -59,9 +59,9 @@ func (m *PendingMove) Commit() {
 	l.mu.Lock()
 	old := m.a.workspace
 	if m.a.closed {
-		old = m.to
+		old = m.to // Close has released the old workspace, so only the reservation is left
 	} else {
-		m.a.workspace, m.a.own = m.to, m.own
+		m.a.workspace, m.a.workspaceName = m.to, m.workspaceName
 	}
 	if old != nil {
 		l.release(old, 1)

@@ -61,7 +61,7 @@ func TestSessionCountFollowsASwitch(t *testing.T) {
 	}
 	w.advance(5 * time.Second)
 	for i, l := range w.gateways {
-		if n := l.Len(); n != 0 {
+		if n := len(l.buckets); n != 0 {
 			t.Errorf("gateway %d keeps %d buckets", i, n)
 		}
 	}
@@ -82,7 +82,7 @@ func TestMoveAndClose(t *testing.T) {
 		t.Errorf("a move of a closed account: %v", err)
 	}
 	w.advance(2 * time.Second)
-	if n := w.gateways[0].Len(); n != 0 {
+	if n := len(w.gateways[0].buckets); n != 0 {
 		t.Errorf("%d buckets remain", n)
 	}
 	var none *Account

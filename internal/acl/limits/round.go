@@ -44,7 +44,7 @@ func (l *Limiter) run() {
 		case <-pause.C:
 			wake = l.wake
 			continue
-		case <-l.begin:
+		case <-l.wakeNow:
 		case <-wake:
 		case <-tick.C:
 		}
@@ -70,9 +70,9 @@ type roundItem struct {
 // round reports the due buckets to the counters and applies the response. It queues a bucket again
 // if the exchange failed or the bucket is still active.
 func (l *Limiter) round(now time.Time) {
-	openings, list, usages := l.collect(now)
+	waiters, list, usages := l.collect(now)
 	defer func() {
-		for _, o := range openings {
+		for _, o := range waiters {
 			close(o.done)
 		}
 	}()
@@ -92,27 +92,27 @@ func (l *Limiter) round(now time.Time) {
 	}
 	now = l.o.Now()
 	for i := range list {
-		t := &list[i]
-		t.b.mu.Lock()
+		item := &list[i]
+		item.b.mu.Lock()
 		if err == nil {
-			t.b.apply(now, &t.usage)
+			item.b.apply(now, &item.usage)
 		}
-		again := err != nil || !t.b.settled()
-		enqueue := again && !t.b.queued
-		t.b.queued = t.b.queued || enqueue
-		t.b.mu.Unlock()
+		again := err != nil || !item.b.quiet()
+		enqueue := again && !item.b.queued
+		item.b.queued = item.b.queued || enqueue
+		item.b.mu.Unlock()
 		if enqueue {
-			l.enqueue(t.b)
+			l.enqueue(item.b)
 		}
-		if t.leaving && err == nil {
-			l.forgetLeaving(t.b)
+		if item.leaving && err == nil {
+			l.forgetLeaving(item.b)
 		}
 	}
 }
 
 // collect builds the reports of a round. It takes the buckets of new sessions, the queued buckets
-// that are due, and the next few shared buckets for renewal.
-func (l *Limiter) collect(now time.Time) ([]opening, []roundItem, []*presence.Usage) {
+// that are due, and the next few renewable buckets, so that each is renewed within renewInterval.
+func (l *Limiter) collect(now time.Time) ([]roundWaiter, []roundItem, []*presence.Usage) {
 	l.queueMu.Lock()
 	queued := l.queue
 	l.queue = nil
@@ -120,17 +120,17 @@ func (l *Limiter) collect(now time.Time) ([]opening, []roundItem, []*presence.Us
 
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	openings := l.opening
-	l.opening = nil
+	waiters := l.waiters
+	l.waiters = nil
 	var list []roundItem
-	in := map[*bucket]bool{}
+	listed := map[*bucket]bool{}
 	add := func(b *bucket) {
-		if !in[b] && (b.refs > 0 || b.leaving) {
-			in[b] = true
+		if !listed[b] && (b.refs > 0 || b.leaving) {
+			listed[b] = true
 			list = append(list, roundItem{b: b, leaving: b.leaving})
 		}
 	}
-	for _, o := range openings {
+	for _, o := range waiters {
 		for _, b := range o.buckets {
 			add(b)
 		}
@@ -147,13 +147,13 @@ func (l *Limiter) collect(now time.Time) ([]opening, []roundItem, []*presence.Us
 			later = append(later, b)
 		}
 	}
-	turn := len(l.shared)/int(renewInterval/roundInterval) + 1
-	for range min(turn, len(l.shared)) {
-		if l.renewAt >= len(l.shared) {
-			l.renewAt = 0
+	renewals := len(l.renewable)/int(renewInterval/roundInterval) + 1
+	for range min(renewals, len(l.renewable)) {
+		if l.renewNext >= len(l.renewable) {
+			l.renewNext = 0
 		}
-		b := l.shared[l.renewAt]
-		l.renewAt++
+		b := l.renewable[l.renewNext]
+		l.renewNext++
 		b.mu.Lock()
 		due := now.Sub(b.reportedAt) >= renewInterval/2
 		b.mu.Unlock()
@@ -167,14 +167,14 @@ func (l *Limiter) collect(now time.Time) ([]opening, []roundItem, []*presence.Us
 
 	usages := make([]*presence.Usage, len(list))
 	for i := range list {
-		t := &list[i]
-		t.b.mu.Lock()
-		t.b.report(now, &t.usage)
-		t.b.mu.Unlock()
-		t.usage.Holders, t.usage.Leaving = t.b.holders, t.leaving
-		usages[i] = &t.usage
+		item := &list[i]
+		item.b.mu.Lock()
+		item.b.report(now, &item.usage)
+		item.b.mu.Unlock()
+		item.usage.Holders, item.usage.Leaving = item.b.sessions, item.leaving
+		usages[i] = &item.usage
 	}
-	return openings, list, usages
+	return waiters, list, usages
 }
 
 // forgetLeaving drops a bucket after its last report, unless a session uses it again.

@@ -27,13 +27,13 @@ func TestVisitedWorkspaces(t *testing.T) {
 	if v := a.Take("", 1); v.Throttled {
 		t.Error("a send without a workspace was throttled")
 	}
-	if n := w.gateways[0].Len(); n != 200 {
+	if n := len(w.gateways[0].buckets); n != 200 {
 		t.Errorf("%d buckets", n)
 	}
 	a.Close()
 	a.Close()
 	w.advance(3 * time.Second)
-	if n := w.gateways[0].Len(); n != 0 {
+	if n := len(w.gateways[0].buckets); n != 0 {
 		t.Errorf("%d buckets remain", n)
 	}
 }
@@ -69,7 +69,7 @@ func TestSessionLimits(t *testing.T) {
 	}
 	w.advance(200 * time.Millisecond)
 	for i, l := range w.gateways {
-		if n := l.Len(); n != 0 {
+		if n := len(l.buckets); n != 0 {
 			t.Errorf("gateway %d keeps %d buckets", i, n)
 		}
 	}
@@ -95,14 +95,14 @@ func TestChurnLeavesNothing(t *testing.T) {
 			if i%100 == 0 {
 				w.advance(10 * time.Millisecond)
 			}
-			if n := w.gateways[i%gateways].Len(); n > 25_000 { // the buckets of one second between sweeps
+			if n := len(w.gateways[i%gateways].buckets); n > 25_000 { // the buckets of one second between sweeps
 				t.Fatalf("%d buckets after %d identities", n, i)
 			}
 		}
 		w.advance(5 * time.Second)
 		for i, l := range w.gateways {
-			if n, queued := l.Len(), len(l.queue); n != 0 || queued != 0 || len(l.idle) != 0 || len(l.shared) != 0 {
-				t.Errorf("gateway %d of %d keeps %d buckets, %d queued, %d idle, %d shared", i, gateways, n, queued, len(l.idle), len(l.shared))
+			if n, queued := len(l.buckets), len(l.queue); n != 0 || queued != 0 || len(l.idle) != 0 || len(l.renewable) != 0 {
+				t.Errorf("gateway %d of %d keeps %d buckets, %d queued, %d idle, %d shared", i, gateways, n, queued, len(l.idle), len(l.renewable))
 			}
 		}
 		if n := w.counters.Len(); n != 0 {
@@ -127,7 +127,7 @@ func TestEvictedBucketKeepsItsDebt(t *testing.T) {
 	for i := range 2 * l.maxIdle {
 		spend(fmt.Sprint("other", i))
 	}
-	if n := l.Len(); n > l.maxIdle {
+	if n := len(l.buckets); n > l.maxIdle {
 		t.Errorf("%d buckets", n)
 	}
 	l.mu.Lock()
@@ -160,7 +160,7 @@ func TestFloodGrowsNothing(t *testing.T) {
 		}
 		w.advance(10 * time.Millisecond)
 	}
-	if n := l.Len(); n != 3 {
+	if n := len(l.buckets); n != 3 {
 		t.Errorf("%d buckets", n)
 	}
 	if got := l.Throttled(); got[Identity]+got[Source] < 99_000 || got[Workspace] != 0 {

@@ -16,8 +16,8 @@ import (
 
 // Verifier checks credentials.
 type Verifier interface {
-	// Shown finds the credential of a call and verifies it.
-	Shown(ctx context.Context, shown auth.Shown) (*auth.Credential, error)
+	// VerifyRequest finds the credential of a call and verifies it.
+	VerifyRequest(ctx context.Context, request auth.Request) (*auth.Credential, error)
 }
 
 // Operator is the authenticated caller of an admin call.
@@ -50,16 +50,16 @@ type Gate struct {
 // Open returns the context for a call with this credential, or the status that denies it. The
 // context ends when the credential expires, with [auth.ErrExpired] as its cause. Anything but a
 // valid operator credential is denied, and counts against the caller's IP address.
-func (g *Gate) Open(ctx context.Context, shown auth.Shown) (context.Context, context.CancelFunc, error) {
+func (g *Gate) Open(ctx context.Context, request auth.Request) (context.Context, context.CancelFunc, error) {
 	if g == nil || g.Verifier == nil {
 		return nil, nil, status.Error(codes.PermissionDenied, "this gateway has no admin API")
 	}
-	from := shown.Transport.Peer
+	from := request.Transport.Peer
 	wait, err := g.Failures.Admit(from), error(nil)
 	if wait == 0 {
 		var admitted context.Context
 		var cancel context.CancelFunc
-		if admitted, cancel, err = g.open(ctx, shown); err == nil {
+		if admitted, cancel, err = g.open(ctx, request); err == nil {
 			g.Failures.Succeeded(from)
 			return admitted, cancel, nil
 		}
@@ -68,7 +68,7 @@ func (g *Gate) Open(ctx context.Context, shown auth.Shown) (context.Context, con
 		}
 	}
 	if wait > 0 {
-		err = auth.Slowed(wait)
+		err = auth.ThrottledStatus(wait)
 	}
 	st := status.Convert(err)
 	g.Refused.Record(audit.Event{
@@ -89,8 +89,8 @@ func host(ctx context.Context) string {
 	return p.Addr.String()
 }
 
-func (g *Gate) open(ctx context.Context, shown auth.Shown) (context.Context, context.CancelFunc, error) {
-	credential, err := g.Verifier.Shown(ctx, shown)
+func (g *Gate) open(ctx context.Context, request auth.Request) (context.Context, context.CancelFunc, error) {
+	credential, err := g.Verifier.VerifyRequest(ctx, request)
 	if err != nil {
 		return nil, nil, status.Error(auth.Code(err), err.Error())
 	}

@@ -15,7 +15,7 @@ import (
 // lenient is a verifier that accepts any credential.
 type lenient struct{ expires time.Time }
 
-func (l lenient) Shown(context.Context, auth.Shown) (*auth.Credential, error) {
+func (l lenient) VerifyRequest(context.Context, auth.Request) (*auth.Credential, error) {
 	return &auth.Credential{Claims: auth.Claims{Kind: auth.KindOperator, Subject: "ops", ExpiresAt: l.expires}}, nil
 }
 
@@ -23,11 +23,11 @@ func (l lenient) Shown(context.Context, auth.Shown) (*auth.Credential, error) {
 func TestExpiredOperator(t *testing.T) {
 	t.Parallel()
 	gate := &Gate{Verifier: lenient{time.Now().Add(-time.Second)}}
-	if _, _, err := gate.Open(t.Context(), auth.Shown{}); status.Code(err) != codes.Unauthenticated || !strings.Contains(err.Error(), "expired") {
+	if _, _, err := gate.Open(t.Context(), auth.Request{}); status.Code(err) != codes.Unauthenticated || !strings.Contains(err.Error(), "expired") {
 		t.Errorf("an expired token: %v", err)
 	}
 	gate.Verifier = lenient{time.Now().Add(time.Minute)}
-	good, cancel, err := gate.Open(t.Context(), auth.Shown{})
+	good, cancel, err := gate.Open(t.Context(), auth.Request{})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -122,7 +122,7 @@ func (c *Caller) login(r *http.Request, t auth.Transport) *wireerr.Error {
 	if wait := c.s.Failures.Admit(t.Peer); wait > 0 {
 		return throttled(wait)
 	}
-	err := c.bind(r.Context(), auth.Shown{Authorization: r.Header.Values("Authorization"), Transport: t})
+	err := c.bind(r.Context(), auth.Request{Authorization: r.Header.Values("Authorization"), Transport: t})
 	code := wireerr.Unauthenticated
 	switch auth.Code(err) {
 	case codes.OK:
@@ -142,12 +142,12 @@ func (c *Caller) login(r *http.Request, t auth.Transport) *wireerr.Error {
 	return wireerr.New(code, "%v", err)
 }
 
-func (c *Caller) bind(ctx context.Context, shown auth.Shown) (err error) {
-	c.credential, err = c.s.Verifier.Shown(ctx, shown)
+func (c *Caller) bind(ctx context.Context, request auth.Request) (err error) {
+	c.credential, err = c.s.Verifier.VerifyRequest(ctx, request)
 	if errors.Is(err, auth.ErrNoCredential) {
 		id := auth.AnonymousIdentity(c.workspace)
 		c.Identity = id.String()
-		c.Principal, c.credential, err = c.s.Verifier.Authenticate(ctx, shown, id)
+		c.Principal, c.credential, err = c.s.Verifier.Authenticate(ctx, request, id)
 		return err
 	}
 	if err != nil {

@@ -200,15 +200,15 @@ func errNeedsRule(target string) *httpcall.Error {
 // authorize checks a request's grant. The result is nil if the caller acts for itself.
 func (r *Service) authorize(ctx context.Context, q *request, to address.Address, wait bool) (*aetherv1.AuthorizationContext, *httpcall.Error) {
 	a := q.frame.GetAuthorization()
-	authority, unknown, err := r.o.Grants.Authority(&q.from, q.session, a, to, q.workspace)
+	authority, unknown, err := r.o.Grants.AuthorizeHTTP(&q.from, q.session, a, to, q.workspace)
 	if unknown {
 		if !wait {
 			return nil, errLookup
 		}
-		if r.o.Grants.Look(ctx) != nil {
+		if r.o.Grants.Lookup(ctx) != nil {
 			return nil, httpcall.Errorf(httpcall.Unavailable, "the grant could not be looked up")
 		}
-		authority, _, err = r.o.Grants.Authority(&q.from, q.session, a, to, q.workspace)
+		authority, _, err = r.o.Grants.AuthorizeHTTP(&q.from, q.session, a, to, q.workspace)
 	}
 	if err != nil {
 		return nil, httpcall.Errorf(httpcall.Denied, "%s", err.Message)

@@ -48,11 +48,11 @@ const (
 
 // Grants checks the calls that are made on behalf of another principal.
 type Grants interface {
-	// Authority checks a grant against the cache, without blocking. The result is nil if the caller
+	// AuthorizeHTTP checks a grant against the cache, without blocking. The result is nil if the caller
 	// acts for itself. unknown reports that an outdated cache may be the cause of err.
-	Authority(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (resolved *aetherv1.AuthorizationContext, unknown bool, err *wireerr.Error)
-	// Look refreshes the cache.
-	Look(ctx context.Context) error
+	AuthorizeHTTP(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (resolved *aetherv1.AuthorizationContext, unknown bool, err *wireerr.Error)
+	// Lookup refreshes the cache.
+	Lookup(ctx context.Context) error
 }
 
 // Network is the part of presence that the proxy uses.

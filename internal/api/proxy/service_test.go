@@ -44,8 +44,8 @@ func (n *node) Instances() ([]presence.Instance, bool) {
 
 type noGrants struct{}
 
-func (noGrants) Look(context.Context) error { return nil }
-func (noGrants) Authority(*acl.Principal, string, *aetherv1.AuthorizationContext, address.Address, string) (*aetherv1.AuthorizationContext, bool, *wireerr.Error) {
+func (noGrants) Lookup(context.Context) error { return nil }
+func (noGrants) AuthorizeHTTP(*acl.Principal, string, *aetherv1.AuthorizationContext, address.Address, string) (*aetherv1.AuthorizationContext, bool, *wireerr.Error) {
 	return nil, false, nil
 }
 

@@ -20,7 +20,7 @@ import (
 type Gate interface {
 	// Open checks a call's credential. It returns the call's context and its cancel function, or a
 	// gRPC status error.
-	Open(ctx context.Context, shown auth.Shown) (context.Context, context.CancelFunc, error)
+	Open(ctx context.Context, request auth.Request) (context.Context, context.CancelFunc, error)
 }
 
 // forParticipants are the methods that need no operator. The first three authenticate their callers
@@ -62,7 +62,7 @@ func (s *Server) admit(ctx context.Context) (context.Context, context.CancelFunc
 	if s.o.Gate == nil {
 		return nil, nil, status.Error(codes.PermissionDenied, "this gateway has no admin API")
 	}
-	return s.o.Gate.Open(ctx, auth.Shown{Authorization: metadata.ValueFromIncomingContext(ctx, "authorization"), Transport: transportOf(ctx)})
+	return s.o.Gate.Open(ctx, auth.Request{Authorization: metadata.ValueFromIncomingContext(ctx, "authorization"), Transport: transportOf(ctx)})
 }
 
 // expired replaces a call's error with Unauthenticated if the operator's credential expired during

@@ -16,28 +16,26 @@ import (
 // maxAcks bounds the individual acks, nacks and releases of one frame.
 const maxAcks = 10_000
 
+// acknowledge handles a frame of acks. Only an error gets a response.
 func (s *frameHandler) acknowledge(a *aetherv1.DeliveryAck) {
 	if len(a.GetIds())+len(a.GetNack())+len(a.GetReleased()) > maxAcks {
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a frame may acknowledge at most %d individual deliveries", maxAcks))
+		s.reject("", wireerr.New(wireerr.InvalidArgument, "a frame may acknowledge at most %d individual deliveries", maxAcks))
 		return
 	}
 	if a.GetUpTo() == 0 && len(a.GetIds()) == 0 && len(a.GetNack()) == 0 && len(a.GetReleased()) == 0 && a.GetPrefetch() == nil && !a.GetClosing() {
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "an empty acknowledgement"))
+		s.reject("", wireerr.New(wireerr.InvalidArgument, "an empty acknowledgement"))
 		return
 	}
-	if err := s.acks(a); err != nil {
-		var e *delivery.AckError
-		if errors.As(err, &e) {
-			s.refuse("", wireerr.New(wireerr.InvalidArgument, "%v", e))
-		}
+	if e, ok := errors.AsType[*delivery.AckError](s.applyAcks(a)); ok {
+		s.reject("", wireerr.New(wireerr.InvalidArgument, "%v", e))
 	}
 }
 
-// acks applies every valid part of a frame and returns the first error. Nacks and releases come
+// applyAcks applies every valid part of a frame and returns the first error. Nacks and releases come
 // first, so that the cumulative ack does not cover them. A repeated ack is ignored.
-func (s *Session) acks(a *aetherv1.DeliveryAck) error {
+func (s *Session) applyAcks(a *aetherv1.DeliveryAck) error {
 	var first error
-	note := func(err error) {
+	keepFirst := func(err error) {
 		if e, ok := errors.AsType[*delivery.AckError](err); first == nil && (!ok || e.Reason != delivery.AckTwice) {
 			first = err
 		}
@@ -50,7 +48,7 @@ func (s *Session) acks(a *aetherv1.DeliveryAck) error {
 	}
 	for _, n := range a.GetNack() {
 		nacked, err := s.box.Nack(n.GetDeliveryId(), n.GetRequeue(), diagnostic.Clean(n.GetReason(), maxOutcomeReason))
-		note(err)
+		keepFirst(err)
 		switch {
 		case err != nil || nacked.Inbox == nil:
 		case !n.GetRequeue():
@@ -62,12 +60,12 @@ func (s *Session) acks(a *aetherv1.DeliveryAck) error {
 			})
 		}
 	}
-	s.sub.Release(a.GetReleased(), note)
+	s.sub.Release(a.GetReleased(), keepFirst)
 	if a.GetUpTo() != 0 {
-		note(s.box.Ack(a.GetUpTo()))
+		keepFirst(s.box.Ack(a.GetUpTo()))
 	}
 	for _, id := range a.GetIds() {
-		note(s.box.AckOne(id))
+		keepFirst(s.box.AckOne(id))
 	}
 	return first
 }

@@ -31,13 +31,13 @@ func (m *Manager) auditDisconnect(s *Session, err error) {
 // is unverified.
 func (m *Manager) auditRejected(st Stream, init *aetherv1.InitConnection, err error) {
 	e := audit.Event{Kind: audit.Refusal, Actor: host(st), Action: "connect", Outcome: audit.Refused}
-	if id, err := claimed(init); err == nil {
+	if id, err := claimedIdentity(init); err == nil {
 		e.Target = id.String()
 	}
 	s := status.Convert(err)
 	e.Reason, e.Detail = s.Code().String(), s.Message()
-	if over, ok := errors.AsType[*keyStatus](err); ok {
-		e.Detail += ": key " + over.key
+	if withKey, ok := errors.AsType[*keyStatus](err); ok {
+		e.Detail += ": key " + withKey.key
 	}
 	m.o.Audit.Record(e)
 }

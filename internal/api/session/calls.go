@@ -17,8 +17,8 @@ type callRequest interface {
 	GetRequestId() string
 }
 
-// call handles a request of the extension urn:aether:calls.
-func (s *frameHandler) call(r callRequest) {
+// callOp handles a request of the extension urn:aether:calls.
+func (s *frameHandler) callOp(r callRequest) {
 	id, size := r.GetRequestId(), proto.Size(r)
 	if !s.admitTask(r, id, size) {
 		return
@@ -29,7 +29,7 @@ func (s *frameHandler) call(r callRequest) {
 		case s.hasEnded():
 			s.m.o.Tasks.Forget(s.id) // the subscription may have been added after the teardown
 		case err != nil:
-			s.refuse(id, err)
+			s.reject(id, err)
 		default:
 			s.urgent(frame(answer))
 		}
@@ -51,7 +51,7 @@ func (s *frameHandler) call(r callRequest) {
 		err = s.concurrently(size, false, do)
 	}
 	if err != nil {
-		s.refuse(id, err)
+		s.reject(id, err)
 	}
 }
 

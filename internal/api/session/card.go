@@ -11,8 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// announce stores the card of an init frame, if it has one. The error is the stream's status.
-func (m *Manager) announce(ctx context.Context, s *Session, c *aetherv1.AgentCard) error {
+// announceCard stores the card of an init frame, if it has one. The error is the stream's status.
+func (m *Manager) announceCard(ctx context.Context, s *Session, c *aetherv1.AgentCard) error {
 	if c == nil || m.o.Cards == nil {
 		return nil
 	}

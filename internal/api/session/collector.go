@@ -32,83 +32,83 @@ type replyCollector struct {
 
 // newReplyCollector returns a collector with one holder.
 func newReplyCollector(memory *budget.Claim) *replyCollector {
-	a := &replyCollector{memory: memory, open: 1, done: make(chan struct{})}
-	a.expiry = time.AfterFunc(replyTimeout, a.end)
-	return a
+	c := &replyCollector{memory: memory, open: 1, done: make(chan struct{})}
+	c.expiry = time.AfterFunc(replyTimeout, c.end)
+	return c
 }
 
 const fieldReplies = 1 // BrowserReply.replies
 
 // add appends a copy of a frame. It reports false if the collector is nil or closed, or if the
 // caller's cached replies hold its share of the memory.
-func (a *replyCollector) add(frame []byte) bool {
-	if a == nil {
+func (c *replyCollector) add(frame []byte) bool {
+	if c == nil {
 		return false
 	}
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.closed {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.closed {
 		return false
 	}
-	if a.memory.Grow(int64(len(frame))) != nil {
+	if c.memory.Grow(int64(len(frame))) != nil {
 		return false
 	}
-	a.charged += int64(len(frame))
-	a.reply = protowire.AppendTag(a.reply, fieldReplies, protowire.BytesType)
-	a.reply = protowire.AppendBytes(a.reply, frame)
+	c.charged += int64(len(frame))
+	c.reply = protowire.AppendTag(c.reply, fieldReplies, protowire.BytesType)
+	c.reply = protowire.AppendBytes(c.reply, frame)
 	return true
 }
 
 // uncharge ends the charge of a reply that leaves the cache.
-func (a *replyCollector) uncharge() {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	a.memory.Adjust(-a.charged)
-	a.memory = nil
+func (c *replyCollector) uncharge() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.memory.Adjust(-c.charged)
+	c.memory = nil
 }
 
 // hold keeps the collector open until a matching release, or until its timeout.
-func (a *replyCollector) hold() {
-	if a == nil {
+func (c *replyCollector) hold() {
+	if c == nil {
 		return
 	}
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	a.open++
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.open++
 }
 
-func (a *replyCollector) release() {
-	if a == nil {
+func (c *replyCollector) release() {
+	if c == nil {
 		return
 	}
-	a.mu.Lock()
-	a.open--
-	over := a.open == 0
-	a.mu.Unlock()
-	if over {
-		a.end()
+	c.mu.Lock()
+	c.open--
+	last := c.open == 0
+	c.mu.Unlock()
+	if last {
+		c.end()
 	}
 }
 
-func (a *replyCollector) end() {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if !a.closed {
-		a.closed = true
-		a.expiry.Stop()
-		close(a.done)
+func (c *replyCollector) end() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !c.closed {
+		c.closed = true
+		c.expiry.Stop()
+		close(c.done)
 	}
 }
 
 // encoded returns a copy of the reply so far.
-func (a *replyCollector) encoded() []byte {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return bytes.Clone(a.reply)
+func (c *replyCollector) encoded() []byte {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return bytes.Clone(c.reply)
 }
 
-func (a *replyCollector) size() int {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return len(a.reply)
+func (c *replyCollector) size() int {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.reply)
 }

@@ -108,7 +108,7 @@ func (s *frameHandler) concurrently(size int, isJob bool, do func(context.Contex
 		p := &permits{of: []chan struct{}{c.jobs}}
 		defer p.release()
 		acquired := p.acquire(c.ctx)
-		if s.unread.awaitShare(c.ctx); !acquired || s.expired(s.m.o.Now()) || s.lost() {
+		if s.unread.awaitShare(c.ctx); !acquired || s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost() {
 			return
 		}
 		ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)
@@ -121,8 +121,8 @@ func (s *frameHandler) concurrently(size int, isJob bool, do func(context.Contex
 	return nil
 }
 
-// spareFor is how long a goroutine waits for another request.
-const spareFor = 50 * time.Millisecond
+// spareTimeout is how long a goroutine waits for another request.
+const spareTimeout = 50 * time.Millisecond
 
 // spawn runs a request on a goroutine that has just finished one, or else on a new one. Growing the
 // stack of a new goroutine takes a tenth of a call's CPU time.
@@ -133,11 +133,11 @@ func (m *Manager) spawn(request func()) {
 	default:
 	}
 	m.wg.Go(func() {
-		idle := time.NewTimer(spareFor)
+		idle := time.NewTimer(spareTimeout)
 		defer idle.Stop()
 		for {
 			request()
-			idle.Reset(spareFor)
+			idle.Reset(spareTimeout)
 			select {
 			case request = <-m.spare:
 			case <-idle.C:

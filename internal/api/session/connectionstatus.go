@@ -10,20 +10,20 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// status responds whether a principal is connected to any gateway. It reads this gateway's cache of
+// connectionStatus responds whether a principal is connected to any gateway. It reads this gateway's cache of
 // the directory.
-func (s *frameHandler) status(r *aetherv1.ConnectionStatusRequest) {
-	answer := &aetherv1.ConnectionStatusResponse{RequestId: r.GetRequestId()}
+func (s *frameHandler) connectionStatus(r *aetherv1.ConnectionStatusRequest) {
+	response := &aetherv1.ConnectionStatusResponse{RequestId: r.GetRequestId()}
 	connected, err := s.isConnected(r.GetPrincipal())
 	if err != nil {
-		answer.Error = string(err.Code) + ": " + err.Message
+		response.Error = string(err.Code) + ": " + err.Message
 	} else {
-		answer.Ok, answer.Connected = true, connected
+		response.Ok, response.Connected = true, connected
 		if connected {
-			answer.LastSeenAt = s.m.o.Now().Unix()
+			response.LastSeenAt = s.m.o.Now().Unix()
 		}
 	}
-	s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionStatusResponse{ConnectionStatusResponse: answer}}))
+	s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionStatusResponse{ConnectionStatusResponse: response}}))
 }
 
 // typePrefixes maps each principal type that has an address to its prefixes.

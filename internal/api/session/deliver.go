@@ -56,7 +56,7 @@ type outgoing struct {
 // blocked past the expiry. A flush skips the check, because it carries no deliveries.
 func (s *Session) deliver(out outgoing, flushing bool) error {
 	now := s.m.o.Now()
-	if !flushing && s.expired(now) {
+	if !flushing && s.endIfExpired(now) {
 		return errEvicted
 	}
 	return s.writeAt(out, now.UnixMilli())
@@ -69,15 +69,15 @@ func (s *Session) write(frame []byte) error {
 
 // writeAt writes a message. It records the start, so that [Session.check] can detect a blocked stream.
 func (s *Session) writeAt(out outgoing, now int64) error {
-	s.blockedAt.Store(now)
+	s.writingSince.Store(now)
 	send := s.sendOut
 	if out.size() > LargeFrame {
 		send = s.sendLarge
 	}
 	if err := send(out); err != nil {
-		return err // blockedAt stays set, so AUTO mode does not take the frames for received
+		return err // writingSince stays set, so AUTO mode does not take the frames for received
 	}
-	s.blockedAt.Store(0)
+	s.writingSince.Store(0)
 	s.lastSent.Store(now)
 	return nil
 }

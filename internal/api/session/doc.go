@@ -6,6 +6,7 @@
 //   - The receive loop passes each frame to the router or to a service (handle.go). Requests that
 //     need the store run beside it (work.go, concurrent.go).
 //   - The pump writes the frames of the session's mailbox and of its HTTP calls ([Session.pump]).
+//     The frames that a client has not read are charged to its caller (unread.go).
 //   - The teardown commits the positions and releases the lease ([Session.leave]).
 //
 // The package decides who may stay connected. It ends a session whose credential expires or is

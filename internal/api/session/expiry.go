@@ -60,10 +60,10 @@ func (h *heldCredential) expiresAtMs() int64 {
 	return time.Unix(0, h.expires).UnixMilli()
 }
 
-// expired ends the session if its credential has expired, and reports whether the session is
+// endIfExpired ends the session if its credential has expired, and reports whether the session is
 // expired or evicted. It runs before each frame is handled and before each delivery is written, so
 // that neither happens after the expiry.
-func (s *Session) expired(now time.Time) bool {
+func (s *Session) endIfExpired(now time.Time) bool {
 	if s.lifetime.evicted.Load() {
 		return true
 	}
@@ -101,7 +101,7 @@ func (s *Session) evict(code codes.Code, signalCode, reason string) (first bool)
 // of the two.
 func (s *Session) checkExpiry() {
 	now := s.m.o.Now()
-	if s.expired(now) {
+	if s.endIfExpired(now) {
 		return
 	}
 	h := s.lifetime.held.Load()
@@ -118,14 +118,14 @@ func (s *Session) checkExpiry() {
 	}
 }
 
-// leastAlarm prevents a busy loop if the configured clock stands still.
-const leastAlarm = time.Millisecond
+// minAlarm prevents a busy loop if the configured clock stands still.
+const minAlarm = time.Millisecond
 
 func (s *Session) setAlarm(after time.Duration) {
 	l := &s.lifetime
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	switch after = max(after, leastAlarm); {
+	switch after = max(after, minAlarm); {
 	case l.stopped:
 	case l.alarm == nil:
 		l.alarm = time.AfterFunc(after, func() { s.guard(s.checkExpiry) })

@@ -12,11 +12,11 @@ import (
 // filtersFrame identifies the frame in an error's details, because it has no request id.
 const filtersFrame = "update_filters"
 
-// filters parses the filters of an init frame. They belong to the connection, so a resumed session
+// parseFilters parses the filters of an init frame. They belong to the connection, so a resumed session
 // does not inherit its predecessor's. The error is the status of the stream.
-func filters(d *aetherv1.DeliveryOptions) (*filter.Set, error) {
-	f, refused := filter.Parse(d.GetFilters())
-	return f, filterStatus(refused)
+func parseFilters(d *aetherv1.DeliveryOptions) (*filter.Set, error) {
+	f, rejection := filter.Parse(d.GetFilters())
+	return f, filterStatus(rejection)
 }
 
 // filterStatus converts an error in the filters to the status of the stream. It returns nil for
@@ -33,27 +33,27 @@ func filterStatus(e *wireerr.Error) error {
 // change. They are ignored, except that a different ack mode is rejected, because the client would
 // then rely on a mode that it does not have.
 func (s *frameHandler) updateFilters(d *aetherv1.DeliveryOptions) {
-	refused := s.checkAckMode(d.GetAckMode())
+	rejection := s.checkAckMode(d.GetAckMode())
 	var f *filter.Set
-	if refused == nil {
-		f, refused = filter.Parse(d.GetFilters())
+	if rejection == nil {
+		f, rejection = filter.Parse(d.GetFilters())
 	}
-	if refused == nil {
-		refused = s.m.o.Router.MayFilter(&s.principal, f)
+	if rejection == nil {
+		rejection = s.m.o.Router.MayFilter(&s.principal, f)
 	}
-	if refused != nil {
-		s.refuse("", refused.With("frame", filtersFrame))
+	if rejection != nil {
+		s.reject("", rejection.With("frame", filtersFrame))
 		return
 	}
 	s.sub.Filter(f)
 }
 
 func (s *Session) checkAckMode(mode aetherv1.AckMode) *wireerr.Error {
-	is := aetherv1.AckMode_ACK_MODE_AUTO
+	current := aetherv1.AckMode_ACK_MODE_AUTO
 	if s.box.Mode() == delivery.Client {
-		is = aetherv1.AckMode_ACK_MODE_CLIENT
+		current = aetherv1.AckMode_ACK_MODE_CLIENT
 	}
-	if mode != aetherv1.AckMode_ACK_MODE_UNSPECIFIED && mode != is {
+	if mode != aetherv1.AckMode_ACK_MODE_UNSPECIFIED && mode != current {
 		return wireerr.New(wireerr.InvalidArgument, "ack_mode cannot change during a session")
 	}
 	return nil

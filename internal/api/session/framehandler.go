@@ -9,25 +9,25 @@ import (
 
 // frameHandler handles a client's frames and routes the responses. The receive loop has one for all
 // its frames, whose responses go on the stream. Each upload has its own, whose responses go into
-// the upload's reply. Its methods urgent and enqueue shadow those of the session for that reason.
+// the upload's reply. Its methods urgent and enqueue therefore shadow those of the session.
 type frameHandler struct {
 	*Session
 	collector *replyCollector // nil: responses go on the stream
 }
 
-// take handles a frame, or rejects it if it is malformed or has an unknown field. It reports false,
+// accept handles a frame, or rejects it if it is malformed or has an unknown field. It reports false,
 // and does nothing, if the session has ended.
-func (s *frameHandler) take(frame *aetherv1.UpstreamMessage, bad *MalformedError) bool {
+func (s *frameHandler) accept(frame *aetherv1.UpstreamMessage, bad *MalformedError) bool {
 	if bad != nil {
-		return s.act(func() { s.refuse(bad.RequestID, bad.refusal()) })
+		return s.withHandling(func() { s.reject(bad.RequestID, bad.rejection()) })
 	}
 	if unknown := unknownIn(frame); unknown != nil {
-		return s.act(func() { s.rejectUnknown(frame, unknown) })
+		return s.withHandling(func() { s.rejectUnknown(frame, unknown) })
 	}
 	if frame.GetSwitchWorkspace() != nil && len(frame.GetBatch()) == 0 {
 		return s.switchWorkspace(frame.GetSwitchWorkspace())
 	}
-	return s.act(func() { s.handle(frame) })
+	return s.withHandling(func() { s.handle(frame) })
 }
 
 // urgent responds with a frame of the highest priority.

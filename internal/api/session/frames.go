@@ -70,8 +70,8 @@ func gapFrame(g delivery.Gap) []byte {
 // delivery.
 func (s *Session) greet() error {
 	ack := &aetherv1.ConnectionAck{
-		SessionId: s.id, Resumed: s.resumed, AssignedId: s.assigned, ServerVersion: s.m.o.Version,
-		NegotiatedExtensions: s.extensions, ServerSupportedExtensions: supportedExtensions, InitialConnectionUnixMs: s.since.UnixMilli(),
+		SessionId: s.id, Resumed: s.resumed, AssignedId: s.assignedID, ServerVersion: s.m.o.Version,
+		NegotiatedExtensions: s.extensions, ServerSupportedExtensions: supportedExtensions, InitialConnectionUnixMs: s.connectedAt.UnixMilli(),
 		MaxPayloadBytes: uint64(s.m.o.Router.MaxPayload()), HeartbeatIntervalMs: s.m.o.HeartbeatInterval.Milliseconds(),
 		CredentialExpiresAtMs: s.lifetime.held.Load().expiresAtMs(), Epoch: s.lease.Epoch, Batch: s.batches != nil,
 		ResumeSecret: s.launch.resumeSecret, PublicUrl: s.publicURL, MarksErrors: true,

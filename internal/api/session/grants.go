@@ -37,17 +37,17 @@ func (s *Session) grantCaller() *grants.Caller {
 
 // grantOp queues an operation on grants.
 func (s *frameHandler) grantOp(op *aetherv1.AuthorityGrantOperation) {
-	id, ok := s.checkGrantRequest(op.GetRequestId())
-	if !ok {
+	id := op.GetRequestId()
+	if !s.admitGrantRequest(id) {
 		return
 	}
 	c := s.grantCaller()
-	s.refuseIfFailed(id, s.enqueue(proto.Size(op), func(ctx context.Context) {
-		answer, err := s.m.o.Grants.Operate(ctx, c, op)
+	s.rejectOnError(id, s.enqueue(proto.Size(op), func(ctx context.Context) {
+		response, err := s.m.o.Grants.Operate(ctx, c, op)
 		if err != nil {
 			s.recordRejection("grant", grantOf(op), err)
 		}
-		s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_AuthorityGrant{AuthorityGrant: answer}}))
+		s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_AuthorityGrant{AuthorityGrant: response}}))
 	}))
 }
 
@@ -63,39 +63,38 @@ func grantOf(op *aetherv1.AuthorityGrantOperation) string {
 	return ""
 }
 
-// resolve queues a request to resolve a principal's authority.
-func (s *frameHandler) resolve(r *aetherv1.ResolveAuthorityRequest) {
-	id, ok := s.checkGrantRequest(r.GetRequestId())
-	if !ok {
+// resolveAuthority queues a request to resolve a principal's authority.
+func (s *frameHandler) resolveAuthority(r *aetherv1.ResolveAuthorityRequest) {
+	id := r.GetRequestId()
+	if !s.admitGrantRequest(id) {
 		return
 	}
 	c := s.grantCaller()
-	s.refuseIfFailed(id, s.enqueue(proto.Size(r), func(ctx context.Context) {
-		answer, err := s.m.o.Grants.Resolve(ctx, c, r)
+	s.rejectOnError(id, s.enqueue(proto.Size(r), func(ctx context.Context) {
+		response, err := s.m.o.Grants.Resolve(ctx, c, r)
 		if err != nil {
 			s.recordRejection("resolve authority", r.GetGrantId(), err)
 		}
-		s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ResolveAuthorityResponse{ResolveAuthorityResponse: answer}}))
+		s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ResolveAuthorityResponse{ResolveAuthorityResponse: response}}))
 	}))
 }
 
-// checkGrantRequest rejects a request whose id is too long, or any request if the gateway has no
-// grants.
-func (s *frameHandler) checkGrantRequest(id string) (string, bool) {
+// admitGrantRequest reports whether a request about grants may run, and rejects it otherwise.
+func (s *frameHandler) admitGrantRequest(id string) bool {
 	switch {
-	case len(id) > maxRequestText:
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", len(id), maxRequestText))
+	case len(id) > maxRequestID:
+		s.reject("", wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", len(id), maxRequestID))
 	case s.m.o.Grants == nil:
-		s.refuse(id, wireerr.New(wireerr.NotImplemented, "authority grants are not supported"))
+		s.reject(id, wireerr.New(wireerr.NotImplemented, "authority grants are not supported"))
 	default:
-		return id, true
+		return true
 	}
-	return "", false
+	return false
 }
 
-func (s *frameHandler) refuseIfFailed(id string, err *wireerr.Error) {
+func (s *frameHandler) rejectOnError(id string, err *wireerr.Error) {
 	if err != nil {
-		s.refuse(id, err)
+		s.reject(id, err)
 	}
 }
 
@@ -105,24 +104,23 @@ const maxRevocationNotices = 100
 
 // GrantsRevoked notifies the local sessions that are the subject or the delegate of revoked grants.
 func (m *Manager) GrantsRevoked(list []grants.Revoked) {
-	by := map[string][]int{} // indexes into list, by identity or user id
+	byParty := map[string][]int{} // indexes into list, by identity or user id
 	for i, r := range list {
-		seen := map[string]bool{"": true}
 		for _, id := range []string{r.Subject, r.Delegate} {
-			if !seen[id] {
-				seen[id] = true
-				by[id] = append(by[id], i)
+			if id != "" {
+				byParty[id] = append(byParty[id], i)
 			}
 		}
 	}
 	for _, s := range m.all() {
 		notified := map[int]bool{}
 		for _, id := range []string{s.identity, s.claim.UserID} {
-			for _, i := range by[id] {
-				if id == "" || notified[i] || len(notified) >= maxRevocationNotices || s.hasEnded() {
+			for _, i := range byParty[id] {
+				if notified[i] || len(notified) >= maxRevocationNotices || s.hasEnded() {
 					continue
 				}
-				if r := list[i]; r.Delegate != id || r.Session == "" || r.Session == s.id || r.Subject == id {
+				// Of the delegate's sessions, a grant that is bound to one concerns only that one.
+				if r := list[i]; r.Subject == id || r.Session == "" || r.Session == s.id {
 					notified[i] = true
 					s.urgent(revocationFrame(r))
 				}

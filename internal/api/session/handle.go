@@ -9,10 +9,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
+// maxRequestID bounds a request id, in bytes.
+const maxRequestID = 128
+
 // handle dispatches one frame of the client. The caller holds handling.
 func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 	if len(frame.GetBatch()) > 0 {
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "a batch is not allowed here"))
+		s.reject("", wireerr.New(wireerr.InvalidArgument, "a batch is not allowed here"))
 		return
 	}
 	switch p := frame.GetPayload().(type) {
@@ -36,23 +39,23 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 			s.urgent(heartbeatFrame(s.m.o.Now()))
 		}
 	case *aetherv1.UpstreamMessage_CreateTask:
-		s.task(p.CreateTask, p.CreateTask.GetRequestId())
+		s.taskOp(p.CreateTask, p.CreateTask.GetRequestId())
 	case *aetherv1.UpstreamMessage_TaskQuery:
-		s.task(p.TaskQuery, p.TaskQuery.GetRequestId())
+		s.taskOp(p.TaskQuery, p.TaskQuery.GetRequestId())
 	case *aetherv1.UpstreamMessage_TaskOp:
-		s.task(p.TaskOp, p.TaskOp.GetRequestId())
+		s.taskOp(p.TaskOp, p.TaskOp.GetRequestId())
 	case *aetherv1.UpstreamMessage_TaskSubscriptionOp:
-		s.task(p.TaskSubscriptionOp, p.TaskSubscriptionOp.GetClientRequestId())
+		s.taskOp(p.TaskSubscriptionOp, p.TaskSubscriptionOp.GetClientRequestId())
 	case *aetherv1.UpstreamMessage_ServeCalls:
-		s.call(p.ServeCalls)
+		s.callOp(p.ServeCalls)
 	case *aetherv1.UpstreamMessage_AppendTaskEvents:
-		s.call(p.AppendTaskEvents)
+		s.callOp(p.AppendTaskEvents)
 	case *aetherv1.UpstreamMessage_SubscribeTaskEvents:
-		s.call(p.SubscribeTaskEvents)
+		s.callOp(p.SubscribeTaskEvents)
 	case *aetherv1.UpstreamMessage_UnsubscribeTaskEvents:
 		s.unsubscribeEvents(p.UnsubscribeTaskEvents)
 	case *aetherv1.UpstreamMessage_ConversationQuery:
-		s.call(p.ConversationQuery)
+		s.callOp(p.ConversationQuery)
 	case *aetherv1.UpstreamMessage_ProxyHttpRequest, *aetherv1.UpstreamMessage_ProxyHttpResponse,
 		*aetherv1.UpstreamMessage_ProxyHttpBodyChunk, *aetherv1.UpstreamMessage_ProxyHttpControl:
 		s.relayHTTP(frame)
@@ -61,23 +64,23 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 	case *aetherv1.UpstreamMessage_AuthorityGrantOp:
 		s.grantOp(p.AuthorityGrantOp)
 	case *aetherv1.UpstreamMessage_ResolveAuthorityRequest:
-		s.resolve(p.ResolveAuthorityRequest)
+		s.resolveAuthority(p.ResolveAuthorityRequest)
 	case *aetherv1.UpstreamMessage_ConnectionStatusRequest:
-		s.status(p.ConnectionStatusRequest)
+		s.connectionStatus(p.ConnectionStatusRequest)
 	case *aetherv1.UpstreamMessage_WhereIs:
 		s.messageStatus(p.WhereIs)
 	case *aetherv1.UpstreamMessage_KvOp:
-		s.keys(p.KvOp)
+		s.kvOp(p.KvOp)
 	case *aetherv1.UpstreamMessage_CheckpointOp:
 		s.checkpoint(p.CheckpointOp)
 	case *aetherv1.UpstreamMessage_Init:
 		if s.collector != nil {
-			s.refuse("", wireerr.New(wireerr.InvalidArgument, "the session has already started: send init only in Subscribe"))
+			s.reject("", wireerr.New(wireerr.InvalidArgument, "the session has already started: send init only in Subscribe"))
 			return
 		}
 		s.end(cause{err: status.Error(codes.InvalidArgument, "a second init on one stream"), flush: true})
 	case nil:
-		s.refuse("", errNoPayload())
+		s.reject("", errNoPayload())
 	default:
 		s.unsupported(frame)
 	}
@@ -87,13 +90,14 @@ func errNoPayload() *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, "the frame has no known payload")
 }
 
-func (s *frameHandler) refuse(requestID string, err *wireerr.Error) {
+// reject responds to a request with an error, and records it.
+func (s *frameHandler) reject(requestID string, err *wireerr.Error) {
 	s.recordRejection("request", "", err)
 	s.urgent(router.ErrorFrame(requestID, err))
 }
 
-// member returns the name of a frame's payload field.
-func member(frame *aetherv1.UpstreamMessage) string {
+// payloadName returns the name of a frame's payload field.
+func payloadName(frame *aetherv1.UpstreamMessage) string {
 	m := frame.ProtoReflect()
 	field := m.WhichOneof(payloadOneof)
 	if field == nil {

@@ -42,7 +42,7 @@ func (m *Manager) Serve(st Stream) error {
 // begin runs the handshake and returns a session that is ready to run.
 func (m *Manager) begin(st Stream) (*Session, error) {
 	if m.isDraining() {
-		return nil, draining()
+		return nil, errDraining()
 	}
 	if err := m.checkThrottle(st); err != nil {
 		return nil, err
@@ -54,7 +54,7 @@ func (m *Manager) begin(st Stream) (*Session, error) {
 	}
 	init, err := m.receiveInit(st)
 	if err == nil && m.isDraining() {
-		err = draining()
+		err = errDraining()
 	}
 	var s *Session
 	if err == nil {
@@ -119,8 +119,8 @@ func (m *Manager) receiveInit(st Stream) (*aetherv1.InitConnection, error) {
 // defaultInstance is the instance id of a workflow engine or metrics bridge that names none.
 const defaultInstance = "default"
 
-// claimed returns the identity that an init frame claims.
-func claimed(init *aetherv1.InitConnection) (auth.Identity, error) {
+// claimedIdentity returns the identity that an init frame claims.
+func claimedIdentity(init *aetherv1.InitConnection) (auth.Identity, error) {
 	switch id := init.GetIdentity().(type) {
 	case *aetherv1.InitConnection_Agent:
 		return auth.Identity{Kind: acl.Agent, Workspace: id.Agent.GetWorkspace(), Implementation: id.Agent.GetImplementation(), Specifier: id.Agent.GetSpecifier()}, nil
@@ -150,7 +150,7 @@ func claimed(init *aetherv1.InitConnection) (auth.Identity, error) {
 // The error is the status of the stream.
 func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, error) {
 	ctx := st.Context()
-	id, err := claimed(init)
+	id, err := claimedIdentity(init)
 	if err != nil {
 		return nil, err
 	}
@@ -172,7 +172,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	if err != nil {
 		return nil, err
 	}
-	taken, err := filters(init.GetDelivery())
+	filters, err := parseFilters(init.GetDelivery())
 	if err != nil {
 		return nil, err
 	}
@@ -196,7 +196,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	}
 	s := &Session{
 		m: m, st: st, id: uuid.NewString(), principal: principal,
-		extended: init.GetDelivery() != nil, since: m.o.Now(), extensions: extensions, instance: init.GetClientInstance(),
+		extended: init.GetDelivery() != nil, connectedAt: m.o.Now(), extensions: extensions, instance: init.GetClientInstance(),
 		ended: make(chan struct{}), flush: make(chan struct{}), pumpDone: make(chan struct{}), park: make(chan struct{}), idle: make(chan struct{}, 1), left: make(chan struct{}),
 	}
 	if isDownlink {
@@ -206,24 +206,24 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		b.TakeBatches()
 		s.batches = b
 	}
-	resume := resumable(init)
+	resume := resumeID(init)
 	if id.Kind == acl.Task && id.Specifier == "" {
 		if id, err = m.assignTaskID(ctx, s, id, init, credential.Run.Specifier); err != nil {
 			return nil, err
 		}
 	}
 	s.identity, s.kind, s.claim = id.String(), id.Kind, id
-	if err := filterStatus(m.o.Router.MayFilter(&s.principal, taken)); err != nil {
+	if err := filterStatus(m.o.Router.MayFilter(&s.principal, filters)); err != nil {
 		return nil, err
 	}
 	generation, _ := m.o.Router.Workspaces().Check(principal.Workspace)
 	s.location.Store(&location{principal.Workspace, generation})
 	s.lifetime.held.Store(newHeldCredential(credential, m.o.Now()))
-	grant, err := m.claimLease(ctx, s, resume)
+	lease, err := m.claimLease(ctx, s, resume)
 	if err != nil {
 		return nil, err
 	}
-	s.account, err = m.account(ctx, s, credential)
+	s.account, err = m.openAccount(ctx, s, credential)
 	if err != nil {
 		m.release(s)
 		return nil, err
@@ -238,7 +238,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		m.release(s)
 		return nil, err
 	}
-	if err := m.announce(ctx, s, init.GetCard()); err != nil {
+	if err := m.announceCard(ctx, s, init.GetCard()); err != nil {
 		m.release(s)
 		return nil, err
 	}
@@ -246,9 +246,9 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	s.config = make(chan *aetherv1.ConfigSnapshot, 1)
 	m.wg.Go(func() {
 		defer close(s.config)
-		s.guard(func() { s.config <- s.snapshot() })
+		s.guard(func() { s.config <- s.configSnapshot() })
 	})
-	if err := m.startReading(ctx, s, init, taken, grant); err != nil {
+	if err := m.startReading(ctx, s, init, filters, lease); err != nil {
 		s.box.Close() // returns its buffers to the budget
 		m.release(s)
 		return nil, err
@@ -262,7 +262,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		s.leave(cause{})
 		return nil, err
 	}
-	if s.lost() || s.isRevoked() || s.lostWorkspace() { // the manager could not end the session before it was added
+	if s.endIfLeaseLost() || s.endIfRevoked() || s.endIfWorkspaceLost() { // the manager could not end the session before it was added
 		s.leave(cause{})
 		return nil, s.why.err
 	}
@@ -270,8 +270,8 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	return s, nil
 }
 
-// authenticate verifies a credential and binds an identity to it. Its errors are
-// those of package auth.
+// authenticate verifies the credential of a renewal, and binds the identity to it. Unlike
+// [Manager.login], it counts no failure. Its errors are those of package auth.
 func (m *Manager) authenticate(ctx context.Context, presented auth.Presented, id auth.Identity) (acl.Principal, *auth.Credential, error) {
 	credential, err := m.o.Verifier.Verify(ctx, presented.Token())
 	if err != nil {

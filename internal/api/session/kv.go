@@ -19,31 +19,31 @@ func (s *Session) kvCaller() *kv.Caller {
 	return &kv.Caller{Principal: s.principal, Identity: s.identity, Session: s.id, Implementation: s.claim.Implementation}
 }
 
-// keys queues a key-value request. A request that Prepare rejects is queued too, because some
+// kvOp queues a key-value request. A request that Prepare rejects is queued too, because some
 // clients match responses by their order.
-func (s *frameHandler) keys(op *aetherv1.KVOperation) {
-	id, ok := s.ownRequestID(op.GetRequestId())
+func (s *frameHandler) kvOp(op *aetherv1.KVOperation) {
+	id, ok := s.validRequestID(op.GetRequestId())
 	if !ok {
-		s.rejectKeys("", "", wireerr.New(wireerr.InvalidArgument, "request_id has more than %d bytes", maxRequestText))
+		s.rejectKeys("", "", wireerr.New(wireerr.InvalidArgument, "request_id has more than %d bytes", maxRequestID))
 		return
 	}
 	if s.m.o.KV == nil {
 		s.rejectKeys(id, "", wireerr.New(wireerr.NotImplemented, "kv_op is not supported"))
 		return
 	}
-	operation, refused := s.m.o.KV.Prepare(s.kvCaller(), op)
+	operation, rejection := s.m.o.KV.Prepare(s.kvCaller(), op)
 	err := s.enqueue(kv.Size(op), func(ctx context.Context) {
-		if refused != nil {
-			s.rejectKeys(id, "", refused)
+		if rejection != nil {
+			s.rejectKeys(id, "", rejection)
 			return
 		}
-		answer, err := operation.Run(ctx)
+		response, err := operation.Run(ctx)
 		if err != nil {
 			s.rejectKeys(id, operation.Name(), err)
 			return
 		}
-		answer.RequestId = id
-		s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: answer}})
+		response.RequestId = id
+		s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: response}})
 	})
 	if err != nil {
 		s.rejectKeys(id, "", err)
@@ -60,8 +60,8 @@ func (s *frameHandler) rejectKeys(id, target string, err *wireerr.Error) {
 
 // checkpoint queues a checkpoint request.
 func (s *frameHandler) checkpoint(op *aetherv1.CheckpointOperation) {
-	id, ok := s.ownRequestID(op.GetRequestId())
-	answer := func(a *aetherv1.CheckpointResponse, err *wireerr.Error) {
+	id, ok := s.validRequestID(op.GetRequestId())
+	response := func(a *aetherv1.CheckpointResponse, err *wireerr.Error) {
 		if err != nil {
 			s.recordRejection("checkpoint", "", err)
 			a = &aetherv1.CheckpointResponse{Error: err.Error()}
@@ -71,29 +71,29 @@ func (s *frameHandler) checkpoint(op *aetherv1.CheckpointOperation) {
 	}
 	switch {
 	case !ok:
-		answer(nil, wireerr.New(wireerr.InvalidArgument, "request_id has more than %d bytes", maxRequestText))
+		response(nil, wireerr.New(wireerr.InvalidArgument, "request_id has more than %d bytes", maxRequestID))
 		return
 	case s.m.o.KV == nil:
-		answer(nil, wireerr.New(wireerr.NotImplemented, "checkpoint_op is not supported"))
+		response(nil, wireerr.New(wireerr.NotImplemented, "checkpoint_op is not supported"))
 		return
 	}
-	operation, refused := s.m.o.KV.PrepareCheckpoint(s.kvCaller(), op)
+	operation, rejection := s.m.o.KV.PrepareCheckpoint(s.kvCaller(), op)
 	err := s.enqueue(kv.CheckpointSize(op), func(ctx context.Context) {
-		if refused != nil {
-			answer(nil, refused)
+		if rejection != nil {
+			response(nil, rejection)
 			return
 		}
-		answer(operation.Run(ctx))
+		response(operation.Run(ctx))
 	})
 	if err != nil {
-		answer(nil, err)
+		response(nil, err)
 	}
 }
 
-// ownRequestID returns the request id for a response. For an id that is too long, it returns "" and
+// validRequestID returns the request id for a response. For an id that is too long, it returns "" and
 // false.
-func (s *Session) ownRequestID(id string) (_ string, ok bool) {
-	if len(id) > maxRequestText {
+func (s *Session) validRequestID(id string) (_ string, ok bool) {
+	if len(id) > maxRequestID {
 		return "", false
 	}
 	return id, true
@@ -104,9 +104,9 @@ func (s *frameHandler) reply(m *aetherv1.DownstreamMessage) {
 	s.respondInOrder(frame(m))
 }
 
-// snapshot returns the configuration that agents and tasks receive before any delivery, or nil for
+// configSnapshot returns the configuration that agents and tasks receive before any delivery, or nil for
 // other kinds.
-func (s *Session) snapshot() *aetherv1.ConfigSnapshot {
+func (s *Session) configSnapshot() *aetherv1.ConfigSnapshot {
 	switch s.kind {
 	case acl.Agent, acl.UniqueTask, acl.Task:
 	default:

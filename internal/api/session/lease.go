@@ -36,24 +36,24 @@ func leaseNames(p *acl.Principal, identity string) []string {
 // claimLease takes the session's lease. The names must be free, unless resume is the id of the
 // session that holds them or held them recently (delivery rules L4, L5).
 func (m *Manager) claimLease(ctx context.Context, s *Session, resume string) (presence.ClaimResult, error) {
-	g, err := m.o.Presence.Claim(ctx, presence.Claim{SessionID: s.id, Names: leaseNames(&s.principal, s.identity), Resume: resume})
+	result, err := m.o.Presence.Claim(ctx, presence.Claim{SessionID: s.id, Names: leaseNames(&s.principal, s.identity), Resume: resume})
 	switch {
 	case err == nil:
-		s.lease, s.resumed = g.Lease, g.Resumed
-		s.unconfirmed.Store(g.Resumed)
-		return g, nil
+		s.lease, s.resumed = result.Lease, result.Resumed
+		s.unconfirmed.Store(result.Resumed)
+		return result, nil
 	case errors.Is(err, presence.ErrHeld):
 		// Do not name the holder, because a session id is its client's secret.
-		return g, status.Errorf(codes.AlreadyExists, "DuplicateIdentityError: identity (%s) is connected already", s.identity)
+		return result, status.Errorf(codes.AlreadyExists, "DuplicateIdentityError: identity (%s) is connected already", s.identity)
 	case errors.Is(err, presence.ErrInvalid):
-		return g, status.Error(codes.InvalidArgument, "the identity cannot be leased: it has too many workspaces or is too long")
+		return result, status.Error(codes.InvalidArgument, "the identity cannot be leased: it has too many workspaces or is too long")
 	}
 	m.o.Logger.Warn("acquiring a lease failed", "identity", s.identity, "error", err)
-	return g, noLease(err)
+	return result, errNoLease(err)
 }
 
-// noLease returns the status of a connection while leases are unavailable.
-func noLease(err error) error {
+// errNoLease returns the status of a connection while leases are unavailable.
+func errNoLease(err error) error {
 	var unavailableErr *presence.UnavailableError
 	after := time.Duration(0)
 	if errors.As(err, &unavailableErr) {
@@ -80,9 +80,9 @@ func retryStatus(code codes.Code, after time.Duration, text string) error {
 	return st.Err()
 }
 
-// resumable returns the id of the session that a client wants to resume, or "" if the id is too
+// resumeID returns the id of the session that a client wants to resume, or "" if the id is too
 // long to be one.
-func resumable(init *aetherv1.InitConnection) string {
+func resumeID(init *aetherv1.InitConnection) string {
 	id := init.GetResumeSessionId()
 	if len(id) > presence.MaxSessionID {
 		return ""
@@ -90,6 +90,7 @@ func resumable(init *aetherv1.InitConnection) string {
 	return id
 }
 
+// releaseTimeout bounds the final commit of a session, and the release of its lease.
 const releaseTimeout = 2 * time.Second
 
 // release frees a session's lease and its place in the session limits.
@@ -106,8 +107,8 @@ func (m *Manager) release(s *Session) {
 // the same names.
 const takeoverTimeout = 3 * time.Second
 
-// subscribe is [router.Router.Subscribe], but waits for such a session if it still holds the
-// addresses.
+// subscribe is [router.Router.Subscribe], but waits for a [Manager.predecessor] that still
+// holds the addresses.
 func (m *Manager) subscribe(ctx context.Context, s *Session, reads router.Reads) (*router.Subscription, error) {
 	timeout := time.NewTimer(takeoverTimeout)
 	defer timeout.Stop()
@@ -116,7 +117,7 @@ func (m *Manager) subscribe(ctx context.Context, s *Session, reads router.Reads)
 		if !errors.Is(err, router.ErrTaken) {
 			return sub, err
 		}
-		old := m.outgoing(s)
+		old := m.predecessor(s)
 		if old == nil {
 			return nil, err
 		}
@@ -130,9 +131,9 @@ func (m *Manager) subscribe(ctx context.Context, s *Session, reads router.Reads)
 	}
 }
 
-// outgoing returns a session that has lost its lease but may still be subscribed to the addresses
+// predecessor returns a session that has lost its lease but may still be subscribed to the addresses
 // of s, or nil.
-func (m *Manager) outgoing(s *Session) *Session {
+func (m *Manager) predecessor(s *Session) *Session {
 	for _, old := range m.all() {
 		if old != s && old.kind == s.kind && old.lease.Lost() && (old.identity == s.identity || s.kind == acl.WorkflowEngine) {
 			return old
@@ -154,16 +155,14 @@ func (m *Manager) Yield(ctx context.Context, sessionID string) (watermark []byte
 		return nil, false
 	}
 	m.stats.TakenOver.Add(1)
-	s.supersede()
-	earlyDone := context.Background().Done()
+	s.endSuperseded()
 	if deadline, ok := ctx.Deadline(); ok {
-		early, cancel := context.WithDeadline(ctx, deadline.Add(-yieldReserve))
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithDeadline(ctx, deadline.Add(-yieldReserve))
 		defer cancel()
-		earlyDone = early.Done()
 	}
 	select {
 	case <-s.left:
-	case <-earlyDone:
 	case <-ctx.Done():
 	}
 	// The watermark is exact even before it is committed, because the successor stores it under its
@@ -183,18 +182,18 @@ func (m *Manager) Lost(lease presence.Lease, why error) {
 	}
 	if errors.Is(why, presence.ErrSuperseded) {
 		m.stats.Superseded.Add(1)
-		s.supersede()
+		s.endSuperseded()
 	} else {
 		m.stats.Fenced.Add(1)
-		s.fenced()
+		s.endFenced()
 	}
 }
 
 const superseded = "the session was resumed by another connection"
 
-// supersede ends the session in favour of one that resumes it (delivery rule
+// endSuperseded ends the session in favour of one that resumes it (delivery rule
 // L5).
-func (s *Session) supersede() {
+func (s *Session) endSuperseded() {
 	s.end(cause{
 		err: status.Error(codes.Aborted, "SUPERSEDED: "+superseded), flush: true, hurry: true,
 		last: signalFrame(aetherv1.Signal_SIGNAL_TYPE_FORCE_DISCONNECT, superseded, "SUPERSEDED", 0),
@@ -205,23 +204,23 @@ func (s *Session) supersede() {
 // gateways can grant the identity soon, and this one can when it has recovered.
 const fencedRetry = 500 * time.Millisecond
 
-// fenced ends the session because the gateway could not renew its lease
+// endFenced ends the session because the gateway could not renew its lease
 // (delivery rule L2).
-func (s *Session) fenced() {
+func (s *Session) endFenced() {
 	s.end(cause{err: unavailable(fencedRetry, "the gateway could not renew its leases; reconnect"), flush: true, hurry: true})
 }
 
-// lost ends the session if its lease is lost, and reports whether it is. The pump checks it before
+// endIfLeaseLost ends the session if its lease is lost, and reports whether it is. The pump checks it before
 // each batch, and the receive loop before each frame (delivery rule L2).
-func (s *Session) lost() bool {
+func (s *Session) endIfLeaseLost() bool {
 	if !s.lease.Lost() {
 		return false
 	}
 	// If the session has already ended, its first cause stays.
 	if fence := s.lease.Hold.Fence(); fence.Fenced() {
-		s.fenced()
+		s.endFenced()
 	} else {
-		s.supersede()
+		s.endSuperseded()
 	}
 	return true
 }

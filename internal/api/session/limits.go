@@ -16,18 +16,18 @@ import (
 // cannot know when other sessions will end.
 const sessionLimitRetry = 5 * time.Second
 
-// account opens a session's account for the rate limits. It fails if a session limit is reached.
-func (m *Manager) account(ctx context.Context, s *Session, c *auth.Credential) (*limits.Account, error) {
+// openAccount opens a session's account for the rate limits. It fails if a session limit is reached.
+func (m *Manager) openAccount(ctx context.Context, s *Session, c *auth.Credential) (*limits.Account, error) {
 	a, err := m.o.Limits.Open(ctx, limits.Party{
 		Identity: s.identity, Source: c.Source(&s.principal), Workspace: s.principal.Workspace, User: s.kind == acl.User, Resumed: s.resumed,
 	})
-	var crowd *limits.SessionsError
+	var full *limits.SessionsError
 	switch {
 	case err == nil:
 		return a, nil
-	case errors.As(err, &crowd):
+	case errors.As(err, &full):
 		m.stats.OverSessionLimit.Add(1)
-		return nil, retryStatus(codes.ResourceExhausted, sessionLimitRetry, crowd.Error())
+		return nil, retryStatus(codes.ResourceExhausted, sessionLimitRetry, full.Error())
 	}
 	return nil, unavailable(time.Second, "cannot check the limits shared with other gateways; reconnect")
 }

@@ -16,35 +16,35 @@ import (
 // login finds and verifies the credential of a connection, and binds the identity to it. A failure
 // counts against the client's IP address. The error is the status of the stream.
 func (m *Manager) login(ctx context.Context, st Stream, init *aetherv1.InitConnection, id auth.Identity) (acl.Principal, *auth.Credential, error) {
-	shown := auth.Shown{Authorization: st.Authorization(), Init: init.GetCredentials(), Transport: st.Transport()}
-	principal, credential, err := m.o.Verifier.Authenticate(ctx, shown, id)
+	request := auth.Request{Authorization: st.Authorization(), Init: init.GetCredentials(), Transport: st.Transport()}
+	principal, credential, err := m.o.Verifier.Authenticate(ctx, request, id)
 	if err == nil {
 		err = m.revoked(credential, id.String())
 	}
 	if err != nil {
-		return acl.Principal{}, nil, m.authFailure(shown.Transport, err)
+		return acl.Principal{}, nil, m.authFailure(request.Transport, err)
 	}
-	m.o.Failures.Succeeded(shown.Transport.Peer)
+	m.o.Failures.Succeeded(request.Transport.Peer)
 	return principal, credential, nil
 }
 
 // loginWithOverride is login, but also lets a user begin in a workspace to which an operator has
 // added them, even if their credential does not cover it.
 func (m *Manager) loginWithOverride(ctx context.Context, st Stream, init *aetherv1.InitConnection, id auth.Identity) (acl.Principal, *auth.Credential, error) {
-	first := id.Workspace
-	if id.Kind != acl.User || !m.o.Router.Members().Added(id.UserID, first) {
+	workspace := id.Workspace
+	if id.Kind != acl.User || !m.o.Router.Members().Added(id.UserID, workspace) {
 		return m.login(ctx, st, init, id)
 	}
 	id.Workspace = ""
 	principal, credential, err := m.login(ctx, st, init, id)
-	principal.Workspace = first
+	principal.Workspace = workspace
 	return principal, credential, err
 }
 
 // throttled counts a throttled connection and returns its status.
 func (m *Manager) throttled(wait time.Duration) error {
 	m.stats.AuthThrottled.Add(1)
-	return auth.Slowed(wait)
+	return auth.ThrottledStatus(wait)
 }
 
 // checkThrottle rejects a connection whose IP address is throttled for failed logins, before any
@@ -69,15 +69,15 @@ func (m *Manager) authFailure(t auth.Transport, err error) error {
 		return auth.Status(err).Err()
 	}
 	m.admission.refund()
-	wait, begins := m.o.Failures.Failed(t.Peer)
-	if begins {
+	wait, throttlingBegins := m.o.Failures.Failed(t.Peer)
+	if throttlingBegins {
 		m.o.Logger.Warn("repeated authentication failures from an address; throttling its failed attempts", "address", t.Peer.String())
 	}
 	if wait > 0 {
 		return m.throttled(wait)
 	}
-	if over, ok := errors.AsType[*auth.KeyOver](err); ok {
-		return &keyStatus{status.New(code, err.Error()), over.ID}
+	if ended, ok := errors.AsType[*auth.EndedKeyError](err); ok {
+		return &keyStatus{status.New(code, err.Error()), ended.ID}
 	}
 	return status.Error(code, err.Error())
 }

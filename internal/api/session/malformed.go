@@ -17,8 +17,8 @@ type MalformedError struct {
 
 func (e *MalformedError) Error() string { return "session: the frame is malformed" }
 
-// refusal returns the error for the client.
-func (e *MalformedError) refusal() *wireerr.Error {
+// rejection returns the error for the client.
+func (e *MalformedError) rejection() *wireerr.Error {
 	if e.Batch != "" {
 		return wireerr.New(wireerr.InvalidArgument, "%s", e.Batch)
 	}

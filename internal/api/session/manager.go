@@ -155,7 +155,7 @@ type Manager struct {
 	wg            sync.WaitGroup
 	refusals      refusals
 	statusPermits chan struct{} // a semaphore of maxStatusLookups
-	jobPermits    chan struct{} // a semaphore of maxWorking
+	jobPermits    chan struct{} // a semaphore of maxRunningJobs
 	spare         chan func()   // unbuffered; see spawn
 	largeFrames   largeFrames
 
@@ -191,7 +191,7 @@ type Stats struct {
 // NewManager returns a manager, which must be closed.
 func NewManager(o Options) *Manager {
 	o = o.withDefaults()
-	m := &Manager{o: o, admission: newAdmission(o.AdmissionRate, o.Now), stop: make(chan struct{}), statusPermits: make(chan struct{}, maxStatusLookups), jobPermits: make(chan struct{}, maxWorking), spare: make(chan func()), refusals: newRefusals(), sessions: map[string]*Session{}}
+	m := &Manager{o: o, admission: newAdmission(o.AdmissionRate, o.Now), stop: make(chan struct{}), statusPermits: make(chan struct{}, maxStatusLookups), jobPermits: make(chan struct{}, maxRunningJobs), spare: make(chan func()), refusals: newRefusals(), sessions: map[string]*Session{}}
 	o.Router.Workspaces().OnLoss(m.onWorkspaceLoss)
 	m.wg.Go(m.watch)
 	return m
@@ -243,9 +243,9 @@ func (m *Manager) all() []*Session {
 	return list
 }
 
-// draining returns the status of a stream that ends, or is rejected, because the gateway is
+// errDraining returns the status of a stream that ends, or is rejected, because the gateway is
 // shutting down.
-func draining() error {
+func errDraining() error {
 	return unavailable(reconnectWithin/2, "the gateway is shutting down; reconnect")
 }
 
@@ -254,7 +254,7 @@ func (m *Manager) add(s *Session) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.draining {
-		return draining()
+		return errDraining()
 	}
 	m.sessions[s.id] = s
 	return nil
@@ -310,7 +310,7 @@ func (m *Manager) Drain(ctx context.Context) error {
 	m.mu.Unlock()
 	for _, s := range m.all() {
 		s.urgent(signalFrame(aetherv1.Signal_SIGNAL_TYPE_GRACEFUL_DISCONNECT, "the gateway is shutting down", "DRAINING", rand.N(reconnectWithin)))
-		s.end(cause{err: draining(), flush: true, receipts: true})
+		s.end(cause{err: errDraining(), flush: true, receipts: true})
 	}
 	if empty == nil {
 		return nil

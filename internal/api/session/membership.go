@@ -40,9 +40,9 @@ const (
 	signalMembership = "MEMBERSHIP_REVOKED"
 )
 
-// lostWorkspace evicts the session if its workspace was deleted or its user is no longer a member,
+// endIfWorkspaceLost evicts the session if its workspace was deleted or its user is no longer a member,
 // and reports whether that is so. It runs after each such change, and about once a second.
-func (s *Session) lostWorkspace() bool {
+func (s *Session) endIfWorkspaceLost() bool {
 	at := s.location.Load()
 	ws := at.workspace
 	if !s.kind.WorkspaceScoped() || ws == "" {
@@ -65,7 +65,7 @@ func (s *Session) lostWorkspace() bool {
 func (m *Manager) onWorkspaceLoss(l workspace.Loss) {
 	for _, s := range m.all() {
 		if s.location.Load().workspace == l.Workspace {
-			s.lostWorkspace()
+			s.endIfWorkspaceLost()
 		}
 	}
 }

@@ -59,7 +59,7 @@ func (m *Manager) Claim(ctx context.Context, c Requester) *budget.Claim {
 	if m.o.Failures.Admit(c.Transport.Peer) > 0 {
 		return m.o.Memory.Claim("")
 	}
-	credential, err := m.o.Verifier.Shown(ctx, auth.Shown{Authorization: c.Authorization, Transport: c.Transport})
+	credential, err := m.o.Verifier.VerifyRequest(ctx, auth.Request{Authorization: c.Authorization, Transport: c.Transport})
 	if err != nil {
 		return m.o.Memory.Claim("")
 	}

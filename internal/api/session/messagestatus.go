@@ -24,25 +24,23 @@ const (
 	maxStatusPause    = time.Second
 	// maxStatusLookups bounds the gateway's concurrent status lookups. Further ones wait.
 	maxStatusLookups = 4
-	// maxRequestText bounds a request id, in bytes.
-	maxRequestText = 128
 )
 
 // messageStatus responds with the status of a message, from a goroutine beside the receive loop.
-// For a principal that [Session.mayKnow] does not accept, the message does not exist.
+// For a principal that [Session.mayReadStatus] does not accept, the message does not exist.
 func (s *frameHandler) messageStatus(r *aetherv1.MessageStatusRequest) {
 	now := s.m.o.Now()
 	switch {
-	case len(r.GetRequestId()) > maxRequestText:
-		s.refuse("", wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", len(r.GetRequestId()), maxRequestText))
+	case len(r.GetRequestId()) > maxRequestID:
+		s.reject("", wireerr.New(wireerr.InvalidArgument, "request_id has %d bytes; the limit is %d", len(r.GetRequestId()), maxRequestID))
 	case r.GetMessageId() == "" || len(r.GetMessageId()) > locate.MaxMessageID:
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.InvalidArgument, "message_id must have 1 to %d bytes", locate.MaxMessageID))
+		s.reject(r.GetRequestId(), wireerr.New(wireerr.InvalidArgument, "message_id must have 1 to %d bytes", locate.MaxMessageID))
 	case s.m.o.Finder == nil:
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.NotImplemented, "where_is is not supported"))
+		s.reject(r.GetRequestId(), wireerr.New(wireerr.NotImplemented, "where_is is not supported"))
 	case !s.statusBusy.CompareAndSwap(false, true):
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "only one message status request may be in flight").After(minStatusPause))
+		s.reject(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "only one message status request may be in flight").After(minStatusPause))
 	case now.Before(s.nextStatusAt):
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "too many message status requests").After(s.nextStatusAt.Sub(now)))
+		s.reject(r.GetRequestId(), wireerr.New(wireerr.RateLimited, "too many message status requests").After(s.nextStatusAt.Sub(now)))
 		s.statusBusy.Store(false)
 	default:
 		s.collector.hold()
@@ -64,30 +62,30 @@ func (s *frameHandler) lookUpStatus(r *aetherv1.MessageStatusRequest) {
 		return
 	case <-ctx.Done():
 		// Report an error, because the state "unknown" would claim that the lookup has run.
-		s.refuse(r.GetRequestId(), wireerr.New(wireerr.Unavailable, "the gateway is busy with other message status requests").After(time.Second))
+		s.reject(r.GetRequestId(), wireerr.New(wireerr.Unavailable, "the gateway is busy with other message status requests").After(time.Second))
 		return
 	}
 	began := time.Now()
 	defer func() {
 		s.nextStatusAt = s.m.o.Now().Add(min(max(minStatusPause, statusPauseFactor*time.Since(began)), maxStatusPause))
 	}()
-	answer := &aetherv1.MessageStatus{RequestId: r.GetRequestId(), MessageId: r.GetMessageId()}
-	if list := s.m.o.Finder.Recent(ctx, r.GetMessageId(), s.mayKnow); len(list) > 0 {
+	response := &aetherv1.MessageStatus{RequestId: r.GetRequestId(), MessageId: r.GetMessageId()}
+	if list := s.m.o.Finder.Recent(ctx, r.GetMessageId(), s.mayReadStatus); len(list) > 0 {
 		latest := slices.MaxFunc(list, func(a, b locate.Status) int { return int(a.TimestampMS - b.TimestampMS) })
-		answer.State, answer.Deliveries, answer.Reason = aetherv1.MessageStatus_State(latest.State), latest.Deliveries, latest.Reason
-		answer.Topic = latest.Topic
+		response.State, response.Deliveries, response.Reason = aetherv1.MessageStatus_State(latest.State), latest.Deliveries, latest.Reason
+		response.Topic = latest.Topic
 		if latest.State != inspect.StateRefused {
-			answer.StoredAtMs = latest.TimestampMS
+			response.StoredAtMs = latest.TimestampMS
 		}
 	}
 	if !s.hasEnded() {
-		s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_MessageStatus{MessageStatus: answer}}))
+		s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_MessageStatus{MessageStatus: response}}))
 	}
 }
 
-// mayKnow reports whether the session may read a message's status. Its sender and the readers of
+// mayReadStatus reports whether the session may read a message's status. Its sender and the readers of
 // its address may, unless a status:read rule decides otherwise.
-func (s *Session) mayKnow(source, topic string) bool {
+func (s *Session) mayReadStatus(source, topic string) bool {
 	// A renewal or a workspace switch may be changing these.
 	s.handling.Lock()
 	p, addresses := s.principal, s.addresses

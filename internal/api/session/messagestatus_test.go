@@ -30,11 +30,11 @@ func TestWhereIsNotLookedFor(t *testing.T) {
 	if !s.box.Take(&batch) || len(batch.Frames) != 1 {
 		t.Fatal("no answer")
 	}
-	var answer aetherv1.DownstreamMessage
-	if err := proto.Unmarshal(batch.Frames[0], &answer); err != nil {
+	var response aetherv1.DownstreamMessage
+	if err := proto.Unmarshal(batch.Frames[0], &response); err != nil {
 		t.Fatal(err)
 	}
-	if e := answer.GetError(); e.GetCode() != "ERR_UNAVAILABLE" || e.GetRequestId() != "r" {
-		t.Errorf("answered %v", &answer)
+	if e := response.GetError(); e.GetCode() != "ERR_UNAVAILABLE" || e.GetRequestId() != "r" {
+		t.Errorf("answered %v", &response)
 	}
 }

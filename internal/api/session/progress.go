@@ -35,13 +35,13 @@ type reports struct {
 	at              time.Time
 }
 
-// ownedFor is how long an ownership lookup is cached.
-const ownedFor = time.Second
+// ownerCacheTTL is how long an ownership lookup is cached.
+const ownerCacheTTL = time.Second
 
 // progress publishes a progress report, at once or after a lookup of its task's owner.
 func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 	if err := validate.Report(p); err != nil {
-		s.refuseReport(p, err)
+		s.rejectReport(p, err)
 		return
 	}
 	limit := diagnostic.Limit(s.m.o.Router.MaxPayload())
@@ -50,13 +50,13 @@ func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 		step.Detail = diagnostic.Clean(step.GetDetail(), limit)
 	}
 	r := &s.reports
-	known := p.GetTaskId() == "" || p.GetTaskId() == r.task && s.m.o.Now().Sub(r.at) < ownedFor
+	known := p.GetTaskId() == "" || p.GetTaskId() == r.task && s.m.o.Now().Sub(r.at) < ownerCacheTTL
 	switch {
 	case !s.kind.Reports(), known && r.queued.Load() == 0:
 		s.report(p)
 		return
 	case p.GetTaskId() != "" && s.m.o.Workers == nil:
-		s.refuseReport(p, noTask())
+		s.rejectReport(p, errNoTask())
 		return
 	}
 	r.queued.Add(1)
@@ -66,7 +66,7 @@ func (s *frameHandler) progress(p *aetherv1.ProgressReport) {
 	})
 	if err != nil {
 		r.queued.Add(-1)
-		s.refuseReport(p, err)
+		s.rejectReport(p, err)
 	}
 }
 
@@ -78,17 +78,17 @@ func (s *frameHandler) reportLater(ctx context.Context, p *aetherv1.ProgressRepo
 		workspace, owned, err = s.m.o.Workers.Owned(ctx, p.GetTaskId(), s.identity)
 		if err != nil {
 			s.m.o.Logger.Warn("task ownership lookup failed; rejecting the progress report", "error", err)
-			s.refuseReport(p, wireerr.New(wireerr.Unavailable, "task ownership lookup is temporarily unavailable; the progress is not published"))
+			s.rejectReport(p, wireerr.New(wireerr.Unavailable, "task ownership lookup is temporarily unavailable; the progress is not published"))
 			return
 		}
 	}
 	if !owned {
-		s.refuseReport(p, noTask())
+		s.rejectReport(p, errNoTask())
 		return
 	}
 	s.handling.Lock()
 	defer s.handling.Unlock()
-	if s.hasEnded() || s.expired(s.m.o.Now()) {
+	if s.hasEnded() || s.endIfExpired(s.m.o.Now()) {
 		return
 	}
 	if p.GetTaskId() != "" {
@@ -105,7 +105,7 @@ func (s *frameHandler) report(p *aetherv1.ProgressReport) {
 		workspace = s.reports.workspace
 	}
 	if err := s.sender.Report(p, workspace); err != nil {
-		s.refuseReport(p, err)
+		s.rejectReport(p, err)
 		return
 	}
 	if p.GetTaskId() != "" {
@@ -116,15 +116,15 @@ func (s *frameHandler) report(p *aetherv1.ProgressReport) {
 	}
 }
 
-// noTask returns the same error for a missing task and for another worker's.
-func noTask() *wireerr.Error {
+// errNoTask returns the same error for a missing task and for another worker's.
+func errNoTask() *wireerr.Error {
 	return wireerr.New(wireerr.NotFound, "this session is not working on such a task")
 }
 
-func (s *frameHandler) refuseReport(p *aetherv1.ProgressReport, err *wireerr.Error) {
+func (s *frameHandler) rejectReport(p *aetherv1.ProgressReport, err *wireerr.Error) {
 	s.recordRejection("progress", p.GetTaskId(), err)
 	id := p.GetRequestId()
-	if len(id) > maxRequestText {
+	if len(id) > maxRequestID {
 		id = "" // too long to echo
 	}
 	s.urgent(router.ErrorFrame(id, err))

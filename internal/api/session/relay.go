@@ -34,14 +34,14 @@ func (m *Manager) relay(ctx context.Context, identity auth.Identity, u Upload) (
 	}
 	ctx, cancel := context.WithTimeout(ctx, relayTimeout)
 	defer cancel()
-	answer, err := m.o.Relay.Call(ctx, entry.Instance, encodeRelayed(identity.String(), u))
+	response, err := m.o.Relay.Call(ctx, entry.Instance, encodeRelayed(identity.String(), u))
 	if err != nil {
 		if ctx.Err() == context.Canceled {
 			return nil, status.FromContextError(ctx.Err()).Err()
 		}
 		return nil, unavailable(time.Second, "the gateway that holds the session does not respond; resend the frame")
 	}
-	return decodeRelayedAnswer(answer)
+	return decodeRelayedResponse(response)
 }
 
 // Relayed handles an upload for a local session, which another gateway has received and
@@ -49,13 +49,13 @@ func (m *Manager) relay(ctx context.Context, identity auth.Identity, u Upload) (
 func (m *Manager) Relayed(ctx context.Context, request []byte) []byte {
 	identity, u, ok := decodeRelayed(request)
 	if !ok {
-		return encodeRelayedAnswer(nil, status.Error(codes.Internal, "malformed request from the other gateway"))
+		return encodeRelayedResponse(nil, status.Error(codes.Internal, "malformed request from the other gateway"))
 	}
 	s := m.uploadSession(u.SessionID)
 	if s == nil || s.identity != identity {
-		return encodeRelayedAnswer(nil, errNoSession())
+		return encodeRelayedResponse(nil, errNoSession())
 	}
-	return encodeRelayedAnswer(s.upload(ctx, u))
+	return encodeRelayedResponse(s.upload(ctx, u))
 }
 
 // The field numbers of a relayed request and of its response.
@@ -83,7 +83,7 @@ func encodeRelayed(identity string, u Upload) []byte {
 }
 
 func decodeRelayed(b []byte) (identity string, u Upload, ok bool) {
-	ok = fields(b, func(num protowire.Number, value []byte, n uint64) {
+	ok = eachField(b, func(num protowire.Number, value []byte, n uint64) {
 		switch num {
 		case relayedIdentity:
 			identity = string(value)
@@ -98,9 +98,9 @@ func decodeRelayed(b []byte) (identity string, u Upload, ok bool) {
 	return identity, u, ok
 }
 
-// encodeRelayedAnswer encodes a reply, or the code and message of a status. It drops the status's
+// encodeRelayedResponse encodes a reply, or the code and message of a status. It drops the status's
 // retry delay.
-func encodeRelayedAnswer(reply []byte, err error) []byte {
+func encodeRelayedResponse(reply []byte, err error) []byte {
 	if err != nil {
 		s := status.Convert(err)
 		b := protowire.AppendTag(nil, relayedCode, protowire.VarintType)
@@ -112,10 +112,10 @@ func encodeRelayedAnswer(reply []byte, err error) []byte {
 	return protowire.AppendBytes(b, reply)
 }
 
-func decodeRelayedAnswer(b []byte) (reply []byte, err error) {
+func decodeRelayedResponse(b []byte) (reply []byte, err error) {
 	var code codes.Code
 	message := ""
-	ok := fields(b, func(num protowire.Number, value []byte, n uint64) {
+	ok := eachField(b, func(num protowire.Number, value []byte, n uint64) {
 		switch num {
 		case relayedReply:
 			reply = value
@@ -134,8 +134,8 @@ func decodeRelayedAnswer(b []byte) (reply []byte, err error) {
 	return reply, nil
 }
 
-// fields calls f for each bytes or varint field. It reports false if b is malformed.
-func fields(b []byte, f func(num protowire.Number, value []byte, n uint64)) bool {
+// eachField calls f for each bytes or varint field. It reports false if b is malformed.
+func eachField(b []byte, f func(num protowire.Number, value []byte, n uint64)) bool {
 	for len(b) > 0 {
 		num, typ, n := protowire.ConsumeTag(b)
 		if n < 0 {

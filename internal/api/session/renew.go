@@ -72,7 +72,7 @@ func (s *frameHandler) reauthenticate(f *aetherv1.Reauthenticate) {
 		return
 	}
 	s.collector.hold()
-	start := func() { s.m.wg.Go(func() { s.guard(s.renew) }) }
+	start := func() { s.m.wg.Go(func() { s.guard(s.runRenewals) }) }
 	if !s.renewals.put(renewal{presented, s}, start) {
 		s.collector.release()
 		s.tooManyRenewals()
@@ -82,11 +82,11 @@ func (s *frameHandler) reauthenticate(f *aetherv1.Reauthenticate) {
 // tooManyRenewals rejects a renewal without logging, because a client could flood the log.
 func (s *frameHandler) tooManyRenewals() {
 	s.m.stats.ReauthenticationsRefused.Add(1)
-	s.refuse("", wireerr.New(wireerr.RateLimited, "too many credential renewals").After(renewalRefill).With("frame", renewalFrame))
+	s.reject("", wireerr.New(wireerr.RateLimited, "too many credential renewals").After(renewalRefill).With("frame", renewalFrame))
 }
 
-// renew runs the queued renewals until none is left.
-func (s *Session) renew() {
+// runRenewals runs the queued renewals until none is left.
+func (s *Session) runRenewals() {
 	for r := range s.renewals.queue.All() {
 		if err := r.handler.renewWith(r.presented); err != nil {
 			r.handler.rejectRenewal(err)
@@ -100,7 +100,7 @@ func (s *frameHandler) renewWith(presented auth.Presented) error {
 	defer cancel()
 	claim := s.claim
 	if s.kind == acl.User {
-		claim.Workspace = "" // the user may have switched; adopt checks the current workspace
+		claim.Workspace = "" // the user may have switched; checkCovers checks the current workspace
 	}
 	principal, credential, err := s.m.authenticate(ctx, presented, claim)
 	if err != nil {
@@ -124,7 +124,7 @@ func (s *frameHandler) renewWith(presented auth.Presented) error {
 	if err := s.m.recordMembership(ctx, &principal, s.claim, credential.ExpiresAt); err != nil {
 		return wireerr.New(wireerr.Unavailable, "the membership could not be stored").After(time.Second)
 	}
-	return s.adopt(h, &principal)
+	return s.replaceCredential(h, &principal)
 }
 
 // checkCovers returns an error if a new credential does not cover the session's workspace, unless
@@ -138,11 +138,11 @@ func (s *Session) checkCovers(p *acl.Principal) error {
 	return nil
 }
 
-// adopt replaces the session's credential. Its workspaces apply from the next frame on.
-func (s *frameHandler) adopt(h *heldCredential, p *acl.Principal) error {
+// replaceCredential replaces the session's credential. Its workspaces apply from the next frame on.
+func (s *frameHandler) replaceCredential(h *heldCredential, p *acl.Principal) error {
 	s.handling.Lock()
 	defer s.handling.Unlock()
-	if s.expired(s.m.o.Now()) {
+	if s.endIfExpired(s.m.o.Now()) {
 		return nil // too late; the stream's status reports the expiry
 	}
 	if err := s.checkCovers(p); err != nil {
@@ -152,7 +152,7 @@ func (s *frameHandler) adopt(h *heldCredential, p *acl.Principal) error {
 	s.http.SetWorkspaces(p.Workspaces)
 	s.lifetime.held.Store(h)
 	// A concurrent Recheck may have seen only the old credential.
-	if s.isRevoked() {
+	if s.endIfRevoked() {
 		return nil
 	}
 	s.m.stats.Reauthenticated.Add(1)
@@ -171,14 +171,14 @@ func sameScope(a, b acl.WorkspaceSet) bool {
 // rejectRenewal rejects a new credential. The session keeps the old one.
 func (s *frameHandler) rejectRenewal(err error) {
 	s.m.stats.ReauthenticationsRefused.Add(1)
-	refusal := renewalRefusal(err)
-	s.recordRejection("reauthenticate", s.id, refusal)
-	s.m.o.Logger.Warn("credential renewal rejected", "identity", s.identity, "session", s.id, "code", refusal.Code, "reason", refusal.Message)
-	s.refuse("", refusal.With("frame", renewalFrame))
+	rejection := renewalError(err)
+	s.recordRejection("reauthenticate", s.id, rejection)
+	s.m.o.Logger.Warn("credential renewal rejected", "identity", s.identity, "session", s.id, "code", rejection.Code, "reason", rejection.Message)
+	s.reject("", rejection.With("frame", renewalFrame))
 }
 
-// renewalRefusal converts a renewal's error to the error for the client.
-func renewalRefusal(err error) *wireerr.Error {
+// renewalError converts a renewal's error to the error for the client.
+func renewalError(err error) *wireerr.Error {
 	if e, ok := errors.AsType[*wireerr.Error](err); ok {
 		return e
 	}

@@ -39,7 +39,7 @@ func (s *frameHandler) awaitReplies(f *aetherv1.AwaitReplies) {
 		err = replies.Resume(f.GetResume(), f.GetAgeMs())
 	}
 	if err != nil {
-		s.refuse("", err.With("frame", "await_replies"))
+		s.reject("", err.With("frame", "await_replies"))
 	}
 }
 

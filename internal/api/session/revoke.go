@@ -18,13 +18,13 @@ type Revocations interface {
 // the signing keys have changed.
 func (m *Manager) Recheck() {
 	for _, s := range m.all() {
-		s.isRevoked()
+		s.endIfRevoked()
 	}
 }
 
-// isRevoked ends a session whose credential is revoked, and reports whether it
+// endIfRevoked ends a session whose credential is revoked, and reports whether it
 // is.
-func (s *Session) isRevoked() bool {
+func (s *Session) endIfRevoked() bool {
 	err := s.m.revoked(s.lifetime.held.Load().credential, s.identity)
 	if err == nil {
 		return false

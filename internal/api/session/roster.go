@@ -77,7 +77,7 @@ func (m *Manager) Tally() map[Place]int {
 
 func (s *Session) info() Info {
 	i := Info{
-		ID: s.id, Identity: s.identity, Kind: s.kind, Workspace: s.location.Load().workspace, ConnectedAt: s.since, Peer: s.st.Peer(),
+		ID: s.id, Identity: s.identity, Kind: s.kind, Workspace: s.location.Load().workspace, ConnectedAt: s.connectedAt, Peer: s.st.Peer(),
 	}
 	if ms := s.lifetime.held.Load().expiresAtMs(); ms > 0 {
 		i.ExpiresAt = time.UnixMilli(ms)

@@ -35,29 +35,29 @@ import (
 //
 // Any goroutine may end the session with [Session.end]. The first cause wins.
 type Session struct {
-	m         *Manager
-	st        Stream
-	id        string
-	identity  string
-	kind      acl.Kind
-	principal acl.Principal
-	lease     presence.Lease
-	location  atomic.Pointer[location] // its current workspace
-	assigned  string                   // the bare id of a non-unique task
-	resumed   bool
-	extended  bool     // init had delivery options, so the client understands heartbeats, gaps and notices
-	batches   Batching // st, if the client negotiated batches; otherwise nil
-	since     time.Time
-	claim     auth.Identity // the identity that the credential was bound to
-	lifetime  lifetime
-	renewals  renewals
-	switches  tokenBucket // limits workspace switches; one frame uses it at a time
-	launch    launchState
-	config    chan *aetherv1.ConfigSnapshot // receives the result of snapshot, for the greeting
-	work      work
-	unread    unread
-	uploads   *uploads // nil unless the client's frames arrive as uploads
-	downlink  Downlink // st, if uploads is set
+	m           *Manager
+	st          Stream
+	id          string
+	identity    string
+	kind        acl.Kind
+	principal   acl.Principal
+	lease       presence.Lease
+	location    atomic.Pointer[location] // its current workspace
+	assignedID  string                   // the bare id of a non-unique task
+	resumed     bool
+	extended    bool     // init had delivery options, so the client understands heartbeats, gaps and notices
+	batches     Batching // st, if the client negotiated batches; otherwise nil
+	connectedAt time.Time
+	claim       auth.Identity // identity in its parts, as init claimed it; its workspace ignores later switches
+	lifetime    lifetime      // the credential and its expiry
+	renewals    renewals
+	switches    tokenBucket // limits workspace switches; one frame uses it at a time
+	launch      launchState
+	config      chan *aetherv1.ConfigSnapshot // receives the result of configSnapshot, for the greeting
+	work        work
+	unread      unread
+	uploads     *uploads // nil unless the client's frames arrive as uploads
+	downlink    Downlink // st, if uploads is set
 
 	concurrent concurrent // requests of the extension urn:aether:calls
 	extensions []*aetherv1.NegotiatedExtension
@@ -96,7 +96,7 @@ type Session struct {
 	lastSent        atomic.Int64 // Unix ms of the last frame
 	heartbeatQueued atomic.Bool  // a response to a heartbeat is in the mailbox
 
-	blockedAt atomic.Int64 // Unix ms at which the current or failed write began; 0 if there is none
+	writingSince atomic.Int64 // Unix ms at which the current or failed write began; 0 if there is none
 
 	endOnce  sync.Once
 	why      cause
@@ -172,7 +172,7 @@ func (s *Session) run() error {
 		s.leave(s.why)
 		// A successor does not wait for the last frame, but the stream does.
 		if s.why.last != nil {
-			s.flushed(false)
+			s.awaitFlush(false)
 		}
 		return s.why.err
 	}
@@ -249,13 +249,13 @@ func (s *Session) leave(why cause) {
 		s.endWork(settleTimeout)
 	}
 	close(s.flush)
-	if why.flush && !s.flushed(why.hurry) || s.broken.Load() || s.st.Lost() {
+	if why.flush && !s.awaitFlush(why.hurry) || s.broken.Load() || s.st.Lost() {
 		why.closed = false // the client has not read to the end
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout)
 	defer cancel()
 	s.sub.Leave(ctx, router.Leaving{
-		Settle: func() { s.settle(why) }, Hurry: why.hurry, End: s.ending(why),
+		Settle: func() { s.settleAutoMode(why) }, Hurry: why.hurry, End: s.retryEnd(why),
 		Left: func(watermark []byte) { s.finalWatermark.Store(&watermark) },
 	})
 	if !why.hurry {
@@ -280,8 +280,8 @@ func (s *Session) stopSending(limit time.Duration) {
 	}
 }
 
-// flushed waits for the pump's last exit, and reports false after a timeout.
-func (s *Session) flushed(hurry bool) bool {
+// awaitFlush waits for the pump's last exit, and reports false after a timeout.
+func (s *Session) awaitFlush(hurry bool) bool {
 	limit := flushTimeout
 	if hurry {
 		limit = hurryTimeout
@@ -334,10 +334,10 @@ const (
 	blockedAfterMS = 200
 )
 
-// settle decides which written deliveries are done when a session in AUTO mode ends (delivery rule
+// settleAutoMode decides which written deliveries are done when a session in AUTO mode ends (delivery rule
 // A). After a clean close, all are. After a cancellation, those older than autoCancelled are.
 // Otherwise the connection may have been dead for the whole keepalive time.
-func (s *Session) settle(why cause) {
+func (s *Session) settleAutoMode(why cause) {
 	now := s.m.uptime.Load()
 	switch {
 	case why.closed:
@@ -351,7 +351,7 @@ func (s *Session) settle(why cause) {
 }
 
 func (s *Session) blocked() bool {
-	since := s.blockedAt.Load()
+	since := s.writingSince.Load()
 	return since != 0 && s.m.o.Now().UnixMilli()-since > blockedAfterMS
 }
 
@@ -360,12 +360,12 @@ func (s *Session) blocked() bool {
 // idle pump park, and queues a heartbeat if one is due.
 func (s *Session) check() {
 	now := s.m.o.Now()
-	if since := s.blockedAt.Load(); since != 0 && now.Sub(time.UnixMilli(since)) > s.m.o.WriteTimeout {
+	if since := s.writingSince.Load(); since != 0 && now.Sub(time.UnixMilli(since)) > s.m.o.WriteTimeout {
 		s.m.stats.SlowReaders.Add(1)
 		s.end(cause{err: status.Errorf(codes.Unavailable, "the client has read nothing for %s", s.m.o.WriteTimeout)})
 		return
 	}
-	if s.expired(now) || s.lost() || s.lostWorkspace() {
+	if s.endIfExpired(now) || s.endIfLeaseLost() || s.endIfWorkspaceLost() {
 		return
 	}
 	s.checkExpiry()
@@ -393,15 +393,15 @@ func (s *Session) receive() {
 			s.end(s.receiveEnded(err))
 			return
 		}
-		if !direct.take(frame, bad) {
+		if !direct.accept(frame, bad) {
 			return
 		}
 	}
 }
 
-// act runs the handling of one frame while it holds handling. It reports false, and does nothing,
-// if the session has ended. The first frame also confirms the lease of a resumed session.
-func (s *Session) act(do func()) bool {
+// withHandling runs the handling of one frame while it holds handling. It reports false, and
+// does nothing, if the session has ended. The first frame also confirms the lease of a resumed session.
+func (s *Session) withHandling(do func()) bool {
 	s.handling.Lock()
 	defer s.handling.Unlock()
 	select {
@@ -413,7 +413,7 @@ func (s *Session) act(do func()) bool {
 		s.unconfirmed.Store(false)
 		s.m.o.Presence.Confirm(s.lease)
 	}
-	if s.expired(s.m.o.Now()) || s.lost() {
+	if s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost() {
 		return false
 	}
 	do()
@@ -425,16 +425,16 @@ func (s *Session) receiveEnded(err error) cause {
 	if errors.Is(err, io.EOF) {
 		return cause{closed: true, flush: true, receipts: true}
 	}
-	if why, gone := s.gone(); gone {
+	if why, gone := s.disconnectCause(); gone {
 		return why
 	}
 	// The frame was too large, or the transport could not read it.
 	return cause{err: err, flush: true}
 }
 
-// gone reports whether the client has disappeared, and the cause. The pump and the receive loop
+// disconnectCause returns the cause, and true, if the client has disappeared. The pump and the receive loop
 // both use it, so that the cause does not depend on which of them notices first (delivery rule A).
-func (s *Session) gone() (cause, bool) {
+func (s *Session) disconnectCause() (cause, bool) {
 	switch {
 	case s.st.Lost():
 		return cause{err: status.Error(codes.Unavailable, "the connection is closed"), lost: true}, true
@@ -485,7 +485,7 @@ func (s *Session) pump() {
 	flushing := false
 	park := s.park // nil disables the parking case of the last select
 	for {
-		if !flushing && (s.expired(s.m.o.Now()) || s.lost()) {
+		if !flushing && (s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost()) {
 			<-s.flush
 		}
 		select {
@@ -517,10 +517,10 @@ func (s *Session) pump() {
 			}
 			if err != nil {
 				s.broken.Store(true)
-				if why, gone := s.gone(); gone {
+				if why, gone := s.disconnectCause(); gone {
 					s.end(why)
 				}
-				// This cause applies only if gone found none.
+				// This cause applies only if disconnectCause found none.
 				s.end(cause{err: status.Error(codes.Unavailable, "the stream no longer accepts frames"), lost: true})
 				return
 			}

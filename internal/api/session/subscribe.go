@@ -23,7 +23,7 @@ import (
 
 // startReading subscribes a new session to its addresses. The error is the status
 // of the stream.
-func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.InitConnection, filters *filter.Set, grant presence.ClaimResult) error {
+func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.InitConnection, filters *filter.Set, lease presence.ClaimResult) error {
 	reads := subscriptions(&s.principal, s.claim)
 	s.addresses = slices.Concat(reads.Exclusive, reads.Shared)
 	if reads.Workers != "" {
@@ -34,7 +34,7 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 	reads.Filters, reads.Observer = filters, s.principal
 	reads.Workspace = s.principal.Workspace
 	reads.Anywhere = !s.kind.WorkspaceScoped()
-	reads.Watermark, reads.Exact = grant.Watermark, grant.Exact
+	reads.Watermark, reads.Exact = lease.Watermark, lease.Exact
 	reads.Resumed, reads.Durable = s.resumed, init.GetDelivery().GetDurable()
 	if reads.Durable && reads.Workers == "" {
 		return status.Error(codes.InvalidArgument, "delivery.durable is only for pool workers, which are non-unique tasks")
@@ -55,9 +55,9 @@ func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.I
 	return unavailable(time.Second, "the subscriptions could not be created; reconnect")
 }
 
-// ending classifies the end of the session for its unacknowledged messages. Only a client
+// retryEnd classifies the end of the session for its unacknowledged messages. Only a client
 // that disappears can have crashed.
-func (s *Session) ending(why cause) retry.End {
+func (s *Session) retryEnd(why cause) retry.End {
 	switch {
 	case why.closed || s.closing.Load():
 		return retry.Closed

@@ -63,19 +63,19 @@ func (s *frameHandler) switchWorkspace(f *aetherv1.SwitchWorkspace) bool {
 		return false
 	}
 	to := f.GetNewWorkspaceId()
-	moving, refusal := s.prepareSwitch(to)
-	acted := s.act(func() {
-		if refusal == nil {
-			refusal = s.change(to, moving)
+	move, rejection := s.prepareSwitch(to)
+	handled := s.withHandling(func() {
+		if rejection == nil {
+			rejection = s.commitSwitch(to, move)
 		}
-		if refusal != nil {
-			s.rejectSwitch(to, refusal)
+		if rejection != nil {
+			s.rejectSwitch(to, rejection)
 		}
 	})
-	if !acted {
-		moving.Cancel()
+	if !handled {
+		move.Cancel()
 	}
-	return acted
+	return handled
 }
 
 // prepareSwitch checks that the user may enter a workspace, and reserves a place in its session
@@ -89,7 +89,7 @@ func (s *Session) prepareSwitch(to string) (*limits.PendingMove, *wireerr.Error)
 	case !s.switches.allow(s.m.o.Now(), switchBurst, switchRefill):
 		return nil, wireerr.New(wireerr.RateLimited, "too many workspace switches").After(switchRefill)
 	case !s.mayEnter(to):
-		return nil, noMember(to)
+		return nil, errNoMembership(to)
 	case to == s.location.Load().workspace:
 		return nil, nil
 	}
@@ -107,30 +107,30 @@ func (s *Session) prepareSwitch(to string) (*limits.PendingMove, *wireerr.Error)
 	switch {
 	case err == nil:
 	case errors.Is(err, workspace.ErrNotFound):
-		return nil, noMember(to)
+		return nil, errNoMembership(to)
 	case coolingDown:
-		return nil, failedSwitch("workspace %q was deleted a moment ago", to).After(cooldown.After)
+		return nil, errSwitchFailed("workspace %q was deleted a moment ago", to).After(cooldown.After)
 	default:
 		s.m.o.Logger.Warn("a workspace could not be created", "workspace", to, "error", err)
-		return nil, failedSwitch("the workspace could not be created")
+		return nil, errSwitchFailed("the workspace could not be created")
 	}
-	moving, err := s.account.Move(ctx, to)
-	crowd, crowded := errors.AsType[*limits.SessionsError](err)
+	move, err := s.account.Move(ctx, to)
+	full, isFull := errors.AsType[*limits.SessionsError](err)
 	switch {
-	case crowded:
-		return nil, failedSwitch("%s", crowd.Error()).After(sessionLimitRetry)
+	case isFull:
+		return nil, errSwitchFailed("%s", full.Error()).After(sessionLimitRetry)
 	case err != nil:
-		return nil, failedSwitch("cannot check the limits shared with other gateways")
+		return nil, errSwitchFailed("cannot check the limits shared with other gateways")
 	}
-	return moving, nil
+	return move, nil
 }
 
-func failedSwitch(format string, args ...any) *wireerr.Error {
+func errSwitchFailed(format string, args ...any) *wireerr.Error {
 	return wireerr.New(wireerr.WorkspaceSwitchFailed, format, args...)
 }
 
-// noMember returns the same error for a missing workspace and for one that excludes the user.
-func noMember(workspace string) *wireerr.Error {
+// errNoMembership returns the same error for a missing workspace and for one that excludes the user.
+func errNoMembership(workspace string) *wireerr.Error {
 	return wireerr.New(wireerr.PermissionDenied, "the user has no membership in workspace %q, or it does not exist", workspace)
 }
 
@@ -142,14 +142,14 @@ func (s *Session) mayEnter(workspace string) bool {
 	return s.m.o.Router.Members().MayEnter(s.claim.UserID, workspace, covered)
 }
 
-// change makes the switch, unless the workspace or the membership has gone since prepareSwitch. The
+// commitSwitch makes the switch, unless the workspace or the membership has gone since prepareSwitch. The
 // caller holds handling.
-func (s *Session) change(to string, moving *limits.PendingMove) *wireerr.Error {
+func (s *Session) commitSwitch(to string, move *limits.PendingMove) *wireerr.Error {
 	r := s.m.o.Router
 	generation, exists := r.Workspaces().Check(to)
 	if !exists || !r.Members().MayEnter(s.claim.UserID, to, s.principal.Workspaces) {
-		moving.Cancel()
-		return noMember(to)
+		move.Cancel()
+		return errNoMembership(to)
 	}
 	if was := s.location.Load(); was.workspace == to && was.generation == generation {
 		if s.extended {
@@ -166,7 +166,7 @@ func (s *Session) change(to string, moving *limits.PendingMove) *wireerr.Error {
 	if s.extended {
 		frame = switchedFrame(to)
 	}
-	moving.Commit()
+	move.Commit()
 	if !s.sub.Move(to, reads.Shared, frame) {
 		s.endSlowReader()
 	}
@@ -177,7 +177,7 @@ func (s *Session) change(to string, moving *limits.PendingMove) *wireerr.Error {
 	})
 	// A concurrent removal from the new workspace has missed this session, which was still in the
 	// old one.
-	s.lostWorkspace()
+	s.endIfWorkspaceLost()
 	return nil
 }
 

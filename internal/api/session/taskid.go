@@ -33,7 +33,7 @@ func (m *Manager) assignTaskID(ctx context.Context, s *Session, id auth.Identity
 	if err != nil {
 		return id, status.Error(codes.InvalidArgument, "the task's address would be too long")
 	}
-	s.principal.Address, s.assigned = a, id.Specifier
+	s.principal.Address, s.assignedID = a, id.Specifier
 	return id, nil
 }
 
@@ -46,7 +46,7 @@ func (m *Manager) taskID(ctx context.Context, id auth.Identity, init *aetherv1.I
 		}
 		return idOfSecret(id, secret), secret, nil
 	}
-	if specifier, err = m.resumedTaskID(ctx, id, resumable(init)); specifier != "" || err != nil {
+	if specifier, err = m.resumedTaskID(ctx, id, resumeID(init)); specifier != "" || err != nil {
 		return specifier, "", err
 	}
 	if negotiated {
@@ -84,7 +84,7 @@ func (m *Manager) resumedTaskID(ctx context.Context, id auth.Identity, resume st
 	case !errors.Is(err, presence.ErrNotFound) && !errors.Is(err, presence.ErrInvalid):
 		// A new id would leave its backlog at an address without a consumer.
 		m.o.Logger.Warn("a session to resume could not be looked up", "error", err)
-		return "", noLease(err)
+		return "", errNoLease(err)
 	}
 	return "", nil
 }

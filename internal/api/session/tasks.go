@@ -104,8 +104,8 @@ func (s *Session) taskCaller() *task.Caller {
 func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bool {
 	var err *wireerr.Error
 	switch {
-	case len(requestID) > maxRequestText:
-		requestID, err = "", wireerr.New(wireerr.InvalidArgument, "a request id has %d bytes; the limit is %d", len(requestID), maxRequestText)
+	case len(requestID) > maxRequestID:
+		requestID, err = "", wireerr.New(wireerr.InvalidArgument, "a request id has %d bytes; the limit is %d", len(requestID), maxRequestID)
 	case s.m.o.Tasks == nil:
 		err = wireerr.New(wireerr.NotImplemented, "this gateway does not support tasks")
 	case needsCalls(m) && (!s.negotiated(extensionCalls) || !s.negotiated(extensionTasks)):
@@ -114,13 +114,13 @@ func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bo
 		err = s.sender.Spend(s.principal.Workspace, shareOf(m), size)
 	}
 	if err != nil {
-		s.refuse(requestID, err)
+		s.reject(requestID, err)
 	}
 	return err == nil
 }
 
-// task queues a task request, which is answered when the store has responded.
-func (s *frameHandler) task(m proto.Message, requestID string) {
+// taskOp queues a task request, which is answered when the store has responded.
+func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 	size := proto.Size(m)
 	if !s.admitTask(m, requestID, size) {
 		return
@@ -139,7 +139,7 @@ func (s *frameHandler) task(m proto.Message, requestID string) {
 		err = s.enqueue(size, do)
 	}
 	if err != nil {
-		s.refuse(requestID, err)
+		s.reject(requestID, err)
 	}
 }
 

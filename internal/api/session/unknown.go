@@ -157,17 +157,17 @@ func (s *frameHandler) rejectUnknown(frame *aetherv1.UpstreamMessage, f *unknown
 		s.rejectHTTP(p.ProxyHttpRequest, err)
 	case nil:
 		if listed {
-			s.refuse(leadingID(f.value), err)
+			s.reject(accessCheckID(f.value), err)
 		} else {
-			s.refuse("", errNoPayload())
+			s.reject("", errNoPayload())
 		}
 	default:
-		s.refuse(requestID(frame), err)
+		s.reject(requestID(frame), err)
 	}
 }
 
-// leadingID returns the request id of an access check, which is its field 1, or "".
-func leadingID(b []byte) string {
+// accessCheckID returns the request id of an access check, which is its field 1, or "".
+func accessCheckID(b []byte) string {
 	for len(b) > 0 {
 		number, kind, size := protowire.ConsumeField(b)
 		if size < 0 {
@@ -175,7 +175,7 @@ func leadingID(b []byte) string {
 		}
 		if _, _, tag := protowire.ConsumeTag(b); number == 1 && kind == protowire.BytesType {
 			id, _ := protowire.ConsumeString(b[tag:])
-			return diagnostic.Clean(id, maxRequestText)
+			return diagnostic.Clean(id, maxRequestID)
 		}
 		b = b[size:]
 	}

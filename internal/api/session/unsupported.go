@@ -36,16 +36,16 @@ func neverServed(member string) bool {
 // unsupported rejects a frame that the gateway does not serve. Our SDKs wait for an ErrorResponse and
 // the public SDKs for the frame's own response, so it sends both.
 func (s *frameHandler) unsupported(up *aetherv1.UpstreamMessage) {
-	name, id := member(up), requestID(up)
+	name, id := payloadName(up), requestID(up)
 	substitute, management := substitutes[name]
 	err := wireerr.New(wireerr.NotImplemented, "%s is not supported", name)
 	if management {
 		err = wireerr.New(wireerr.NotImplemented, "%s is not supported: %s", name, substitute.advice)
 	}
-	s.refuse(id, err)
+	s.reject(id, err)
 	switch open := up.GetTunnelOpen(); {
 	case management:
-		s.urgent(frame(failure(substitute.response, id, err)))
+		s.urgent(frame(failedResponse(substitute.response, id, err)))
 	case open != nil:
 		s.urgent(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TunnelClose{TunnelClose: &aetherv1.TunnelClose{
 			TunnelId: open.GetTunnelId(), Reason: aetherv1.TunnelClose_REASON_ERROR, Detail: "tunnels are not supported: use the HTTP proxy",
@@ -53,8 +53,8 @@ func (s *frameHandler) unsupported(up *aetherv1.UpstreamMessage) {
 	}
 }
 
-// failure returns a frame whose member is a response without success.
-func failure(member protoreflect.Name, requestID string, err *wireerr.Error) *aetherv1.DownstreamMessage {
+// failedResponse returns a frame whose member is a response without success.
+func failedResponse(member protoreflect.Name, requestID string, err *wireerr.Error) *aetherv1.DownstreamMessage {
 	down := &aetherv1.DownstreamMessage{}
 	m := down.ProtoReflect()
 	response := m.Mutable(m.Descriptor().Fields().ByName(member)).Message()

@@ -63,19 +63,19 @@ func (m *Manager) upload(ctx context.Context, c Requester, u Upload) ([]byte, er
 	if wait := m.o.Failures.Admit(c.Transport.Peer); wait > 0 {
 		return nil, m.throttled(wait)
 	}
-	shown := auth.Shown{Authorization: c.Authorization, Transport: c.Transport}
+	request := auth.Request{Authorization: c.Authorization, Transport: c.Transport}
 	s := m.uploadSession(u.SessionID)
 	if s != nil {
-		if err := m.checkOwner(ctx, shown, s.claim); err != nil {
+		if err := m.checkOwner(ctx, request, s.claim); err != nil {
 			return nil, err
 		}
 		return s.upload(ctx, u)
 	}
 	// Authenticate before searching other gateways for the session.
-	credential, err := m.o.Verifier.Shown(ctx, shown)
+	credential, err := m.o.Verifier.VerifyRequest(ctx, request)
 	switch {
 	case errors.Is(err, auth.ErrNoCredential):
-		if _, _, err := m.o.Verifier.Authenticate(ctx, shown, auth.Identity{Kind: acl.User, UserID: "nobody", Window: "none"}); err == nil {
+		if _, _, err := m.o.Verifier.Authenticate(ctx, request, auth.Identity{Kind: acl.User, UserID: "nobody", Window: "none"}); err == nil {
 			return nil, errNoSession() // anonymous logins are allowed, so this is not a failed one
 		}
 		return nil, m.authFailure(c.Transport, err)
@@ -94,65 +94,65 @@ func (m *Manager) uploadSession(id string) *Session {
 }
 
 // checkOwner checks that a request has a credential for the session's identity.
-func (m *Manager) checkOwner(ctx context.Context, shown auth.Shown, claim auth.Identity) error {
+func (m *Manager) checkOwner(ctx context.Context, request auth.Request, claim auth.Identity) error {
 	if claim.Kind == acl.User {
 		claim.Workspace = "" // the user may have switched workspaces
 	}
-	_, credential, err := m.o.Verifier.Authenticate(ctx, shown, claim)
+	_, credential, err := m.o.Verifier.Authenticate(ctx, request, claim)
 	if err == nil {
 		err = m.revoked(credential, claim.String())
 	}
 	switch {
 	case err == nil:
-		m.o.Failures.Succeeded(shown.Transport.Peer)
+		m.o.Failures.Succeeded(request.Transport.Peer)
 		return nil
 	case errors.Is(err, auth.ErrNotCovered):
-		if err := m.authFailure(shown.Transport, err); status.Code(err) == codes.ResourceExhausted {
+		if err := m.authFailure(request.Transport, err); status.Code(err) == codes.ResourceExhausted {
 			return err
 		}
 		return errNoSession()
 	}
-	return m.authFailure(shown.Transport, err)
+	return m.authFailure(request.Transport, err)
 }
 
 // upload handles an authenticated upload in the order of its sequence number, and waits for its
 // responses.
 func (s *Session) upload(ctx context.Context, u Upload) ([]byte, error) {
-	a, again, refused := s.uploads.begin(ctx, s.ended, u.Sequence, u.Frame)
+	collector, duplicate, rejection := s.uploads.begin(ctx, s.ended, u.Sequence, u.Frame)
 	switch {
-	case refused != nil && refused.Retryable: // fail the request, so that the client retries the same sequence number
-		return nil, retryStatus(refused.GRPC(), jobRetry, refused.Message)
-	case refused != nil:
-		s.recordRejection("send", s.id, refused)
-		return replyOf(router.ErrorFrame("", refused)), nil
-	case a == nil:
-		return nil, s.awaitGone(ctx)
-	case !again && !s.actOnUpload(u.Frame, a):
-		return nil, s.awaitGone(ctx)
+	case rejection != nil && rejection.Retryable: // fail the request, so that the client retries the same sequence number
+		return nil, retryStatus(rejection.GRPC(), jobRetry, rejection.Message)
+	case rejection != nil:
+		s.recordRejection("send", s.id, rejection)
+		return replyOf(router.ErrorFrame("", rejection)), nil
+	case collector == nil:
+		return nil, s.awaitTeardown(ctx)
+	case !duplicate && !s.handleUpload(u.Frame, collector):
+		return nil, s.awaitTeardown(ctx)
 	}
 	select {
-	case <-a.done:
-		return a.encoded(), nil
+	case <-collector.done:
+		return collector.encoded(), nil
 	default:
 	}
 	select {
-	case <-a.done:
-		return a.encoded(), nil
+	case <-collector.done:
+		return collector.encoded(), nil
 	case <-s.left:
 	case <-ctx.Done():
 		return nil, status.FromContextError(ctx.Err()).Err()
 	}
 	select {
-	case <-a.done:
-		return a.encoded(), nil
+	case <-collector.done:
+		return collector.encoded(), nil
 	default:
 		return nil, status.Error(codes.Unavailable, "the session has ended before the frame was answered")
 	}
 }
 
-// awaitGone returns the status of an upload whose session or context has ended. It waits for the
+// awaitTeardown returns the status of an upload whose session or context has ended. It waits for the
 // teardown, so that a client that learns of the end finds its identity free.
-func (s *Session) awaitGone(ctx context.Context) error {
+func (s *Session) awaitTeardown(ctx context.Context) error {
 	timeout := time.NewTimer(releaseTimeout)
 	defer timeout.Stop()
 	select {
@@ -164,27 +164,24 @@ func (s *Session) awaitGone(ctx context.Context) error {
 	return errNoSession()
 }
 
-// actOnUpload handles the uploaded frame whose turn it is. It reports false, and does nothing, if
+// handleUpload handles the uploaded frame whose turn it is. It reports false, and does nothing, if
 // the session has ended.
-func (s *Session) actOnUpload(encoded []byte, a *replyCollector) (acted bool) {
-	defer a.release()
+func (s *Session) handleUpload(encoded []byte, collector *replyCollector) (handled bool) {
+	defer collector.release()
 	defer s.uploads.end()
 	s.guard(func() {
 		frame, err := s.downlink.Decode(encoded)
-		bad, malformed := errors.AsType[*MalformedError](err)
-		if !malformed {
-			bad = nil
-		}
-		acted = (&frameHandler{s, a}).take(frame, bad)
+		bad, _ := errors.AsType[*MalformedError](err)
+		handled = (&frameHandler{s, collector}).accept(frame, bad)
 	})
-	return acted
+	return handled
 }
 
 // replyOf encodes an aether.v1.BrowserReply of one frame.
 func replyOf(frame []byte) []byte {
-	a := replyCollector{}
-	a.add(frame)
-	return a.reply
+	collector := replyCollector{}
+	collector.add(frame)
+	return collector.reply
 }
 
 // findTimeout bounds the lookup of a session that another gateway may hold.

@@ -20,10 +20,10 @@ const (
 	reorderTimeout = 5 * time.Second
 	// maxWaitingBytes bounds the waiting frames. A single larger frame may still wait.
 	maxWaitingBytes = 4 << 20
-	// maxPast and maxPastBytes bound the replies that are cached for retries. The oldest is evicted
+	// maxCached and maxCachedBytes bound the replies that are cached for retries. The oldest is evicted
 	// first, and the newest is kept whatever its size.
-	maxPast      = 64
-	maxPastBytes = 1 << 20
+	maxCached      = 64
+	maxCachedBytes = 1 << 20
 	// sequenceFrame marks an error about the sequence number in its details.
 	sequenceFrame = "sequence"
 )
@@ -31,7 +31,7 @@ const (
 // uploads orders a session's uploaded frames, which the network may duplicate and reorder. Each
 // frame is handled once, one at a time, in the order of the sequence numbers.
 type uploads struct {
-	memory *budget.Claim // of the replies in past
+	memory *budget.Claim // of the cached replies
 
 	mu      sync.Mutex
 	next    uint64 // the lowest sequence number whose handling has not begun
@@ -39,7 +39,7 @@ type uploads struct {
 	waiting int
 	bytes   int
 	changed chan struct{} // closed when a frame is done; nil unless a frame has waited since
-	past    []upload      // the latest frames, oldest first; at most maxPast
+	cached  []upload      // the latest frames, oldest first; at most maxCached
 }
 
 // upload is a frame that has been or is being handled.
@@ -56,14 +56,14 @@ func digestOf(frame []byte) uint64 { return maphash.Bytes(digestSeed, frame) }
 
 func newUploads() *uploads { return &uploads{next: 1} }
 
-// begin waits for a frame's turn and returns the collector of its responses. If again is true, the
-// frame is a duplicate and must not be handled. Otherwise the caller handles it and then calls end.
-// If gone is closed or ctx ends first, begin returns neither a collector nor an error.
-func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint64, frame []byte) (a *replyCollector, again bool, refused *wireerr.Error) {
+// begin waits for a frame's turn and returns the collector of its responses. A duplicate
+// must not be handled. Otherwise the caller handles it and then calls end.
+// If ended is closed or ctx ends first, begin returns neither a collector nor an error.
+func (u *uploads) begin(ctx context.Context, ended <-chan struct{}, sequence uint64, frame []byte) (collector *replyCollector, duplicate bool, rejection *wireerr.Error) {
 	digest := digestOf(frame)
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	var limit <-chan time.Time
+	var timeout <-chan time.Time
 	for {
 		switch {
 		case sequence == 0:
@@ -73,13 +73,13 @@ func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint
 		case sequence == u.next && !u.busy:
 			u.next++
 			u.busy = true
-			a = newReplyCollector(u.memory)
-			u.keep(upload{sequence, digest, a})
-			return a, false, nil
+			collector = newReplyCollector(u.memory)
+			u.keep(upload{sequence, digest, collector})
+			return collector, false, nil
 		case sequence-u.next > maxAhead:
 			return nil, false, u.sequenceError("sequence is too far ahead")
 		}
-		if limit == nil {
+		if timeout == nil {
 			if u.waiting >= maxAhead || u.waiting > 0 && u.bytes+len(frame) > maxWaitingBytes {
 				return nil, false, wireerr.New(wireerr.RateLimited, "too many frames of this session are waiting for earlier frames").
 					After(jobRetry).With("frame", sequenceFrame)
@@ -89,26 +89,26 @@ func (u *uploads) begin(ctx context.Context, gone <-chan struct{}, sequence uint
 			defer func() { u.waiting--; u.bytes -= len(frame) }()
 			timer := time.NewTimer(reorderTimeout)
 			defer timer.Stop()
-			limit = timer.C
+			timeout = timer.C
 		}
 		if u.changed == nil {
 			u.changed = make(chan struct{})
 		}
 		changed := u.changed
 		u.mu.Unlock()
-		late, over := false, false
+		late, cancelled := false, false
 		select {
 		case <-changed:
-		case <-limit:
+		case <-timeout:
 			late = true
-		case <-gone:
-			over = true
+		case <-ended:
+			cancelled = true
 		case <-ctx.Done():
-			over = true
+			cancelled = true
 		}
 		u.mu.Lock()
 		switch {
-		case over:
+		case cancelled:
 			return nil, false, nil
 		case late && sequence > u.next:
 			return nil, false, u.sequenceError("an earlier frame has not arrived")
@@ -131,7 +131,7 @@ func (u *uploads) end() {
 
 // duplicate returns the collector of a frame that was already handled. The caller holds mu.
 func (u *uploads) duplicate(sequence, digest uint64) (*replyCollector, bool, *wireerr.Error) {
-	for _, p := range u.past {
+	for _, p := range u.cached {
 		switch {
 		case p.sequence != sequence:
 		case p.digest != digest:
@@ -146,18 +146,18 @@ func (u *uploads) duplicate(sequence, digest uint64) (*replyCollector, bool, *wi
 // keep caches a frame, and evicts the oldest ones above the bounds. The caller holds mu.
 func (u *uploads) keep(newest upload) {
 	bytes := 0
-	for _, p := range u.past {
+	for _, p := range u.cached {
 		bytes += p.collector.size()
 	}
 	drop := 0
-	for len(u.past)-drop >= maxPast || drop < len(u.past) && bytes > maxPastBytes {
-		bytes -= u.past[drop].collector.size()
-		u.past[drop].collector.uncharge()
+	for len(u.cached)-drop >= maxCached || drop < len(u.cached) && bytes > maxCachedBytes {
+		bytes -= u.cached[drop].collector.size()
+		u.cached[drop].collector.uncharge()
 		drop++
 	}
-	kept := append(u.past[:0], u.past[drop:]...)
-	clear(u.past[len(kept):])
-	u.past = append(kept, newest)
+	kept := append(u.cached[:0], u.cached[drop:]...)
+	clear(u.cached[len(kept):])
+	u.cached = append(kept, newest)
 }
 
 // sequenceError returns the error for a frame that is rejected for its sequence number, with the

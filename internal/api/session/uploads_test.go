@@ -34,24 +34,24 @@ func TestUploadsInOrder(t *testing.T) {
 		}
 		rnd.Shuffle(len(calls), func(i, j int) { calls[i], calls[j] = calls[j], calls[i] })
 		var mu sync.Mutex
-		var acted []int
+		var handled []int
 		var wg sync.WaitGroup
 		for _, sequence := range calls {
 			pause := time.Duration(rnd.IntN(2000)) * time.Millisecond
 			wg.Go(func() {
 				<-time.After(pause) // of virtual time
 				for {
-					a, again, refused := u.begin(t.Context(), gone, uint64(sequence), fmt.Append(nil, sequence))
+					a, again, rejection := u.begin(t.Context(), gone, uint64(sequence), fmt.Append(nil, sequence))
 					switch {
-					case refused != nil && refused.Code == wireerr.RateLimited:
+					case rejection != nil && rejection.Code == wireerr.RateLimited:
 						<-time.After(refusedPause)
 						continue
-					case refused != nil:
-						t.Errorf("%d: %v", sequence, refused)
+					case rejection != nil:
+						t.Errorf("%d: %v", sequence, rejection)
 						return
 					case !again:
 						mu.Lock()
-						acted = append(acted, sequence)
+						handled = append(handled, sequence)
 						mu.Unlock()
 						a.add(fmt.Append(nil, "answer ", sequence))
 						u.end()
@@ -67,8 +67,8 @@ func TestUploadsInOrder(t *testing.T) {
 			})
 		}
 		wg.Wait()
-		if len(acted) != n || !slices.IsSorted(acted) {
-			t.Errorf("acted on %v", acted)
+		if len(handled) != n || !slices.IsSorted(handled) {
+			t.Errorf("acted on %v", handled)
 		}
 	})
 }
@@ -82,9 +82,9 @@ func (u *uploads) try(sequence uint64, frame string) (*replyCollector, bool, *wi
 
 func (u *uploads) act(t *testing.T, sequence uint64, frame string) {
 	t.Helper()
-	a, again, refused := u.try(sequence, frame)
-	if again || refused != nil {
-		t.Fatalf("%d: again %v, %v", sequence, again, refused)
+	a, again, rejection := u.try(sequence, frame)
+	if again || rejection != nil {
+		t.Fatalf("%d: again %v, %v", sequence, again, rejection)
 	}
 	a.add([]byte(frame))
 	u.end()
@@ -97,7 +97,7 @@ func TestUploadsMisplaced(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		u := newUploads()
-		refused := func(sequence uint64, frame, expected string, after time.Duration) {
+		reject := func(sequence uint64, frame, expected string, after time.Duration) {
 			t.Helper()
 			began := time.Now()
 			a, _, err := u.try(sequence, frame)
@@ -108,22 +108,22 @@ func TestUploadsMisplaced(t *testing.T) {
 				t.Errorf("%d was refused after %v", sequence, took)
 			}
 		}
-		refused(0, "x", "1", 0)
-		refused(2+maxAhead, "x", "1", 0)
-		refused(^uint64(0), "x", "1", 0)
-		refused(2, "x", "1", reorderTimeout) // the earlier frame never arrives
+		reject(0, "x", "1", 0)
+		reject(2+maxAhead, "x", "1", 0)
+		reject(^uint64(0), "x", "1", 0)
+		reject(2, "x", "1", reorderTimeout) // the earlier frame never arrives
 		u.act(t, 1, "x")
-		refused(1, "another", "2", 0)
+		reject(1, "another", "2", 0)
 		if a, again, err := u.try(1, "x"); !again || err != nil || string(a.encoded()) != string(replyOf([]byte("x"))) {
 			t.Errorf("a repeat: %v, %v", again, err)
 		}
-		for i := range uint64(maxPast) {
+		for i := range uint64(maxCached) {
 			u.act(t, 2+i, "x")
 		}
-		refused(1, "x", fmt.Sprint(maxPast+2), 0) // no longer cached
+		reject(1, "x", fmt.Sprint(maxCached+2), 0) // no longer cached
 		ctx, cancel := context.WithCancel(t.Context())
 		cancel()
-		if a, _, err := u.begin(ctx, nil, maxPast+9, nil); a != nil || err != nil {
+		if a, _, err := u.begin(ctx, nil, maxCached+9, nil); a != nil || err != nil {
 			t.Errorf("a cancelled upload: %v", err)
 		}
 	})
@@ -134,11 +134,11 @@ func TestUploadsAreBounded(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		u, gone := newUploads(), make(chan struct{})
-		large := string(make([]byte, maxPastBytes/4))
+		large := string(make([]byte, maxCachedBytes/4))
 		for i := range uint64(20) {
 			u.act(t, 1+i, large)
 		}
-		if kept := len(u.past); kept > 5 {
+		if kept := len(u.cached); kept > 5 {
 			t.Errorf("%d large replies are kept", kept)
 		}
 		for i := range 2 * maxAhead {
@@ -200,7 +200,7 @@ func TestCachedRepliesHoldOnlyTheirCallersShare(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		memory, large := budget.New(8<<20), make([]byte, 3<<20)
-		answer := func(u *uploads, sequence uint64) bool {
+		response := func(u *uploads, sequence uint64) bool {
 			a, _, _ := u.begin(t.Context(), nil, sequence, nil)
 			defer u.end()
 			defer a.release()
@@ -208,10 +208,10 @@ func TestCachedRepliesHoldOnlyTheirCallersShare(t *testing.T) {
 		}
 		first, second := newUploads(), newUploads()
 		first.memory, second.memory = memory.Claim("ann"), memory.Claim("ann")
-		if !answer(first, 1) || !answer(first, 2) {
+		if !response(first, 1) || !response(first, 2) {
 			t.Error("a reply that left the cache kept its charge")
 		}
-		if answer(second, 1) {
+		if response(second, 1) {
 			t.Error("a reply beyond the share was cached")
 		}
 	})
@@ -220,8 +220,8 @@ func TestCachedRepliesHoldOnlyTheirCallersShare(t *testing.T) {
 // Relayed requests and responses round-trip, and no input causes a panic.
 func FuzzRelayed(f *testing.F) {
 	f.Add(encodeRelayed("us::u::1", Upload{"s", 7, []byte("frame")}))
-	f.Add(encodeRelayedAnswer([]byte("reply"), nil))
-	f.Add(encodeRelayedAnswer(nil, errNoSession()))
+	f.Add(encodeRelayedResponse([]byte("reply"), nil))
+	f.Add(encodeRelayedResponse(nil, errNoSession()))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if identity, u, ok := decodeRelayed(b); ok {
 			id, again, ok := decodeRelayed(encodeRelayed(identity, u))
@@ -229,11 +229,11 @@ func FuzzRelayed(f *testing.F) {
 				t.Fatalf("%+v became %+v", u, again)
 			}
 		}
-		reply, err := decodeRelayedAnswer(b)
+		reply, err := decodeRelayedResponse(b)
 		if err != nil && reply != nil {
 			t.Fatal("an error with a reply")
 		}
-		if again, also := decodeRelayedAnswer(encodeRelayedAnswer(reply, err)); string(again) != string(reply) || !errors.Is(also, err) && fmt.Sprint(also) != fmt.Sprint(err) {
+		if again, also := decodeRelayedResponse(encodeRelayedResponse(reply, err)); string(again) != string(reply) || !errors.Is(also, err) && fmt.Sprint(also) != fmt.Sprint(err) {
 			t.Fatalf("%v became %v", err, also)
 		}
 	})

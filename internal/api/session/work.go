@@ -14,9 +14,9 @@ const (
 	// empty queue accepts a single larger job.
 	maxJobs     = 128
 	maxJobBytes = 4 << 20
-	// maxWorking bounds the running jobs of all sessions. It is below the store's number of
+	// maxRunningJobs bounds the running jobs of all sessions. It is below the store's number of
 	// connections, so that the message path always finds one.
-	maxWorking = 5
+	maxRunningJobs = 5
 	// jobTimeout bounds a job, including its wait for the gateway's permit.
 	jobTimeout = 5 * time.Second
 	// maxUnread bounds a client's unread responses, in bytes. Above it, its next job waits.
@@ -194,7 +194,7 @@ func (s *Session) runJobs(ctx context.Context) {
 		s.work.awaitRoom(ctx, s.box.Unread)
 		for ran := false; !ran; {
 			s.unread.awaitShare(ctx)
-			ran = s.expired(s.m.o.Now()) || s.lost() || s.runJob(ctx, do)
+			ran = s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost() || s.runJob(ctx, do)
 		}
 	}
 }

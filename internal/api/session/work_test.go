@@ -25,7 +25,7 @@ func (s still) Context() context.Context { return s.ctx }
 func worker(t *testing.T) (*Session, context.CancelFunc) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
-	m := &Manager{o: Options{Now: time.Now, Logger: slog.New(slog.DiscardHandler)}, jobPermits: make(chan struct{}, maxWorking)}
+	m := &Manager{o: Options{Now: time.Now, Logger: slog.New(slog.DiscardHandler)}, jobPermits: make(chan struct{}, maxRunningJobs)}
 	s := &Session{m: m, st: still{ctx: ctx}, box: delivery.NewMailbox(delivery.Options{}), ended: make(chan struct{})}
 	s.lifetime.held.Store(&heldCredential{expires: forever, warning: forever})
 	t.Cleanup(func() {
@@ -140,12 +140,12 @@ func TestWorkWaitsForTheReader(t *testing.T) {
 	t.Parallel()
 	s, _ := worker(t)
 	var done atomic.Int32
-	answer := func(context.Context) {
+	response := func(context.Context) {
 		done.Add(1) // first: nothing wakes the reader after the last reply
 		s.box.Reply(make([]byte, maxUnread/2+1))
 	}
 	for range 20 { // 10 MiB, more than a mailbox may hold
-		must(t, s.enqueue(0, answer))
+		must(t, s.enqueue(0, response))
 	}
 	var batch delivery.Batch
 	for done.Load() < 20 {
@@ -179,7 +179,7 @@ func TestWorkOfManySessions(t *testing.T) {
 		}
 	}
 	all.Wait()
-	if most.Load() > maxWorking {
+	if most.Load() > maxRunningJobs {
 		t.Errorf("%d at a time", most.Load())
 	}
 }
@@ -209,10 +209,10 @@ func TestTaskOverWaitsForRequestsInProgress(t *testing.T) {
 	for _, hangs := range []bool{false, true} {
 		synctest.Test(t, func(t *testing.T) {
 			s, _ := worker(t)
-			answer := make(chan struct{})
+			response := make(chan struct{})
 			must(t, s.enqueue(0, func(ctx context.Context) {
 				select {
-				case <-answer:
+				case <-response:
 				case <-ctx.Done():
 				}
 			}))
@@ -225,7 +225,7 @@ func TestTaskOverWaitsForRequestsInProgress(t *testing.T) {
 			want := settleTimeout
 			if !hangs {
 				want = 0
-				close(answer)
+				close(response)
 			}
 			<-s.ended
 			if took := time.Since(began); took != want {

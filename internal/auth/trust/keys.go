@@ -62,7 +62,7 @@ func (c *Credentials) Find(ctx context.Context, text string) (id string, claims 
 		return "", claims, auth.ErrAPIKey
 	}
 	if !stored.RevokedAt.IsZero() {
-		return "", claims, &auth.KeyOver{ID: id}
+		return "", claims, &auth.EndedKeyError{ID: id}
 	}
 	c.uses.add(id, c.o.Now())
 	return id, k.claims, nil

@@ -13,9 +13,9 @@ type Operators struct {
 	Trust    *Credentials
 }
 
-// Shown is [auth.Verifier.Shown], with the additional errors of [Credentials.Revoked].
-func (o Operators) Shown(ctx context.Context, shown auth.Shown) (*auth.Credential, error) {
-	c, err := o.Verifier.Shown(ctx, shown)
+// Request is [auth.Verifier.VerifyRequest], with the additional errors of [Credentials.Revoked].
+func (o Operators) VerifyRequest(ctx context.Context, request auth.Request) (*auth.Credential, error) {
+	c, err := o.Verifier.VerifyRequest(ctx, request)
 	if err != nil {
 		return nil, err
 	}
