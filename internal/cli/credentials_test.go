@@ -281,8 +281,8 @@ func TestReadinessWithoutKeys(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	var following sync.WaitGroup
-	for _, follow := range c.follow {
-		following.Go(func() { follow(ctx) })
+	for _, keys := range c.published {
+		following.Go(func() { keys.Watch(ctx) })
 	}
 	t.Cleanup(following.Wait)
 	t.Cleanup(cancel)
