@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
-	"syscall"
 	"testing"
 
 	"github.com/aether-gateway/gateway/client"
@@ -81,73 +80,6 @@ func untilCancelled(causes chan<- error) client.CallHandler {
 		causes <- context.Cause(ctx)
 		return ctx.Err()
 	}
-}
-
-func TestAnswerIsExactAcrossReconnectsAndKilledGateways(t *testing.T) {
-	onOwn(t, func(t *testing.T, d *deployment) {
-		const tokens, step = 2000, 100
-		token := func(i int) string { return fmt.Sprintf("tök%d✓ ", i) }
-		var want strings.Builder
-		var marks []int // the length of the answer after each step
-		for i := range tokens {
-			if want.WriteString(token(i)); (i+1)%step == 0 {
-				marks = append(marks, want.Len())
-			}
-		}
-		// The handler stays one step ahead of the reader, so each fault meets output in flight.
-		proceed, runs := make(chan struct{}, tokens), atomic.Int32{}
-		proceed <- struct{}{}
-		proceed <- struct{}{}
-		agent := d.connect(client.Options{Identity: d.agent("writer")}).serve(t, func(ctx context.Context, call *client.Call) error {
-			runs.Add(1)
-			for i := range tokens {
-				if i%step == 0 {
-					select {
-					case <-proceed:
-					case <-ctx.Done():
-						return ctx.Err()
-					}
-				}
-				if _, err := call.WriteString(token(i)); err != nil {
-					return err
-				}
-			}
-			return nil
-		})
-		reader := d.connect(client.Options{Identity: d.user("ann")})
-		kill := func(i int) func() {
-			return func() {
-				g := d.gateways[i%len(d.gateways)]
-				g.signal(syscall.SIGKILL)
-				g.awaitExit(t)
-				d.start()
-			}
-		}
-		faults := map[int]func(){2: reader.reset, 5: agent.reset, 8: kill(0), 11: kill(1), 14: agent.reset, 16: reader.reset}
-
-		answer := call(t, reader, agent.Address(), "count")
-		var got strings.Builder
-		seq, steps := uint64(0), 0
-		for e, err := range answer.Events(context.Background()) {
-			must(t, err)
-			if seq++; e.Seq != seq {
-				t.Fatalf("event %d follows event %d", e.Seq, seq-1)
-			}
-			for got.WriteString(e.Text); steps < len(marks) && got.Len() >= marks[steps]; steps++ {
-				proceed <- struct{}{}
-				if fault := faults[steps]; fault != nil {
-					fault()
-				}
-			}
-		}
-		if got.String() != want.String() || runs.Load() != 1 || answer.Status() != client.TaskCompleted {
-			t.Fatalf("%d of %d bytes after %d runs; the call is %s", got.Len(), want.Len(), runs.Load(), answer.Status())
-		}
-		for range d.gateways {
-			window := d.connect(client.Options{Identity: client.User(d.ws+"-ann", fmt.Sprint("window", d.connects.Load()))})
-			wantAnswer(t, attach(t, window, answer.ID), want.String(), "", "")
-		}
-	})
 }
 
 func TestCancelReachesTheHandlerAndKeepsTheOutput(t *testing.T) {

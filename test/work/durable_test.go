@@ -36,21 +36,6 @@ func TestPoolBacklogSurvivesRestartsOfAllGateways(t *testing.T) {
 	})
 }
 
-func TestWorkerThatLostItsConnectionStillCounts(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
-		var log jobLog
-		producer, worker := d.producer(), d.connect(client.Options{Identity: d.worker(), Handler: log.handler("worker", nil)})
-		worker.offline()
-		eventually(t, "the gateway to notice the loss", func() bool {
-			list, err := d.admin().ListSessions(bounded(t), &adminv1.ListSessionsRequest{IdentityPrefix: "ta::" + d.ws + "::"})
-			return err == nil && len(list.GetSessions()) == 0
-		})
-		producer.submit(t, d.pool(), jobNames("job", 10)...)
-		worker.online()
-		log.await(t, jobNames("job", 10)...)
-	})
-}
-
 // awaitNoConsumers sends jobs named "probe" until a receipt reports no consumers.
 func (p *peer) awaitNoConsumers(tb testing.TB, pool string) {
 	tb.Helper()

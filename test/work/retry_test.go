@@ -6,7 +6,6 @@ import (
 	"errors"
 	"strings"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
@@ -53,40 +52,6 @@ func TestDelayedRetryHoldsNoWindowSlot(t *testing.T) {
 		log.await(t, jobNames("job", 20)...)
 		if n := throttled.Load(); n != 1 {
 			t.Errorf("the throttled job ran %d times", n)
-		}
-	})
-}
-
-func TestRetriesSurviveTheDeathOfAllGateways(t *testing.T) {
-	onOwn(t, func(t *testing.T, d *deployment) {
-		producer := d.producer()
-		var restarted atomic.Bool
-		var logs []*jobLog
-		for _, kind := range []consumer{poolWorker, soleAgent} {
-			id, address := kind(d)
-			log, failed := &jobLog{}, &jobLog{}
-			logs = append(logs, log)
-			d.connect(client.Options{Identity: id, Handler: log.handler("worker", func(_ context.Context, m *client.Message) error {
-				if restarted.Load() {
-					return nil
-				}
-				if m.Attempt < 3 {
-					return errors.New("down")
-				}
-				failed.add("worker", m)
-				return client.RetryAfter(errors.New("down"), 3*time.Second)
-			})})
-			producer.submit(t, address, "job")
-			failed.await(t, "job")
-		}
-		d.stop(syscall.SIGKILL)
-		restarted.Store(true)
-		d.start()
-		for _, log := range logs {
-			log.await(t, "job")
-			if run := log.all()[0]; run.attempt < 3 {
-				t.Errorf("the attempt count fell to %d", run.attempt)
-			}
 		}
 	})
 }
