@@ -91,7 +91,7 @@ func TestRepeatedCumulativeAckHasNoEffect(t *testing.T) {
 }
 
 func TestRepeatsAfterSIGTERMAreFlagged(t *testing.T) {
-	onOwn(t, func(t *testing.T, d *deployment) {
+	onOwnDev(t, func(t *testing.T, d *deployment) {
 		var mu sync.Mutex
 		seen, sent := map[string]bool{}, 0
 		counts := func() (int, int) {

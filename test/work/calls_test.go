@@ -83,7 +83,7 @@ func untilCancelled(causes chan<- error) client.CallHandler {
 }
 
 func TestCancelReachesTheHandlerAndKeepsTheOutput(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		causes := make(chan error, 1)
 		agent := d.connect(client.Options{Identity: d.agent("slow")}).serve(t, untilCancelled(causes), client.ServeConcurrency(1))
 		caller := d.connect(client.Options{Identity: d.user("ann")})
@@ -111,7 +111,7 @@ func transcript(messages []client.ChatMessage) string {
 }
 
 func TestQuestionIsContinuedByANewlyLaunchedWorker(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		handler := func(ctx context.Context, call *client.Call) error {
 			if !call.Resumed {
 				fmt.Fprint(call, "One moment. ")
@@ -184,7 +184,7 @@ func TestConversationBelongsToOneUserInAllWindows(t *testing.T) {
 }
 
 func TestRetryVoidsTheOutputOfTheFailedAttempt(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		agent := d.connect(client.Options{Identity: d.agent("flaky")}).serve(t, func(_ context.Context, call *client.Call) error {
 			if fmt.Fprint(call, "attempt ", call.Attempt); call.Attempt == 1 {
 				return errors.New("the model is down")
@@ -224,7 +224,7 @@ func TestCallsWaitForServeAndDoNotBlockOtherTasks(t *testing.T) {
 }
 
 func TestCloseFinishesRunningCallsAndLeavesTheOthersQueued(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		release := make(chan struct{})
 		old := d.connect(client.Options{Identity: d.agent("a")}).serve(t, func(ctx context.Context, call *client.Call) error {
 			fmt.Fprint(call, "old")
@@ -247,7 +247,7 @@ func TestCloseFinishesRunningCallsAndLeavesTheOthersQueued(t *testing.T) {
 }
 
 func TestTimedOutCloseFailsRunningCalls(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		agent := d.connect(client.Options{Identity: d.agent("a")}).serve(t, func(_ context.Context, call *client.Call) error {
 			fmt.Fprint(call, "so far")
 			<-t.Context().Done() // the handler ignores its own context
@@ -263,7 +263,7 @@ func TestTimedOutCloseFailsRunningCalls(t *testing.T) {
 }
 
 func TestAttachContinuesAfterAnEvent(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		agent, caller := d.connect(client.Options{Identity: d.agent("a")}).serve(t, echoCall), d.connect(client.Options{Identity: d.user("ann")})
 		first := call(t, caller, agent.Address(), "text")
 		wantAnswer(t, first, "text", "", "") // the events are queued, running, the text, and completed
@@ -317,7 +317,7 @@ func TestStoppedOrReplacedWorkerFailsItsCalls(t *testing.T) {
 }
 
 func TestBadOutputGetsAnErrorAndBreaksNoSession(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		large := strings.Repeat("€", 1<<20) // three events, each cut inside a character
 		handlers := map[string]func(*client.Call) error{
 			"split": func(call *client.Call) error {
@@ -375,7 +375,7 @@ func TestBadOutputGetsAnErrorAndBreaksNoSession(t *testing.T) {
 }
 
 func TestCallCommandPrintsTheAnswerAndExitsWithItsOutcome(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		agent := d.connect(client.Options{Identity: d.agent("a")}).serve(t, func(ctx context.Context, call *client.Call) error {
 			switch err := echoCall(ctx, call); call.Text {
 			case "fail":

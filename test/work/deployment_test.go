@@ -41,12 +41,21 @@ type servers struct {
 
 // onShared runs body as parallel subtests on both kinds of deployment. Other
 // tests use the same gateways, so body must not stop them. It calls t.Parallel.
-func onShared(t *testing.T, body func(*testing.T, *deployment)) {
-	for _, s := range shared {
+func onShared(t *testing.T, body func(*testing.T, *deployment)) { on(t, shared, body) }
+
+// onDev is onShared for behaviour that test/conformance checks on two gateways, or that lies in
+// the client alone.
+func onDev(t *testing.T, body func(*testing.T, *deployment)) { on(t, devOnly(), body) }
+
+// devOnly returns the shared dev gateway. The long tier adds the cluster.
+func devOnly() []*sharedServers { return testtier.Size(shared[:1], shared) }
+
+func on(t *testing.T, kinds []*sharedServers, body func(*testing.T, *deployment)) {
+	for _, s := range kinds {
 		s.retain(t)
 	}
 	t.Parallel()
-	for _, s := range shared {
+	for _, s := range kinds {
 		subtest(t, s.kind, func(t *testing.T) { body(t, newDeployment(t, s.get(t), false)) })
 	}
 }
@@ -57,6 +66,15 @@ func onOwn(t *testing.T, body func(*testing.T, *deployment), env ...string) {
 	t.Parallel()
 	own(t, dev, body, env)
 	own(t, cluster, body, env)
+}
+
+// onOwnDev is onOwn for behaviour that does not depend on the servers, or whose use of them another
+// test checks. Only the long tier starts a cluster for it.
+func onOwnDev(t *testing.T, body func(*testing.T, *deployment), env ...string) {
+	t.Parallel()
+	for _, s := range devOnly() {
+		own(t, s.kind, body, env)
+	}
 }
 
 // clusterSlots bounds the private clusters, and so the connections to the shared

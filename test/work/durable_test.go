@@ -100,7 +100,7 @@ func (d *deployment) poolInfo() *adminv1.Pool {
 }
 
 func TestDurablePoolKeepsJobsWithoutAWorker(t *testing.T) {
-	onOwn(t, func(t *testing.T, d *deployment) {
+	onOwnDev(t, func(t *testing.T, d *deployment) {
 		var log jobLog
 		must(t, d.connect(client.Options{Identity: d.worker(), Durable: true}).Close(bounded(t)))
 		d.producer().submit(t, d.pool(), jobNames("before", 10)...)

@@ -51,7 +51,7 @@ func expectNumbers(ctx context.Context, reader *peer, n int) error {
 }
 
 func TestHandlerWithABacklogGetsItsReplies(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		const backlog = 300
 		model := d.connect(client.Options{Identity: d.agent("model"), Handler: echo})
 		sendNumbers(t, model, d.agent("busy").Address(), backlog)
@@ -137,7 +137,7 @@ func TestReplyStoredDuringAReconnectPassesTheBacklog(t *testing.T) {
 }
 
 func TestReplyStoredBeforeARestartPassesTheBacklog(t *testing.T) {
-	onOwn(t, func(t *testing.T, d *deployment) { replyWhileOffline(t, d, func() { d.restart(syscall.SIGKILL) }) })
+	onOwnDev(t, func(t *testing.T, d *deployment) { replyWhileOffline(t, d, func() { d.restart(syscall.SIGKILL) }) })
 }
 
 // stream sends numbered tokens to eight users, one to each after every call of pace.
@@ -174,7 +174,7 @@ func stream(t *testing.T, d *deployment, tokens int, pace func()) {
 }
 
 func TestTokenStreamsToEightUsersAreWhole(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		tick := time.NewTicker(time.Second / 250)
 		defer tick.Stop()
 		stream(t, d, sized(750, 2000), func() { <-tick.C })
@@ -182,7 +182,7 @@ func TestTokenStreamsToEightUsersAreWhole(t *testing.T) {
 }
 
 func TestThrottledTokenStreamsAreWhole(t *testing.T) {
-	onOwn(t, func(t *testing.T, d *deployment) {
+	onOwnDev(t, func(t *testing.T, d *deployment) {
 		stream(t, d, 100, func() {})
 		hasty := d.connect(client.Options{Identity: d.agent("hasty"), FailFast: true})
 		ctx, large := bounded(t), []byte(strings.Repeat("x", 900_000))

@@ -153,7 +153,8 @@ func uniqueTask(d *deployment) (client.Identity, string) {
 	return id, id.Address()
 }
 
-// forConsumers runs body with onShared for each kind of consumer.
+// forConsumers runs body for each kind of consumer on dev, and for a pool also on the cluster. Only
+// a pool's deliveries involve several gateways.
 func forConsumers(t *testing.T, body func(t *testing.T, d *deployment, id client.Identity, address string)) {
 	for _, s := range shared {
 		s.retain(t)
@@ -161,7 +162,11 @@ func forConsumers(t *testing.T, body func(t *testing.T, d *deployment, id client
 	t.Parallel()
 	for name, kind := range map[string]consumer{"pool": poolWorker, "agent": soleAgent, "task": uniqueTask} {
 		t.Run(name, func(t *testing.T) {
-			onShared(t, func(t *testing.T, d *deployment) {
+			kinds := devOnly()
+			if name == "pool" {
+				kinds = shared
+			}
+			on(t, kinds, func(t *testing.T, d *deployment) {
 				id, address := kind(d)
 				body(t, d, id, address)
 			})

@@ -45,7 +45,7 @@ func TestOnlyThePoisonMessageIsDeadLettered(t *testing.T) {
 
 // A launch has three attempts, and a poison message ends four processes.
 func TestPoisonMessageOfALaunchedConsumerIsDeadLettered(t *testing.T) {
-	onOwn(t, func(t *testing.T, d *deployment) {
+	onOwnDev(t, func(t *testing.T, d *deployment) {
 		var log jobLog
 		poisoned := make(chan struct{}, 1)
 		options := client.Options{Identity: client.Agent(d.ws, "lazy", "1"), WaitForIdentity: timeout, Handler: log.handler("agent", func(ctx context.Context, m *client.Message) error {

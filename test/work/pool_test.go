@@ -41,7 +41,7 @@ func TestIdleWorkersShareTheBacklogOfABusyOne(t *testing.T) {
 }
 
 func TestShortJobsDoNotWaitBehindALongOne(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		var log jobLog
 		long, producer := newLongJob(), d.producer()
 		for _, name := range []string{"a", "b"} {
@@ -120,7 +120,7 @@ func TestResumedSessionsCostNoAttempts(t *testing.T) {
 }
 
 func TestIdleWorkerDoesNotGetTheJobOfAWorkerThatResumes(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		var log jobLog
 		long, producer := newLongJob(), d.producer()
 		worker := d.connect(client.Options{Identity: d.worker(), Handler: log.handler("holder", long.handle)})

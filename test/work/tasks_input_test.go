@@ -10,7 +10,7 @@ import (
 
 // The client is offline during the calls, so only the SDK can have rejected them.
 func TestBadIdentifiersAndPayloadsAreRejectedBeforeTheWire(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		c, ctx := d.connect(client.Options{Identity: d.agent("a")}), bounded(t)
 		goOffline(t, c)
 		keys := c.Keys(client.KeySpace{})

@@ -102,7 +102,7 @@ func TestPoolWorkerKeepsItsAddressAndTaskAcrossRestarts(t *testing.T) {
 }
 
 func TestTaskEndsDuringANetworkBreak(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		boss, worker := d.connect(client.Options{Identity: d.agent("boss")}), d.connect(client.Options{Identity: d.worker()})
 		id := startTask(t, boss, worker, client.TaskSpec{Pool: "worker"})
 		goOffline(t, worker)
@@ -228,7 +228,7 @@ func TestWorkerGetsNoMoreThanMaxTasks(t *testing.T) {
 }
 
 func TestNewProcessGetsANoticeOfEachInheritedTask(t *testing.T) {
-	onShared(t, func(t *testing.T, d *deployment) {
+	onDev(t, func(t *testing.T, d *deployment) {
 		boss, old := d.connect(client.Options{Identity: d.agent("boss")}), d.connect(client.Options{Identity: d.agent("worker")})
 		id := startTask(t, boss, old, client.TaskSpec{For: old.Address(), Payload: []byte("job")})
 		old.crash()
