@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/streams"
@@ -13,7 +12,7 @@ import (
 // gateway and run sequentially.
 type faults struct {
 	*gateway
-	broker *testservices.Broker // nil under dev
+	broker *testservices.Broker // nil unless the test has a broker of its own
 	proxy  *faultproxy.Proxy    // in front of the broker; nil under dev
 }
 
@@ -25,9 +24,7 @@ func TestDevFaults(t *testing.T) {
 
 func TestServeFaults(t *testing.T) {
 	alone(t)
-	f := &faults{broker: testservices.NewBroker(t)}
-	f.proxy = faultproxy.New(t, fmt.Sprintf("127.0.0.1:%d", f.broker.StreamPort()))
-	f.gateway = startServe(t, fmt.Sprintf("rabbitmq-stream://guest:guest@%s/%%2f", f.proxy.Addr()), testservices.Postgres(t).URL())
+	f, _ := newHosted(t)
 	f.play(t)
 }
 
@@ -54,7 +51,7 @@ func (f *faults) play(t *testing.T) {
 	} {
 		t.Run(s.name, func(t *testing.T) { s.run(t, f) })
 	}
-	if f.broker == nil {
+	if f.proxy == nil {
 		return
 	}
 	t.Run("held confirms", func(t *testing.T) { testHeldConfirms(t, f) })

@@ -85,3 +85,13 @@ func TestResendAfterAPowerFailureIsStored(t *testing.T) {
 	}
 	wantRecovery(t, connect(t, f.gateway, to, client(1000)), lost)
 }
+
+// gapsOf returns the history gaps that a peer has received and not read.
+func gapsOf(p *peer) (list []*aetherv1.HistoryGap) {
+	for _, m := range p.kept {
+		if m.GetGap() != nil {
+			list = append(list, m.GetGap())
+		}
+	}
+	return list
+}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // scenarios run in parallel on one gateway per mode. Each uses its own workspaces.
@@ -65,7 +66,7 @@ func TestDevBrowsers(t *testing.T) {
 	g := startDev(t)
 	g.browsers = &sync.Map{}
 	for _, s := range scenarios {
-		if withoutBrowsers[s.name] {
+		if withoutBrowsers[s.name] || bulkUploads[s.name] && !testtier.Long() {
 			continue
 		}
 		t.Run(s.name, func(t *testing.T) {
@@ -89,6 +90,12 @@ func TestDevBrowsers(t *testing.T) {
 var withoutBrowsers = map[string]bool{
 	"source claims": true, "events": true, "metrics": true, "workers": true, "worker window": true, "filters": true, "bad beginnings": true, "credentials": true,
 	"bad sends": true, "bad frames": true, "not UTF-8": true, "legacy": true, "legacy keys": true, "legacy tasks": true,
+}
+
+// bulkUploads are the scenarios whose only browser sends thousands of messages, each in a request of
+// its own. "two thousand waiting" checks that, and TestDev checks their receivers.
+var bulkUploads = map[string]bool{
+	"slow reader of its own mail": true, "AUTO half-close": true, "backlog and live traffic": true, "lagging": true, "fair": true,
 }
 
 func TestServe(t *testing.T) {

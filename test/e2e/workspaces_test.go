@@ -100,3 +100,15 @@ func TestServeWorkspaces(t *testing.T) {
 		t.Errorf("the workspaces are\n%s", out)
 	}
 }
+
+// operate runs an operator's command and returns its output.
+func (g *gateway) operate(args ...string) string {
+	g.tb.Helper()
+	token, err := createToken(g.tb, "--kind", "operator")
+	check(g.tb, err)
+	out, stderr, code, err := command([]string{"AETHER_ADDR=" + g.grpc, "AETHER_TOKEN=" + token}, append(args, "--timeout", patience.String())...)
+	if err != nil || code != 0 {
+		g.tb.Fatalf("gateway %q: exit %d, %v\n%s", args, code, err, stderr)
+	}
+	return out
+}
