@@ -40,9 +40,9 @@ func migrateUp(url string) error {
 }
 
 // withTables returns a database with all tables in it.
-func withTables(t *testing.T) *testservices.Database {
-	t.Helper()
-	return testservices.PostgresLike(t, migrateUp)
+func withTables(tb testing.TB) *testservices.Database {
+	tb.Helper()
+	return testservices.PostgresLike(tb, migrateUp)
 }
 
 // open opens a store whose calls outlast a stalled machine, unless o has a timeout.
@@ -59,8 +59,9 @@ func open(t *testing.T, url string, o postgres.Options) *postgres.Store {
 
 func TestConformance(t *testing.T) {
 	t.Parallel()
+	databases := &recycler{owner: t}
 	storetest.Run(t, storetest.Engine{New: func(t *testing.T, now func() time.Time) func() store.Store {
-		url := withTables(t).URL()
+		url := databases.take(t)
 		return func() store.Store { return open(t, url, postgres.Options{Now: now}) }
 	}})
 }
