@@ -58,14 +58,14 @@ const preload = `-eval 'os:unsetenv("ERL_AFLAGS"), code:ensure_modules_loaded([l
 	`ra, osiris, ranch, cuttlefish, aten, syslog, systemd, jsx, recon, observer_cli], ` +
 	`Dir <- [code:lib_dir(App)], is_list(Dir), File <- filelib:wildcard("*.beam", Dir ++ "/ebin")])'`
 
-// schedulers returns the VM's arguments for its threads. By default each node binds its first
-// scheduler to the first processor, where the nodes of all tests then wait for each other. A
-// benchmark keeps the defaults.
-func schedulers() string {
+// tuning returns the VM's arguments for tests. By default each node binds its first scheduler to
+// the first processor, where the nodes of all tests then wait for each other. Without line numbers,
+// modules load faster. A benchmark keeps the defaults.
+func tuning() string {
 	if !testing.Testing() || testtier.Bounds() {
 		return ""
 	}
-	return "+stbt u"
+	return "+stbt u +L"
 }
 
 var (

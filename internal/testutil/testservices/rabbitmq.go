@@ -361,7 +361,7 @@ func (b *Broker) env() []string {
 		// Make the script exec the VM instead of supervising it. The child is then the VM itself,
 		// not a shell whose children outlive it.
 		"RABBITMQ_ALLOW_INPUT=1",
-		"RABBITMQ_SERVER_START_ARGS=-noinput +B i " + schedulers(),
+		"RABBITMQ_SERVER_START_ARGS=-noinput +B i " + tuning(),
 		// Keep Erlang distribution closed to other machines. Limit segments as docker-compose.yml
 		// does.
 		"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-kernel inet_dist_use_interface {127,0,0,1} -osiris max_segment_size_chunks 8192 -pa " + b.path("apps"),
