@@ -29,6 +29,9 @@ async function launch() {
     args: [
       '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking',
       '--disable-component-update', '--disable-sync', '--ignore-certificate-errors',
+      // Each page lives for seconds, too short to repay an optimising compiler or further processes.
+      '--js-flags=--max-lazy,--no-opt,--no-maglev,--single-threaded-gc', '--num-raster-threads=1',
+      '--in-process-gpu', '--disable-software-rasterizer', '--enable-features=NetworkServiceInProcess2',
       // Nothing leaves the machine, whatever a page asks for.
       '--host-resolver-rules=MAP foreign.example 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
     ],
