@@ -12,9 +12,14 @@ import (
 // root is the working tree.
 const root = "../.."
 
+// build builds a program of a release. The program stays in .cache, so that the go command links it
+// again only if it has changed.
 func build(tree, pkg, name string, flags ...string) (string, error) {
-	path := filepath.Join(scratch, name)
-	_, err := output(tree, "go", slices.Concat([]string{"build", "-buildvcs=false", "-ldflags=-w", "-o", path}, flags, []string{pkg})...)
+	path, err := filepath.Abs(filepath.Join(root, ".cache/compat", name))
+	if err != nil {
+		return "", err
+	}
+	_, err = output(tree, "go", slices.Concat([]string{"build", "-buildvcs=false", "-ldflags=-w", "-o", path}, flags, []string{pkg})...)
 	return path, err
 }
 
