@@ -155,7 +155,7 @@ func TestActingOnBehalf(t *testing.T) {
 	// A grant depends on its subject's permissions, so removing the user from the workspace voids
 	// it.
 	check(t, g.Router.Workspaces().SetOverride(context.Background(), "w", "u", store.OverrideOut))
-	until(t, "the removal of the user", func() bool {
+	eventually(t, "the removal of the user", func() bool {
 		return sendCode(agent.Peer, under(grant.GetGrantId(), "ag::w::echo::2", "late")) == "ERR_GRANT_INVALID"
 	})
 }
@@ -248,9 +248,9 @@ func TestGrantsOnTwoGateways(t *testing.T) {
 
 	// Revoking the user's credential voids the grants that were issued with it.
 	other := user.must(exchangeFor(echo))
-	until(t, "the grant is known", func() bool { return sendCode(first.Peer, under(other.GetGrantId(), "ag::w::echo::7", "before")) == "" })
+	eventually(t, "the grant is known", func() bool { return sendCode(first.Peer, under(other.GetGrantId(), "ag::w::echo::7", "before")) == "" })
 	check(t, a.Trust.Revoke(ctx, store.Revocation{What: store.RevokedUser, ID: "u"}))
-	until(t, "the grant is void", func() bool {
+	eventually(t, "the grant is void", func() bool {
 		return sendCode(first.Peer, under(other.GetGrantId(), "ag::w::echo::7", fmt.Sprint(time.Now().UnixNano()))) == "ERR_GRANT_INVALID"
 	})
 }

@@ -162,7 +162,7 @@ func TestCompletedLaunchIsFollowedByAnother(t *testing.T) {
 		if err := agent.Leave(); !errors.Is(err, io.EOF) {
 			t.Errorf("the worker's end: %v", err)
 		}
-		until(t, "the end of the launch", func() bool { // stored right after the stream ends
+		eventually(t, "the end of the launch", func() bool { // stored right after the stream ends
 			got, err := op.GetTask(within(t, waitLimit), &adminv1.GetTaskRequest{TaskId: last})
 			return err == nil && got.GetTask().GetStatus() == "completed"
 		})

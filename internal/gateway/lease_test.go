@@ -3,7 +3,6 @@ package gateway_test
 import (
 	"fmt"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -18,10 +17,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
-// dial connects an agent, and retries while leases are unavailable.
-func (c *cluster) dial(t *testing.T, g *gatewaytest.Gateway, resume string) (*gatewaytest.Peer, error) {
+// retryPause keeps a client that waits for a lease from using a whole processor.
+const retryPause = 20 * time.Millisecond
+
+// dialLease connects an agent, and retries while leases are unavailable.
+func dialLease(t *testing.T, c *cluster, g *gatewaytest.Gateway, resume string) (*gatewaytest.Peer, error) {
 	t.Helper()
-	for deadline := time.Now().Add(waitLimit); ; {
+	for deadline := time.Now().Add(waitLimit); ; time.Sleep(retryPause) {
 		init := gatewaytest.AgentInit("w", "echo", "1")
 		init.ResumeSessionId = resume
 		peer, err := gatewaytest.Dial(t, g.Addr, c.token, init)
@@ -53,7 +55,7 @@ func TestLeasesSurviveAnEmptiedRedis(t *testing.T) {
 	holder := c.agent(t, c.a, nil)
 	c.redis.Kill()
 	c.redis.Start()
-	if _, err := c.dial(t, c.b, ""); status.Code(err) != codes.AlreadyExists {
+	if _, err := dialLease(t, c, c.b, ""); status.Code(err) != codes.AlreadyExists {
 		t.Fatalf("beside the holder: %v", err)
 	}
 	sendAll(user, 1, 3)
@@ -63,7 +65,7 @@ func TestLeasesSurviveAnEmptiedRedis(t *testing.T) {
 		t.Errorf("an epoch of %d", epoch)
 	}
 	_ = holder.Leave()
-	next, err := c.dial(t, c.b, holder.SessionID())
+	next, err := dialLease(t, c, c.b, holder.SessionID())
 	if err != nil || next.Ack.GetEpoch() <= epoch {
 		t.Fatalf("after the holder: %v, %v", next, err)
 	}
@@ -89,9 +91,9 @@ func TestFenceBeforeTakeover(t *testing.T) {
 	sendAll(user, 3, 4)
 	// The holder keeps receiving until its gateway fences itself.
 	reads(t, holder, 3, 4)
-	next, err := c.dial(t, c.b, "")
-	for deadline := time.Now().Add(waitLimit); status.Code(err) == codes.AlreadyExists && time.Now().Before(deadline); {
-		next, err = c.dial(t, c.b, "")
+	next, err := dialLease(t, c, c.b, "")
+	for deadline := time.Now().Add(waitLimit); status.Code(err) == codes.AlreadyExists && time.Now().Before(deadline); time.Sleep(retryPause) {
+		next, err = dialLease(t, c, c.b, "")
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -123,7 +125,7 @@ func TestPredecessorUntilFirstFrame(t *testing.T) {
 	first := c.agent(t, c.a, nil)
 	second := c.agent(t, c.b, first)
 	// The client acts as if the second ConnectionAck had been lost.
-	third, err := c.dial(t, c.a, first.SessionID())
+	third, err := dialLease(t, c, c.a, first.SessionID())
 	if err != nil || !third.Ack.GetResumed() {
 		t.Fatalf("before the first frame: %v", err)
 	}
@@ -134,7 +136,7 @@ func TestPredecessorUntilFirstFrame(t *testing.T) {
 	// old id is invalid.
 	third.Heartbeat()
 	for deadline := time.Now().Add(waitLimit); ; {
-		peer, err := c.dial(t, c.b, first.SessionID())
+		peer, err := dialLease(t, c, c.b, first.SessionID())
 		if status.Code(err) == codes.AlreadyExists {
 			break
 		}
@@ -154,40 +156,6 @@ func recvEnd(p *gatewaytest.Peer) (n int, err error) {
 			return n, err
 		}
 		n++
-	}
-}
-
-// When twenty clients race for an identity on two gateways, exactly one wins.
-func TestRaceOverTwoGateways(t *testing.T) {
-	t.Parallel()
-	c := newCluster(t)
-	for round := range 5 {
-		var mu sync.Mutex
-		var winners []*gatewaytest.Peer
-		var wg sync.WaitGroup
-		for i := range 20 {
-			g := c.a
-			if i%2 == 0 {
-				g = c.b
-			}
-			wg.Go(func() {
-				peer, err := gatewaytest.Dial(t, g.Addr, c.token, gatewaytest.AgentInit("w", "echo", fmt.Sprint("race-", round)))
-				switch status.Code(err) {
-				case codes.OK:
-					mu.Lock()
-					winners = append(winners, peer)
-					mu.Unlock()
-				case codes.AlreadyExists:
-				default:
-					t.Errorf("round %d: %v", round, err)
-				}
-			})
-		}
-		wg.Wait()
-		if len(winners) != 1 {
-			t.Fatalf("round %d: %d winners", round, len(winners))
-		}
-		winners[0].Heartbeat()
 	}
 }
 

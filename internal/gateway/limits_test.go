@@ -120,7 +120,7 @@ func TestLimitOverTwoGateways(t *testing.T) {
 	}
 	spent := func() reading {
 		r := reading{asked: time.Now()}
-		until(t, "a refusal of both senders", func() bool {
+		eventually(t, "a refusal of both senders", func() bool {
 			mu.Lock()
 			defer mu.Unlock()
 			r.at, r.stored, r.stalled = time.Now(), stored, stalled

@@ -22,18 +22,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// until polls a condition until it holds, and fails the test after a timeout.
-func until(t *testing.T, what string, yes func() bool) {
-	t.Helper()
-	tick := time.NewTicker(10 * time.Millisecond)
-	defer tick.Stop()
-	for deadline := time.Now().Add(waitLimit); !yes(); <-tick.C {
-		if time.Now().After(deadline) {
-			t.Fatalf("timed out waiting for: %s", what)
-		}
-	}
-}
-
 func storeRule(r policytest.Rule) store.Rule {
 	return store.Rule{Effect: r.Effect, Principal: r.Principal, Action: r.Action, Address: r.Address, Grammar: r.Grammar}
 }
@@ -171,7 +159,7 @@ func TestPermissionMatrixOnTwoGateways(t *testing.T) {
 		all = append(all, matrixSenders(t, g, owns[i])...)
 	}
 	for _, g := range gateways {
-		until(t, "the memberships", func() bool {
+		eventually(t, "the memberships", func() bool {
 			m := g.Router.Members()
 			return m.InWorkspace("in-wa", "wa") && m.InWorkspace("in-wb", "wb") && m.Barred("out", "wa") && m.InWorkspace("out", "wb") &&
 				m.InWorkspace("nowhere-wa", "x-wa") && m.InWorkspace("nowhere-wb", "x-wb")
@@ -266,7 +254,7 @@ func TestRulesReachEveryGateway(t *testing.T) {
 	becomes := func(p *gatewaytest.Peer, to, want string) {
 		t.Helper()
 		begun := time.Now()
-		until(t, fmt.Sprintf("%q at %s", want, to), func() bool { return outcome(p, to) == want })
+		eventually(t, fmt.Sprintf("%q at %s", want, to), func() bool { return outcome(p, to) == want })
 		t.Logf("%q at %s after %v", want, to, time.Since(begun))
 	}
 	if got := outcome(there, "br::slack::1"); got != denied {

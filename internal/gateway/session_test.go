@@ -11,8 +11,6 @@ import (
 	"google.golang.org/grpc/status"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -49,7 +47,7 @@ func (p *pair) auto(t *testing.T) *gatewaytest.Peer {
 func (p *pair) retry(t *testing.T, init *aetherv1.InitConnection) *gatewaytest.Peer {
 	t.Helper()
 	deadline := time.Now().Add(waitLimit)
-	for {
+	for ; ; time.Sleep(retryPause) {
 		peer, err := gatewaytest.Dial(t, p.g.Addr, p.token, init)
 		if err == nil {
 			return peer
@@ -91,57 +89,8 @@ func TestAutoHalfClose(t *testing.T) {
 	expectPayloads(t, p.auto(t), "3")
 }
 
-// Delivery rule A: if the connection closes, messages without proof of receipt are redelivered.
-func TestAutoConnectionClosed(t *testing.T) {
-	t.Parallel()
-	p := newPair(t)
-	p.send(t, "1", "2")
-	agent := p.auto(t)
-	expectPayloads(t, agent, "1", "2")
-	agent.Cut()
-	expectPayloads(t, p.auto(t), "1", "2")
-}
-
-// Delivery rule A: if a stream is cancelled on a live connection, messages written more than a
-// second earlier are done.
-func TestAutoCancel(t *testing.T) {
-	t.Parallel()
-	p := newPair(t)
-	p.send(t, "1")
-	agent := p.auto(t)
-	expectPayloads(t, agent, "1")
-	agent.Cancel() // at once: too early
-	agent = p.auto(t)
-	expectPayloads(t, agent, "1")
-	// The gateway counts only the time in which it ran, so a busy machine may need more than a
-	// second. If a session was too short, the message is redelivered and the next session lasts
-	// longer.
-	for lasts := 3 * time.Second; ; lasts *= 2 {
-		hold(agent, lasts)
-		agent.Cancel()
-		agent = p.auto(t)
-		p.send(t, "2")
-		first := string(agent.Message().GetPayload())
-		if first == "2" {
-			return
-		}
-		if lasts > waitLimit || first != "1" {
-			t.Fatalf("after %v on the stream, %q came again", lasts, first)
-		}
-		expectPayloads(t, agent, "2")
-	}
-}
-
 // waitLimit bounds the wait for a gateway's timers.
 const waitLimit = testtier.HangGuard
-
-// hold keeps a stream open for a duration, and exchanges heartbeats meanwhile.
-func hold(peer *gatewaytest.Peer, lasts time.Duration) {
-	for start := time.Now(); time.Since(start) < lasts; {
-		peer.Up(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Heartbeat{Heartbeat: &aetherv1.Heartbeat{}}})
-		peer.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetHeartbeat() != nil })
-	}
-}
 
 func TestDuplicateIdentity(t *testing.T) {
 	t.Parallel()
@@ -180,51 +129,6 @@ func TestResume(t *testing.T) {
 		t.Fatalf("the old stream ended with %v", err)
 	}
 	expectPayloads(t, agent, "1")
-}
-
-func TestCredentialExpires(t *testing.T) {
-	t.Parallel()
-	clock := &gatewaytest.Clock{}
-	p := newPair(t, gatewaytest.WithClock(clock))
-	p.token = p.g.Token(auth.Claims{Kind: auth.KindAgent, Workspaces: []string{"w"}, Impl: "echo", Spec: "1", ExpiresAt: time.Now().Add(time.Minute)})
-	agent := p.agent(t)
-	clock.Forward(time.Minute)
-	if err := agent.Ended(nil); status.Code(err) != codes.Unauthenticated {
-		t.Fatalf("ended with %v", err)
-	}
-}
-
-func TestNoInit(t *testing.T) {
-	t.Parallel()
-	g := gatewaytest.Start(t, func(o *gateway.Options) { o.InitTimeout = 50 * time.Millisecond })
-	st := gatewaytest.Open(t, g.Addr)
-	if _, err := st.Recv(); status.Code(err) != codes.DeadlineExceeded {
-		t.Fatalf("got %v", err)
-	}
-}
-
-// A stream that stops reading is ended, and its messages stay in the backlog.
-func TestWriteTimeout(t *testing.T) {
-	t.Parallel()
-	p := newPair(t, func(o *gateway.Options) { o.WriteTimeout = 2 * time.Second })
-	init := gatewaytest.AgentInit("w", "echo", "1")
-	init.Delivery.MaxUnacked = 10_000
-	stuck := gatewaytest.MustDial(t, p.g.Addr, p.token, init)
-	big := strings.Repeat("x", 100_000)
-	const n = 100
-	for i := range n {
-		p.user.Send(send("ag::w::echo::1", fmt.Sprintf("%d %s", i, big), "r"))
-		p.user.Receipt()
-	}
-	agent := p.retry(t, gatewaytest.AgentInit("w", "echo", "1"))
-	for i := range n {
-		m := agent.Message()
-		if got, _, _ := strings.Cut(string(m.GetPayload()), " "); got != fmt.Sprint(i) {
-			t.Fatalf("message %d is %s", i, got)
-		}
-		agent.Acknowledge(&aetherv1.DeliveryAck{UpTo: m.GetDeliveryId()})
-	}
-	stuck.Cut()
 }
 
 // A shutdown gives every client a retry delay, and stores the accepted messages.

@@ -96,15 +96,15 @@ func TestWorkspaceSwitch(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
 	r := newDeployment(t, "w", "v", "x")
-	t.Run("a user changes workspaces", r.changes)
-	t.Run("a slow reader's queue is dropped", r.slow)
-	t.Run("nothing of the old workspace", r.canaries)
-	t.Run("an override applies to the user's current workspace", r.overrides)
+	t.Run("a user changes workspaces", func(t *testing.T) { changes(t, r) })
+	t.Run("a slow reader's queue is dropped", func(t *testing.T) { slow(t, r) })
+	t.Run("nothing of the old workspace", func(t *testing.T) { canaries(t, r) })
+	t.Run("an override applies to the user's current workspace", func(t *testing.T) { overrides(t, r) })
 }
 
 // changes: frames pipelined before and after a switch use the old and the new workspace. A denied
 // switch leaves the user in the old one.
-func (r *deployment) changes(t *testing.T) {
+func changes(t *testing.T, r *deployment) {
 	user := window(t, r.a, "1", "w", "w", "v")
 	other := bridge(t, r.b)
 	for _, ws := range []string{"w", "v", "x"} {
@@ -168,7 +168,7 @@ func (r *deployment) changes(t *testing.T) {
 }
 
 // slow: queued messages and gap notices of the old workspace do not arrive after the switch.
-func (r *deployment) slow(t *testing.T) {
+func slow(t *testing.T, r *deployment) {
 	user := window(t, r.a, "slow", "w", "w", "v")
 	other := bridgeCalled(t, r.b, "fast")
 	large := strings.Repeat("x", 32<<10)
@@ -208,7 +208,7 @@ func (r *deployment) slow(t *testing.T) {
 // canaries: users switch workspaces while two gateways broadcast in both. Between a switch and the
 // next request for one, nothing from another workspace arrives, and every message sent after the
 // switch does.
-func (r *deployment) canaries(t *testing.T) {
+func canaries(t *testing.T, r *deployment) {
 	windows, rounds := 6, 8
 	if os.Getenv("AETHER_TEST_LONG") != "" {
 		windows, rounds = 20, 50 // 1,000 in all
@@ -289,7 +289,7 @@ func (r *deployment) canaries(t *testing.T) {
 	writers.Wait()
 }
 
-func (r *deployment) overrides(t *testing.T) {
+func overrides(t *testing.T, r *deployment) {
 	rule := func(workspace string, ruling store.Override) {
 		t.Helper()
 		if err := r.a.Members.OverrideMembership(context.Background(), "u", workspace, ruling); err != nil {
