@@ -107,7 +107,7 @@ func (v *visitor) Recv() (*aetherv1.UpstreamMessage, error) {
 	case 1:
 		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Init{Init: v.init}}, nil
 	case 2:
-		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Send{Send: send("ga::w", "here", "r")}}, nil
+		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Send{Send: gatewaytest.Chat("ga::w", "here", "r")}}, nil
 	}
 	select {
 	case <-v.done:

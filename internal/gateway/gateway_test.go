@@ -25,10 +25,6 @@ func TestMain(m *testing.M) {
 		goleak.IgnoreAnyFunction(library+"(*Environment).maybeReconnectLocator")))
 }
 
-func send(to, text, request string) *aetherv1.SendMessage {
-	return &aetherv1.SendMessage{TargetTopic: to, Payload: []byte(text), MessageType: aetherv1.MessageType_MESSAGE_TYPE_CHAT, RequestId: request}
-}
-
 // A user sends to an online agent, to an offline one, and to a forbidden address.
 func TestSendAndReply(t *testing.T) {
 	t.Parallel()
@@ -36,7 +32,7 @@ func TestSendAndReply(t *testing.T) {
 	agent := gatewaytest.MustDial(t, g.Addr, g.AgentToken("w", "echo"), gatewaytest.AgentInit("w", "echo", "1"))
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
 
-	user.Send(send("ag::w::echo::1", "hello", "r1"))
+	user.Send(gatewaytest.Chat("ag::w::echo::1", "hello", "r1"))
 	m := agent.Message()
 	if string(m.GetPayload()) != "hello" || m.GetSourceTopic() != "us::u::1" || m.GetWorkspace() != "w" || m.GetDeliveryId() != 1 {
 		t.Fatalf("got %v", m)
@@ -45,7 +41,7 @@ func TestSendAndReply(t *testing.T) {
 		t.Fatalf("got %v", r)
 	}
 	agent.Acknowledge(&aetherv1.DeliveryAck{UpTo: 1})
-	agent.Send(send("us::u::1", "and to you", ""))
+	agent.Send(gatewaytest.Chat("us::u::1", "and to you", ""))
 	if m := user.Message(); string(m.GetPayload()) != "and to you" {
 		t.Fatalf("got %v", m)
 	}
@@ -55,12 +51,12 @@ func TestSendAndReply(t *testing.T) {
 
 	const waiting = 300
 	for i := range waiting {
-		user.Send(send("ag::w::echo::1", fmt.Sprint(i), fmt.Sprintf("w%d", i)))
+		user.Send(gatewaytest.Chat("ag::w::echo::1", fmt.Sprint(i), fmt.Sprintf("w%d", i)))
 	}
 	for range waiting {
 		user.Receipt()
 	}
-	user.Send(send("ag::other::echo::1", "no", "r2"))
+	user.Send(gatewaytest.Chat("ag::other::echo::1", "no", "r2"))
 	if e := user.Error(); e.GetCode() != "ERR_PERMISSION_DENIED" || e.GetRequestId() != "r2" {
 		t.Fatalf("got %v", e)
 	}
@@ -71,5 +67,15 @@ func TestSendAndReply(t *testing.T) {
 			t.Fatalf("message %d is %q", i, m.GetPayload())
 		}
 		agent.Acknowledge(&aetherv1.DeliveryAck{UpTo: m.GetDeliveryId()})
+	}
+}
+
+// waitLimit bounds the wait for a gateway's timers.
+const waitLimit = testtier.HangGuard
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
 	}
 }

@@ -30,7 +30,7 @@ import (
 // site is two gateways, each with its own connections to real servers. Those of b can be cut, so
 // that b appears dead.
 type site struct {
-	*cluster
+	*gatewaytest.Cluster
 	database *testservices.Database
 	broker   *testservices.Broker
 	rows     *postgres.Store // the test's own connection
@@ -61,7 +61,7 @@ func (x slowTasks) CreateTask(ctx context.Context, t store.Task) (store.Task, bo
 func newSite(t *testing.T) *site {
 	t.Helper()
 	testtier.SkipShort(t)
-	s := &site{cluster: &cluster{redis: redistest.Aged(t)}, starting: make(chan struct{}), may: make(chan struct{})}
+	s := &site{Cluster: &gatewaytest.Cluster{Redis: redistest.Aged(t)}, starting: make(chan struct{}), may: make(chan struct{})}
 	var starting sync.WaitGroup
 	starting.Go(func() { s.database = testservices.NewPostgres(t) })
 	starting.Go(func() { s.broker = testservices.NewBroker(t) })
@@ -69,7 +69,7 @@ func newSite(t *testing.T) *site {
 	if t.Failed() {
 		t.FailNow()
 	}
-	check(t, postgres.WithDB(within(t, time.Minute), s.database.URL(), func(ctx context.Context, db *sql.DB) error { return migrate.Up(ctx, migrate.Postgres, db) }))
+	check(t, postgres.WithDB(gatewaytest.Within(t, time.Minute), s.database.URL(), func(ctx context.Context, db *sql.DB) error { return migrate.Up(ctx, migrate.Postgres, db) }))
 	s.rows = s.open(t, s.database.URL())
 	a := s.gateway(t, func(address string) string { return address })
 	b := s.gateway(t, func(address string) string {
@@ -80,10 +80,10 @@ func newSite(t *testing.T) *site {
 		u.Host = way.Addr()
 		return u.String()
 	})
-	starting.Go(func() { s.a = gatewaytest.Start(t, a...) })
-	starting.Go(func() { s.b = gatewaytest.Start(t, b...) })
+	starting.Go(func() { s.A = gatewaytest.Start(t, a...) })
+	starting.Go(func() { s.B = gatewaytest.Start(t, b...) })
 	starting.Wait()
-	if s.a == nil || s.b == nil {
+	if s.A == nil || s.B == nil {
 		t.FailNow()
 	}
 	return s
@@ -102,14 +102,14 @@ func (s *site) open(t *testing.T, address string) *postgres.Store {
 func (s *site) gateway(t *testing.T, way func(string) string) []gatewaytest.Option {
 	t.Helper()
 	place := streams.Placement{Partitions: 2}
-	driver, err := rabbitmq.Open(within(t, time.Minute), rabbitmq.Options{
+	driver, err := rabbitmq.Open(gatewaytest.Within(t, time.Minute), rabbitmq.Options{
 		URLs: []string{way(s.broker.URL())}, Streams: []string{place.StreamName(0), place.StreamName(1), streams.DeadLetterStream},
 	})
 	check(t, err)
 	t.Cleanup(func() { _ = driver.Close() })
 	rows := s.open(t, way(s.database.URL()))
 	return []gatewaytest.Option{
-		gatewaytest.WithRedis(t, way(s.redis.URL()), gatewaytest.DefaultTimes),
+		gatewaytest.WithRedis(t, way(s.Redis.URL()), gatewaytest.DefaultTimes),
 		func(o *gateway.Options) {
 			o.Driver, o.Placement, o.Store = driver, place, slowTasks{rows, s}
 			o.PublishTimeout = 0 // the default: a send waits that long for a dead broker
@@ -127,7 +127,7 @@ func (s *site) vanish(off bool) {
 // launches returns the launches of an identity, newest first.
 func (s *site) launches(t *testing.T, identity string) []store.Task {
 	t.Helper()
-	list, err := s.rows.Tasks(within(t, waitLimit), store.TaskFilter{AssignedTo: identity, Modes: []store.TaskMode{store.TaskStart}}, store.TaskPage{}, 10)
+	list, err := s.rows.Tasks(gatewaytest.Within(t, waitLimit), store.TaskFilter{AssignedTo: identity, Modes: []store.TaskMode{store.TaskStart}}, store.TaskPage{}, 10)
 	check(t, err)
 	return list
 }
@@ -139,12 +139,12 @@ func (s *site) launches(t *testing.T, identity string) []store.Task {
 func TestLaunchOnRealServices(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	register(t, s.a, "echo", "process")
-	first := orchestrator(t, s.b, "1", "process")
-	user := s.user(t, s.a)
+	gatewaytest.Register(t, s.A, "echo", "process")
+	first := gatewaytest.DialOrchestrator(t, s.B, "1", "process")
+	user := s.User(t, s.A)
 
 	for _, text := range []string{"1", "2"} {
-		user.Send(send(echo, text, text))
+		user.Send(gatewaytest.Chat(gatewaytest.Echo, text, text))
 		user.Receipt()
 	}
 	select {
@@ -155,11 +155,11 @@ func TestLaunchOnRealServices(t *testing.T) {
 	s.database.Kill()
 	close(s.may)
 	s.database.Start()
-	a := assignment(first)
-	if a.GetAssignedTo() != echo {
+	a := gatewaytest.NextAssignment(first)
+	if a.GetAssignedTo() != gatewaytest.Echo {
 		t.Errorf("assigned %v", a)
 	}
-	agent, err := worker(t, s.a, a)
+	agent, err := gatewaytest.DialLaunched(t, s.A, a)
 	check(t, err)
 	for _, want := range []string{"1", "2"} {
 		m := agent.Message()
@@ -171,26 +171,26 @@ func TestLaunchOnRealServices(t *testing.T) {
 	if err := agent.Leave(); !errors.Is(err, io.EOF) {
 		t.Errorf("the worker's end: %v", err)
 	}
-	s.await(t, echo, store.TaskCompleted, 1)
-	if list := s.launches(t, echo); len(list) != 1 {
+	s.await(t, gatewaytest.Echo, store.TaskCompleted, 1)
+	if list := s.launches(t, gatewaytest.Echo); len(list) != 1 {
 		t.Errorf("%d starts", len(list))
 	}
 
 	const second = "ag::w::echo::2"
-	user.Send(send(second, "3", "3"))
+	user.Send(gatewaytest.Chat(second, "3", "3"))
 	user.Receipt()
-	a = assignment(first)
+	a = gatewaytest.NextAssignment(first)
 	s.vanish(true)
-	orc := orchestrator(t, s.a, "2", "process")
-	again := assignment(orc)
+	orc := gatewaytest.DialOrchestrator(t, s.A, "2", "process")
+	again := gatewaytest.NextAssignment(orc)
 	s.vanish(false) // too late
 	if again.GetTaskId() != a.GetTaskId() || again.GetAssignedTo() != second {
 		t.Errorf("assigned again %v after %v", again, a)
 	}
-	if _, err := worker(t, s.a, a); status.Code(err) != codes.Unauthenticated {
+	if _, err := gatewaytest.DialLaunched(t, s.A, a); status.Code(err) != codes.Unauthenticated {
 		t.Errorf("the first token: %v", err)
 	}
-	if agent, err = worker(t, s.a, again); err != nil {
+	if agent, err = gatewaytest.DialLaunched(t, s.A, again); err != nil {
 		t.Fatal(err)
 	}
 	m := agent.Message()
@@ -202,8 +202,8 @@ func TestLaunchOnRealServices(t *testing.T) {
 	const third = "ag::w::echo::3"
 	s.broker.Kill()
 	// Until then a send would go to the dead connection, and its outcome would be unknown.
-	eventually(t, "the gateway has lost the broker", func() bool { return s.a.Router.Health().Unwritable == s.a.Router.Partitions() })
-	user.Send(send(third, "4", "4"))
+	gatewaytest.Eventually(t, "the gateway has lost the broker", func() bool { return s.A.Router.Health().Unwritable == s.A.Router.Partitions() })
+	user.Send(gatewaytest.Chat(third, "4", "4"))
 	if refusal := user.Error(); refusal.GetRequestId() != "4" || refusal.GetCode() != "ERR_UNAVAILABLE" || !refusal.GetRetryable() {
 		t.Errorf("with the broker down: %v", refusal)
 	}

@@ -50,7 +50,7 @@ func TestANewMemberIsReachableFromEveryGateway(t *testing.T) {
 		user = gatewaytest.MustDial(t, a.Addr, a.UserToken(name, "w"), gatewaytest.UserInit(name, "1"))
 		took = time.Since(began)
 	}
-	agent.Send(send("us::"+name+"::1", "welcome", "1"))
+	agent.Send(gatewaytest.Chat("us::"+name+"::1", "welcome", "1"))
 	agent.Receipt()
 	if got := string(user.Message().GetPayload()); got != "welcome" {
 		t.Errorf("the user received %q", got)

@@ -27,7 +27,7 @@ func TestRevocationThroughPostgres(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	database := testservices.NewPostgres(t)
-	check(t, migrateUp(database.URL()))
+	check(t, gatewaytest.MigrateUp(database.URL()))
 	open := func() *postgres.Store {
 		s, err := postgres.Open(ctx, database.URL(), postgres.Options{})
 		if err != nil {
@@ -72,7 +72,7 @@ func TestRevocationThroughPostgres(t *testing.T) {
 	session := must(connect(b, "1", first))
 	stays := must(connect(b, "2", second))
 	revoked := revoke(first)
-	revokedSession(t, session)
+	gatewaytest.ExpectRevoked(t, session)
 	testtier.Measure(t, "the revocation", time.Since(revoked), 2*time.Second)
 	if _, err := connect(b, "1", first); status.Code(err) != codes.Unauthenticated {
 		t.Errorf("a revoked key: %v", err)
@@ -98,7 +98,7 @@ func TestRevocationThroughPostgres(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	revokedSession(t, stays)
+	gatewaytest.ExpectRevoked(t, stays)
 }
 
 // notReady expects a gateway that has not loaded the revocations to serve no client.

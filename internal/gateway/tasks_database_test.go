@@ -18,42 +18,42 @@ const shortGrace = 300 * time.Millisecond
 // allows. The sweep finds a task whose gateway vanished too.
 func graceEnds(t *testing.T, g *gatewaytest.Gateway) {
 	t.Helper()
-	boss := agentClient(t, g, "boss", "1")
-	running := func(impl string, r *aetherv1.CreateTaskRequest) (*taskClient, string) {
+	boss := gatewaytest.DialTaskAgent(t, g, "boss", "1")
+	running := func(impl string, r *aetherv1.CreateTaskRequest) (*gatewaytest.TaskClient, string) {
 		t.Helper()
-		w := workerClient(t, g, impl)
-		r.AssignmentMode, r.TargetImplementation = pooled, impl
-		id := boss.create(r).GetTaskId()
-		if a := w.assignment(); a.GetTaskId() != id {
+		w := gatewaytest.DialTaskWorker(t, g, impl)
+		r.AssignmentMode, r.TargetImplementation = gatewaytest.Pooled, impl
+		id := boss.Create(r).GetTaskId()
+		if a := w.Assignment(); a.GetTaskId() != id {
 			t.Errorf("%v", a)
 		}
-		done(t, w.op(opClaim, id), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
+		gatewaytest.ExpectStatus(t, w.Op(gatewaytest.OpClaim, id), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
 		return w, id
 	}
 	worker, once := running("once", &aetherv1.CreateTaskRequest{})
 	worker.Cut()
-	if u := boss.awaitNotice(once, "failed"); u.GetSummary() != "its worker did not reconnect in time" {
+	if u := boss.AwaitNotice(once, "failed"); u.GetSummary() != "its worker did not reconnect in time" {
 		t.Errorf("%v", u)
 	}
 
 	worker, twice := running("twice", &aetherv1.CreateTaskRequest{RetryPolicy: &aetherv1.RetryPolicy{MaxAttempts: 2, InitialDelayMs: 1}})
 	worker.Cut()
-	boss.awaitNotice(twice, "queued")
-	worker = workerClient(t, g, "twice")
-	if a := worker.assignment(); a.GetTaskId() != twice {
+	boss.AwaitNotice(twice, "queued")
+	worker = gatewaytest.DialTaskWorker(t, g, "twice")
+	if a := worker.Assignment(); a.GetTaskId() != twice {
 		t.Errorf("%v", a)
 	}
-	done(t, worker.op(opClaim, twice), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
+	gatewaytest.ExpectStatus(t, worker.Op(gatewaytest.OpClaim, twice), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
 	worker.Cut()
-	boss.awaitNotice(twice, "failed")
-	if info := boss.get(twice); info.GetAttempt() != 2 {
+	boss.AwaitNotice(twice, "failed")
+	if info := boss.Get(twice); info.GetAttempt() != 2 {
 		t.Errorf("%v", info)
 	}
 
 	// A gateway that is killed with its worker leaves an assigned task and a running one.
 	vanished := func(impl string, events ...task.Event) string {
 		t.Helper()
-		id := boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: pooled, TargetImplementation: impl}).GetTaskId()
+		id := boss.Create(&aetherv1.CreateTaskRequest{AssignmentMode: gatewaytest.Pooled, TargetImplementation: impl}).GetTaskId()
 		_, err := g.Tasks.Change(context.Background(), id, func(t *store.Task) error {
 			for _, e := range events {
 				if err := task.Move(t, e, "", time.Now()); err != nil {
@@ -70,35 +70,35 @@ func graceEnds(t *testing.T, g *gatewaytest.Gateway) {
 		return id
 	}
 	handed, ran := vanished("handed", task.Assign), vanished("ran", task.Assign, task.Run)
-	worker = workerClient(t, g, "handed")
-	if a := worker.assignment(); a.GetTaskId() != handed {
+	worker = gatewaytest.DialTaskWorker(t, g, "handed")
+	if a := worker.Assignment(); a.GetTaskId() != handed {
 		t.Errorf("%v", a)
 	}
-	eventually(t, "the task of the worker that vanished has failed", func() bool {
-		return boss.get(ran).GetStatus() == aetherv1.TaskStatus_TASK_STATUS_FAILED
+	gatewaytest.Eventually(t, "the task of the worker that vanished has failed", func() bool {
+		return boss.Get(ran).GetStatus() == aetherv1.TaskStatus_TASK_STATUS_FAILED
 	})
 }
 
 // outageTask is a task that keeps running during a database outage.
 type outageTask struct {
-	boss, worker *taskClient
+	boss, worker *gatewaytest.TaskClient
 	id           string
 }
 
 func newOutageTask(t *testing.T, g *gatewaytest.Gateway) *outageTask {
 	t.Helper()
-	l := &outageTask{boss: agentClient(t, g, "boss", "2"), worker: agentClient(t, g, "worker", "2")}
-	l.id = l.boss.create(&aetherv1.CreateTaskRequest{AssignmentMode: targeted, TargetAgentId: l.worker.name}).GetTaskId()
-	l.worker.assignment()
-	done(t, l.worker.op(opClaim, l.id), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
+	l := &outageTask{boss: gatewaytest.DialTaskAgent(t, g, "boss", "2"), worker: gatewaytest.DialTaskAgent(t, g, "worker", "2")}
+	l.id = l.boss.Create(&aetherv1.CreateTaskRequest{AssignmentMode: gatewaytest.Targeted, TargetAgentId: l.worker.Name}).GetTaskId()
+	l.worker.Assignment()
+	gatewaytest.ExpectStatus(t, l.worker.Op(gatewaytest.OpClaim, l.id), aetherv1.TaskStatus_TASK_STATUS_RUNNING)
 	return l
 }
 
 // expectUnavailable expects requests that need the database to fail with a retryable error.
 func (l *outageTask) expectUnavailable(t *testing.T) {
 	t.Helper()
-	refusedOp(t, l.worker.op(opComplete, l.id), "ERR_UNAVAILABLE")
-	if r := l.boss.create(&aetherv1.CreateTaskRequest{IdempotencyKey: "later"}); r.GetSuccess() || r.GetErrorCode() != "ERR_UNAVAILABLE" {
+	gatewaytest.ExpectRejected(t, l.worker.Op(gatewaytest.OpComplete, l.id), "ERR_UNAVAILABLE")
+	if r := l.boss.Create(&aetherv1.CreateTaskRequest{IdempotencyKey: "later"}); r.GetSuccess() || r.GetErrorCode() != "ERR_UNAVAILABLE" {
 		t.Errorf("%v", r)
 	}
 }
@@ -107,16 +107,16 @@ func (l *outageTask) expectUnavailable(t *testing.T) {
 func (l *outageTask) expectRecovery(t *testing.T) {
 	t.Helper()
 	var r *aetherv1.TaskOperationResponse
-	eventually(t, "the task is completed", func() bool {
-		r = l.worker.op(opComplete, l.id)
+	gatewaytest.Eventually(t, "the task is completed", func() bool {
+		r = l.worker.Op(gatewaytest.OpComplete, l.id)
 		return r.GetSuccess()
 	})
-	done(t, r, aetherv1.TaskStatus_TASK_STATUS_COMPLETED)
-	l.boss.awaitNotice(l.id, "completed")
-	if r := l.boss.create(&aetherv1.CreateTaskRequest{IdempotencyKey: "later"}); !r.GetSuccess() {
+	gatewaytest.ExpectStatus(t, r, aetherv1.TaskStatus_TASK_STATUS_COMPLETED)
+	l.boss.AwaitNotice(l.id, "completed")
+	if r := l.boss.Create(&aetherv1.CreateTaskRequest{IdempotencyKey: "later"}); !r.GetSuccess() {
 		t.Errorf("%v", r)
 	}
-	if info := l.boss.get(l.id); info.GetAttempt() != 1 {
+	if info := l.boss.Get(l.id); info.GetAttempt() != 1 {
 		t.Errorf("%v", info)
 	}
 }

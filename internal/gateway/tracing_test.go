@@ -55,7 +55,7 @@ func TestTracesGoThroughTheLog(t *testing.T) {
 	}
 	g := gatewaytest.Start(t, func(o *gateway.Options) { o.Tracer = tracer })
 	user := gatewaytest.MustDial(t, g.Addr, g.UserToken("u", "w"), gatewaytest.UserInit("u", "1"))
-	user.Send(send(echo, "1", "1"))
+	user.Send(gatewaytest.Chat(gatewaytest.Echo, "1", "1"))
 	user.Receipt()
 	user.Send(&aetherv1.SendMessage{TargetTopic: "ag::elsewhere::i::s", RequestId: "2"})
 	user.Error()

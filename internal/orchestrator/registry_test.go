@@ -3,20 +3,20 @@ package orchestrator
 import (
 	"context"
 	"errors"
+	"os"
 	"path/filepath"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"go.uber.org/goleak"
-
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
 
 // newStore returns an embedded store that closes with the test.
 func newStore(t *testing.T, now func() time.Time) *sqlite.Store {

@@ -1,0 +1,82 @@
+//go:build !unit
+
+package session_test
+
+import (
+	"strings"
+	"testing"
+
+	"google.golang.org/protobuf/reflect/protoreflect"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+)
+
+// notSends are the frames that cannot make another principal run or read.
+var notSends = map[protoreflect.Name]string{
+	"init": ownSession, "switch_workspace": ownSession, "ack": ownSession, "reauthenticate": ownSession, "update_filters": ownSession, "heartbeat": ownSession, "await_replies": ownSession, "serve_calls": ownSession,
+
+	"task_query": onlyReads, "task_subscription_op": onlyReads, "subscribe_task_events": onlyReads, "unsubscribe_task_events": onlyReads, "conversation_query": onlyReads,
+	"where_is": onlyReads, "connection_status_request": onlyReads, "resolve_authority_request": onlyReads,
+
+	"kv_op": onlyStores, "checkpoint_op": onlyStores, "authority_grant_op": onlyStores, "append_task_events": onlyStores,
+
+	"proxy_http_response": inHTTPCall, "proxy_http_body_chunk": inHTTPCall, "proxy_http_control": inHTTPCall,
+
+	"admin_query": unserved, "session_op": unserved, "workspace_op": unserved, "agent_op": unserved, "acl_op": unserved, "workflow_op": unserved,
+	"workflow_response": unserved, "token_op": unserved, "audit_query": unserved, "submit_audit_event": unserved, "authority_request_op": unserved,
+	"tunnel_open": unserved, "tunnel_data": unserved, "tunnel_close": unserved, "tunnel_ack": unserved,
+}
+
+const (
+	ownSession = "changes its own session"
+	onlyReads  = "only reads"
+	onlyStores = "stores what a reader must ask for"
+	inHTTPCall = "continues an HTTP call that was checked"
+	unserved   = "is not implemented"
+)
+
+// The test takes the frames from the protocol, so a new one fails until it is checked as a send or
+// listed in notSends. internal/task does the same for each operation of task_op.
+func TestEveryFrameThatReachesAnAgentIsCheckedAsASend(t *testing.T) {
+	t.Parallel()
+	g := gatewaytest.Start(t)
+	target, a := gatewaytest.DialTaskAgent(t, g, "echo", "1"), gatewaytest.DialTaskAgent(t, g, "a", "1")
+	create := func() *aetherv1.CreateTaskRequest {
+		return &aetherv1.CreateTaskRequest{
+			RequestId: "id", TaskType: "job", Workspace: "w", AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: target.Name,
+		}
+	}
+	id := a.Create(create()).GetTaskId()
+	a.Op(aetherv1.TaskOperation_OP_TYPE_CANCEL, id)
+	addRuleTo(t, g, &adminv1.Rule{Effect: "deny", Principal: a.Name, Action: "send", Address: target.Name})
+	sends := map[protoreflect.Name]protoreflect.ProtoMessage{
+		"send":               gatewaytest.Chat(target.Name, "hi", "id"),
+		"create_task":        create(),
+		"task_op":            &aetherv1.TaskOperation{RequestId: "id", Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: id},
+		"progress":           &aetherv1.ProgressReport{RequestId: "id", State: "running", Recipient: target.Name},
+		"proxy_http_request": &aetherv1.ProxyHttpRequest{RequestId: "id", TargetTopic: target.Name, Method: "GET", Path: "/"},
+	}
+	members := (&aetherv1.UpstreamMessage{}).ProtoReflect().Descriptor().Oneofs().ByName("payload").Fields()
+	for i := range members.Len() {
+		member, frame := members.Get(i), &aetherv1.UpstreamMessage{}
+		switch request, reason := sends[member.Name()], notSends[member.Name()]; {
+		case request != nil:
+			frame.ProtoReflect().Set(member, protoreflect.ValueOfMessage(request.ProtoReflect()))
+			a.Up(frame)
+			got := a.Until(func(m *aetherv1.DownstreamMessage) bool { return strings.Contains(m.String(), `"id"`) }).String()
+			if !strings.Contains(got, "ERR_PERMISSION_DENIED") && !strings.Contains(got, "ACL_DENIED") {
+				t.Errorf("%s passes a deny rule: %s", member.Name(), got)
+			}
+		case reason == "":
+			t.Errorf("%s is neither checked as a send nor listed in notSends", member.Name())
+		case reason == unserved:
+			frame.ProtoReflect().Mutable(member)
+			a.Up(frame)
+			if e := a.Error(); e.GetCode() != "ERR_NOT_IMPLEMENTED" || !strings.Contains(e.GetMessage(), string(member.Name())) {
+				t.Errorf("%s is served, so it needs a rule: %v", member.Name(), e)
+			}
+		}
+	}
+}
