@@ -19,20 +19,25 @@ for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
 done
 
 # The slow suites, longest first. Only the long tier runs them with the race detector.
-slow="./test/e2e ./test/browser ./test/conformance ./internal/streams/rabbitmq ./test/work ./internal/cli ./internal/testutil/testservices
-	./test/... ./internal/gateway ./scripts ./internal/store/postgres ./internal/store/sqlite
+slow="./test/browser ./test/e2e ./internal/streams/rabbitmq ./test/compat ./test/conformance ./internal/gateway ./internal/cli
+	./test/work ./internal/store/postgres ./internal/testutil/testservices ./test/... ./scripts ./internal/store/sqlite
 	./internal/store/migrate ./internal/store/tables ./internal/store/feed ./internal/cluster/presence/redis
 	./internal/streams/embedded ./internal/acl/limits ./internal/base/socket ./docs"
 
-# Prints the slow suites that match a regular expression; with -v, those that do not.
+# These packages also have tests that start whole gateways, which run with the slow suites. The tag
+# unit leaves those tests out.
+mixed=$(grep -rlx --include='*_test.go' '//go:build !unit' internal | sed 's|^|./|; s|/[^/]*$||' | sort -u)
+
+# Prints the slow and mixed packages that match a regular expression; with -v, those that do not.
 slow() {
-	# shellcheck disable=SC2086 # a list
-	scripts/go.sh list $slow | grep -E "$@"
+	# shellcheck disable=SC2086 # lists
+	scripts/go.sh list $slow $mixed | grep -E "$@"
 }
 
-# Prints all other packages.
+# Prints all packages except the slow suites.
 quick() {
-	scripts/go.sh list ./... | grep -vxF "$(slow .)"
+	# shellcheck disable=SC2086 # a list
+	scripts/go.sh list ./... | grep -vxF "$(scripts/go.sh list $slow)"
 }
 
 # scripts/chaos.sh runs these tests.
@@ -49,6 +54,19 @@ setups="^($setups)\$|^TestRollingRestartLosesNothing\$/^HAProxy\$"
 # Linking takes half as long without debug information. The linter vets.
 go_test() {
 	scripts/go.sh test -vet=off -ldflags=-w -timeout 20m -skip "^($skipped)\$" "$@"
+}
+
+# Runs a command whose linkers and tests trade memory for processor time.
+roomy() {
+	(export GOGC=400 && "$@")
+}
+
+# Moves temporary files into memory, if the machine has 8 GB for them and lets programs run there.
+# The databases of the tests then need a sixth less processor time, and wait for no disk.
+prefer_memory() {
+	[ -z "${TMPDIR:-}" ] && findmnt -n -b -o AVAIL,OPTIONS /dev/shm 2>/dev/null |
+		awk '$1 >= 8e9 && $2 !~ /noexec/ { fits = 1 } END { exit !fits }' || return 0
+	export TMPDIR=/dev/shm
 }
 
 # The benchmark is a module of its own, which ./... leaves out.
@@ -75,8 +93,8 @@ build_gateway() {
 # shellcheck disable=SC2046,SC2086 # lists
 compile() {
 	scripts/python.sh install >/dev/null &&
-		scripts/go.sh list -test -export -deps $slow >/dev/null &&
-		scripts/go.sh list -race -test -export -deps $(quick) >/dev/null
+		scripts/go.sh list -test -export -deps $slow $mixed >/dev/null &&
+		scripts/go.sh list -race -tags unit -test -export -deps $(quick) >/dev/null
 }
 
 # Runs the tests of the files that the race detector's build leaves out.
@@ -100,8 +118,7 @@ beside() {
 
 # shellcheck disable=SC2046 # a list
 slow_suites() {
-	# The linker and the tests trade memory for processor time.
-	(export GOGC=400 && stage "slow suites" go_test -count=1 -p 3 $(slow -v /test/sim))
+	stage "slow suites" roomy go_test -count=1 -p 3 $(slow -v /test/sim)
 }
 
 # The tests of the SDKs mostly wait, so the tests that only compute run beside them.
@@ -109,13 +126,14 @@ sdk_suites() {
 	stage Python scripts/python.sh test &
 	stage TypeScript scripts/web.sh
 	stage benchmark bench_test -count=1
+	stage memory without_detector
 	wait
 }
 
 # shellcheck disable=SC2046 # a list
 computing_suites() {
-	stage "virtual time" go_test -count=1 -p 1 ./test/sim/...
-	stage "race detector" go_test -race -p 3 $(quick)
+	stage "virtual time" roomy go_test -count=1 -p 1 ./test/sim/...
+	stage "race detector" roomy go_test -race -tags unit -p 4 $(quick)
 }
 
 production_setups() {
@@ -148,11 +166,11 @@ short)
 	;;
 all)
 	skipped="$skipped|$installations"
+	prefer_memory
 	build_gateway
 	stage compile compile
 	# Nothing runs beside the slow suites: on a slow machine, their brokers would miss timeouts.
 	slow_suites
-	stage memory without_detector
 	beside computing_suites sdk_suites
 	;;
 long)
