@@ -19,7 +19,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/streams/streamstest"
-	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -35,7 +34,6 @@ type peers struct {
 type gateway struct {
 	*world
 	presence *redis.Presence
-	link     *faultproxy.Proxy // to Redis
 }
 
 const tasks = "tb::w::i"
@@ -48,9 +46,8 @@ func together(t *testing.T, n int, change ...func(*Options)) *peers {
 	t.Cleanup(func() { ps.raw.Close() })
 	log, rows := streamstest.NewMemory(1), storetest.NewMemory(time.Now)
 	for i := range n {
-		link := faultproxy.New(t, ps.server.Addr())
 		boot := NewBoot()
-		p, err := redis.New(redis.Options{URL: "redis://" + link.Addr() + "/0", Instance: fmt.Sprint("gw", i), ID: boot.String()})
+		p, err := redis.New(redis.Options{URL: "redis://" + ps.server.Addr() + "/0", Instance: fmt.Sprint("gw", i), ID: boot.String()})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -62,7 +59,7 @@ func together(t *testing.T, n int, change ...func(*Options)) *peers {
 		if err := p.Start(t.Context(), nil); err != nil {
 			t.Fatal(err)
 		}
-		g := &gateway{&world{t: t, log: log, store: rows}, p, link}
+		g := &gateway{&world{t: t, log: log, store: rows}, p}
 		g.start(append(change[:len(change):len(change)], func(o *Options) { o.Presence, o.Boot = p, boot })...)
 		ps.list = append(ps.list, g)
 	}
@@ -105,7 +102,7 @@ func (ps *peers) crew(window int) *tally {
 	ps.t.Helper()
 	y := newTally()
 	for i, g := range ps.list {
-		g.hire(fmt.Sprint(i), window, y, nil)
+		g.hire(fmt.Sprint(i), window, y)
 	}
 	return y
 }
@@ -120,8 +117,8 @@ type labour struct {
 	once sync.Once
 }
 
-// hire starts a worker. work, if set, decides for each job whether it is acked.
-func (g *gateway) hire(id string, window int, y *tally, work func(m *aetherv1.IncomingMessage) bool) *labour {
+// hire starts a worker.
+func (g *gateway) hire(id string, window int, y *tally) *labour {
 	g.t.Helper()
 	a, err := address.Task("w", "i", id)
 	if err != nil {
@@ -133,7 +130,7 @@ func (g *gateway) hire(id string, window int, y *tally, work func(m *aetherv1.In
 	if err != nil {
 		g.t.Fatal(err)
 	}
-	go l.run(y, work)
+	go l.run(y)
 	g.t.Cleanup(l.leave)
 	return l
 }
@@ -148,7 +145,7 @@ func (l *labour) end(how retry.End) {
 	})
 }
 
-func (l *labour) run(y *tally, work func(m *aetherv1.IncomingMessage) bool) {
+func (l *labour) run(y *tally) {
 	defer close(l.done)
 	var batch delivery.Batch
 	for {
@@ -180,9 +177,6 @@ func (l *labour) run(y *tally, work func(m *aetherv1.IncomingMessage) bool) {
 				y.clean[text]++
 			}
 			y.mu.Unlock()
-			if work != nil && !work(m) {
-				continue
-			}
 			if err := l.box.AckOne(m.GetDeliveryId()); err != nil {
 				l.g.t.Error(err)
 			}

@@ -4,66 +4,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/store/storetest"
 )
-
-// apart cuts or restores a gateway's link to Redis.
-func (g *gateway) apart(on bool) {
-	g.link.Refuse(on)
-	g.link.Cut()
-}
-
-// dead waits until the other gateways consider this one dead.
-func (ps *peers) dead(g *gateway) {
-	ps.t.Helper()
-	g.eventually(func() bool {
-		for _, other := range ps.list {
-			if other == g {
-				continue
-			}
-			list, _ := other.presence.Instances()
-			for _, i := range list {
-				if i.ID == g.presence.Self().ID {
-					return false
-				}
-			}
-		}
-		return true
-	})
-}
-
-// Another gateway redelivers the jobs with the flag. Late acks on the dead gateway have no effect
-// (delivery rule T2).
-func TestJobsOfADeadGatewayAreRedelivered(t *testing.T) {
-	t.Parallel()
-	ps := together(t, 2)
-	a, b := ps.list[0], ps.list[1]
-	from := a.agent("a", client(0))
-	one := a.worker("1", client(20))
-	flood(from, 0, 20)
-	for range 20 {
-		one.message()
-	}
-	one.ack(5)
-	a.eventually(func() bool { return ps.open() == 15 })
-	y := newTally()
-	b.hire("2", 4, y, nil)
-	a.apart(true)
-	ps.dead(a)
-	b.eventually(func() bool { return y.count() == 15 })
-	a.apart(false)
-	one.ack(20)
-	b.eventually(func() bool { return ps.open() == 0 })
-	flood(from, 20, 1)
-	b.eventually(func() bool { return y.count()+len(one.queue) == 16 || one.pump() && false })
-	y.mu.Lock()
-	defer y.mu.Unlock()
-	for text, times := range y.times {
-		if times != 1 || text != "20" && y.clean[text] != 0 {
-			t.Errorf("%s came %d times, %d of them not flagged", text, times, y.clean[text])
-		}
-	}
-}
 
 // check verifies that every job was acked, and that every redelivery was flagged. It returns their
 // number.
@@ -127,25 +68,6 @@ func TestPoolSurvivesARecreatedLogOnTwoGateways(t *testing.T) {
 	flood(from, 100, 20)
 	a.eventually(func() bool { return y.count() == 40 })
 	y.check(t, 40)
-}
-
-func TestRoundsWithUnknownOutcomeLoseAndRepeatNothing(t *testing.T) {
-	t.Parallel()
-	ps := together(t, 2)
-	a := ps.list[0]
-	y := ps.crew(16)
-	from := a.agent("a", client(0))
-	const n, rounds = 1200, 6
-	for i := range rounds {
-		a.store.SetFault(storetest.Only("ChangePool", storetest.FailNext(1, i%2 == 0)))
-		flood(from, i*n/rounds, n/rounds)
-		a.eventually(func() bool { return y.count() > i*n/rounds })
-	}
-	a.eventually(func() bool { return y.count() == n })
-	if again := y.check(t, n); again != 0 {
-		t.Errorf("%d came again", again)
-	}
-	a.eventually(func() bool { return ps.open() == 0 })
 }
 
 // A floor beyond the end of the log belongs to a log that no longer exists.

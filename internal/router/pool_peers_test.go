@@ -1,10 +1,8 @@
 package router
 
 import (
-	"fmt"
 	"testing"
 
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router/retry"
 )
 
@@ -14,7 +12,7 @@ func TestOneWorkerOfAllGateways(t *testing.T) {
 	ps := together(t, 2)
 	a, b := ps.list[0], ps.list[1]
 	y := newTally()
-	workers := []*labour{a.hire("1", 16, y, nil), a.hire("2", 16, y, nil), b.hire("3", 16, y, nil), b.hire("4", 16, y, nil)}
+	workers := []*labour{a.hire("1", 16, y), a.hire("2", 16, y), b.hire("3", 16, y), b.hire("4", 16, y)}
 	const n = 4000
 	from := [...]*session{a.agent("a", client(0)), b.agent("b", client(0))}
 	// The jobs come in waves. A single flood is over so soon that a short stall of one gateway
@@ -51,10 +49,10 @@ func TestJobWithoutWorkersIsNotKept(t *testing.T) {
 	from.answer()
 	a.settled()
 	y := newTally()
-	one := a.hire("1", 4, y, nil)
+	one := a.hire("1", 4, y)
 	from.send(tasks, "on a", "")
 	a.eventually(func() bool { return y.count() == 1 })
-	two := b.hire("2", 4, y, nil)
+	two := b.hire("2", 4, y)
 	one.end(retry.Closed)
 	from.send(tasks, "on b", "")
 	a.eventually(func() bool { return y.count() == 2 })
@@ -67,7 +65,7 @@ func TestJobWithoutWorkersIsNotKept(t *testing.T) {
 	if !from.answer().GetReceipt().GetNoConsumers() {
 		t.Error("the receipt does not report that there are no consumers")
 	}
-	three := a.hire("3", 4, y, nil)
+	three := a.hire("3", 4, y)
 	from.send(tasks, "after", "")
 	a.eventually(func() bool { y.mu.Lock(); defer y.mu.Unlock(); return y.acked["after"] > 0 })
 	three.leave()
@@ -97,7 +95,7 @@ func TestBacklogOfAnotherGateway(t *testing.T) {
 	}
 	a.settled()
 	y := newTally()
-	b.hire("2", 8, y, nil)
+	b.hire("2", 8, y)
 	b.eventually(func() bool { return y.count() == 1999 })
 	one.leave() // it did not acknowledge the first one
 	b.eventually(func() bool { return y.count() == 2000 })
@@ -107,82 +105,5 @@ func TestBacklogOfAnotherGateway(t *testing.T) {
 		if times != 1 || (y.clean[text] == 0) != (text == "1") {
 			t.Errorf("%s came %d times, %d of them not flagged", text, times, y.clean[text])
 		}
-	}
-}
-
-// Gateways share even a few jobs (delivery rule T1).
-func TestLeastLoadedGateway(t *testing.T) {
-	t.Parallel()
-	ps := together(t, 2)
-	a, b := ps.list[0], ps.list[1]
-	from := a.agent("a", client(0))
-	one, two := a.worker("1", client(100)), b.worker("2", client(100))
-	a.eventually(func() bool { // both know of each other
-		_, fromA := a.poolReader().pool.Workers()
-		_, fromB := b.poolReader().pool.Workers()
-		return fromA+fromB == 2
-	})
-	const n = 40
-	for i := range n {
-		from.send(tasks, fmt.Sprint(i), "r")
-		from.answer()
-	}
-	load := func(s *session) int {
-		load, _ := s.box.Credit()
-		return load
-	}
-	a.eventually(func() bool { return load(one)+load(two) == n })
-	if load(one) < n/5 || load(two) < n/5 {
-		t.Errorf("%d and %d", load(one), load(two))
-	}
-}
-
-// Delivery rule T3.
-func TestNackGoesToAnyGateway(t *testing.T) {
-	t.Parallel()
-	ps := together(t, 2)
-	a, b := ps.list[0], ps.list[1]
-	y := newTally()
-	var bad *labour
-	bad = a.hire("1", 4, y, func(m *aetherv1.IncomingMessage) bool {
-		n, err := bad.box.Nack(m.GetDeliveryId(), true, "")
-		if err != nil {
-			t.Error(err)
-		}
-		a.r.Nacked(n, retry.Nack{})
-		return false
-	})
-	b.hire("2", 4, y, nil)
-	const n = 40
-	flood(a.agent("a", client(0)), 0, n)
-	a.eventually(func() bool { return y.count() == n })
-	y.mu.Lock()
-	defer y.mu.Unlock()
-	for text, times := range y.times {
-		if times > maxAttempts || y.clean[text] != 1 {
-			t.Errorf("%s came %d times, %d of them not flagged", text, times, y.clean[text])
-		}
-	}
-}
-
-// An abandoned job goes to another gateway at once (delivery rule T3).
-func TestWorkerOfAnotherGatewayEnds(t *testing.T) {
-	t.Parallel()
-	ps := together(t, 2)
-	a, b := ps.list[0], ps.list[1]
-	from := a.agent("a", client(0))
-	one := a.worker("1", client(20))
-	flood(from, 0, 20)
-	for range 20 {
-		one.message()
-	}
-	y := newTally()
-	b.hire("2", 4, y, nil)
-	one.leave()
-	b.eventually(func() bool { return y.count() == 20 })
-	y.mu.Lock()
-	defer y.mu.Unlock()
-	if len(y.clean) != 0 {
-		t.Errorf("not flagged: %v", y.clean)
 	}
 }

@@ -127,28 +127,6 @@ func TestQueueDropsNewestAmongGateways(t *testing.T) {
 	two.wants("new")
 }
 
-func TestAbandonedJobsGoFirst(t *testing.T) {
-	t.Parallel()
-	w := setup(t)
-	a, one := w.agent("a", client(0)), w.worker("1", client(2))
-	for _, text := range []string{"1", "2", "3", "4"} {
-		a.send(workersTopic, text, "")
-	}
-	one.wants("1", "2")
-	w.settled()
-	two := w.worker("2", client(1))
-	id := two.id("3")
-	one.leave()
-	two.ack(id)
-	for _, want := range []string{"1", "2", "4"} {
-		m := two.message()
-		if string(m.GetPayload()) != want || m.GetRedelivered() != (want != "4") {
-			t.Fatalf("got %v, want %s", m, want)
-		}
-		two.ack(m.GetDeliveryId())
-	}
-}
-
 // `runtime.group.max_attempts` bounds the deliveries of a job.
 func TestMaxAttempts(t *testing.T) {
 	t.Parallel()

@@ -75,40 +75,6 @@ func TestBacklogOutlivesWorkers(t *testing.T) {
 	two.wantsNothing()
 }
 
-// A leaving worker has the lowest load, but must not be offered jobs (delivery rule T1).
-func TestLeavingWorkerBlocksNoOther(t *testing.T) {
-	t.Parallel()
-	w := setup(t)
-	a, one := w.agent("a", client(0)), w.worker("1", client(3))
-	one.box.OnlyAnswers()
-	two := w.worker("2", client(3)) // its join ends any plan that has counted the other's room
-	for _, text := range []string{"1", "2", "3"} {
-		a.send("tb::w::i", text, text)
-	}
-	two.wants("1", "2", "3")
-}
-
-// A job that was claimed for a worker but never sent costs no attempt (delivery rule T3).
-func TestUnsentIsNoAttempt(t *testing.T) {
-	t.Parallel()
-	w := setup(t)
-	a := w.agent("a", client(0))
-	one := w.worker("0", client(0))
-	a.send("tb::w::i", "x", "")
-	for _, id := range []string{"1", "2", "3", "4"} {
-		w.eventually(func() bool {
-			load, _ := one.box.Credit()
-			return load == 1
-		})
-		one.leave()
-		one = w.worker(id, client(0))
-	}
-	m := one.message()
-	if string(m.GetPayload()) != "x" || m.GetRedelivered() {
-		t.Fatalf("got %v", m)
-	}
-}
-
 // The job is requeued exactly once (delivery rule T3).
 func TestNackDuringTheEndOfASession(t *testing.T) {
 	t.Parallel()

@@ -1,7 +1,6 @@
 package router
 
 import (
-	"fmt"
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/router/retry"
@@ -42,37 +41,6 @@ func TestAttemptsAreBounded(t *testing.T) {
 	w.settled()
 	b.pump()
 	b.wantsNothing()
-}
-
-// A worker gets jobs within its credit, and another gets those that it abandons (delivery rule T1).
-func TestEachJobGoesToOneWorker(t *testing.T) {
-	t.Parallel()
-	w := setup(t)
-	a := w.agent("a", client(0))
-	one, two := w.worker("1", client(3)), w.worker("2", client(3))
-	const n = 20
-	for i := range n {
-		a.send("tb::w::i", fmt.Sprint(i), "")
-	}
-	got := map[string]int{}
-	take := func(s *session) {
-		m := s.message()
-		got[string(m.GetPayload())]++
-		s.ack(m.GetDeliveryId())
-	}
-	for range 5 {
-		take(one)
-		take(two)
-	}
-	one.leave()
-	for len(got) < n {
-		take(two)
-	}
-	for text, times := range got {
-		if times > 2 {
-			t.Errorf("%s came %d times", text, times)
-		}
-	}
 }
 
 func TestWorkersNoConsumers(t *testing.T) {

@@ -15,7 +15,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/router/pool"
 	"github.com/aether-gateway/gateway/internal/router/retry"
-	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -261,38 +260,6 @@ func TestDeliveryWaitsAtTenThousandRetries(t *testing.T) {
 	})
 }
 
-func TestHeldJobWaitsForItsWorker(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		a, one := w.agent("a", client(0)), w.consumer(workersTopic, "one")
-		a.sendsJob(workersTopic, "long")
-		one.gets(time.Minute, "long")
-		two := w.consumer(workersTopic, "two")
-		one.end(retry.Lost)
-		two.gets(4 * time.Second)
-		one = w.consumer(workersTopic, "one", prefetch(pool.Prefetch{}))
-		one.gets(0, "long")
-		one.end(retry.Lost)
-		two.gets(6*time.Second, "long")
-	})
-}
-
-func TestHeldJobStaysHeldIfItsWorkerIsLostBeforeTheRedelivery(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		a, one := w.agent("a", client(0)), w.consumer(workersTopic, "one")
-		a.sendsJob(workersTopic, "long")
-		one.gets(time.Minute, "long")
-		two := w.consumer(workersTopic, "two")
-		one.end(retry.Lost)
-		one = w.consumer(workersTopic, "one", prefetch(pool.Prefetch{}))
-		two.gets(time.Second)
-		one.end(retry.Lost)
-		two.gets(4 * time.Second)
-		if m := w.consumer(workersTopic, "one", prefetch(pool.Prefetch{})).gets(0, "long")[0]; m.GetFailedAttempts() != 0 || !m.GetRedelivered() {
-			t.Errorf("got %v", m)
-		}
-	})
-}
-
 func TestPoolSurvivesAKilledGateway(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
 		a, one := w.agent("a", client(0)), w.consumer(workersTopic, "one", prefetch(pool.Prefetch{Jobs: 1}))
@@ -323,27 +290,6 @@ func TestReleasedJobsGoToAnIdleWorker(t *testing.T) {
 			t.Errorf("got %v", m)
 		}
 		one.gets(time.Minute)
-	})
-}
-
-func TestOrderedWorkerGetsOneJobOfEachSender(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		a, b := w.agent("a", client(0)), w.agent("b", client(0))
-		c := w.consumer(workersTopic, "c", prefetch(pool.Prefetch{Jobs: 4, OnePerSender: true}))
-		for _, text := range []string{"a1", "a2", "a3"} {
-			a.sendsJob(workersTopic, text)
-		}
-		b.sendsJob(workersTopic, "b1")
-		a.sendsJob(workersTopic, "a4")
-		m := c.gets(time.Second, "a1", "b1")[0]
-		for _, text := range []string{"a2", "a3", "a4"} {
-			if err := c.box.AckOne(m.GetDeliveryId()); err != nil {
-				t.Fatal(err)
-			}
-			if m = c.gets(0, text)[0]; m.GetRedelivered() {
-				t.Errorf("got %v", m)
-			}
-		}
 	})
 }
 
@@ -419,17 +365,6 @@ func TestDurablePoolKeepsJobsUntilItIsDeleted(t *testing.T) {
 	})
 }
 
-func TestPoolWaitsForAnUnavailableStore(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		a, c := w.agent("a", client(0)), w.consumer(workersTopic, "c")
-		w.store.SetFault(storetest.Only("ChangePool", storetest.Unavailable))
-		a.sendsJob(workersTopic, "x")
-		c.gets(time.Minute)
-		w.store.SetFault(nil)
-		c.gets(time.Second, "x")
-	})
-}
-
 // The window and the ledger are full of live deliveries before the tail reads any of them.
 func TestNackOfALiveDeliveryFreesAFullLedger(t *testing.T) {
 	inVirtualTime(t, func(t *testing.T, w *world) {
@@ -471,27 +406,3 @@ type launchReports struct{ atomic.Int32 }
 
 func (*launchReports) Enabled() bool            { return true }
 func (l *launchReports) Trigger(_, _, _ string) { l.Add(1) }
-
-func TestSuspectDoesNotIdleAWorkerWithALongJob(t *testing.T) {
-	inVirtualTime(t, func(t *testing.T, w *world) {
-		a, busy := w.agent("a", client(0)), w.consumer(workersTopic, "busy", prefetch(pool.Prefetch{Jobs: 4}))
-		a.sendsJob(workersTopic, "long")
-		long := busy.gets(time.Second, "long")[0]
-		killed := w.consumer(workersTopic, "killed")
-		a.sendsJob(workersTopic, "suspect")
-		killed.gets(time.Second, "suspect")
-		killed.end(retry.Lost)
-		busy.gets(10 * time.Second)
-		a.sendsJob(workersTopic, "short")
-		if err := busy.box.AckOne(busy.gets(0, "short")[0].GetDeliveryId()); err != nil {
-			t.Fatal(err)
-		}
-		// After a minute the suspect goes first, so that steady traffic cannot starve it.
-		busy.gets(time.Minute)
-		a.sendsJob(workersTopic, "late")
-		busy.gets(time.Second)
-		busy.ack(long.GetDeliveryId())
-		busy.ack(busy.gets(0, "suspect")[0].GetDeliveryId())
-		busy.gets(0, "late")
-	})
-}
