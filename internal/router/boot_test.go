@@ -9,6 +9,6 @@ func TestBoot(t *testing.T) {
 		t.Fatalf("boots %v and %v", a, b)
 	}
 	if text := Boot(0x01ab).String(); text != "00000000000001ab" {
-		t.Errorf("it is written as %q", text)
+		t.Errorf("the boot id's text is %q", text)
 	}
 }

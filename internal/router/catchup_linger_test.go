@@ -59,7 +59,7 @@ func TestFullQueuesCostNoConsumers(t *testing.T) {
 	<-rd.fed
 	rd.pumps.Wait()
 	if got := rd.got; got < messages {
-		t.Errorf("%d of %d messages came", got, messages)
+		t.Errorf("%d of %d messages arrived", got, messages)
 	}
 	// The cache has the last entry, and its rest takes another pass.
 	if n := w.r.stats.CatchUps.Load() - before; n > 2 {

@@ -120,6 +120,6 @@ func TestSparseBacklogReportsRetention(t *testing.T) {
 		}
 		c := w.agent("absent", client(0))
 		c.wants(texts[2:]...)
-		c.toldOnce(store.GapRetention, absent)
+		c.wantsOneGap(store.GapRetention, absent)
 	}
 }

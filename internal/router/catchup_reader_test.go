@@ -118,6 +118,6 @@ func TestJoinsWithoutItsPump(t *testing.T) {
 	}
 	w.worker("1", client(0))
 	w.eventually(func() bool { return w.poolFeeder() == delivery.FedByTail })
-	a.send("ag::w::i::b", "mail", "")
-	b.wants("early", "mail")
+	a.send("ag::w::i::b", "pending", "")
+	b.wants("early", "pending")
 }

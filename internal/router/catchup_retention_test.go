@@ -16,10 +16,10 @@ func (w *world) trimTo(position uint64) {
 	w.log.Trim(0, streams.Position(position).Offset())
 }
 
-func (s *session) toldOnce(reason store.GapReason, topic string) {
+func (s *session) wantsOneGap(reason store.GapReason, topic string) {
 	s.w.t.Helper()
-	if told := s.reportedGaps(); len(told) != 1 || told[0].Reason != reason || told[0].Topic != topic {
-		s.w.t.Fatalf("%s was told %v", s.name, told)
+	if gaps := s.reportedGaps(); len(gaps) != 1 || gaps[0].Reason != reason || gaps[0].Topic != topic {
+		s.w.t.Fatalf("%s got the gaps %v", s.name, gaps)
 	}
 }
 
@@ -36,7 +36,7 @@ func TestRetentionGapIsReported(t *testing.T) {
 	w.trimTo(w.inLog(absent)[2])
 	c := w.agent("absent", client(0))
 	c.wants("kept")
-	c.toldOnce(store.GapRetention, absent)
+	c.wantsOneGap(store.GapRetention, absent)
 	c.ack(1)
 	w.settled()
 	c.leave()
@@ -44,8 +44,8 @@ func TestRetentionGapIsReported(t *testing.T) {
 	w.settled()
 	c.pump()
 	c.wantsNothing()
-	if told := c.reportedGaps(); len(told) != 0 {
-		t.Fatalf("told again: %v", told)
+	if gaps := c.reportedGaps(); len(gaps) != 0 {
+		t.Fatalf("the gaps were reported again: %v", gaps)
 	}
 }
 
@@ -61,7 +61,7 @@ func TestGapCoversTheWholeBacklog(t *testing.T) {
 	w.log.Trim(0, entries[len(entries)-1].Offset)
 	c := w.agent("absent", client(0))
 	w.eventually(func() bool { c.pump(); return c.live() })
-	c.toldOnce(store.GapRetention, absent)
+	c.wantsOneGap(store.GapRetention, absent)
 	a.send(absent, "new", "")
 	c.wants("new")
 }
@@ -83,7 +83,7 @@ func TestGapCoversAnUnfinishedMessage(t *testing.T) {
 	w.log.Trim(0, entries[len(entries)-1].Offset)
 	c = w.agent("absent", client(0))
 	w.eventually(func() bool { c.pump(); return c.live() })
-	c.toldOnce(store.GapRetention, absent)
+	c.wantsOneGap(store.GapRetention, absent)
 }
 
 // An identity that missed nothing gets no gap, whether it was offline or its gateway died (delivery
@@ -91,7 +91,7 @@ func TestGapCoversAnUnfinishedMessage(t *testing.T) {
 func TestNoGapWithoutALoss(t *testing.T) {
 	t.Parallel()
 	for name, idle := range map[string]func(w *world, c *session){
-		"away":         func(_ *world, c *session) { c.leave() },
+		"offline":      func(_ *world, c *session) { c.leave() },
 		"gateway died": func(w *world, c *session) { w.r.commit(context.Background()); c.left = true },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -102,7 +102,7 @@ func TestNoGapWithoutALoss(t *testing.T) {
 			w.warm(a, c)
 			c.ack(1)
 			w.settled()
-			if name == "away" {
+			if name == "offline" {
 				idle(w, c)
 			}
 			clock.add(time.Hour)
@@ -110,7 +110,7 @@ func TestNoGapWithoutALoss(t *testing.T) {
 			w.flush()
 			entries := w.log.Entries(0)
 			w.log.Trim(0, entries[len(entries)/2].Offset)
-			if name != "away" {
+			if name != "offline" {
 				idle(w, c)
 				a.leave()
 				b.leave()
@@ -118,8 +118,8 @@ func TestNoGapWithoutALoss(t *testing.T) {
 			}
 			c = w.agent("absent", client(0))
 			w.eventually(func() bool { c.pump(); return c.live() })
-			if told := c.reportedGaps(); len(told) != 0 {
-				t.Fatalf("told %v", told)
+			if gaps := c.reportedGaps(); len(gaps) != 0 {
+				t.Fatalf("got the gaps %v", gaps)
 			}
 			if a.left {
 				a = w.agent("a", client(0))

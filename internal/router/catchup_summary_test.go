@@ -16,16 +16,16 @@ func TestManyFollowersCatchUpAmongOtherTraffic(t *testing.T) {
 			t.Parallel()
 			w := setup(t, func(o *Options) { o.CacheBytes = limit })
 			a := w.agent("a", client(0))
-			const readers, mails = 30, 3
+			const readers, messages = 30, 3
 			for i := range readers {
 				w.hasPosition(fmt.Sprint("r", i))
 			}
-			for mail := range mails {
+			for message := range messages {
 				for i := range 300 {
 					a.send(fmt.Sprint("ag::w::i::other", i%7), "x", "")
 				}
 				for i := range readers {
-					a.send(fmt.Sprint("ag::w::i::r", i), fmt.Sprint(mail), "")
+					a.send(fmt.Sprint("ag::w::i::r", i), fmt.Sprint(message), "")
 				}
 			}
 			w.settled()

@@ -29,11 +29,11 @@ func TestListingDeadLettersWritesFewBarriers(t *testing.T) {
 		look(time.Hour)
 	}
 	if n := records(); n != first || first == 0 {
-		t.Errorf("20 looks wrote %d records, the first one %d", n-first, first)
+		t.Errorf("20 listings wrote %d barrier records, the first listing %d", n-first, first)
 	}
 	look(0)
 	if n := records(); n <= first {
-		t.Error("who wants to know the end does not look for it")
+		t.Error("a listing that needs the end of the log wrote no barrier record")
 	}
 }
 

@@ -118,7 +118,7 @@ func TestDeliveryStaysOpenUntilItsDeadLetterIsStored(t *testing.T) {
 	b.nack(last.GetDeliveryId())
 	w.eventually(func() bool { return len(w.log.Entries(1)) > 0 })
 	if _, _, open := b.box.PositionOf(last.GetDeliveryId()); !open {
-		t.Fatal("it is done before it is in the dead-letter log")
+		t.Fatal("the delivery is done before its dead letter is stored")
 	}
 	b.leave()
 	w.log.HoldConfirms(false)
@@ -212,7 +212,7 @@ func TestListReplayAndPurgeDeadLetters(t *testing.T) {
 	w.eventually(func() bool { return w.r.stats.DeadLetters.Load() == n+1 })
 	again, _ := w.deadLetters(all[6].Position+1, 10)
 	if len(again) != 1 || again[0].Message.GetMetadata()[envelope.ReplayOf] != all[3].Message.GetMessageId() {
-		t.Fatalf("replayed and refused: %v", again)
+		t.Fatalf("replayed and nacked: %v", again)
 	}
 	if _, _, err := w.r.dead.Replay(ctx, again[0].Position); err != nil {
 		t.Error(err)

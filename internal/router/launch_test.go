@@ -8,21 +8,21 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// asked records the calls of a launcher.
-type asked struct {
+// launchRecorder records the calls of a launcher.
+type launchRecorder struct {
 	mu  sync.Mutex
 	who []string
 }
 
-func (*asked) Enabled() bool { return true }
+func (*launchRecorder) Enabled() bool { return true }
 
-func (a *asked) Trigger(to, sender, workspace string) {
+func (a *launchRecorder) Trigger(to, sender, workspace string) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.who = append(a.who, to+" "+sender+" "+workspace)
 }
 
-func (a *asked) list() []string {
+func (a *launchRecorder) list() []string {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return slices.Compact(slices.Clone(a.who))
@@ -32,8 +32,8 @@ func (a *asked) list() []string {
 func TestOnlyStoredMessagesLaunch(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
-	var starter asked
-	w.r.SetLauncher(&starter)
+	var launcher launchRecorder
+	w.r.SetLauncher(&launcher)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.warm(a, b)
 	w.log.Stall(true)
@@ -43,7 +43,7 @@ func TestOnlyStoredMessagesLaunch(t *testing.T) {
 	if err := a.sender.Send(&aetherv1.SendMessage{TargetTopic: "ag::other::i::c", Payload: []byte("x")}); err == nil {
 		t.Error("another workspace")
 	}
-	if got := starter.list(); len(got) > 0 {
+	if got := launcher.list(); len(got) > 0 {
 		t.Errorf("before it was stored: %q", got)
 	}
 	w.log.Stall(false)
@@ -55,7 +55,7 @@ func TestOnlyStoredMessagesLaunch(t *testing.T) {
 		a.answer()
 	}
 	w.settled()
-	if got, want := starter.list(), []string{"ag::w::i::c ag::w::i::a w"}; !slices.Equal(got, want) {
+	if got, want := launcher.list(), []string{"ag::w::i::c ag::w::i::a w"}; !slices.Equal(got, want) {
 		t.Errorf("to be started: %q, want %q", got, want)
 	}
 }

@@ -120,7 +120,7 @@ func TestSessionResumesAtTheInheritedWatermark(t *testing.T) {
 			second := w.under("a", client(0), Reads{Watermark: b, Exact: c.exact})
 			m := second.message()
 			if string(m.GetPayload()) != c.next {
-				t.Fatalf("it goes on with %q, want %q", m.GetPayload(), c.next)
+				t.Fatalf("the successor got %q, want %q", m.GetPayload(), c.next)
 			}
 			for i := range c.redelivered {
 				if !m.GetRedelivered() {
@@ -152,12 +152,12 @@ func TestLeavingSessionPassesOnItsWatermark(t *testing.T) {
 	one.sub.Leave(context.Background(), Leaving{Hurry: true, Left: func(b []byte) { left = b }})
 	marks, err := parseWatermark(left)
 	if err != nil || len(marks) != 1 || marks[a].position == none || marks[a].delivered <= marks[a].position {
-		t.Fatalf("it left %v, %v", marks, err)
+		t.Fatalf("the session left the watermark %v, %v", marks, err)
 	}
 	w.r.redeliveries.set(a, deliveredUpTo{position: none})
 	two := w.under("a", client(0), Reads{Watermark: left, Exact: true})
 	if m := two.message(); string(m.GetPayload()) != "2" || !m.GetRedelivered() {
-		t.Errorf("it goes on with %v", m)
+		t.Errorf("the successor got %v", m)
 	}
 }
 

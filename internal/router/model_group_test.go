@@ -35,7 +35,7 @@ func TestPoolModel(t *testing.T) {
 	for i := range uint64(3) {
 		t.Run(fmt.Sprint(seed+i), func(t *testing.T) {
 			t.Parallel()
-			synctest.Test(t, func(t *testing.T) { newCrew(t, seed+i).run(*groupSteps) })
+			synctest.Test(t, func(t *testing.T) { newPoolModel(t, seed+i).run(*groupSteps) })
 			if t.Failed() {
 				t.Logf("again with -model.seed=%d", seed+i)
 			}
@@ -43,47 +43,47 @@ func TestPoolModel(t *testing.T) {
 	}
 }
 
-// crew holds the workers of one pool and their deliveries.
-type crew struct {
+// poolModel holds the workers of one pool and their deliveries.
+type poolModel struct {
 	t    *testing.T
 	w    *world
 	seed uint64
 
-	mu      sync.Mutex
-	given   map[string]int   // deliveries
-	fresh   map[string]int   // deliveries without the flag
-	holder  map[string]*hand // the worker that has it, until it nacks or begins to leave
-	over    map[string]bool  // acked, or nacked for the last time
-	workers int
+	mu         sync.Mutex
+	deliveries map[string]int          // by text
+	unflagged  map[string]int          // deliveries without the flag
+	holder     map[string]*modelWorker // the worker that has it, until it nacks or begins to leave
+	acked      map[string]bool
+	workers    int
 }
 
-// hand is a worker's session.
-type hand struct {
+// modelWorker is a worker's session.
+type modelWorker struct {
 	box *delivery.Mailbox
 	sub *Subscription
 }
 
-func newCrew(t *testing.T, seed uint64) *crew {
+func newPoolModel(t *testing.T, seed uint64) *poolModel {
 	w := setup(t, func(o *Options) { o.CacheBytes, o.Logger = 4000, nil })
-	return &crew{
+	return &poolModel{
 		t: t, w: w, seed: seed,
-		given: map[string]int{}, fresh: map[string]int{}, holder: map[string]*hand{}, over: map[string]bool{},
+		deliveries: map[string]int{}, unflagged: map[string]int{}, holder: map[string]*modelWorker{}, acked: map[string]bool{},
 	}
 }
 
-func (c *crew) run(messages int) {
+func (c *poolModel) run(messages int) {
 	stop := make(chan struct{})
 	var all sync.WaitGroup
 	for i := range 4 {
 		all.Go(func() { c.work(rand.New(rand.NewPCG(c.seed, uint64(i))), i > 0, stop) })
 	}
 	synctest.Wait() // the first worker has joined
-	all.Go(func() { c.weather(rand.New(rand.NewPCG(c.seed, 100)), stop) })
+	all.Go(func() { c.injectFaults(rand.New(rand.NewPCG(c.seed, 100)), stop) })
 	from, rng := c.w.agent("a", client(0)), rand.New(rand.NewPCG(c.seed, 101))
 	for i := range messages {
 		from.send(workersTopic, fmt.Sprintf("%d %s", i, make([]byte, rng.IntN(200))), "")
 		if rng.IntN(10) == 0 {
-			passes(rng, 200)
+			sleepUpTo(rng, 200)
 		}
 	}
 	deadline := time.Now().Add(5 * time.Minute)
@@ -94,29 +94,29 @@ func (c *crew) run(messages int) {
 	all.Wait()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	given := 0
-	for text, n := range c.fresh {
-		given += c.given[text]
+	deliveries := 0
+	for text, n := range c.unflagged {
+		deliveries += c.deliveries[text]
 		if n > 1 {
-			c.t.Errorf("%.10q was given out %d times, %d times without a flag", text, c.given[text], n)
+			c.t.Errorf("%.10q was delivered %d times, %d times without a flag", text, c.deliveries[text], n)
 		}
 	}
 	ended := int(c.w.r.stats.Exhausted.Load())
-	if missing := messages - len(c.over); missing > ended {
-		c.t.Errorf("%d of %d messages are not done, and only %d were given up", missing, messages, ended)
+	if missing := messages - len(c.acked); missing > ended {
+		c.t.Errorf("%d of %d messages are not done, and only %d were dead-lettered", missing, messages, ended)
 	}
-	c.t.Logf("%d messages, %d workers, given out %d times, given up %d, catch-ups %d",
-		messages, c.workers, given, ended, c.w.r.stats.CatchUps.Load())
+	c.t.Logf("%d messages, %d workers, delivered %d times, dead-lettered %d, catch-ups %d",
+		messages, c.workers, deliveries, ended, c.w.r.stats.CatchUps.Load())
 }
 
-func (c *crew) done(messages int) bool {
+func (c *poolModel) done(messages int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return len(c.over)+int(c.w.r.stats.Exhausted.Load()) >= messages
+	return len(c.acked)+int(c.w.r.stats.Exhausted.Load()) >= messages
 }
 
-// weather restarts the tail, and fails rounds before or after their commit.
-func (c *crew) weather(r *rand.Rand, stop <-chan struct{}) {
+// injectFaults restarts the tail, and fails rounds before or after their commit.
+func (c *poolModel) injectFaults(r *rand.Rand, stop <-chan struct{}) {
 	for {
 		select {
 		case <-stop:
@@ -133,29 +133,29 @@ func (c *crew) weather(r *rand.Rand, stop <-chan struct{}) {
 }
 
 // work runs one worker after another.
-func (c *crew) work(r *rand.Rand, leaves bool, stop <-chan struct{}) {
+func (c *poolModel) work(r *rand.Rand, leaves bool, stop <-chan struct{}) {
 	for {
 		c.mu.Lock()
 		c.workers++
 		name := fmt.Sprint(c.workers)
 		c.mu.Unlock()
-		h := c.hire(name, delivery.Options{Mode: delivery.Client, MaxUnacked: 1 + r.IntN(5), QueueBytes: 300 + r.IntN(1000)})
-		over := c.shift(h, r, leaves, stop)
+		h := c.startWorker(name, delivery.Options{Mode: delivery.Client, MaxUnacked: 1 + r.IntN(5), QueueBytes: 300 + r.IntN(1000)})
+		over := c.serve(h, r, leaves, stop)
 		c.leave(h)
 		if over {
 			return
 		}
-		passes(r, 300)
+		sleepUpTo(r, 300)
 	}
 }
 
-func (c *crew) hire(name string, o delivery.Options) *hand {
+func (c *poolModel) startWorker(name string, o delivery.Options) *modelWorker {
 	a, err := address.Task("w", "i", name)
 	if err != nil {
 		c.t.Error(err)
 	}
 	for {
-		h := &hand{box: delivery.NewMailbox(o)}
+		h := &modelWorker{box: delivery.NewMailbox(o)}
 		c.w.r.NewSender(&acl.Principal{Kind: acl.Task, Address: a, Workspace: "w"}, a.String(), Reads{}.Lease, h.box, func() {})
 		if h.sub, err = c.w.r.Subscribe(context.Background(), h.box, Reads{Workers: workersTopic, Identity: a.String()}); err == nil {
 			return h
@@ -166,7 +166,7 @@ func (c *crew) hire(name string, o delivery.Options) *hand {
 }
 
 // leave ends a worker's session while its last frames are in flight.
-func (c *crew) leave(h *hand) {
+func (c *poolModel) leave(h *modelWorker) {
 	c.mu.Lock()
 	for text, who := range c.holder {
 		if who == h {
@@ -177,8 +177,8 @@ func (c *crew) leave(h *hand) {
 	h.sub.Leave(context.Background(), Leaving{})
 }
 
-// shift runs one worker. It reports whether stop ended it.
-func (c *crew) shift(h *hand, r *rand.Rand, leaves bool, stop <-chan struct{}) (over bool) {
+// serve runs one worker. It reports whether stop ended it.
+func (c *poolModel) serve(h *modelWorker, r *rand.Rand, leaves bool, stop <-chan struct{}) (over bool) {
 	var batch delivery.Batch
 	var has []*aetherv1.IncomingMessage
 	until := time.After(time.Duration(r.IntN(3000)) * time.Millisecond)
@@ -193,7 +193,7 @@ func (c *crew) shift(h *hand, r *rand.Rand, leaves bool, stop <-chan struct{}) (
 			case <-stop:
 				return true
 			case <-until:
-				c.late(h, has)
+				c.nackAll(h, has)
 				return false
 			case <-time.After(time.Duration(1+r.IntN(50)) * time.Millisecond):
 			}
@@ -208,18 +208,18 @@ func (c *crew) shift(h *hand, r *rand.Rand, leaves bool, stop <-chan struct{}) (
 			}
 		}
 		if leaves && r.IntN(40) == 0 {
-			c.late(h, has)
+			c.nackAll(h, has)
 			return false
 		}
 		has = c.answer(h, r, has, leaves)
-		passes(r, 20) // it works
+		sleepUpTo(r, 20) // the handler runs
 	}
 }
 
-// passes sleeps for a random time of up to the given milliseconds.
-func passes(r *rand.Rand, ms int) { <-time.After(time.Duration(r.IntN(ms)) * time.Millisecond) }
+// sleepUpTo sleeps for a random time of up to ms milliseconds.
+func sleepUpTo(r *rand.Rand, ms int) { <-time.After(time.Duration(r.IntN(ms)) * time.Millisecond) }
 
-func (c *crew) read(frame []byte) *aetherv1.IncomingMessage {
+func (c *poolModel) read(frame []byte) *aetherv1.IncomingMessage {
 	var d aetherv1.DownstreamMessage
 	if err := proto.Unmarshal(frame, &d); err != nil {
 		c.t.Error(err)
@@ -227,13 +227,13 @@ func (c *crew) read(frame []byte) *aetherv1.IncomingMessage {
 	return d.GetMsg()
 }
 
-func (c *crew) got(h *hand, m *aetherv1.IncomingMessage) {
+func (c *poolModel) got(h *modelWorker, m *aetherv1.IncomingMessage) {
 	text := string(m.GetPayload())
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.given[text]++
+	c.deliveries[text]++
 	if !m.GetRedelivered() {
-		c.fresh[text]++
+		c.unflagged[text]++
 	}
 	if c.holder[text] != nil {
 		c.t.Errorf("%.10q is given to a second worker, and the first still has it", text)
@@ -242,11 +242,11 @@ func (c *crew) got(h *hand, m *aetherv1.IncomingMessage) {
 }
 
 // answer acks or nacks some of a worker's jobs.
-func (c *crew) answer(h *hand, r *rand.Rand, has []*aetherv1.IncomingMessage, moody bool) (left []*aetherv1.IncomingMessage) {
+func (c *poolModel) answer(h *modelWorker, r *rand.Rand, has []*aetherv1.IncomingMessage, mayNack bool) (left []*aetherv1.IncomingMessage) {
 	for _, m := range has {
 		switch x := r.IntN(12); {
-		case x == 0 && moody:
-			c.refuse(h, m)
+		case x == 0 && mayNack:
+			c.nack(h, m)
 		case x < 4:
 			left = append(left, m)
 		default:
@@ -256,18 +256,18 @@ func (c *crew) answer(h *hand, r *rand.Rand, has []*aetherv1.IncomingMessage, mo
 	return left
 }
 
-func (c *crew) finish(h *hand, m *aetherv1.IncomingMessage) {
+func (c *poolModel) finish(h *modelWorker, m *aetherv1.IncomingMessage) {
 	text := string(m.GetPayload())
 	c.mu.Lock()
 	delete(c.holder, text)
-	c.over[text] = true
+	c.acked[text] = true
 	c.mu.Unlock()
 	if err := h.box.AckOne(m.GetDeliveryId()); err != nil {
 		c.t.Error(err)
 	}
 }
 
-func (c *crew) refuse(h *hand, m *aetherv1.IncomingMessage) {
+func (c *poolModel) nack(h *modelWorker, m *aetherv1.IncomingMessage) {
 	c.mu.Lock()
 	if text := string(m.GetPayload()); c.holder[text] == h {
 		delete(c.holder, text)
@@ -278,9 +278,9 @@ func (c *crew) refuse(h *hand, m *aetherv1.IncomingMessage) {
 	}
 }
 
-// late nacks all of a worker's jobs while its session ends.
-func (c *crew) late(h *hand, has []*aetherv1.IncomingMessage) {
+// nackAll nacks all of a worker's jobs while its session ends.
+func (c *poolModel) nackAll(h *modelWorker, has []*aetherv1.IncomingMessage) {
 	for _, m := range has {
-		go c.refuse(h, m)
+		go c.nack(h, m)
 	}
 }

@@ -57,10 +57,10 @@ type moves struct {
 	over    chan struct{}
 	session atomic.Int64
 
-	mu       sync.Mutex
-	given    map[string][]given // by receiver, in the order of delivery
-	receipts map[moved]bool     // messages with a receipt
-	repeats  map[attempt]bool   // attempts that were answered as duplicates
+	mu         sync.Mutex
+	given      map[string][]given // by receiver, in the order of delivery
+	receipts   map[moved]bool     // messages with a receipt
+	duplicates map[attempt]bool   // attempts that were answered as duplicates
 }
 
 // moved is a message, and attempt one send of it.
@@ -116,7 +116,7 @@ func nap(d *atomic.Int64) {
 func newMoves(t *testing.T, seed uint64) *moves {
 	m := &moves{
 		t: t, seed: seed, stop: make(chan struct{}), over: make(chan struct{}),
-		given: map[string][]given{}, receipts: map[moved]bool{}, repeats: map[attempt]bool{},
+		given: map[string][]given{}, receipts: map[moved]bool{}, duplicates: map[attempt]bool{},
 	}
 	change := func(i int) func(*Options) {
 		return func(o *Options) {
@@ -141,22 +141,22 @@ func (m *moves) run(d time.Duration) {
 	for i := range moveReceivers {
 		others.Go(func() { m.receiver(i) })
 	}
-	weather := make(chan struct{})
+	faultsEnded := make(chan struct{})
 	go func() {
-		defer close(weather)
-		m.weather()
+		defer close(faultsEnded)
+		m.injectFaults()
 	}()
 	<-time.After(d)
 	close(m.stop)
-	<-weather
+	<-faultsEnded
 	senders.Wait()
 	close(m.over)
 	others.Wait()
 }
 
-// weather changes the delays.
-func (m *moves) weather() {
-	r := m.random("weather", 0)
+// injectFaults changes the delays.
+func (m *moves) injectFaults() {
+	r := m.random("latency", 0)
 	for {
 		for i, lag := range m.lags {
 			lag.tail.Store(int64(time.Duration([]int{0, 0, 3, 15}[r.IntN(4)]) * time.Millisecond))
@@ -230,8 +230,8 @@ func (s *mover) frames(t *testing.T, patience time.Duration, each func(*aetherv1
 
 type outgoing struct {
 	moved
-	id   string
-	told bool
+	id       string
+	answered bool
 }
 
 // sender sends in order and moves between gateways. It resends the messages without a receipt, in
@@ -281,12 +281,12 @@ func (m *moves) sender(i int) {
 				return
 			}
 			m.mu.Lock()
-			if o.told && !d.GetReceipt().GetDuplicate() {
+			if o.answered && !d.GetReceipt().GetDuplicate() {
 				m.t.Errorf("%s of %v was stored again after a receipt", try, o.moved)
 			}
 			m.receipts[o.moved] = true
 			m.mu.Unlock()
-			o.told = true
+			o.answered = true
 		}
 		plain := calm && r.IntN(2) == 0
 		for k := 0; k < 2 && len(done) > 0 && !plain; k++ {
@@ -342,7 +342,7 @@ func (m *moves) sender(i int) {
 		s.sub.Leave(context.Background(), Leaving{})
 		kept := open[:0]
 		for _, o := range open {
-			if o.told {
+			if o.answered {
 				done = append(done, o)
 			} else {
 				kept = append(kept, o)
@@ -434,7 +434,7 @@ func (m *moves) check() {
 	}
 	// Within a session the numbers rise. A later session may repeat what was acked behind an open
 	// message, and gets new messages in order.
-	times, repeats := map[moved]int{}, 0
+	times, redeliveries := map[moved]int{}, 0
 	for name, list := range m.given {
 		first, inSession, session := map[string]int{}, map[string]int{}, int64(0)
 		for _, g := range list {
@@ -450,7 +450,7 @@ func (m *moves) check() {
 			}
 			inSession[g.from] = max(inSession[g.from], g.n)
 			if times[g.moved]++; times[g.moved] > 1 {
-				repeats++
+				redeliveries++
 				continue
 			}
 			if g.n <= first[g.from] {
@@ -459,8 +459,8 @@ func (m *moves) check() {
 			first[g.from] = g.n
 		}
 	}
-	if repeats > len(stored)/4 {
-		t.Errorf("%d of %d messages came again", repeats, len(stored))
+	if redeliveries > len(stored)/4 {
+		t.Errorf("%d of %d messages were redelivered", redeliveries, len(stored))
 	}
 	copies := 0
 	for o, tries := range stored {
@@ -470,7 +470,7 @@ func (m *moves) check() {
 		}
 	}
 	s1, s2 := &m.gates[0].r.stats, &m.gates[1].r.stats
-	t.Logf("%d messages, %d copies, %d came again in a later session, %d sessions, live %d and %d, duplicates %d and %d, catch-ups %d and %d", len(stored), copies, repeats,
+	t.Logf("%d messages, %d copies, %d were redelivered in a later session, %d sessions, live %d and %d, duplicates %d and %d, catch-ups %d and %d", len(stored), copies, redeliveries,
 		m.session.Load(), s1.Live.Load(), s2.Live.Load(), s1.Duplicates.Load(), s2.Duplicates.Load(), s1.CatchUps.Load(), s2.CatchUps.Load())
 	if s1.StoredDuplicates.Load() < uint64(copies) || s2.StoredDuplicates.Load() < uint64(copies) {
 		t.Errorf("the gateways found %d and %d copies", s1.StoredDuplicates.Load(), s2.StoredDuplicates.Load())

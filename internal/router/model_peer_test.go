@@ -158,7 +158,7 @@ func (s *peer) saw(msg *aetherv1.IncomingMessage) (name string, attempt int) {
 	defer s.m.mu.Unlock()
 	_, _ = fmt.Sscan(msg.GetMetadata()[attemptKey], &attempt)
 	name = fmt.Sprintf("%s %s %d", msg.GetTopic(), msg.GetPayload(), attempt)
-	s.m.seen[name] = append(s.m.seen[name], sighting{s.n, msg.GetRedelivered()})
+	s.m.seen[name] = append(s.m.seen[name], receivedMessage{s.n, msg.GetRedelivered()})
 	return name, attempt
 }
 

@@ -58,8 +58,8 @@ const (
 // attemptKey is the metadata that distinguishes the sends of a message.
 const attemptKey = "attempt"
 
-// sighting is one delivery.
-type sighting struct {
+// receivedMessage is one delivery.
+type receivedMessage struct {
 	session     int
 	redelivered bool
 }
@@ -77,7 +77,7 @@ type model struct {
 	names atomic.Int64
 
 	mu       sync.Mutex
-	seen     map[string][]sighting
+	seen     map[string][]receivedMessage
 	done     map[string]uint64 // when it was acknowledged, or nacked for the last time
 	stored   map[string]bool   // by receipt
 	commits  []commitSeen
@@ -111,7 +111,7 @@ const (
 func newModel(t *testing.T, seed uint64) *model {
 	m := &model{
 		t: t, seed: seed, kind: modelKind(seed % 3), stop: make(chan struct{}),
-		seen: map[string][]sighting{}, done: map[string]uint64{}, stored: map[string]bool{}, before: map[int]ending{}, hurried: map[int]bool{},
+		seen: map[string][]receivedMessage{}, done: map[string]uint64{}, stored: map[string]bool{}, before: map[int]ending{}, hurried: map[int]bool{},
 	}
 	m.w = setup(t, func(o *Options) {
 		o.CacheBytes = 4000
@@ -256,7 +256,7 @@ func (m *model) finished(position map[string]uint64, name string, end ending) bo
 		if int64(p) <= end.from || p > position[name] || !strings.HasPrefix(other, topic+" ") {
 			continue
 		}
-		if end.open[other] || !slices.ContainsFunc(m.seen[other], func(s sighting) bool { return s.session == end.session }) {
+		if end.open[other] || !slices.ContainsFunc(m.seen[other], func(s receivedMessage) bool { return s.session == end.session }) {
 			return false
 		}
 	}
@@ -294,7 +294,7 @@ func (m *model) check() {
 			t.Errorf("%s has a receipt and is not stored", name)
 		}
 	}
-	repeats, notDone := 0, 0
+	redeliveries, notDone := 0, 0
 	for name := range position {
 		workers := strings.HasPrefix(name, workersTopic)
 		if len(m.seen[name]) == 0 {
@@ -317,18 +317,18 @@ func (m *model) check() {
 		}
 		for session, n := range fresh {
 			if n > 1 && (session != 0 || workers || sure) {
-				t.Errorf("%s came %d times without a flag (%v)", name, n, m.seen[name])
+				t.Errorf("%s was delivered %d times without a flag (%v)", name, n, m.seen[name])
 			}
 		}
 		if fresh[0] > 1 {
-			repeats++
+			redeliveries++
 		}
 		if !sure || workers {
 			continue // finished messages may not have been committed
 		}
 		for session := range fresh {
 			if last := m.before[session]; session != 0 && m.finished(position, name, last) {
-				t.Errorf("%s came again in session %d; %d was done with it, and with all before it", name, session, last.session)
+				t.Errorf("%s was redelivered in session %d; %d was done with it, and with all before it", name, session, last.session)
 			}
 		}
 	}
@@ -343,8 +343,8 @@ func (m *model) check() {
 		}
 	}
 	r := m.w.r
-	t.Logf("kind %d, %d messages, %d sessions, %d commits, %d came again in a later session; live %d, redelivered %d, catch-ups %d, given up %d, duplicates %d, left in a hurry %d",
-		m.kind, len(position), m.sessions, len(m.commits), repeats, r.stats.Live.Load(), r.stats.Redelivered.Load(), r.stats.CatchUps.Load(), r.stats.Exhausted.Load(), r.stats.Duplicates.Load(), len(m.hurried))
+	t.Logf("kind %d, %d messages, %d sessions, %d commits, %d were redelivered in a later session; live %d, redelivered %d, catch-ups %d, dead-lettered %d, duplicates %d, left in a hurry %d",
+		m.kind, len(position), m.sessions, len(m.commits), redeliveries, r.stats.Live.Load(), r.stats.Redelivered.Load(), r.stats.CatchUps.Load(), r.stats.Exhausted.Load(), r.stats.Duplicates.Load(), len(m.hurried))
 	if len(position) == 0 {
 		t.Error("nothing was stored: the test shows nothing")
 	}

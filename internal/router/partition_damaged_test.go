@@ -26,9 +26,9 @@ func (w *world) foreign(entry []byte) {
 }
 
 // A damaged envelope is reported as a gap. Its neighbours are delivered.
-func TestDamagedEnvelopeIsTold(t *testing.T) {
+func TestDamagedEnvelopeIsReported(t *testing.T) {
 	t.Parallel()
-	for name, spoil := range map[string]func(entry []byte, at int) []byte{
+	for name, damage := range map[string]func(entry []byte, at int) []byte{
 		"checksum":  func(entry []byte, at int) []byte { entry[at+10] ^= 1; return entry },
 		"malformed": func(entry []byte, _ int) []byte { return streams.AppendEnvelope(entry, []byte{0xff, 0xff}) },
 		"framing":   func(entry []byte, _ int) []byte { return append(entry, 0xff, 0xff, 0x7f, 1) },
@@ -43,7 +43,7 @@ func TestDamagedEnvelopeIsTold(t *testing.T) {
 			at := len(entry)
 			e.Payload, e.Seq = []byte("other"), 2
 			entry = streams.AppendEnvelope(entry, e.Append(nil))
-			w.foreign(spoil(entry, at))
+			w.foreign(damage(entry, at))
 			b.wants("good")
 			w.hasPosition("c")
 			c := w.agent("c", client(0))
@@ -56,8 +56,8 @@ func TestDamagedEnvelopeIsTold(t *testing.T) {
 			p.mu.Lock() // gaps are reported under this lock, or by c's pump above
 			defer p.mu.Unlock()
 			for _, s := range []*session{b, c} {
-				if told := s.reportedGaps(); len(told) != 1 || told[0].Reason != store.GapDamaged {
-					t.Errorf("%s was told %v", s.name, told)
+				if gaps := s.reportedGaps(); len(gaps) != 1 || gaps[0].Reason != store.GapDamaged {
+					t.Errorf("%s got the gaps %v", s.name, gaps)
 				}
 			}
 		})

@@ -25,7 +25,7 @@ import (
 
 const absent = "ag::w::i::absent"
 
-func smallRing(o *Options) { o.CacheBytes = 500 }
+func smallCache(o *Options) { o.CacheBytes = 500 }
 
 // inLog returns the positions of an address's messages.
 func (w *world) inLog(address string) (positions []uint64) {
@@ -80,10 +80,10 @@ func (s *session) catchesUp(texts ...string) {
 	s.wantsNothing()
 }
 
-func (s *session) toldNothing() {
+func (s *session) wantsNoGap() {
 	s.w.t.Helper()
-	if told := s.reportedGaps(); len(told) != 0 {
-		s.w.t.Fatalf("%s was told %v", s.name, told)
+	if gaps := s.reportedGaps(); len(gaps) != 0 {
+		s.w.t.Fatalf("%s got the gaps %v", s.name, gaps)
 	}
 }
 
@@ -107,7 +107,7 @@ func (w *world) backlogOf(text string) inspect.Backlog {
 
 func TestSendToAnOfflineAddressNeedsNoStore(t *testing.T) {
 	t.Parallel()
-	w := setup(t, smallRing)
+	w := setup(t, smallCache)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.store.SetFault(storetest.Unavailable)
 	a.stores(absent, "1", "2")
@@ -133,7 +133,7 @@ func (s *shown) addressHash() (uint64, bool) {
 // A consumer with a sparse backlog once read all foreign traffic after its first message.
 func TestSparseBacklogIsReadDirectly(t *testing.T) {
 	t.Parallel()
-	w := setup(t, smallRing)
+	w := setup(t, smallCache)
 	a := w.agent("a", client(0))
 	// The reader measures what a seek costs, so only this distance makes it seek on any machine.
 	const foreign = history.MaxSeekCost + 1 // entries between two messages
@@ -163,7 +163,7 @@ func TestSparseBacklogIsReadDirectly(t *testing.T) {
 
 func TestBacklogOfManySegments(t *testing.T) {
 	t.Parallel()
-	w := setup(t, smallRing)
+	w := setup(t, smallCache)
 	a := w.agent("a", client(0))
 	var texts []string
 	for i := range 150 { // more than two pages
@@ -194,11 +194,11 @@ func TestRestoredStoreLosesNoMessage(t *testing.T) {
 	for name, after := range map[string]func(w *world){
 		"the consumer comes before the indexer": func(*world) {},
 		"the indexer comes first":               func(w *world) { w.flush() },
-		"another gateway":                       func(w *world) { w.start(smallRing) },
+		"another gateway":                       func(w *world) { w.start(smallCache) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := setup(t, smallRing)
+			w := setup(t, smallCache)
 			a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("known", client(0))
 			a.stores(c.name, "consumed")
 			c.catchesUp("consumed")
@@ -217,7 +217,7 @@ func TestRestoredStoreLosesNoMessage(t *testing.T) {
 			for spec, texts := range map[string][]string{"absent": {"1", "2"}, "known": {"3"}} {
 				s := w.agent(spec, client(0))
 				s.catchesUp(texts...)
-				s.toldNothing()
+				s.wantsNoGap()
 			}
 		})
 	}
@@ -230,12 +230,12 @@ func TestRebuiltIndexLaunchesConsumers(t *testing.T) {
 	restore := w.store.Backup()
 	a.stores(absent, "1")
 	w.flush()
-	starter := &launches{}
-	w.r.SetLauncher(starter)
+	launcher := &launches{}
+	w.r.SetLauncher(launcher)
 	restore()
 	w.flush()
-	if _, ok := starter.Load(absent); !ok {
-		t.Error("the starter was not notified")
+	if _, ok := launcher.Load(absent); !ok {
+		t.Error("the launcher was not notified")
 	}
 }
 
@@ -282,7 +282,7 @@ func (l *launches) Trigger(to, _, _ string) { l.Store(to, true) }
 // closed cleanly once skipped it.
 func TestEntryStoredLateIsDelivered(t *testing.T) {
 	t.Parallel()
-	w := setup(t, smallRing)
+	w := setup(t, smallCache)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.agent("absent", client(0)).leave()
 	w.traffic(a, b, 20)
@@ -295,7 +295,7 @@ func TestEntryStoredLateIsDelivered(t *testing.T) {
 func TestBacklogsAreCountedWithoutTheLog(t *testing.T) {
 	t.Parallel()
 	clock := newClock()
-	w := setup(t, smallRing, func(o *Options) { o.Now = clock.now })
+	w := setup(t, smallCache, func(o *Options) { o.Now = clock.now })
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.worker("1", client(0)).leave()
 	a.stores(absent, "consumed")
@@ -334,7 +334,7 @@ func TestBacklogsAreCountedWithoutTheLog(t *testing.T) {
 // The index has dropped consumed messages, so a replay reads them from the log.
 func TestReplayBelowTheIndex(t *testing.T) {
 	t.Parallel()
-	w := setup(t, smallRing)
+	w := setup(t, smallCache)
 	a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
 	a.stores(absent, "0", "1", "2")
 	c.catchesUp("0", "1", "2")
@@ -354,7 +354,7 @@ func TestReplayBelowTheIndex(t *testing.T) {
 // A follower that seeks may not read both the original and its duplicate.
 func TestIndexRemembersDuplicates(t *testing.T) {
 	t.Parallel()
-	w := setup(t, smallRing)
+	w := setup(t, smallCache)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	for seq := range uint64(2) {
 		e := envelope.Envelope{Source: "us::u::1", Topic: absent, MessageID: "id", Payload: []byte("once"), Origin: 7, Seq: seq + 1, TimestampMS: w.r.nowMS()}
@@ -362,7 +362,7 @@ func TestIndexRemembersDuplicates(t *testing.T) {
 		w.traffic(a, b, 100)
 	}
 	w.flush()
-	w.start(smallRing, func(o *Options) { o.Now = func() time.Time { return time.Now().Add(time.Hour) } }) // it reads nothing back
+	w.start(smallCache, func(o *Options) { o.Now = func() time.Time { return time.Now().Add(time.Hour) } }) // it reads nothing back
 	if got := w.backlogOf(absent); got.Count != 1 {
 		t.Errorf("the backlog is %+v", got)
 	}
@@ -387,12 +387,12 @@ func TestStreamRecreatedWhileOffline(t *testing.T) {
 			for range 100 { // the new log outgrows the mark before the indexer sees it
 				w.stamped("ga::w", "filler", time.Now())
 			}
-			w.start(smallRing)
+			w.start(smallCache)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := setup(t, smallRing)
+			w := setup(t, smallCache)
 			a, b, c := w.agent("a", client(0)), w.agent("b", client(0)), w.agent("absent", client(0))
 			w.traffic(a, b, 10)
 			c.catchesUp()
@@ -416,11 +416,11 @@ func TestStreamRecreatedWhileOffline(t *testing.T) {
 			for spec, texts := range map[string][]string{"absent": {"kept"}, "new": nil, "unindexed": nil} {
 				c = w.agent(spec, client(0))
 				c.catchesUp(texts...)
-				c.toldOnce(store.GapRecreated, c.name)
+				c.wantsOneGap(store.GapRecreated, c.name)
 				c.readToTheEnd()
 				c = w.agent(spec, client(0))
 				c.catchesUp()
-				c.toldNothing()
+				c.wantsNoGap()
 			}
 			w.expectNoGapForNewcomers()
 		})
@@ -433,7 +433,7 @@ func TestLostEndKeepsEarlierPositions(t *testing.T) {
 	clock := newClock()
 	clock.add(-time.Minute)
 	ticking := func(o *Options) { o.Now = clock.now }
-	w := setup(t, smallRing, ticking)
+	w := setup(t, smallCache, ticking)
 	a, c := w.agent("a", client(0)), w.agent("absent", client(0))
 	a.stores(absent, "old")
 	c.catchesUp("old")
@@ -450,39 +450,39 @@ func TestLostEndKeepsEarlierPositions(t *testing.T) {
 	for range 5 {
 		w.stamped(absent, "new", clock.now())
 	}
-	w.start(smallRing, ticking)
+	w.start(smallCache, ticking)
 	c = w.agent("absent", client(0))
 	c.catchesUp("new", "new", "new", "new", "new")
-	c.toldOnce(store.GapRecreated, absent)
+	c.wantsOneGap(store.GapRecreated, absent)
 }
 
 func TestRetentionOvertakesTheMark(t *testing.T) {
 	t.Parallel()
-	w := setup(t, smallRing)
+	w := setup(t, smallCache)
 	w.agent("known", client(0)).leave()
 	w.stop()
 	for _, text := range []string{"lost", "lost too", "kept"} {
 		w.stamped(absent, text, time.Now())
 	}
 	w.trimTo(w.inLog(absent)[2])
-	w.start(smallRing)
+	w.start(smallCache)
 	w.flush()
 	for spec, texts := range map[string][]string{"absent": {"kept"}, "known": nil} {
 		c := w.agent(spec, client(0))
 		c.catchesUp(texts...)
-		c.toldOnce(store.GapRetention, c.name)
+		c.wantsOneGap(store.GapRetention, c.name)
 		c.readToTheEnd()
 		c = w.agent(spec, client(0))
 		c.catchesUp()
-		c.toldNothing()
+		c.wantsNoGap()
 	}
-	w.worker("1", delivery.Options{}).toldNothing()
+	w.worker("1", delivery.Options{}).wantsNoGap()
 	w.expectNoGapForNewcomers()
 }
 
 func TestDamageConcernsOnlyAddressesThatWereInUse(t *testing.T) {
 	t.Parallel()
-	w := setup(t, smallRing)
+	w := setup(t, smallCache)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	w.agent("known", client(0)).leave()
 	a.stores(absent, "kept")
@@ -492,8 +492,8 @@ func TestDamageConcernsOnlyAddressesThatWereInUse(t *testing.T) {
 	for spec, texts := range map[string][]string{"absent": {"kept"}, "known": nil} {
 		c := w.agent(spec, client(0))
 		c.catchesUp(texts...)
-		if told := c.reportedGaps(); len(told) == 0 || told[0].Reason != store.GapDamaged {
-			t.Errorf("%s got the gaps %v", spec, told)
+		if gaps := c.reportedGaps(); len(gaps) == 0 || gaps[0].Reason != store.GapDamaged {
+			t.Errorf("%s got the gaps %v", spec, gaps)
 		}
 	}
 	w.expectNoGapForNewcomers()
@@ -510,7 +510,7 @@ func (w *world) expectNoGapForNewcomers() {
 		for _, texts := range [][]string{texts, nil} {
 			c := w.agent(spec, client(0))
 			c.catchesUp(texts...)
-			c.toldNothing()
+			c.wantsNoGap()
 			c.leave()
 		}
 	}
@@ -533,20 +533,20 @@ func TestPointerOfTheFirstRelease(t *testing.T) {
 	}
 	w.store.ReplaceIndex(pointers)
 	w.trimTo(w.inLog("ag::w::i::whole")[0])
-	w.start(smallRing)
+	w.start(smallCache)
 	w.flush()
 	c, whole, idle := w.agent("absent", client(0)), w.agent("whole", client(0)), w.agent("idle", client(0))
 	c.catchesUp("kept")
-	c.toldOnce(store.GapRetention, absent)
+	c.wantsOneGap(store.GapRetention, absent)
 	whole.catchesUp("kept")
-	whole.toldNothing()
+	whole.wantsNoGap()
 	idle.catchesUp()
-	idle.toldNothing()
+	idle.wantsNoGap()
 }
 
 func TestBothKindsOfEngineShareTheBacklog(t *testing.T) {
 	t.Parallel()
-	w := setup(t, smallRing)
+	w := setup(t, smallCache)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	for i, set := range []acl.WorkspaceSet{acl.All(), acl.Workspaces("w"), acl.All()} {
 		text := fmt.Sprint(i)

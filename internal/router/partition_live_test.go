@@ -204,7 +204,7 @@ func TestOrderHoldsPerSenderAndAddress(t *testing.T) {
 	say(n/2, n)
 	w.settled()
 	b := w.agent("b", client(20))
-	next, last, told := map[string]int{}, uint64(0), 0
+	next, last, positioned := map[string]int{}, uint64(0), 0
 	hear := func(count int) {
 		for range count * len(senders) {
 			m := b.message()
@@ -217,7 +217,7 @@ func TestOrderHoldsPerSenderAndAddress(t *testing.T) {
 					t.Fatalf("position %d comes after %d", m.GetPosition(), last)
 				}
 				last = m.GetPosition()
-				told++
+				positioned++
 			}
 			b.ack(m.GetDeliveryId())
 		}
@@ -225,8 +225,8 @@ func TestOrderHoldsPerSenderAndAddress(t *testing.T) {
 	hear(n / 2)
 	say(n, 2*n)
 	hear(3 * n / 2)
-	if told < n || w.r.stats.CatchUps.Load() == 0 {
-		t.Fatalf("%d had a position, %d were read from the log: the test shows nothing", told, w.r.stats.CatchUps.Load())
+	if positioned < n || w.r.stats.CatchUps.Load() == 0 {
+		t.Fatalf("%d had a position, %d were read from the log: the test shows nothing", positioned, w.r.stats.CatchUps.Load())
 	}
 }
 

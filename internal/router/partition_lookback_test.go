@@ -33,7 +33,7 @@ func TestMessageIDsSurviveARestart(t *testing.T) {
 	}
 	for i := range 20 {
 		if r := a.answer().GetReceipt(); !r.GetDuplicate() || r.GetRequestId() != fmt.Sprint(i) {
-			t.Fatalf("repeat %d: got %v", i, r)
+			t.Fatalf("retry %d: got %v", i, r)
 		}
 	}
 	a.sendAs("ag::w::i::b", "new", "new")

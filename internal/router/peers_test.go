@@ -81,14 +81,14 @@ func (ps *peers) open() int { return ps.list[0].openJobs() }
 // tally counts the deliveries to workers.
 type tally struct {
 	mu    sync.Mutex
-	times map[string]int  // delivered
-	clean map[string]int  // delivered and not flagged
-	acked map[string]int  // of these, acknowledged
-	by    map[*labour]int // by worker
+	times map[string]int        // delivered
+	clean map[string]int        // delivered and not flagged
+	acked map[string]int        // of these, acknowledged
+	by    map[*ackingWorker]int // by worker
 }
 
 func newTally() *tally {
-	return &tally{times: map[string]int{}, clean: map[string]int{}, acked: map[string]int{}, by: map[*labour]int{}}
+	return &tally{times: map[string]int{}, clean: map[string]int{}, acked: map[string]int{}, by: map[*ackingWorker]int{}}
 }
 
 func (y *tally) count() int {
@@ -97,18 +97,18 @@ func (y *tally) count() int {
 	return len(y.acked)
 }
 
-// crew starts a worker on each gateway.
-func (ps *peers) crew(window int) *tally {
+// startWorkers starts a worker on each gateway.
+func (ps *peers) startWorkers(window int) *tally {
 	ps.t.Helper()
 	y := newTally()
 	for i, g := range ps.list {
-		g.hire(fmt.Sprint(i), window, y)
+		g.startWorker(fmt.Sprint(i), window, y)
 	}
 	return y
 }
 
-// labour is a worker with a goroutine that acks its jobs.
-type labour struct {
+// ackingWorker is a worker with a goroutine that acks its jobs.
+type ackingWorker struct {
 	g    *gateway
 	box  *delivery.Mailbox
 	sub  *Subscription
@@ -117,14 +117,14 @@ type labour struct {
 	once sync.Once
 }
 
-// hire starts a worker.
-func (g *gateway) hire(id string, window int, y *tally) *labour {
+// startWorker starts a worker that counts its jobs in y.
+func (g *gateway) startWorker(id string, window int, y *tally) *ackingWorker {
 	g.t.Helper()
 	a, err := address.Task("w", "i", id)
 	if err != nil {
 		g.t.Fatal(err)
 	}
-	l := &labour{g: g, box: delivery.NewMailbox(client(window)), stop: make(chan struct{}), done: make(chan struct{})}
+	l := &ackingWorker{g: g, box: delivery.NewMailbox(client(window)), stop: make(chan struct{}), done: make(chan struct{})}
 	g.r.NewSender(&acl.Principal{Kind: acl.Task, Address: a, Workspace: "w"}, a.String(), presence.Lease{}, l.box, func() {})
 	l.sub, err = g.r.Subscribe(context.Background(), l.box, Reads{Workers: tasks, Identity: a.String(), Lease: presence.Lease{Epoch: 1}})
 	if err != nil {
@@ -135,9 +135,9 @@ func (g *gateway) hire(id string, window int, y *tally) *labour {
 	return l
 }
 
-func (l *labour) leave() { l.end(retry.Interrupted) }
+func (l *ackingWorker) leave() { l.end(retry.Interrupted) }
 
-func (l *labour) end(how retry.End) {
+func (l *ackingWorker) end(how retry.End) {
 	l.once.Do(func() {
 		close(l.stop)
 		<-l.done
@@ -145,7 +145,7 @@ func (l *labour) end(how retry.End) {
 	})
 }
 
-func (l *labour) run(y *tally) {
+func (l *ackingWorker) run(y *tally) {
 	defer close(l.done)
 	var batch delivery.Batch
 	for {

@@ -17,7 +17,7 @@ func (y *tally) check(t *testing.T, n int) (again int) {
 	}
 	for text, times := range y.times {
 		if y.clean[text] > 1 {
-			t.Errorf("%s came %d times, %d of them not flagged", text, times, y.clean[text])
+			t.Errorf("%s was delivered %d times, %d of them not flagged", text, times, y.clean[text])
 		}
 		again += times - 1
 	}
@@ -34,7 +34,7 @@ func TestRedisLosesItsState(t *testing.T) {
 			t.Parallel()
 			ps := together(t, 2)
 			a := ps.list[0]
-			y := ps.crew(16)
+			y := ps.startWorkers(16)
 			from := a.agent("a", client(0))
 			const n = 3000
 			for i := range 3 {
@@ -45,7 +45,7 @@ func TestRedisLosesItsState(t *testing.T) {
 				}
 			}
 			a.eventually(func() bool { return y.count() == n })
-			t.Logf("%d came again", y.check(t, n))
+			t.Logf("%d were redelivered", y.check(t, n))
 			a.eventually(func() bool { return ps.open() == 0 })
 		})
 	}
@@ -56,7 +56,7 @@ func TestPoolSurvivesARecreatedLogOnTwoGateways(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	a := ps.list[0]
-	y := ps.crew(4)
+	y := ps.startWorkers(4)
 	from := a.agent("a", client(0))
 	for i := range 20 {
 		flood(from, i, 1)

@@ -10,15 +10,15 @@ import (
 	"github.com/aether-gateway/gateway/internal/streams"
 )
 
-// askingLog lets a test delay or fail the opening of consumers.
-type askingLog struct {
+// gatedLog lets a test delay or fail the opening of consumers.
+type gatedLog struct {
 	streams.Driver
 	asks    atomic.Bool
 	asked   chan struct{}
 	answers chan error
 }
 
-func (l *askingLog) OpenConsumer(ctx context.Context, p int, from streams.Start, h func(streams.Entry)) (streams.Consumer, error) {
+func (l *gatedLog) OpenConsumer(ctx context.Context, p int, from streams.Start, h func(streams.Entry)) (streams.Consumer, error) {
 	if l.asks.Load() {
 		select {
 		case l.asked <- struct{}{}:
@@ -39,9 +39,9 @@ func (l *askingLog) OpenConsumer(ctx context.Context, p int, from streams.Start,
 
 // whileLeftIsRead makes a worker abandon the job "left", and sends "new" while that is fetched from
 // the log. It returns the second worker.
-func whileLeftIsRead(t *testing.T) (*askingLog, *session) {
+func whileLeftIsRead(t *testing.T) (*gatedLog, *session) {
 	t.Helper()
-	log := &askingLog{asked: make(chan struct{}), answers: make(chan error, 1)}
+	log := &gatedLog{asked: make(chan struct{}), answers: make(chan error, 1)}
 	w := setup(t, func(o *Options) { log.Driver, o.Driver, o.CacheBytes = o.Driver, log, 2000 })
 	a, one := w.agent("a", client(0)), w.worker("1", client(1))
 	a.send(workersTopic, "left", "")
@@ -69,10 +69,10 @@ func TestNewJobsDoNotOvertakeTheCatchUp(t *testing.T) {
 }
 
 // A job that cannot be read must not keep workers idle.
-func TestQueueGoesOnWhileTheLogIsAway(t *testing.T) {
+func TestQueueContinuesWhileTheLogIsUnavailable(t *testing.T) {
 	t.Parallel()
 	log, worker := whileLeftIsRead(t)
-	log.answers <- errors.New("away")
+	log.answers <- errors.New("unavailable")
 	id := worker.id("new")
 	log.asks.Store(false)
 	worker.ack(id)

@@ -12,7 +12,7 @@ func TestOneWorkerOfAllGateways(t *testing.T) {
 	ps := together(t, 2)
 	a, b := ps.list[0], ps.list[1]
 	y := newTally()
-	workers := []*labour{a.hire("1", 16, y), a.hire("2", 16, y), b.hire("3", 16, y), b.hire("4", 16, y)}
+	workers := []*ackingWorker{a.startWorker("1", 16, y), a.startWorker("2", 16, y), b.startWorker("3", 16, y), b.startWorker("4", 16, y)}
 	const n = 4000
 	from := [...]*session{a.agent("a", client(0)), b.agent("b", client(0))}
 	// The jobs come in waves. A single flood is over so soon that a short stall of one gateway
@@ -28,7 +28,7 @@ func TestOneWorkerOfAllGateways(t *testing.T) {
 	defer y.mu.Unlock()
 	for text, times := range y.times {
 		if times != 1 || y.clean[text] != 1 {
-			t.Errorf("%s came %d times, %d of them not flagged", text, times, y.clean[text])
+			t.Errorf("%s was delivered %d times, %d of them not flagged", text, times, y.clean[text])
 		}
 	}
 	onA := y.by[workers[0]] + y.by[workers[1]]
@@ -49,10 +49,10 @@ func TestJobWithoutWorkersIsNotKept(t *testing.T) {
 	from.answer()
 	a.settled()
 	y := newTally()
-	one := a.hire("1", 4, y)
+	one := a.startWorker("1", 4, y)
 	from.send(tasks, "on a", "")
 	a.eventually(func() bool { return y.count() == 1 })
-	two := b.hire("2", 4, y)
+	two := b.startWorker("2", 4, y)
 	one.end(retry.Closed)
 	from.send(tasks, "on b", "")
 	a.eventually(func() bool { return y.count() == 2 })
@@ -61,22 +61,22 @@ func TestJobWithoutWorkersIsNotKept(t *testing.T) {
 		from.send(tasks, "probe", "r")
 		return from.answer().GetReceipt().GetNoConsumers()
 	})
-	from.send(tasks, "nobody", "r")
+	from.send(tasks, "unheard", "r")
 	if !from.answer().GetReceipt().GetNoConsumers() {
 		t.Error("the receipt does not report that there are no consumers")
 	}
-	three := a.hire("3", 4, y)
+	three := a.startWorker("3", 4, y)
 	from.send(tasks, "after", "")
 	a.eventually(func() bool { y.mu.Lock(); defer y.mu.Unlock(); return y.acked["after"] > 0 })
 	three.leave()
 	y.mu.Lock()
 	defer y.mu.Unlock()
-	if y.times["before"]+y.times["nobody"] > 0 {
+	if y.times["before"]+y.times["unheard"] > 0 {
 		t.Errorf("a job without consumers was delivered: %v", y.times)
 	}
 	for _, text := range []string{"on a", "on b", "after"} {
 		if y.times[text] != 1 {
-			t.Errorf("%s came %d times", text, y.times[text])
+			t.Errorf("%s was delivered %d times", text, y.times[text])
 		}
 	}
 }
@@ -95,7 +95,7 @@ func TestBacklogOfAnotherGateway(t *testing.T) {
 	}
 	a.settled()
 	y := newTally()
-	b.hire("2", 8, y)
+	b.startWorker("2", 8, y)
 	b.eventually(func() bool { return y.count() == 1999 })
 	one.leave() // it did not acknowledge the first one
 	b.eventually(func() bool { return y.count() == 2000 })
@@ -103,7 +103,7 @@ func TestBacklogOfAnotherGateway(t *testing.T) {
 	defer y.mu.Unlock()
 	for text, times := range y.times {
 		if times != 1 || (y.clean[text] == 0) != (text == "1") {
-			t.Errorf("%s came %d times, %d of them not flagged", text, times, y.clean[text])
+			t.Errorf("%s was delivered %d times, %d of them not flagged", text, times, y.clean[text])
 		}
 	}
 }

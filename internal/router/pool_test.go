@@ -17,7 +17,7 @@ func (w *world) eventually(cond func() bool) {
 	w.t.Helper()
 	for deadline := time.Now().Add(hangGuard); !cond(); <-soon() {
 		if time.Now().After(deadline) {
-			w.t.Fatal("waited in vain")
+			w.t.Fatal("timed out waiting for a condition")
 		}
 	}
 }

@@ -34,7 +34,7 @@ func TestAttemptsAreBounded(t *testing.T) {
 		w.r.Nacked(n, retry.Nack{})
 	}
 	if w.r.stats.Exhausted.Load() != 1 || len(seen) != 1 {
-		t.Fatalf("given up %d, good ones %v", w.r.stats.Exhausted.Load(), seen)
+		t.Fatalf("%d messages were dead-lettered; the others were %v", w.r.stats.Exhausted.Load(), seen)
 	}
 	b.leave()
 	b = w.agent("b", client(0))

@@ -220,7 +220,7 @@ func TestRewindEndsACatchUp(t *testing.T) {
 		a.stores(bystander, series("more", 60)...) // before the session's pump runs again
 		time.Sleep(time.Second)
 		c.consumes(series("new", 20)...)
-	}, smallRing)
+	}, smallCache)
 }
 
 // unreadable is a driver that opens no consumer while its switch is on.
@@ -493,7 +493,7 @@ func TestEntryThatTheDriverSkipsIsReadAgain(t *testing.T) {
 		w.kill(a)
 		c := w.agent("absent", client(0))
 		c.catchesUp("1", "2", "3")
-		c.toldNothing()
+		c.wantsNoGap()
 	}, func(o *Options) { o.Driver = skipping{o.Driver, &skip} })
 }
 
@@ -569,5 +569,5 @@ func TestCatchUpWaitsUntilTheTailHasComparedTheLog(t *testing.T) {
 		if !slices.Equal(got, series("new", 60)) {
 			t.Errorf("got %q, want the new messages once and in order", got)
 		}
-	}, smallRing)
+	}, smallCache)
 }

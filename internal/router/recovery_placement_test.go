@@ -33,8 +33,8 @@ func (l *logged) has(text string) bool {
 	return strings.Contains(l.text.String(), text)
 }
 
-// strange starts a gateway with another placement on the same log.
-func (w *world) strange() *Router {
+// startWithAnotherPlacement starts a gateway with another placement on the same log.
+func (w *world) startWithAnotherPlacement() *Router {
 	driver := w.log.Driver()
 	r := New(Options{
 		Driver: driver, Store: storetest.NewMemory(time.Now),
@@ -55,13 +55,13 @@ func TestGatewayWithAnotherPlacementDoesNotServe(t *testing.T) {
 	t.Parallel()
 	var log logged
 	w := setup(t, func(o *Options) { o.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
-	r := w.strange()
+	r := w.startWithAnotherPlacement()
 	select {
 	case <-r.Misplaced():
 	case <-r.Ready():
-		t.Fatal("it serves")
+		t.Fatal("the gateway became ready")
 	case <-time.After(hangGuard):
-		t.Fatal("it does not notice")
+		t.Fatal("the gateway did not notice the other placement")
 	}
 	if e := r.PlacementError(); e.Log != w.r.readiness.fingerprint || e.Own == e.Log || e.Error() == "" {
 		t.Fatalf("got %v", e)

@@ -71,7 +71,7 @@ func TestLogIsRecreatedUnderARunningGateway(t *testing.T) {
 	again.wants("last")
 	again.wantsNothing()
 	for _, g := range again.reportedGaps() {
-		t.Errorf("the next session is told %+v", g)
+		t.Errorf("the next session got the gap %+v", g)
 	}
 }
 

@@ -85,7 +85,7 @@ func TestLostPoolKeepsItsJobs(t *testing.T) {
 				w.kill(a)
 				restore()
 				w.consumer(workersTopic, "two").gets(time.Second, "1", "2")
-			}, smallRing)
+			}, smallCache)
 		})
 	}
 }

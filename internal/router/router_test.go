@@ -212,7 +212,7 @@ func (s *session) next(want func(*aetherv1.DownstreamMessage) bool) *aetherv1.Do
 		select {
 		case <-s.box.Wake():
 		case <-timeout:
-			s.w.t.Fatalf("%s waits in vain", s.name)
+			s.w.t.Fatalf("%s timed out waiting for a frame", s.name)
 		}
 	}
 }
@@ -287,7 +287,7 @@ func (w *world) until(cond func() (bool, <-chan struct{})) {
 		select {
 		case <-changed:
 		case <-timeout:
-			w.t.Fatal("waited in vain")
+			w.t.Fatal("timed out waiting for a condition")
 		}
 	}
 }

@@ -110,7 +110,7 @@ func TestStoredDuplicateIsNotDelivered(t *testing.T) {
 	}
 	// The same holds beyond the cache, for a later session and for a later gateway.
 	for i := range 50 {
-		a1.send("ag::w::i::nobody", fmt.Sprint(i), "")
+		a1.send("ag::w::i::offline", fmt.Sprint(i), "")
 	}
 	w1.settled()
 	late := w1.agent("late", client(0))

@@ -42,7 +42,7 @@ func TestStoppedReader(t *testing.T) {
 	}
 	take(0)
 	if lost[0] == 0 || lost[0]+uint64(got[0]) != messages {
-		t.Errorf("the one that stopped got %d and was told of %d, of %d", got[0], lost[0], messages)
+		t.Errorf("the stopped reader got %d and gaps of %d, of %d messages", got[0], lost[0], messages)
 	}
 	for i := range all[1:] {
 		if got[i+1] != messages || lost[i+1] != 0 {

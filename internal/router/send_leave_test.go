@@ -21,7 +21,7 @@ func TestLeaveDropsQueuedSends(t *testing.T) {
 	began := time.Now()
 	a.sender.Leave(50 * time.Millisecond)
 	if time.Since(began) < 50*time.Millisecond {
-		t.Fatal("it did not wait for an outcome")
+		t.Fatal("Leave did not wait for an outcome")
 	}
 	for range 2 {
 		if e := a.answer().GetError(); e.GetCode() != "ERR_UNAVAILABLE" {

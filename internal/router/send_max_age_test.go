@@ -38,11 +38,11 @@ func TestRetentionOfATopic(t *testing.T) {
 	}
 	b := w.agent("absent", client(0))
 	b.wants("kept")
-	b.toldOnce(store.GapRetention, absent)
+	b.wantsOneGap(store.GapRetention, absent)
 }
 
 // An expired backlog launches no consumer.
-func TestExpiredMailIsNotUnread(t *testing.T) {
+func TestExpiredBacklogIsNotUnread(t *testing.T) {
 	t.Parallel()
 	w, c := keepingAnHour(t, absent)
 	a := w.agent("a", client(0))
@@ -73,8 +73,8 @@ func TestTopicRetentionIsReportedOnce(t *testing.T) {
 	c.add(2 * time.Minute)
 	b = w.agent("absent", client(0))
 	b.wants("kept")
-	if told := b.reportedGaps(); len(told) != 0 {
-		t.Errorf("a false alarm: %v", told)
+	if gaps := b.reportedGaps(); len(gaps) != 0 {
+		t.Errorf("got the gaps %v", gaps)
 	}
 }
 

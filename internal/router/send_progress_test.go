@@ -81,7 +81,7 @@ func TestProgressReachesListenersOrItsRecipient(t *testing.T) {
 		{"to a window", a, &aetherv1.ProgressReport{Recipient: "us::u::2"}, []*session{two}},
 		{"to a user", b, &aetherv1.ProgressReport{Recipient: "us::u"}, []*session{one, two}},
 		{"to a task, which listens to none", a, &aetherv1.ProgressReport{Recipient: "tu::w::i::t"}, []*session{task}},
-		{"to who is away", a, &aetherv1.ProgressReport{Recipient: "ag::w::i::away"}, nil},
+		{"to an offline recipient", a, &aetherv1.ProgressReport{Recipient: "ag::w::i::offline"}, nil},
 		{"of a task", task, &aetherv1.ProgressReport{}, []*session{a, b, one, two, other}},
 		{"of a service", service, &aetherv1.ProgressReport{Recipient: "ag::w::i::a"}, []*session{a}},
 		{"of a service with one workspace", service, &aetherv1.ProgressReport{}, []*session{a, b, one, two, other}},
@@ -125,7 +125,7 @@ func TestProgressIsStamped(t *testing.T) {
 	}
 	a.box.Reply(nil) // no receipt precedes it, although the report has a request id
 	if got := a.next(func(*aetherv1.DownstreamMessage) bool { return true }); got.GetPayload() != nil {
-		t.Errorf("the reporter was told %v", got)
+		t.Errorf("the reporter got %v", got)
 	}
 }
 
@@ -136,7 +136,7 @@ func TestGatewayUpdatesReachTheirRecipient(t *testing.T) {
 	w := setup(t)
 	a := w.reader(acl.Agent, "ag::w::i::a", acl.WorkspaceSet{}, "pg::w")
 	service := w.reader(acl.Service, "sv::i::s", acl.Workspaces("w"))
-	tell := func(workspace, to string) {
+	report := func(workspace, to string) {
 		t.Helper()
 		u := &aetherv1.ProgressUpdate{Workspace: workspace, Recipient: to, Source: "ag::w::i::a", Summary: "n"}
 		stored := make(chan struct{})
@@ -148,9 +148,9 @@ func TestGatewayUpdatesReachTheirRecipient(t *testing.T) {
 			t.Error("the caller's update was changed")
 		}
 	}
-	tell("w", "ag::w::i::a")
-	tell("w", "sv::i::s")
-	tell("v", "ag::w::i::a")
+	report("w", "ag::w::i::a")
+	report("w", "sv::i::s")
+	report("v", "ag::w::i::a")
 	if got := a.progress(); got != "n" {
 		t.Errorf("the agent got %q", got)
 	}

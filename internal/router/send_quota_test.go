@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-func (s *session) refused(to, text string, code wireerr.Code) *wireerr.Error {
+func (s *session) rejected(to, text string, code wireerr.Code) *wireerr.Error {
 	s.w.t.Helper()
 	err := s.sender.Send(&aetherv1.SendMessage{TargetTopic: to, Payload: []byte(text), RequestId: "r"})
 	if err == nil || err.Code != code {
@@ -47,9 +47,9 @@ func TestByteQuota(t *testing.T) {
 		a.answer()
 		w.settled()
 	}
-	e := a.refused(b.name, text, wireerr.QuotaExceeded)
+	e := a.rejected(b.name, text, wireerr.QuotaExceeded)
 	if e.Retryable || e.Details["limit"] != "10000" || e.Details["unit"] != "bytes" {
-		t.Errorf("told %+v", e)
+		t.Errorf("the error is %+v", e)
 	}
 	neighbour.send(neighbour.name, text, "r")
 	neighbour.answer()
@@ -81,7 +81,7 @@ func TestByteQuotaHoldsInABurst(t *testing.T) {
 	for range 4 {
 		a.send(absent, text, "")
 	}
-	a.refused(absent, text, wireerr.QuotaExceeded)
+	a.rejected(absent, text, wireerr.QuotaExceeded)
 	w.log.Stall(false)
 	w.settled()
 	if got := w.r.MessageBytes("w"); got < 50_000 || got > 52_000 {
@@ -115,9 +115,9 @@ func TestAddressQuota(t *testing.T) {
 	a.stores(absent, "1")
 	w.flush()
 	recount()
-	e := a.refused("ag::w::i::another", "2", wireerr.QuotaExceeded)
+	e := a.rejected("ag::w::i::another", "2", wireerr.QuotaExceeded)
 	if e.Details["unit"] != "addresses" || e.Details["limit"] != "10" {
-		t.Errorf("told %+v", e)
+		t.Errorf("the error is %+v", e)
 	}
 	a.send(b.name, "3", "3")
 	b.wants("3")
@@ -148,12 +148,12 @@ func TestThrottledSendHasNoEffect(t *testing.T) {
 	a.sender.Limit(account)
 	a.send(b.name, "1", "1")
 	a.send(b.name, "2", "2")
-	e := a.refused(b.name, "3", wireerr.RateLimited)
+	e := a.rejected(b.name, "3", wireerr.RateLimited)
 	if !e.Retryable || e.RetryAfter <= 0 || e.RetryAfter > 1100*time.Millisecond || e.Details["scope"] != "identity" || e.Details["limit"] != "1" || e.Details["topic"] != b.name {
-		t.Errorf("told %+v", e)
+		t.Errorf("the error is %+v", e)
 	}
-	a.refused("ag::other::i::x", "3", wireerr.PermissionDenied)
-	a.refused(b.name, strings.Repeat("x", defaultMaxPayload+1), wireerr.PayloadTooLarge)
+	a.rejected("ag::other::i::x", "3", wireerr.PermissionDenied)
+	a.rejected(b.name, strings.Repeat("x", defaultMaxPayload+1), wireerr.PayloadTooLarge)
 	b.wants("1", "2")
 	w.settled()
 	if n := len(w.inLog(b.name)); n != 2 {
@@ -161,8 +161,8 @@ func TestThrottledSendHasNoEffect(t *testing.T) {
 	}
 }
 
-// BenchmarkRefused measures a throttled send with its error frame.
-func BenchmarkRefused(b *testing.B) {
+// BenchmarkThrottled measures a throttled send with its error frame.
+func BenchmarkThrottled(b *testing.B) {
 	l := limits.New(limits.Options{Identity: limits.Rate{Messages: 1}})
 	defer l.Close()
 	account, err := l.Open(b.Context(), limits.Party{Identity: "ag::w::i::a"})

@@ -71,7 +71,7 @@ func (d *readOnly) OpenProducer(ctx context.Context, partition int, name string,
 
 // The retry of a send that was delivered live and not stored is new to the log, but a redelivery to
 // its receiver.
-func TestRepeatsOfFailedSendsAreFlagged(t *testing.T) {
+func TestRedeliveriesOfFailedSendsAreFlagged(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		var driver *readOnly
@@ -109,12 +109,12 @@ func TestRepeatsOfFailedSendsAreFlagged(t *testing.T) {
 			m := b.message()
 			if string(m.GetPayload()) == "other" {
 				if first || m.GetRedelivered() {
-					t.Errorf("first %t, want the repeat before it and this one new: %v", first, m)
+					t.Errorf("first %t, want the redelivery before it and this one new: %v", first, m)
 				}
 				return
 			}
 			if !m.GetRedelivered() {
-				t.Errorf("a repeat is not flagged: %v", m)
+				t.Errorf("a redelivery is not flagged: %v", m)
 			}
 		}
 	})

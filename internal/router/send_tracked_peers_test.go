@@ -66,7 +66,7 @@ func TestOutcomeCountsAcksOnOtherGateways(t *testing.T) {
 	from.tracked("ga::w", "one nack", all, long)
 	for i, id := range ids("one nack") {
 		if i == 2 {
-			to[i].refuse(id, false, "full")
+			to[i].nackFor(id, false, "full")
 		} else {
 			to[i].ack(id)
 		}

@@ -9,7 +9,7 @@ import (
 
 // A retry on another gateway gets the original's outcome. It times out if the origin has died, and
 // is only stored if the original was not tracked.
-func TestTrackedRepeatsElsewhere(t *testing.T) {
+func TestTrackedRetriesOnAnotherGateway(t *testing.T) {
 	t.Parallel()
 	ps := together(t, 2)
 	ps.connectOutcomes()

@@ -60,7 +60,7 @@ func (s *session) id(text string) uint64 {
 	return m.GetDeliveryId()
 }
 
-func (s *session) refuse(id uint64, requeue bool, reason string) {
+func (s *session) nackFor(id uint64, requeue bool, reason string) {
 	s.w.t.Helper()
 	n, err := s.box.Nack(id, requeue, reason)
 	if err != nil {
@@ -81,19 +81,19 @@ func TestFirstExclusive(t *testing.T) {
 	b.ack(b.id("1"))
 	a.outcome("1 ACKED 1/1 ")
 	a.tracked(b.name, "2", first, long)
-	b.refuse(b.id("2"), false, "not mine")
+	b.nackFor(b.id("2"), false, "not mine")
 	a.outcome("2 NACKED 0/1 not mine")
 	a.tracked(b.name, "3", first, long)
-	b.refuse(b.id("3"), true, "later")
+	b.nackFor(b.id("3"), true, "later")
 	a.outcome("3 NACKED 0/1 later")
 	b.ack(b.id("3")) // it is redelivered after the outcome
 	a.tracked(b.name, "4", first, time.Millisecond)
 	a.outcome("4 TIMED_OUT 0/1 ")
-	a.tracked("ag::w::i::away", "5", first, long)
-	a.tracked("ag::w::i::away", "6", first, time.Millisecond)
+	a.tracked("ag::w::i::offline", "5", first, long)
+	a.tracked("ag::w::i::offline", "6", first, time.Millisecond)
 	a.outcome("6 TIMED_OUT 0/1 ")
-	away := w.agent("away", client(100))
-	away.ack(away.id("5"))
+	offline := w.agent("offline", client(100))
+	offline.ack(offline.id("5"))
 	a.outcome("5 ACKED 1/1 ")
 	if n := w.r.outcomes.Len(); n != 0 {
 		t.Errorf("%d polls are left", n)
@@ -122,7 +122,7 @@ func TestBroadcasts(t *testing.T) {
 	from.tracked("ga::w", "one nack", all, long)
 	each("one nack", func(i int, s *session, id uint64) {
 		if i == 1 {
-			s.refuse(id, true, "no room")
+			s.nackFor(id, true, "no room")
 		} else {
 			s.ack(id)
 		}
@@ -140,7 +140,7 @@ func TestBroadcasts(t *testing.T) {
 	from.tracked("ga::w", "first nack", first, long)
 	each("first nack", func(i int, s *session, id uint64) {
 		if i == 0 {
-			s.refuse(id, false, "")
+			s.nackFor(id, false, "")
 		}
 	})
 	from.outcome("first nack NACKED 0/3 nacked")
@@ -185,7 +185,7 @@ func TestAutoReceiversVote(t *testing.T) {
 	auto := w.agent("auto", delivery.Options{})
 	from.tracked("ga::w", "written", all, long)
 	if m := auto.message(); m.GetDeliveryId() != 0 {
-		t.Errorf("got %v: it cannot acknowledge", m)
+		t.Errorf("got %v, although the receiver cannot acknowledge", m)
 	}
 	from.outcome("written ACKED 1/1 ")
 	from.tracked(auto.name, "own", first, long)
@@ -203,29 +203,29 @@ func TestFirstWorkers(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	from := w.agent("from", client(100))
-	from.tracked("tb::w::i", "nobody", first, long)
-	from.outcome("nobody NACKED 0/0 no_eligible_subscribers")
+	from.tracked("tb::w::i", "unheard", first, long)
+	from.outcome("unheard NACKED 0/0 no_eligible_subscribers")
 	one := w.worker("1", client(100))
 	from.tracked("tb::w::i", "done", first, long)
 	one.ack(one.id("done"))
 	from.outcome("done ACKED 1/1 ")
 	from.tracked("tb::w::i", "dropped", first, long)
-	one.refuse(one.id("dropped"), false, "bad")
+	one.nackFor(one.id("dropped"), false, "bad")
 	from.outcome("dropped NACKED 0/1 bad")
 	from.tracked("tb::w::i", "handed on", first, long)
-	one.refuse(one.id("handed on"), true, "busy")
+	one.nackFor(one.id("handed on"), true, "busy")
 	one.ack(one.id("handed on"))
 	from.outcome("handed on ACKED 1/1 ")
-	from.tracked("tb::w::i", "given up", first, long)
+	from.tracked("tb::w::i", "exhausted", first, long)
 	for range maxAttempts {
-		one.refuse(one.id("given up"), true, "busy")
+		one.nackFor(one.id("exhausted"), true, "busy")
 	}
-	from.outcome("given up NACKED 0/1 unfinished")
+	from.outcome("exhausted NACKED 0/1 unfinished")
 }
 
 // A rejected send costs no permit. A send without a free permit is throttled, and each outcome
 // returns one.
-func TestTrackingRefusals(t *testing.T) {
+func TestTrackingRejections(t *testing.T) {
 	t.Parallel()
 	w := setup(t, func(o *Options) { o.Tracked.MaxInFlight = 2 })
 	a := w.agent("a", client(100))
@@ -250,16 +250,16 @@ func TestTrackingRefusals(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	a.tracked("ag::w::i::away", "1", first, 0)
-	a.tracked("ag::w::i::away", "2", first, 200*time.Millisecond)
-	err := a.track("ag::w::i::away", "3", first, 0)
+	a.tracked("ag::w::i::offline", "1", first, 0)
+	a.tracked("ag::w::i::offline", "2", first, 200*time.Millisecond)
+	err := a.track("ag::w::i::offline", "3", first, 0)
 	if err == nil || err.Code != wireerr.RateLimited || !err.Retryable {
 		t.Fatalf("past the permits: %v", err)
 	}
-	a.send("ag::w::i::away", "untracked", "4") // needs no permit
+	a.send("ag::w::i::offline", "untracked", "4") // needs no permit
 	a.answer()
 	a.outcome("2 TIMED_OUT 0/1 ")
-	a.tracked("ag::w::i::away", "5", first, 0)
+	a.tracked("ag::w::i::offline", "5", first, 0)
 	if n := w.r.outcomes.Len(); n != 2 {
 		t.Errorf("%d polls are open", n)
 	}
@@ -270,7 +270,7 @@ func TestTrackingRefusals(t *testing.T) {
 }
 
 // A retry gets its original's outcome, before and after that is decided, and in a later session.
-func TestTrackedRepeats(t *testing.T) {
+func TestTrackedRetries(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(100)), w.agent("b", client(100))

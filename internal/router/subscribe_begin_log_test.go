@@ -41,14 +41,14 @@ func TestTheTailIsMerelyBehind(t *testing.T) {
 	c := w.agent("absent", client(0))
 	c.pump()
 	if c.live() {
-		t.Fatal("it is live before it is known how far the log reaches")
+		t.Fatal("the session is live before the end of the log is known")
 	}
 	for range 500 {
 		gate <- struct{}{}
 	}
 	c.wants("open")
-	if told := c.reportedGaps(); len(told) != 0 {
-		t.Fatalf("told %v", told)
+	if gaps := c.reportedGaps(); len(gaps) != 0 {
+		t.Fatalf("got the gaps %v", gaps)
 	}
 }
 
@@ -64,8 +64,8 @@ func TestSessionBeginsInARecreatedLog(t *testing.T) {
 	c := w.agent("absent", client(0))
 	a.send(absent, "new", "")
 	c.wants("pending", "new")
-	if told := c.reportedGaps(); len(told) != 1 || told[0].Reason != store.GapRecreated {
-		t.Fatalf("told %v", told)
+	if gaps := c.reportedGaps(); len(gaps) != 1 || gaps[0].Reason != store.GapRecreated {
+		t.Fatalf("got the gaps %v", gaps)
 	}
 }
 

@@ -73,7 +73,7 @@ func TestNewIdentitiesWithBacklogs(t *testing.T) {
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
 	const n = 200
 	for i := range n {
-		a.send(fmt.Sprintf("ag::w::i::n%d", i), "mail", "r")
+		a.send(fmt.Sprintf("ag::w::i::n%d", i), "pending", "r")
 		a.receipts(1)
 		if i%10 == 0 {
 			w.traffic(a, b, 5)
@@ -85,7 +85,7 @@ func TestNewIdentitiesWithBacklogs(t *testing.T) {
 		list = append(list, w.agent(fmt.Sprintf("n%d", i), client(0)))
 	}
 	for _, s := range list {
-		s.wants("mail")
+		s.wants("pending")
 	}
 	if most := counted.most(); most > readerPasses {
 		t.Fatalf("%d readers at a time", most)
@@ -151,7 +151,7 @@ func TestFirstSessionGetsItsBacklog(t *testing.T) {
 	w.traffic(a, b, 20)
 	var texts []string
 	for i := range 10 {
-		texts = append(texts, fmt.Sprint("mail ", i))
+		texts = append(texts, fmt.Sprint("pending ", i))
 		a.send(absent, texts[i], "r")
 		a.receipts(1)
 	}
@@ -166,8 +166,8 @@ func TestFirstSessionGetsItsBacklog(t *testing.T) {
 	w.settled()
 	c.pump()
 	c.wantsNothing()
-	if told := c.reportedGaps(); len(told) != 0 {
-		t.Errorf("told %v", told)
+	if gaps := c.reportedGaps(); len(gaps) != 0 {
+		t.Errorf("got the gaps %v", gaps)
 	}
 }
 

@@ -70,7 +70,7 @@ func TestCommitAfterAnEarlyAck(t *testing.T) {
 	w.settled()
 	w.r.commit(context.Background())
 	if after := w.committed("ag::w::i::b"); after.Position <= before.Position {
-		t.Fatalf("it stays at %d", after.Position)
+		t.Fatalf("the committed position stays at %d", after.Position)
 	}
 }
 
@@ -89,7 +89,7 @@ func TestLeaveWhileBehind(t *testing.T) {
 	a.send("ag::w::i::b", "1"+large, "")
 	a.send("ag::w::i::b", "2"+large, "")
 	if b.sub.inboxes[0].Fed() != delivery.FedByNobody {
-		t.Fatal("it has not fallen back: the test shows nothing")
+		t.Fatal("the inbox has not fallen behind: the test shows nothing")
 	}
 	w.log.Stall(false)
 	w.settled()

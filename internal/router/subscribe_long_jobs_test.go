@@ -397,7 +397,7 @@ func TestRetryLaunchesItsConsumerOnlyWhenItIsNearlyDue(t *testing.T) {
 			time.Sleep(6 * time.Second)
 		}
 		if reports.Load() == 0 {
-			t.Error("the starter received no report")
+			t.Error("the launcher received no report")
 		}
 	})
 }

@@ -41,7 +41,7 @@ func TestSessionResumesAfterItsCommittedPosition(t *testing.T) {
 }
 
 // Unfinished messages are flagged when they are redelivered. Undelivered ones are not.
-func TestRepeatsAreFlagged(t *testing.T) {
+func TestRedeliveriesAreFlagged(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a := w.agent("a", client(0))
@@ -51,7 +51,7 @@ func TestRepeatsAreFlagged(t *testing.T) {
 	b := w.agent("b", client(4))
 	for range 4 {
 		if m := b.message(); m.GetRedelivered() {
-			t.Fatalf("flagged although it is new: %v", m)
+			t.Fatalf("a first delivery is flagged: %v", m)
 		}
 	}
 	b.ack(2)
@@ -66,7 +66,7 @@ func TestRepeatsAreFlagged(t *testing.T) {
 
 // A live delivery is flagged even if its session ended before the tail read it. Later messages are
 // not.
-func TestLiveRepeatsAreFlagged(t *testing.T) {
+func TestLiveRedeliveriesAreFlagged(t *testing.T) {
 	t.Parallel()
 	w := setup(t)
 	a, b := w.agent("a", client(0)), w.agent("b", client(0))
@@ -84,19 +84,19 @@ func TestLiveRepeatsAreFlagged(t *testing.T) {
 		m := b.message()
 		if text := string(m.GetPayload()); text == "later" {
 			if m.GetRedelivered() {
-				t.Errorf("flagged although it is new: %v", m)
+				t.Errorf("a first delivery is flagged: %v", m)
 			}
 			return
 		} else if !m.GetRedelivered() {
-			t.Errorf("%q comes again and is not flagged", text)
+			t.Errorf("the redelivery of %q is not flagged", text)
 		}
 	}
 }
 
 // Acked messages are flagged if their commit failed or the lease was lost.
-func TestUncommittedRepeatsAreFlagged(t *testing.T) {
+func TestUncommittedRedeliveriesAreFlagged(t *testing.T) {
 	t.Parallel()
-	for name, spoil := range map[string]func(*world, *session, bool){
+	for name, preventCommit := range map[string]func(*world, *session, bool){
 		"store unavailable": func(w *world, _ *session, on bool) {
 			if w.store.SetFault(nil); on {
 				w.store.SetFault(storetest.Unavailable)
@@ -116,13 +116,13 @@ func TestUncommittedRepeatsAreFlagged(t *testing.T) {
 			a.send("ag::w::i::b", "0", "r")
 			a.answer()
 			b.wants("0")
-			spoil(w, b, true)
+			preventCommit(w, b, true)
 			b.ack(1)
 			b.leave()
-			spoil(w, b, false)
+			preventCommit(w, b, false)
 			b = w.agent("b", client(0))
 			if m := b.message(); !m.GetRedelivered() {
-				t.Errorf("it comes again and is not flagged: %v", m)
+				t.Errorf("the redelivery is not flagged: %v", m)
 			}
 		})
 	}
@@ -171,8 +171,8 @@ func TestPositionBeyondTheEndIsAGap(t *testing.T) {
 	_ = w.store.Commit(context.Background(), []store.Commit{{Identity: "ag::w::i::b", Address: "ag::w::i::b", Position: 1 << 40, Epoch: 1}})
 	b := w.agent("b", client(0))
 	w.eventually(func() bool { return len(b.reportedGaps()) > 0 })
-	if told := b.reportedGaps(); len(told) != 1 || told[0].Reason != store.GapRecreated {
-		t.Fatalf("told %v", told)
+	if gaps := b.reportedGaps(); len(gaps) != 1 || gaps[0].Reason != store.GapRecreated {
+		t.Fatalf("got the gaps %v", gaps)
 	}
 	b.pump()
 	a := w.agent("a", client(0))
@@ -257,6 +257,6 @@ func TestCommit(t *testing.T) {
 	w.store.SetFault(nil)
 	w.r.commit(context.Background())
 	if second := w.committed("ag::w::i::b"); second.Position <= first.Position {
-		t.Fatalf("after a failure it stays at %d", second.Position)
+		t.Fatalf("after a failure, the committed position stays at %d", second.Position)
 	}
 }

@@ -29,7 +29,7 @@ func TestNackedNeverStored(t *testing.T) {
 		for {
 			if e := a.answer().GetError(); e.GetRequestId() == "lost" {
 				if e.GetCode() != "ERR_UNAVAILABLE" {
-					t.Fatalf("it may be stored (%v): the test shows nothing", e)
+					t.Fatalf("the message may be stored (%v): the test shows nothing", e)
 				}
 				break
 			}

@@ -55,11 +55,11 @@ func TestFairSubscription(t *testing.T) {
 	}
 	for _, q := range quiet {
 		if got[q.name] != 30 {
-			t.Errorf("%d of %s came", got[q.name], q.name)
+			t.Errorf("%d messages of %s arrived", got[q.name], q.name)
 		}
 	}
 	if n := got[noisy.name]; n == 0 || lost == 0 || n+int(lost) != 2700 {
-		t.Errorf("%d of 2700 came of the one who floods, %d were lost", n, lost)
+		t.Errorf("%d of 2700 messages of the flooding sender arrived, %d were lost", n, lost)
 	}
 	if w.r.hub.FairQueues().Bytes.Load() != 0 || w.r.hub.FairQueues().Principals.Load() != 0 || w.r.hub.FairQueues().Evicted[2].Load() != lost {
 		t.Errorf("the counters say %d bytes, %d principals, %d evicted", w.r.hub.FairQueues().Bytes.Load(), w.r.hub.FairQueues().Principals.Load(), w.r.hub.FairQueues().Evicted[2].Load())
@@ -73,7 +73,7 @@ func TestFairSubscription(t *testing.T) {
 		}
 	}
 	if n == 0 {
-		t.Error("who asked for nothing gets nothing")
+		t.Error("a subscriber without filters got no message")
 	}
 }
 

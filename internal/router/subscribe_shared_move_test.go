@@ -87,6 +87,6 @@ func TestMoveSeparatesTheWorkspaces(t *testing.T) {
 		}
 	}
 	if w.r.hub.Recipient([]byte("us::u::1"), []byte("w")) != nil {
-		t.Error("progress is still addressed to who has left")
+		t.Error("the session that left is still a recipient of progress")
 	}
 }

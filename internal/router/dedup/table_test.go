@@ -37,7 +37,7 @@ func TestFullTableStaysCheap(t *testing.T) {
 		t.Fatalf("%d ids of %d pairs are kept", len(d.index), len(d.pairs))
 	}
 	if d.Find(keyOf("a", fmt.Sprint(n-1), "id"), 0, 0) != nil || d.Find(keyOf("a", fmt.Sprint(n), "id"), 0, 0) == nil {
-		t.Fatal("it is not the oldest that were forgotten")
+		t.Fatal("the table did not evict its oldest ids")
 	}
 }
 
@@ -52,9 +52,9 @@ func TestUnstoredIDIsForgotten(t *testing.T) {
 	}
 	add("stored", 1, streams.Stored)
 	for i := range PerPair {
-		add("refused", uint64(i+2), streams.NotStored)
+		add("rejected", uint64(i+2), streams.NotStored)
 	}
-	if d.Find(keyOf("a", "b", "stored"), 0, 0) == nil || d.Find(keyOf("a", "b", "refused"), 0, 0) != nil || len(d.index) != 1 {
+	if d.Find(keyOf("a", "b", "stored"), 0, 0) == nil || d.Find(keyOf("a", "b", "rejected"), 0, 0) != nil || len(d.index) != 1 {
 		t.Fatalf("%d are kept", len(d.index))
 	}
 	d.Settle(keyOf("a", "b", "stored"), 1, streams.NotStored)
@@ -85,7 +85,7 @@ func TestTableIsBounded(t *testing.T) {
 		t.Fatalf("%d records in %d slots", len(d.index), len(d.slots))
 	}
 	if d.Find(keyOf("69", "to", "9"), 0, 0) != nil || d.Find(keyOf("69", "to", "4105"), 0, 0) == nil {
-		t.Fatal("the wrong ones were forgotten")
+		t.Fatal("the table evicted the wrong ids")
 	}
 	if d.Find(keyOf("69", "to", "4105"), Window.Milliseconds()+1, 0) != nil {
 		t.Fatal("an id is known after its time")

@@ -61,19 +61,19 @@ func TestHanded(t *testing.T) {
 		}
 	}
 	if got := b.in.Handed(9); got != 13 {
-		t.Fatalf("handed up to %d", got)
+		t.Fatalf("Handed returned %d", got)
 	}
 	_ = b.box.Ack(4)
 	if got := b.in.Handed(12); got != 13 {
-		t.Fatalf("handed up to %d", got)
+		t.Fatalf("Handed returned %d", got)
 	}
 	if got := b.in.Handed(13); got != delivery.NoPosition {
-		t.Fatalf("handed up to %d, all of it done", got)
+		t.Fatalf("Handed returned %d, although all deliveries are done", got)
 	}
 	b = setup(t, delivery.Options{Mode: delivery.Client})
 	b.in.Repeats = 13
 	if got := b.in.Handed(9); got != 13 {
-		t.Fatalf("handed up to %d", got)
+		t.Fatalf("Handed returned %d", got)
 	}
 }
 
@@ -90,6 +90,6 @@ func TestHandedBehindAnOpenMessage(t *testing.T) {
 	b.show("2", 2, 11)
 	_ = b.box.AckOne(1)
 	if got := b.in.Handed(5); got != 11 {
-		t.Fatalf("handed up to %d", got)
+		t.Fatalf("Handed returned %d", got)
 	}
 }

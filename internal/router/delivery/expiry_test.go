@@ -112,7 +112,7 @@ func (s *expiring) receive() {
 			n, _ := strconv.ParseUint(string(m.GetMsg().GetPayload()), 10, 64)
 			s.lastID++
 			if m.GetMsg().GetDeliveryId() != s.lastID || s.now > s.ends[n] {
-				s.t.Fatalf("at %d came %v, which ends at %d; want id %d", s.now, &m, s.ends[n], s.lastID)
+				s.t.Fatalf("at %d got %v, which expires at %d; want id %d", s.now, &m, s.ends[n], s.lastID)
 			}
 			delete(s.ends, n)
 			s.open = append(s.open, [2]uint64{s.lastID, n})

@@ -56,7 +56,7 @@ func TestSharedFramesAreShared(t *testing.T) {
 	r.Publish(ring.Message[delivery.Shared]{Item: delivery.Shared{Frame: f}, Size: len(f)})
 	for _, b := range list {
 		if !b.box.Take(&b.batch) || &b.batch.Frames[0][0] != &f[0] {
-			t.Fatal("it is a copy")
+			t.Fatal("the session's frame is a copy of the shared frame")
 		}
 	}
 	if s := r.Stats(); s.Messages != 0 {

@@ -26,7 +26,7 @@ func TestStalledInboxWaitsForEnoughRoom(t *testing.T) {
 	}
 	b.want(b.take(), "2 feed")
 	if !b.stored(large, 2) {
-		t.Fatal("it was fed too early")
+		t.Fatal("the inbox was fed before it had room")
 	}
 }
 

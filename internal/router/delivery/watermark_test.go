@@ -135,7 +135,7 @@ func TestStarveAndFeed(t *testing.T) {
 		}
 	}
 	if at := b.in.At(); at != int64(n)-1 {
-		t.Fatalf("it is to be fed after %d, want %d", at, n-1)
+		t.Fatalf("the inbox continues after %d, want %d", at, n-1)
 	}
 	if b.box.Take(&b.batch) {
 		t.Fatal("handed out twice")

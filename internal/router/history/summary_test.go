@@ -43,11 +43,11 @@ func TestContents(t *testing.T) {
 		}
 		e.Data = append(e.Data, 0xff)
 		if Summarise(e).Lacks(Hash("ag::w::i::none")) {
-			t.Fatal("a damaged entry is passed over")
+			t.Fatal("a damaged entry is skipped")
 		}
 	}
 	if wrong > asked/20 {
-		t.Errorf("%d of %d addresses that are not there may be there", wrong, asked)
+		t.Errorf("%d of %d absent addresses are false positives", wrong, asked)
 	}
 }
 
@@ -73,15 +73,15 @@ func TestCacheSkipsSummarisedEntries(t *testing.T) {
 			at = EndOf(e.Offset)
 		}
 		if upTo := r.Skip(None, mine); upTo != c.upTo {
-			t.Errorf("after %d reads it goes on at %d, want %d", c.reads, upTo, c.upTo)
+			t.Errorf("after %d reads, Skip returned %d, want %d", c.reads, upTo, c.upTo)
 		}
 	}
 	if upTo := r.Skip(EndOf(6), mine); upTo != EndOf(9) {
-		t.Errorf("from behind its own it goes on at %d", upTo)
+		t.Errorf("after the address's last entry, Skip returned %d", upTo)
 	}
 	r.Limit = len(r.entries[0].Data) * 4
 	r.Add(entryFor(10, "ag::w::i::others"))
 	if len(r.summaries) != len(r.entries) || r.Skip(EndOf(7), mine) != EndOf(9) {
-		t.Error("what is known belongs to other entries")
+		t.Error("the summaries do not match the cached entries")
 	}
 }

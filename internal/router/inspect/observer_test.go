@@ -28,11 +28,11 @@ func TestObserverDropsOldest(t *testing.T) {
 		m, dropped, err = o.Next(t.Context())
 	}
 	if turn > 100 || dropped != 0 {
-		t.Errorf("who sends little waits for %d of one who floods", turn)
+		t.Errorf("a quiet sender waits for %d messages of a flooding one", turn)
 	}
 	o.put(nil, Observed{Position: 5000, Envelope: make([]byte, 2*maxObservedBytes)})
 	if m, dropped, _ = o.Next(t.Context()); dropped != 1 || m.Position == 5000 {
-		t.Errorf("one that is too large: %d after %d dropped", m.Position, dropped)
+		t.Errorf("after an oversized message: position %d, %d dropped", m.Position, dropped)
 	}
 	for n := o.queue.Stats().Messages; n > 0; n-- {
 		_, _, _ = o.Next(t.Context())
@@ -61,7 +61,7 @@ func TestObserversAreBounded(t *testing.T) {
 		stops = append(stops, stop)
 	}
 	if _, _, err := x.Observe(a, nil); !errors.Is(err, ErrObservers) {
-		t.Errorf("one too many: %v", err)
+		t.Errorf("an observer beyond the limit: %v", err)
 	}
 	for _, stop := range stops {
 		stop()

@@ -38,9 +38,9 @@ func TestDeclaredTracking(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, refused := table.Parse(&aetherv1.SendMessage{RequestId: "r", Tracking: test.asked}, to)
-		if refused != nil {
-			t.Errorf("%s %v: %v", test.to, test.asked, refused)
+		got, rejected := table.Parse(&aetherv1.SendMessage{RequestId: "r", Tracking: test.asked}, to)
+		if rejected != nil {
+			t.Errorf("%s %v: %v", test.to, test.asked, rejected)
 			continue
 		}
 		if (got == nil) != (test.want == 0) || got != nil && (got.wireMode() != uint8(test.want) || got.timeout != test.timeout) {

@@ -22,10 +22,10 @@ func TestMetricStamp(t *testing.T) {
 		}
 		return b
 	}
-	out, refused := stampMetric(metric(func(*aetherv1.Metric) {}), "w")
+	out, rejected := stampMetric(metric(func(*aetherv1.Metric) {}), "w")
 	var m aetherv1.Metric
-	if refused != nil || proto.Unmarshal(out, &m) != nil || m.GetMetadata()["workspace"] != "w" {
-		t.Fatalf("%v, %v", &m, refused)
+	if rejected != nil || proto.Unmarshal(out, &m) != nil || m.GetMetadata()["workspace"] != "w" {
+		t.Fatalf("%v, %v", &m, rejected)
 	}
 	for _, c := range []struct {
 		name    string

@@ -80,7 +80,7 @@ func TestGate(t *testing.T) {
 		t.Fatalf("got %+v", res)
 	}
 	if !r.Open() || r.Open() {
-		t.Fatal("it opens twice")
+		t.Fatal("the gate does not open exactly once")
 	}
 	if res := r.Push(nil, 1, "b"); res.Reject != Taken || !res.Woke {
 		t.Fatalf("got %+v", res)
@@ -98,7 +98,7 @@ func TestIdleIsSmall(t *testing.T) {
 		_, ok = r.Pop()
 	}
 	if cap(r.nodes) > maxIdleNodes || len(r.table) > maxIdleTable || r.spare != nil {
-		t.Errorf("it keeps %d nodes and %d of its table", cap(r.nodes), len(r.table))
+		t.Errorf("the idle queue keeps %d nodes and %d table slots", cap(r.nodes), len(r.table))
 	}
 }
 

@@ -86,11 +86,11 @@ func TestIdleIsSmall(t *testing.T) {
 		r.Publish(Message[[]byte]{Size: 1})
 	}
 	if n := len(r.slots); n > minSlots {
-		t.Errorf("it keeps %d slots", n)
+		t.Errorf("the idle ring keeps %d slots", n)
 	}
 	readers[0].Leave()
 	if r.slots != nil {
-		t.Error("without readers it keeps slots")
+		t.Error("a ring without readers keeps slots")
 	}
 }
 

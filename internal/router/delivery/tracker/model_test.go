@@ -195,7 +195,7 @@ func (m *model) register() error {
 	p := &modelSend{mode: mode, deadline: m.now + 1 + int64(m.rng.IntN(1<<m.rng.IntN(14)))}
 	ref, ok := m.s.Register(len(m.sends), mode, p.deadline)
 	if want := len(m.open) < m.limit; ok != want {
-		return fmt.Errorf("with %d open one more is taken: %v", len(m.open), ok)
+		return fmt.Errorf("with %d open sends, Register returned %v", len(m.open), ok)
 	}
 	if !ok {
 		return nil
@@ -368,7 +368,7 @@ func TestModelFindsFaults(t *testing.T) {
 func checkRecovering(made func(func(int, tracker.Outcome)) subject) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			err = fmt.Errorf("it panics: %v", r)
+			err = fmt.Errorf("the tracker panicked: %v", r)
 		}
 	}()
 	return check(made, 1, 2500)

@@ -37,7 +37,7 @@ func TestPermits(t *testing.T) {
 	t.Parallel()
 	p := tracker.NewPermits(1)
 	if !p.Take() || p.Take() || p.Available() != 0 {
-		t.Fatal("one permit is not one")
+		t.Fatal("a limit of 1 does not admit exactly one send")
 	}
 	if p.Return(); p.Available() != 1 || !p.Take() {
 		t.Fatal("a permit does not come back")
