@@ -283,8 +283,8 @@ func (g *running) counts() metrics.Counts {
 		c.Tasks = loaded(&x.Created, &x.Assigned, &x.Completed, &x.Failed, &x.Cancelled, &x.Rejected, &x.Retried)
 	}
 	if o := core.Orchestration; o != nil {
-		x := o.Stats()
-		c.Starts = loaded(&x.Triggered, &x.Started, &x.OverBudget, &x.Assigned, &x.Arrived, &x.Retried, &x.Failed)
+		x, l := o.Stats(), &core.Tasks.Stats().Launches
+		c.Starts = loaded(&x.Triggered, &x.Started, &x.OverBudget, &l.Assigned, &l.Arrived, &l.Retried, &l.Failed)
 	}
 	if k := core.KV; k != nil {
 		x := k.Stats()

@@ -7,8 +7,7 @@ func (g *Gateway) startOrchestration(o Options) {
 	g.Registry = orchestrator.NewRegistry(o.Store, o.Store, o.Logger)
 	g.Orchestration = orchestrator.New(orchestrator.Options{
 		Store: o.Store, Tasks: g.Tasks, Registry: g.Registry, Presence: o.Presence, Backlog: backlogs{g.Router, o.Store}, Logger: o.Logger, Now: o.Now,
-		Interrupted: g.Tasks.Interrupted, StartDeadline: o.StartDeadline, GraceWindow: o.TaskGrace, MaxAttempts: o.StartAttempts, Budgets: o.StartBudgets,
+		Maintenance: g.Maintenance, StartDeadline: o.StartDeadline, MaxAttempts: o.StartAttempts, Budgets: o.StartBudgets,
 	})
-	g.Tasks.Use(g.Orchestration, nil)
 	g.Router.SetLauncher(g.Orchestration)
 }

@@ -17,11 +17,10 @@ import (
 func (g *Gateway) startTasks(o Options) {
 	g.Tasks = task.New(task.Options{
 		Store: o.Store, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
-		Exists: g.Router.Workspaces().Exists, Creator: g.creator,
+		Exists: g.Router.Workspaces().Exists, Creator: g.creator, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
 		Accepting: g.accepting, Reserve: g.Quota.ReserveEvents, Emit: g.Router.Emit,
 		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention,
 	})
-	g.Tasks.Use(nil, taskGrants{g.Grants})
 }
 
 // creator implements [task.Options.Creator].

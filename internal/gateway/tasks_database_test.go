@@ -7,8 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
-	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // shortGrace is the grace window in tests that wait for it to end.
@@ -51,25 +50,20 @@ func graceEnds(t *testing.T, g *gatewaytest.Gateway) {
 	}
 
 	// A gateway that is killed with its worker leaves an assigned task and a running one.
-	vanished := func(impl string, events ...task.Event) string {
+	vanished := func(impl string, begun bool) string {
 		t.Helper()
 		id := boss.Create(&aetherv1.CreateTaskRequest{AssignmentMode: gatewaytest.Pooled, TargetImplementation: impl}).GetTaskId()
-		_, err := g.Tasks.Change(context.Background(), id, func(t *store.Task) error {
-			for _, e := range events {
-				if err := task.Move(t, e, "", time.Now()); err != nil {
-					return err
-				}
-			}
-			t.AssignedTo = "ta::w::" + impl + "::vanished"
-			t.Holder, t.HolderSession, t.HolderGateway = t.AssignedTo, "none", "vanished"
-			return nil
-		})
+		holder := machine.Holder{Identity: "ta::w::" + impl + "::vanished", Session: "none", Gateway: "vanished"}
+		_, err := g.Tasks.Change(context.Background(), id, machine.AssignWorker{To: holder})
+		if err == nil && begun {
+			_, err = g.Tasks.Change(context.Background(), id, machine.Progress{Identity: holder.Identity})
+		}
 		if err != nil {
 			t.Errorf("%s: %v", impl, err)
 		}
 		return id
 	}
-	handed, ran := vanished("handed", task.Assign), vanished("ran", task.Assign, task.Run)
+	handed, ran := vanished("handed", false), vanished("ran", true)
 	worker = gatewaytest.DialTaskWorker(t, g, "handed")
 	if a := worker.Assignment(); a.GetTaskId() != handed {
 		t.Errorf("%v", a)

@@ -12,16 +12,16 @@ const (
 	maxChecks = 1 << 16
 	// checkBatch is the number of checks in one round.
 	checkBatch = 256
-	// parallelism is the number of checks or assignments that run concurrently.
+	// parallelism is the number of checks that run concurrently.
 	parallelism = 8
 )
 
 // check is a pending decision on whether to launch an identity.
 type check struct {
 	identity string
-	// sender and workspace are those of the message that triggered the check. They are empty if
-	// the check is only for an old backlog.
-	sender, workspace string
+	// sender is that of the message that triggered the check. It is empty if the check is only
+	// for an old backlog.
+	sender string
 	// fresh means that a message has just been stored and cannot have been consumed, so the
 	// check needs no backlog lookup.
 	fresh      bool
@@ -47,7 +47,7 @@ func (l *checkQueue) init() {
 
 // add requests a check at due, and a second one at again unless that is zero. It returns false
 // if the queue is full.
-func (l *checkQueue) add(identity, sender, workspace string, due, again time.Time) bool {
+func (l *checkQueue) add(identity, sender string, due, again time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	k := l.by[identity]
@@ -56,13 +56,13 @@ func (l *checkQueue) add(identity, sender, workspace string, due, again time.Tim
 		l.overflow = true
 		return false
 	case k == nil:
-		k = &check{identity: identity, sender: sender, workspace: workspace, fresh: sender != "", due: due, again: again}
+		k = &check{identity: identity, sender: sender, fresh: sender != "", due: due, again: again}
 		l.by[identity] = k
 		heap.Push(&l.heap, k)
 	default:
 		if k.sender == "" && sender != "" {
 			// A new message ends the backoff or cooldown.
-			k.sender, k.workspace, k.tries = sender, workspace, 0
+			k.sender, k.tries = sender, 0
 		}
 		if sender != "" {
 			k.fresh = true

@@ -9,15 +9,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
-
-// AuthToken is the launch parameter that carries the worker's credential. Only the gateway sets
-// it.
-const AuthToken = "auth_token"
-
-// AnyProfile is announced by an orchestrator that can launch every profile.
-const AnyProfile = "*"
 
 // Limits of a registry entry. All parameters of a launch must fit into one frame.
 const (
@@ -78,8 +72,8 @@ func checkParamName(name string) error {
 	switch {
 	case name == "" || len(name) > maxParamName || !utf8.ValidString(name) || strings.ContainsFunc(name, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }):
 		return fmt.Errorf("%w: the name of a launch parameter needs 1 to %d bytes of printable text without white space", ErrEntry, maxParamName)
-	case strings.EqualFold(name, AuthToken):
-		return fmt.Errorf("%w: launch parameter %s is reserved for the worker's credential", ErrEntry, AuthToken)
+	case strings.EqualFold(name, task.TokenParam):
+		return fmt.Errorf("%w: launch parameter %s is reserved for the worker's credential", ErrEntry, task.TokenParam)
 	}
 	return nil
 }

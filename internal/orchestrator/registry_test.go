@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
@@ -46,7 +47,7 @@ func TestRegistryFindsEntriesOnEveryGateway(t *testing.T) {
 		for !found() {
 			select {
 			case <-changed:
-			case <-time.After(hangGuard):
+			case <-time.After(testtier.HangGuard):
 				t.Fatal("the other registry did not get the change")
 			}
 		}

@@ -8,34 +8,23 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
 )
 
 // TaskReader is the part of [store.Tasks] that this package reads.
 type TaskReader interface {
-	Task(ctx context.Context, id string) (t store.Task, ok bool, err error)
-	TaskPayload(ctx context.Context, id string) ([]byte, error)
 	TaskByToken(ctx context.Context, hash string) (t store.Task, ok bool, err error)
 	Tasks(ctx context.Context, f store.TaskFilter, after store.TaskPage, limit int) ([]store.Task, error)
-	QueuedTasks(ctx context.Context, f store.TaskFilter, limit int) ([]store.Task, error)
 	CountTasks(ctx context.Context, f store.TaskFilter, most int) (int, error)
 }
 
-// Tasks creates and changes tasks, with all their side effects. [task.Service] implements it.
-type Tasks interface {
-	Create(ctx context.Context, t store.Task) (stored store.Task, created bool, err error)
-	Change(ctx context.Context, id string, decide func(t *store.Task) error) (store.Task, error)
-}
-
-// Presence reports the online identities and live gateways, and carries notices between
-// gateways.
+// Presence reports the online identities and live gateways.
 type Presence interface {
 	Held(name string) (held, certain bool)
-	Self() presence.Instance
 	Instances() (list []presence.Instance, certain bool)
-	Send(to, kind string, payload []byte) error
-	Listen(kind string, f func(presence.Notice)) (stop func())
 }
 
 // Backlog reports the pending messages of addresses.
@@ -58,18 +47,18 @@ type Budgets struct {
 	Sender, Workspace, Implementation int
 }
 
-// Options configure a [Service]. Store, Tasks, Registry, Presence and Backlog are required.
+// Options configure a [Service]. Store, Tasks, Registry, Presence, Backlog and
+// Maintenance are required.
 type Options struct {
 	Store    TaskReader
-	Tasks    Tasks
+	Tasks    *task.Service
 	Registry *Registry
 	Presence Presence
 	Backlog  Backlog
-	// Interrupted is [task.Service.Interrupted]. The default always returns false.
-	Interrupted func(after time.Time) bool
-	// StartDeadline is how long a worker may take to connect; default 60 s. GraceWindow is how
-	// long it may take to reconnect; default 30 s.
-	StartDeadline, GraceWindow time.Duration
+	// Maintenance runs the sweeps, and must be closed before the service.
+	Maintenance *maintenance.Runner
+	// StartDeadline is how long a worker may take to connect; default 60 s.
+	StartDeadline time.Duration
 	// MaxAttempts is the number of attempts of a launch; default 3.
 	MaxAttempts int32
 	Budgets     Budgets
@@ -77,24 +66,16 @@ type Options struct {
 	Now         func() time.Time
 }
 
-// Service launches offline identities through the orchestrators on one gateway. It is safe for
-// concurrent use, and must be closed.
+// Service creates the launches of offline identities. It is safe for concurrent use, and must be
+// closed.
 type Service struct {
-	o     Options
-	stats Stats
-	stops []func()
-
-	ctx     context.Context
-	cancel  context.CancelFunc
-	wg      sync.WaitGroup
-	closeMu sync.RWMutex // guards closed, so that spawn adds no goroutine while Close waits
-	closed  bool
-
-	checks        checkQueue
-	sweeps        sweeps
-	orchestrators orchestrators
-	workers       workers
-	orphans       orphans
+	o      Options
+	stats  Stats
+	ctx    context.Context
+	cancel context.CancelFunc
+	wg     sync.WaitGroup
+	checks checkQueue
+	sweeps sweeps
 }
 
 // Stats are the counters of a [Service].
@@ -102,20 +83,16 @@ type Stats struct {
 	// Triggered counts the messages for launchable identities, Started the launches that were
 	// created, and OverBudget those that a budget deferred.
 	Triggered, Started, OverBudget atomic.Uint64
-	// Assigned counts the assignments to local orchestrators, and Arrived the workers that
-	// connected. Retried and Failed count the launches that were requeued or failed when due.
-	Assigned, Arrived, Retried, Failed atomic.Uint64
 }
 
 const (
 	defaultDeadline = time.Minute
-	defaultGrace    = 30 * time.Second
 	defaultAttempts = 3
 	// callTimeout bounds one store operation.
 	callTimeout = 5 * time.Second
 )
 
-// New starts a service. Its first sweep finds the backlogs that arose earlier.
+// New starts a service, and makes it the launcher of the tasks. Its first sweep finds the backlogs that arose earlier.
 func New(o Options) *Service {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
@@ -123,26 +100,17 @@ func New(o Options) *Service {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	if o.Interrupted == nil {
-		o.Interrupted = func(time.Time) bool { return false }
-	}
 	o.StartDeadline = cmp.Or(o.StartDeadline, defaultDeadline)
-	o.GraceWindow = cmp.Or(o.GraceWindow, defaultGrace)
 	o.MaxAttempts = cmp.Or(o.MaxAttempts, defaultAttempts)
 	s := &Service{o: o}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.checks.init()
 	s.sweeps.wake = make(chan struct{}, 1)
-	s.orchestrators.wake = make(chan struct{}, 1)
-	s.workers.wake = make(chan struct{}, 1)
-	s.stops = []func(){o.Presence.Listen(kindQueued, func(presence.Notice) { s.orchestrators.signal() })}
-	o.Registry.OnChange(func() { s.Sweep() })
+	o.Registry.OnChange(s.Sweep)
 	s.wg.Go(s.runChecks)
-	s.wg.Go(s.runSweeps)
-	s.wg.Go(s.runAssignments)
-	s.wg.Go(s.runOrphans)
-	s.wg.Go(s.runWorkers)
-	s.wg.Go(s.runUnclaimed)
+	s.sweepIn(sweepRetry)
+	o.Maintenance.Add(maintenance.Job{Name: "scan backlogs for launches", Every: time.Second, Wake: s.sweeps.wake, Run: s.sweepIfDue})
+	o.Tasks.SetLauncher(s)
 	return s
 }
 
@@ -154,61 +122,13 @@ func (s *Service) Close() {
 	if s == nil {
 		return
 	}
-	for _, stop := range s.stops {
-		stop()
-	}
 	s.o.Registry.OnChange(nil)
-	s.storeEnds()
-	s.closeMu.Lock()
-	s.closed = true
-	s.closeMu.Unlock()
 	s.cancel()
 	s.wg.Wait()
 }
 
-// spawn runs f in a goroutine that Close waits for. It does nothing after Close.
-func (s *Service) spawn(f func()) {
-	s.closeMu.RLock()
-	defer s.closeMu.RUnlock()
-	if !s.closed {
-		s.wg.Go(f)
-	}
-}
-
-// every calls f at each interval and at each signal on wake, until the service closes.
-func (s *Service) every(interval time.Duration, wake <-chan struct{}, f func()) {
-	tick := time.NewTicker(interval)
-	defer tick.Stop()
-	for {
-		select {
-		case <-s.ctx.Done():
-			return
-		case <-tick.C:
-		case <-wake:
-		}
-		f()
-	}
-}
-
 func (s *Service) storeContext() (context.Context, context.CancelFunc) {
 	return context.WithTimeout(s.ctx, callTimeout)
-}
-
-// elected reports whether this gateway has the lowest id, and so runs the cluster-wide jobs. It
-// is false while presence is uncertain. Two gateways may briefly both be elected, which is safe
-// because the store guards every change.
-func (s *Service) elected() bool {
-	list, certain := s.o.Presence.Instances()
-	if !certain {
-		return false
-	}
-	self := s.o.Presence.Self().ID
-	for _, i := range list {
-		if i.ID < self {
-			return false
-		}
-	}
-	return true
 }
 
 func signal(wake chan struct{}) {

@@ -1,6 +1,7 @@
 package orchestrator
 
 import (
+	"context"
 	"slices"
 	"sync"
 	"time"
@@ -25,7 +26,7 @@ type sweeps struct {
 	due  []time.Time // the times of the requested sweeps
 	last time.Time
 
-	live map[string]bool // the live gateways at the last tick; only runSweeps uses it
+	live map[string]bool // the live gateways at the last tick; only sweepIfDue uses it
 }
 
 // sweptPrefixes are the address prefixes that a sweep scans.
@@ -48,11 +49,6 @@ func (s *Service) sweepIn(after time.Duration) {
 	signal(w.wake)
 }
 
-func (s *Service) runSweeps() {
-	s.sweepIn(sweepRetry)
-	s.every(time.Second, s.sweeps.wake, s.sweepIfDue)
-}
-
 // detectDeadGateways requests sweeps after a gateway has died, because its sessions may have
 // left backlogs and its pending checks are lost. The elected gateway sweeps at once, and again
 // when the last messages for those sessions have been stored.
@@ -66,7 +62,7 @@ func (s *Service) detectDeadGateways() {
 		live[i.ID] = true
 	}
 	for id := range s.sweeps.live {
-		if !live[id] && s.elected() {
+		if !live[id] && s.o.Maintenance.Elected() {
 			s.sweepIn(0)
 			s.sweepIn(settleDelay)
 			break
@@ -76,7 +72,7 @@ func (s *Service) detectDeadGateways() {
 }
 
 // sweepIfDue runs a requested sweep, or the periodic one if this gateway is elected.
-func (s *Service) sweepIfDue() {
+func (s *Service) sweepIfDue(ctx context.Context) error {
 	s.detectDeadGateways()
 	w, now := &s.sweeps, s.o.Now()
 	w.mu.Lock()
@@ -85,33 +81,31 @@ func (s *Service) sweepIfDue() {
 	asked := len(w.due) < before
 	regular := now.Sub(w.last) >= sweepInterval
 	w.mu.Unlock()
-	if !s.Enabled() || !asked && !(regular && s.elected()) {
-		return
+	if !s.Enabled() || !asked && !(regular && s.o.Maintenance.Elected()) {
+		return nil
 	}
 	w.mu.Lock()
 	w.last = now
 	w.mu.Unlock()
-	if !s.sweep() {
+	finished, err := s.sweep(ctx)
+	if !finished {
 		s.sweepIn(sweepRetry)
 	}
+	return err
 }
 
-// sweep queues a check for every offline, launchable identity that may have a backlog. It
-// returns false if it did not finish.
-func (s *Service) sweep() bool {
+// sweep queues a check for every offline, launchable identity that may have a backlog.
+func (s *Service) sweep(ctx context.Context) (finished bool, err error) {
 	for _, prefix := range sweptPrefixes {
 		for after := ""; ; {
-			if s.ctx.Err() != nil || !s.checks.hasRoom() {
-				return false
+			if !s.checks.hasRoom() {
+				return false, nil
 			}
-			ctx, cancel := s.storeContext()
+			ctx, cancel := context.WithTimeout(ctx, callTimeout)
 			list, err := s.o.Backlog.Waiting(ctx, prefix, after, sweepPage)
 			cancel()
 			if err != nil {
-				if s.ctx.Err() == nil {
-					s.o.Logger.Warn("backlog scan failed; retrying", "error", err)
-				}
-				return false
+				return false, err
 			}
 			now := s.o.Now()
 			for _, identity := range list {
@@ -121,7 +115,7 @@ func (s *Service) sweep() bool {
 				if held, certain := s.o.Presence.Held(identity); held && certain {
 					continue
 				}
-				s.checks.add(identity, "", "", now, time.Time{})
+				s.checks.add(identity, "", now, time.Time{})
 			}
 			if len(list) < sweepPage {
 				break
@@ -129,5 +123,5 @@ func (s *Service) sweep() bool {
 			after = list[len(list)-1]
 		}
 	}
-	return true
+	return true, nil
 }

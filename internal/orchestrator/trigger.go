@@ -1,21 +1,15 @@
 package orchestrator
 
 import (
-	"context"
 	"errors"
 	"sync"
 	"time"
 
-	"github.com/google/uuid"
-
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
-
-// TaskType is the type of the tasks that only launch an identity.
-const TaskType = task.TypeStart
 
 const (
 	// firstRetry and maxRetry bound the exponential backoff after a failed lookup or write.
@@ -26,12 +20,6 @@ const (
 	// maxUnknown is the number of inconclusive backlog lookups after which a check assumes that
 	// there is a backlog.
 	maxUnknown = 3
-	// cooldownPeriod is how long an old backlog does not launch an identity whose launches fail
-	// or consume nothing. A new message launches it at once.
-	cooldownPeriod = 10 * time.Minute
-	// cooldownLaunches is the number of launches without progress, within cooldownPeriod, that
-	// begin a cooldown. A worker that consumes messages and exits is healthy.
-	cooldownLaunches = 3
 	// endDelay lets the directory learn that a session has ended.
 	endDelay = 50 * time.Millisecond
 	// settleDelay is how long after a session's end a message can still be stored by a gateway
@@ -45,24 +33,23 @@ func (s *Service) Enabled() bool { return !s.o.Registry.Empty() }
 // Trigger reports that a message was stored for an address that has no receiver on this
 // gateway. For a durable pool it reports that the pool has no worker and may have a backlog. An
 // empty sender means that there is no new message. It does not block.
-func (s *Service) Trigger(to, sender, workspace string) {
+func (s *Service) Trigger(to, sender, _ string) {
 	if _, _, ok := s.launchable(to); !ok {
 		return
 	}
 	s.stats.Triggered.Add(1)
-	s.checks.add(to, sender, workspace, s.o.Now(), time.Time{})
+	s.checks.add(to, sender, s.o.Now(), time.Time{})
 }
 
-// SessionEnded reports that an identity's session has ended and its lease is free. Messages may
-// have been stored while the identity still counted as online (delivery rule L6). It therefore
-// checks twice: at once for this gateway's messages, and after settleDelay for those of other
-// gateways.
-func (s *Service) SessionEnded(identity string) {
+// CheckBacklog implements [task.Launcher]. Messages may have been stored while the identity still
+// counted as online (delivery rule L6). It therefore checks twice: at once for this gateway's
+// messages, and after settleDelay for those of other gateways.
+func (s *Service) CheckBacklog(identity string) {
 	if _, _, ok := s.launchable(identity); !ok {
 		return
 	}
 	now := s.o.Now()
-	s.checks.add(identity, "", "", now.Add(endDelay), now.Add(settleDelay))
+	s.checks.add(identity, "", now.Add(endDelay), now.Add(settleDelay))
 }
 
 // launchable parses an identity and returns its registry entry. ok is false if it cannot be
@@ -196,7 +183,7 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 			return remaining
 		}
 	}
-	_, err = s.createLaunch(ctx, a, k.sender, task.Spec{ReadAt: read})
+	_, err = s.createLaunch(ctx, a, k.sender, machine.Spec{ReadAt: read})
 	switch {
 	case err == nil:
 		return 0
@@ -213,117 +200,7 @@ func backoff(tries int) time.Duration {
 	return min(firstRetry<<min(tries, 10), maxRetry)
 }
 
-// readAt is [Backlog.ReadAt], with nil for an identity that has never consumed a message.
-func (s *Service) readAt(ctx context.Context, identity string) (*uint64, error) {
-	position, ok, err := s.o.Backlog.ReadAt(ctx, identity)
-	if err != nil || !ok {
-		return nil, err
-	}
-	return &position, nil
-}
-
-// errLaunched reports that a launch is in progress. A second one must not be tried: the
-// first may consume the backlog and end before the second is stored.
-var errLaunched = errors.New("orchestrator: a launch is in progress")
-
-// cooldown returns how long a backlog must not launch an identity. read is the identity's
-// progress, and asOf is the time of the lookup that found the backlog.
-func (s *Service) cooldown(ctx context.Context, k check, read *uint64, asOf time.Time) (time.Duration, error) {
-	now := s.o.Now()
-	list, err := s.recentLaunches(ctx, k.identity, now)
-	if err != nil || len(list) == 0 {
-		return 0, err
-	}
-	last := list[0]
-	switch {
-	case !last.State.Over() && last.Launch == k.identity:
-		return 0, errLaunched
-	case !last.State.Over():
-		return 0, nil
-	case !last.ChangedAt.Before(asOf.Truncate(time.Millisecond)): // the store keeps milliseconds
-		return firstRetry, nil // that launch may have consumed the backlog after the lookup
-	case k.sender != "":
-		return 0, nil
-	}
-	// A poison message fails launches too, and needs more of them to be dead-lettered.
-	if n := withoutProgress(list, read); n == 0 || last.State != store.TaskFailed && n < cooldownLaunches {
-		return 0, nil
-	}
-	return list[0].ChangedAt.Add(cooldownPeriod).Sub(now), nil
-}
-
-// recentLaunches returns the launches of an address that decide its cooldown, the
-// newest first.
-func (s *Service) recentLaunches(ctx context.Context, target string, now time.Time) ([]store.Task, error) {
-	f := store.TaskFilter{Target: target, Modes: []store.TaskMode{store.TaskStart}, ChangedAfter: now.Add(-cooldownPeriod)}
-	return s.o.Store.Tasks(ctx, f, store.TaskPage{}, cooldownLaunches)
-}
-
-// withoutProgress counts the newest launches since whose creation the identity has consumed
-// nothing.
-func withoutProgress(list []store.Task, read *uint64) (n int) {
-	for i := range list {
-		spec, err := task.DecodeSpec(list[i].Spec)
-		if err == nil && (spec.ReadAt == nil) != (read == nil) || err == nil && read != nil && *spec.ReadAt != *read {
-			break
-		}
-		n++
-	}
-	return n
-}
-
-// createLaunch stores a launch unless the identity has an active one. The sender becomes its
-// creator, and so gets its status notices.
-func (s *Service) createLaunch(ctx context.Context, a address.Address, sender string, spec task.Spec) (created bool, err error) {
-	if err := s.checkBudgets(ctx, a, sender); err != nil {
-		return false, err
-	}
-	id, err := uuid.NewV7()
-	if err != nil {
-		return false, err
-	}
-	now := s.o.Now()
-	t := store.Task{
-		ID: id.String(), Type: TaskType, Workspace: a.Workspace(), Creator: sender, Target: a.String(), Implementation: a.Implementation(),
-		Mode: store.TaskStart, RootID: id.String(), MaxAttempts: s.o.MaxAttempts, Spec: spec.Encode(), CreatedAt: now,
-		State: store.TaskQueued, Attempt: 1, Launch: a.String(), ChangedAt: now,
-	}
-	t.AssignedTo = workerOf(&t)
-	_, created, err = s.o.Tasks.Create(ctx, t)
-	if created {
-		s.stats.Started.Add(1)
-		s.orchestrators.queued()
-	}
-	return created, err
-}
-
-var errBudget = errors.New("orchestrator: launch rate limit reached")
-
-const budgetWindow = time.Minute
-
-// checkBudgets returns errBudget if another launch would exceed a budget. It counts in the
-// store, so the budgets cover all gateways.
-func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator string) error {
-	since := s.o.Now().Add(-budgetWindow)
-	for _, b := range []struct {
-		limit int
-		f     store.TaskFilter
-	}{
-		{s.o.Budgets.Sender, store.TaskFilter{Creator: creator}},
-		{s.o.Budgets.Workspace, store.TaskFilter{Workspaces: []string{a.Workspace()}}},
-		{s.o.Budgets.Implementation, store.TaskFilter{Workspaces: []string{a.Workspace()}, Implementation: a.Implementation()}},
-	} {
-		if b.limit <= 0 || b.f.Creator == "" && len(b.f.Workspaces) == 0 {
-			continue
-		}
-		b.f.Modes, b.f.CreatedAfter = []store.TaskMode{store.TaskStart}, since
-		n, err := s.o.Store.CountTasks(ctx, b.f, b.limit)
-		if err != nil {
-			return err
-		}
-		if n >= b.limit {
-			return errBudget
-		}
-	}
-	return nil
+func isPool(target string) bool {
+	a, err := address.Parse(target)
+	return err == nil && a.Prefix() == address.PrefixTaskBroadcast
 }

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -76,7 +76,7 @@ func (s *Service) ensureLaunch(ctx context.Context, a address.Address, caller st
 	if err != nil {
 		return false, err
 	}
-	if _, err = s.createLaunch(ctx, a, caller, task.Spec{ReadAt: read}); errors.Is(err, errBudget) {
+	if _, err = s.createLaunch(ctx, a, caller, machine.Spec{ReadAt: read}); errors.Is(err, errBudget) {
 		s.stats.OverBudget.Add(1)
 		return false, wireerr.New(wireerr.RateLimited, "%s is offline, and the rate limit of launches is reached", a)
 	}

@@ -8,7 +8,7 @@ import (
 // TaskState is a state of the task state machine.
 type TaskState string
 
-// The states. Package task defines the transitions.
+// The states. Package machine defines the transitions.
 const (
 	TaskQueued            TaskState = "queued"
 	TaskAssigned          TaskState = "assigned"
@@ -175,8 +175,10 @@ type TaskFilter struct {
 	Owner          string
 	// Calls matches only calls, and NoCalls only other tasks.
 	Calls, NoCalls bool
-	// Launches matches the tasks that have Launch set.
+	// Launches matches the tasks that have Launch set, and LaunchOf those in which it is one of
+	// these identities.
 	Launches bool
+	LaunchOf []string `json:",omitempty"`
 	// Active matches the tasks that have not ended.
 	Active                      bool
 	CreatedBefore, CreatedAfter time.Time
@@ -262,8 +264,8 @@ type Tasks interface {
 	// TargetsWithQueue returns those of the identities for which targeted tasks
 	// are queued.
 	TargetsWithQueue(ctx context.Context, identities []string) ([]string, error)
-	// TaskHolds returns the tasks that workers at a gateway hold. It omits
-	// launches that are with an orchestrator.
+	// TaskHolds returns the tasks that workers and orchestrators at a gateway hold. It omits a
+	// task whose creator starts the worker itself.
 	TaskHolds(ctx context.Context, gateway string) ([]TaskHold, error)
 	// TasksQueuedBefore returns up to limit tasks that have been queued since
 	// before the time, the oldest first.

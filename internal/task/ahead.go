@@ -5,7 +5,9 @@ import (
 	"sync/atomic"
 	"time"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -17,9 +19,9 @@ import (
 
 // unstored is a call whose assignment went ahead of its first write.
 type unstored struct {
-	answered atomic.Bool                  // a value has been sent on claims
-	claims   chan func(*store.Task) error // capacity 1; nil only ends the wait
-	done     chan struct{}                // closed after the write
+	answered atomic.Bool             // a value has been sent on claims
+	claims   chan *machine.Operation // capacity 1; nil only ends the wait
+	done     chan struct{}           // closed after the write
 	// running is the stored call, if it includes the claim. It is set before done is closed.
 	running *store.Task
 }
@@ -41,7 +43,7 @@ func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored sto
 	}
 	var delivered bool
 	if err = s.initialise(&stored); err == nil {
-		err = s.assign(&stored, w)
+		err = s.step(&stored, w.assignment())
 	}
 	if err == nil {
 		created, delivered, err = s.storeAssigned(ctx, &stored, w, x)
@@ -57,11 +59,11 @@ func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored sto
 func (s *Service) storeAssigned(ctx context.Context, t *store.Task, w *Worker, x *slot) (created, delivered bool, err error) {
 	var u *unstored
 	if w.prompt.Load() {
-		u = &unstored{claims: make(chan func(*store.Task) error, 1), done: make(chan struct{})}
+		u = &unstored{claims: make(chan *machine.Operation, 1), done: make(chan struct{})}
 		s.workers.setUnstored(x, u)
 		defer close(u.done)
 		defer s.workers.setUnstored(x, nil)
-		if delivered = s.deliver(ctx, t, w, false); delivered {
+		if delivered = s.deliver(ctx, t, w, nil); delivered {
 			s.awaitClaim(ctx, t, w, u)
 		}
 	}
@@ -75,9 +77,9 @@ func (s *Service) storeAssigned(ctx context.Context, t *store.Task, w *Worker, x
 	}
 	switch {
 	case !delivered:
-		delivered = s.deliverOrRequeue(ctx, t, w)
+		delivered = s.deliverOrRequeue(ctx, t, w, "")
 	case s.workers.hasLeft(w): // its release may have preceded the write
-		s.release(ctx, t.ID, w.Session, true)
+		s.release(ctx, t.ID, sessionEnd{session: w.Session, clean: true})
 	}
 	return true, delivered, nil
 }
@@ -89,8 +91,8 @@ func (s *Service) awaitClaim(ctx context.Context, t *store.Task, w *Worker, u *u
 	defer timeout.Stop()
 	select {
 	case claim := <-u.claims:
-		if claimed := *t; claim != nil && claim(&claimed) == nil {
-			*t = claimed
+		if claim != nil {
+			_ = s.step(t, claim) // a rejected claim is decided again after the write
 		}
 	case <-timeout.C:
 		w.prompt.Store(false)
@@ -98,13 +100,17 @@ func (s *Service) awaitClaim(ctx context.Context, t *store.Task, w *Worker, u *u
 	}
 }
 
-// awaitStored waits until a call that the caller was assigned is stored. claim, which
-// may be nil, is offered to that write; the result is the call if the write took it.
-func (s *Service) awaitStored(ctx context.Context, c *Caller, id string, claim func(*store.Task) error) *store.Task {
+// awaitStored waits until the call of an operation is stored, if the caller got its assignment
+// ahead of that. A claim is offered to that write; the result is the call if the write took it.
+func (s *Service) awaitStored(ctx context.Context, c *Caller, op *machine.Operation) *store.Task {
 	if c.Worker == nil {
 		return nil
 	}
-	u, sent := s.workers.assignment(c.Worker, id)
+	var claim *machine.Operation
+	if op.Request.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM {
+		claim = new(*op) // the creator's goroutine may still read it after ctx has ended
+	}
+	u, sent := s.workers.assignment(c.Worker, op.Request.GetTaskId())
 	if claim != nil && !sent.IsZero() {
 		c.Worker.prompt.Store(time.Since(sent) < s.o.ClaimWait)
 	}
@@ -137,7 +143,7 @@ func (ws *workers) setUnstored(x *slot, u *unstored) {
 func (ws *workers) markSent(w *Worker, id string) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if x := w.slots[id]; x != nil && x.call {
+	if x := w.slots[id]; x != nil && x.lane == laneCalls {
 		x.sent = time.Now()
 	}
 }

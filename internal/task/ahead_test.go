@@ -64,7 +64,7 @@ func TestClaimOfARepeatedCallFails(t *testing.T) {
 	id, created := x.askAhead(t, "first", "key")
 	wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_CLAIM, id), wireerr.NotFound)
 	wantState(t, x.s, <-created, store.TaskCompleted, 1)
-	if used := x.Worker.calls.used; used != 0 {
+	if used := x.Worker.lanes[laneCalls].used; used != 0 {
 		t.Errorf("the worker has %d slots in use", used)
 	}
 }

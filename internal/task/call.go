@@ -7,13 +7,11 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
-
-// owner returns the caller's [store.Task.Owner].
-func (c *Caller) owner() string { return c.seenBy()[0] }
 
 // draftCall makes a drafted task a call, if the request asks for that.
 func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task, to address.Address) *wireerr.Error {
@@ -26,7 +24,7 @@ func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 	if p := to.Prefix(); p != address.PrefixAgent && p != address.PrefixUniqueTask && p != address.PrefixTaskBroadcast {
 		return wireerr.New(wireerr.InvalidArgument, "a call goes to an agent, a unique task or a pool")
 	}
-	t.Owner = c.owner()
+	t.Owner = s.actor(c).Owner()
 	return taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: r.GetCall().GetMediaType(), Data: r.GetPayload()}, s.o.Router.MaxPayload())
 }
 
@@ -37,7 +35,7 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 		return s.storeError(err)
 	}
 	if !first.IsCall() || first.Target != t.Target || first.Implementation != t.Implementation || first.ContextID != t.ContextID ||
-		specOf(first).MediaType != specOf(t).MediaType || !bytes.Equal(payload, t.Payload) {
+		machine.SpecOf(first).MediaType != machine.SpecOf(t).MediaType || !bytes.Equal(payload, t.Payload) {
 		return wireerr.New(wireerr.KeyReused, "the idempotency key was used with another target, payload or conversation")
 	}
 	return nil
@@ -59,7 +57,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	if !t.IsCall() {
 		return nil, nil
 	}
-	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: specOf(t).MediaType}
+	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: machine.SpecOf(t).MediaType}
 	if t.Turn == 1 {
 		return a, nil
 	}
@@ -80,32 +78,25 @@ func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "concurrency must be 0 to %d", MaxTasks)
 	case r.GetLingering() > MaxTasks:
 		return wireerr.New(wireerr.InvalidArgument, "lingering must be 0 to %d", MaxTasks)
-	case r.GetMaxAttempts() > MaxAttempts:
-		return wireerr.New(wireerr.InvalidArgument, "max_attempts must be 0 to %d", MaxAttempts)
+	case r.GetMaxAttempts() > machine.MaxAttempts:
+		return wireerr.New(wireerr.InvalidArgument, "max_attempts must be 0 to %d", machine.MaxAttempts)
 	}
 	w.callAttempts.Store(int32(r.GetMaxAttempts()))
 	s.workers.mu.Lock()
 	defer s.workers.mu.Unlock()
-	w.calls.lingering = int(r.GetLingering())
-	w.calls.limit = int(r.GetConcurrency())
-	if w.calls.limit > 0 {
+	w.lanes[laneCalls].lingering = int(r.GetLingering())
+	w.lanes[laneCalls].limit = int(r.GetConcurrency())
+	if w.lanes[laneCalls].limit > 0 {
 		w.backlog = true
-		w.serveQueues(w.Principal.Workspace, true)
+		w.serveQueues(w.Principal.Workspace, laneCalls)
 	}
 	return nil
-}
-
-// allowAttempts applies a worker's default to a call whose caller set no policy.
-func (w *Worker) allowAttempts(t *store.Task) {
-	if n := w.callAttempts.Load(); t.IsCall() && n > t.MaxAttempts && specOf(t).Retry == nil {
-		t.MaxAttempts = n
-	}
 }
 
 // endTurn notifies the worker that has a call's slot that its turn ended at revision rev. The
 // caller holds ws.mu.
 func (ws *workers) endTurn(id string, rev int64) {
-	if w := ws.holders[id]; w != nil && !w.left && w.slots[id].rev <= rev && w.slots[id].call && !w.slots[id].reporting {
+	if w := ws.holders[id]; w != nil && !w.left && w.slots[id].rev <= rev && w.slots[id].lane == laneCalls && !w.slots[id].reporting {
 		w.turnEnded(id, w.slots[id].row.Turn)
 	}
 }
@@ -132,32 +123,7 @@ func (w *Worker) turnEnded(id string, turn int64) {
 func (s *Service) checkTurn(ctx context.Context, w *Worker, id string, turn int64) {
 	t, ok, err := s.o.Store.Task(ctx, id)
 	s.logFailure("reading a call failed", err)
-	if err == nil && (!ok || t.Turn != turn || !assignedTo(&t, w)) {
+	if err == nil && (!ok || t.Turn != turn || !machine.AssignedTo(&t, w.Identity)) {
 		w.turnEnded(id, turn)
 	}
-}
-
-// launchPool launches a worker for a pool that has none and has queued calls.
-func (s *Service) launchPool(ctx context.Context, pool store.Pool) {
-	if s.launcher() == nil || !s.launcher().Launchable(pool.Workspace, pool.Implementation) {
-		return
-	}
-	calls, err := s.o.Store.QueuedTasks(ctx, poolQueue(pool, true), 1)
-	if err == nil && len(calls) > 0 {
-		calls[0].Target = poolAddress(&calls[0])
-		err = s.launcher().LaunchFor(ctx, calls[0])
-	}
-	s.logFailure("launching a worker for a pool failed; retrying", err)
-}
-
-// launchPools repeats the launches of pools with queued calls.
-func (s *Service) launchPools(ctx context.Context) {
-	if s.launcher() == nil {
-		return
-	}
-	s.eachQueuedPool(ctx, func(p store.Pool) {
-		if s.launcher().Launchable(p.Workspace, p.Implementation) {
-			s.chores.add(chore{kind: chorePool, pool: p, calls: true})
-		}
-	})
 }

@@ -88,7 +88,7 @@ func TestNewCallDoesNotOvertakeQueuedCalls(t *testing.T) {
 
 	// The slot becomes free, and a call arrives before the queue is served.
 	x.s.workers.mu.Lock()
-	x.Worker.calls.declined = false
+	x.Worker.lanes[laneCalls].declined = false
 	x.s.workers.mu.Unlock()
 	x.complete(t, running)
 	late := ask(t, x.s, "late", "")
@@ -126,12 +126,7 @@ func TestCreatorsFirstSubscriptionMissesNoEvent(t *testing.T) {
 
 	// Another gateway cancels, and its notice is lost.
 	cancelled := wantState(t, s, ask(t, s, "", ""), store.TaskAssigned, 1)
-	if err := Move(&cancelled, Cancel, "", s.o.Now()); err != nil {
-		t.Fatal(err)
-	}
-	if _, done, err := s.o.Store.UpdateTask(ctx, cancelled); !done || err != nil {
-		t.Fatal(done, err)
-	}
+	cancelElsewhere(t, s, cancelled)
 	read(cancelled.ID, "QUEUED", "CANCELLED")
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: cancelled.ID, Turn: 1}), wireerr.TurnEnded)
 }

@@ -13,6 +13,7 @@ type choreKind uint8
 const (
 	chorePool       choreKind = iota + 1 // assign the queued tasks of a pool
 	choreTarget                          // assign the queued tasks of an identity
+	choreLaunches                        // assign the queued launches
 	choreSelf                            // return a task to its creator
 	choreWake                            // check the dependents of an ended task
 	choreEnded                           // look up which ended tasks have dependents
@@ -23,6 +24,10 @@ const (
 	choreGrant                           // transfer or revoke a task's grant
 	choreTurn                            // check whether a worker's turn of a call has ended
 )
+
+// exclusive reports whether only one chore of the kind runs at a time. Concurrent ones would repeat
+// each other's reads.
+func (k choreKind) exclusive() bool { return k == choreLaunches || k == choreEnded }
 
 // chore is one background job. Equal chores that are queued together run once.
 type chore struct {
@@ -47,26 +52,34 @@ const (
 type chores struct {
 	s *Service
 
-	mu      sync.Mutex
-	queue   []chore // at most maxChores
-	queued  map[chore]struct{}
+	mu     sync.Mutex
+	queue  []chore // at most maxChores
+	queued map[chore]struct{}
+	// again has the exclusive kinds that are running. It is true for one that was added meanwhile.
+	again   map[choreKind]bool
 	running int
 	closed  bool
 	wg      sync.WaitGroup
 }
 
-func (c *chores) init(s *Service) { c.s, c.queued = s, map[chore]struct{}{} }
+func (c *chores) init(s *Service) {
+	c.s, c.queued, c.again = s, map[chore]struct{}{}, map[choreKind]bool{}
+}
 
-// add queues a chore, and returns false if it was dropped. It does not block.
-func (c *chores) add(x chore) bool {
+// add queues a chore. It does not block.
+func (c *chores) add(x chore) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if _, waits := c.queued[x]; waits || c.closed {
-		return waits
+		return
+	}
+	if _, runs := c.again[x.kind]; runs {
+		c.again[x.kind] = true
+		return
 	}
 	if len(c.queue) >= maxChores {
 		c.s.stats.Dropped.Add(1)
-		return false
+		return
 	}
 	c.queued[x] = struct{}{}
 	c.queue = append(c.queue, x)
@@ -74,7 +87,6 @@ func (c *chores) add(x chore) bool {
 		c.running++
 		c.wg.Go(c.work)
 	}
-	return true
 }
 
 // addQueues adds a chorePool or choreTarget for calls and for other tasks.
@@ -96,6 +108,9 @@ func (c *chores) next() (chore, bool) {
 	c.queue[0] = chore{}
 	c.queue = c.queue[1:]
 	delete(c.queued, x)
+	if x.kind.exclusive() {
+		c.again[x.kind] = false
+	}
 	return x, true
 }
 
@@ -108,7 +123,19 @@ func (c *chores) work() {
 		ctx, cancel := context.WithTimeout(c.s.ctx, storeTimeout)
 		c.s.runChore(ctx, x)
 		cancel()
+		if x.kind.exclusive() && c.endExclusive(x.kind) {
+			c.add(x)
+		}
 	}
+}
+
+// endExclusive reports whether a chore was added again while it ran.
+func (c *chores) endExclusive(kind choreKind) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	again := c.again[kind]
+	delete(c.again, kind)
+	return again
 }
 
 func (c *chores) close() {
@@ -124,6 +151,8 @@ func (s *Service) runChore(ctx context.Context, x chore) {
 		s.servePool(ctx, x.pool, x.calls)
 	case choreTarget:
 		s.serveTarget(ctx, x.id, x.calls)
+	case choreLaunches:
+		s.serveLaunches(ctx)
 	case choreSelf:
 		s.assignToCreator(ctx, x.id)
 	case choreWake:
@@ -141,6 +170,6 @@ func (s *Service) runChore(ctx context.Context, x chore) {
 	case choreTurn:
 		s.checkTurn(ctx, x.worker, x.id, x.turn)
 	case choreRelease:
-		s.release(ctx, x.id, x.worker.Session, false)
+		s.release(ctx, x.id, sessionEnd{session: x.worker.Session})
 	}
 }

@@ -9,21 +9,22 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // completionOf checks the request for a completion event. It returns nil if none is wanted.
-func (s *Service) completionOf(c *Caller, e *aetherv1.TaskCompletionEvent, workspace string) (*CompletionEvent, *wireerr.Error) {
+func (s *Service) completionOf(c *Caller, e *aetherv1.TaskCompletionEvent, workspace string) (*machine.CompletionEvent, *wireerr.Error) {
 	switch {
 	case !e.GetEnabled():
 		return nil, nil
 	case s.o.Emit == nil:
 		return nil, wireerr.New(wireerr.NotImplemented, "completion_event is not supported")
-	case len(e.GetEventName()) > maxText:
-		return nil, wireerr.New(wireerr.InvalidArgument, "completion_event.event_name has %d bytes; the limit is %d", len(e.GetEventName()), maxText)
+	case len(e.GetEventName()) > machine.MaxText:
+		return nil, wireerr.New(wireerr.InvalidArgument, "completion_event.event_name has %d bytes; the limit is %d", len(e.GetEventName()), machine.MaxText)
 	}
-	done := &CompletionEvent{Name: e.GetEventName()}
+	done := &machine.CompletionEvent{Name: e.GetEventName()}
 	for _, status := range e.GetOnStatuses() {
 		if !slices.ContainsFunc(statesOf(status), store.TaskState.Over) {
 			return nil, wireerr.New(wireerr.InvalidArgument, "completion_event.on_statuses: %v does not end a task", status)
@@ -66,7 +67,7 @@ func (s *Service) emitCompletion(t *store.Task) {
 	if s.o.Emit == nil || !strings.Contains(t.Spec, `"done":`) { // spares most tasks the decoding
 		return
 	}
-	spec := specOf(t)
+	spec := machine.SpecOf(t)
 	if spec.Done == nil || len(spec.Done.On) > 0 && !slices.Contains(spec.Done.On, int32(Status(t.State))) {
 		return
 	}

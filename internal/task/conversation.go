@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -43,7 +44,7 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 		t := &calls[i]
 		var entry *aetherv1.ConversationEntry
 		if i < limit {
-			if t.Owner == c.owner() && s.roles(c, t) == 0 {
+			if t.Owner == s.actor(c).Owner() && s.roles(c, t) == 0 {
 				continue // a rule hides it
 			}
 			if entry, err = s.entry(ctx, t, room); err != nil {
@@ -67,19 +68,19 @@ func (s *Service) conversationOf(ctx context.Context, c *Caller, q *aetherv1.Con
 	switch {
 	case (q.GetContextId() == "") == (q.GetTaskId() == ""):
 		return f, nil, wireerr.New(wireerr.InvalidArgument, "set either context_id or task_id")
-	case len(q.GetContextId()) > maxText:
-		return f, nil, wireerr.New(wireerr.InvalidArgument, "context_id has %d bytes; the limit is %d", len(q.GetContextId()), maxText)
+	case len(q.GetContextId()) > machine.MaxText:
+		return f, nil, wireerr.New(wireerr.InvalidArgument, "context_id has %d bytes; the limit is %d", len(q.GetContextId()), machine.MaxText)
 	case q.GetTaskId() == "":
 		workspace, err := s.workspace(c, q.GetWorkspace(), address.Address{})
-		return store.TaskFilter{Owner: c.owner(), Workspaces: []string{workspace}, ContextID: q.GetContextId()}, nil, err
+		return store.TaskFilter{Owner: s.actor(c).Owner(), Workspaces: []string{workspace}, ContextID: q.GetContextId()}, nil, err
 	}
 	t, err := s.visible(ctx, c, q.GetTaskId())
 	if err != nil {
 		return f, nil, err
 	}
 	has := s.roles(c, t)
-	if !t.IsCall() || has&creator == 0 && (has&assignee == 0 || t.State.Over()) {
-		return f, nil, noTask()
+	if !t.IsCall() || has&machine.Creator == 0 && (has&machine.Assignee == 0 || t.State.Over()) {
+		return f, nil, machine.NoTask()
 	}
 	if t.ContextID == "" {
 		return store.TaskFilter{IDs: []string{t.ID}}, t, nil
@@ -100,7 +101,7 @@ func (s *Service) entry(ctx context.Context, t *store.Task, room int) (*aetherv1
 	return &aetherv1.ConversationEntry{
 		Task: s.Info(t), Events: folded.Events, LastSeq: uint64(folded.LastSeq), Truncated: folded.Truncated,
 		Request: &aetherv1.StoredEvent{
-			Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: specOf(t).MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(),
+			Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: machine.SpecOf(t).MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(),
 		},
 	}, nil
 }

@@ -105,7 +105,7 @@ func (m *meter) workload(t *testing.T) int {
 	net := rpc.NewPeers(leases, nil)
 	defer net.Close()
 	rows := tables.New(m, tables.Options{Now: time.Now})
-	s := New(Options{Store: rows, Router: &fakeRouter{}, Peers: net, Presence: leases, Sweep: time.Hour})
+	s := New(Options{Store: rows, Router: &fakeRouter{}, Peers: net, Presence: leases})
 	defer s.Close()
 	s.uptime.since = time.Time{}
 	m.statements = 0
@@ -117,13 +117,16 @@ func (m *meter) workload(t *testing.T) int {
 		}
 		s.chores.wg.Wait()
 	}
-	s.sweep(ctx, serveEvery*gatewaysEvery)
+	if err := errors.Join(s.sweepDue(ctx, 0), s.repairCluster(ctx)); err != nil {
+		t.Fatal(err)
+	}
 	s.reconcile(ctx)
 	for _, err := range []error{
-		errorOf(rows.QueuedPools(ctx, store.Pool{}, maxDue)),
+		errorOf(rows.QueuedPools(ctx, store.Pool{}, sweepPage)),
 		errorOf(rows.TargetsWithQueue(ctx, []string{costTarget})),
-		errorOf(rows.AssignedTasks(ctx, []string{costTarget}, maxDue)),
-		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Launches: true}, maxDue)),
+		errorOf(rows.Tasks(ctx, store.TaskFilter{LaunchOf: []string{costTarget, costCreator}, Active: true}, store.TaskPage{}, 2)),
+		errorOf(rows.AssignedTasks(ctx, []string{costTarget}, sweepPage)),
+		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Launches: true}, sweepPage)),
 		errorOf(rows.Tasks(ctx, store.TaskFilter{Launch: costTarget, Active: true}, store.TaskPage{}, 1)),
 		errorOf(rows.Tasks(ctx, store.TaskFilter{Target: costTarget, Modes: []store.TaskMode{store.TaskStart}}, store.TaskPage{}, 3)),
 		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Target: costTarget, Modes: []store.TaskMode{store.TaskTargeted}}, 1)),

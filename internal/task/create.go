@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -10,19 +11,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// Limits of a request's fields.
-const (
-	maxText      = 256
-	maxMapKeys   = 64
-	maxMapBytes  = 16 << 10
-	maxRequestID = 128
-	// tokenParam is the launch parameter that only the gateway sets.
-	tokenParam = "auth_token"
-)
+// maxRequestID is the length of a request id, in bytes.
+const maxRequestID = 128
 
 // TypeStart is the type of the tasks that only launch an identity. Clients cannot create them.
 const TypeStart = "start"
@@ -38,7 +33,7 @@ const (
 func (s *Service) CreateFor(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest) (*aetherv1.CreateTaskResponse, *wireerr.Error) {
 	response := &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId()}
 	if err := s.createFor(ctx, c, r, response); err != nil {
-		s.recordRejection(c, "create task", cmpOr(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
+		s.recordRejection(c, "create task", cmp.Or(r.GetTargetAgentId(), r.GetTargetImplementation()), err)
 		return &aetherv1.CreateTaskResponse{RequestId: r.GetRequestId(), ErrorCode: string(err.Code), ErrorMessage: err.Message}, err
 	}
 	response.Success = true
@@ -57,15 +52,17 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		return err
 	}
 	if r.GetAuthorization() != nil {
-		if s.grants() == nil {
+		if s.o.Grants == nil {
 			return wireerr.New(wireerr.GrantInvalid, "authorization: there is no such grant")
 		}
-		t.Grant, err = s.grants().ForTask(ctx, c, r.GetAuthorization(), t, to)
+		t.Grant, err = s.o.Grants.ForTask(ctx, c, r.GetAuthorization(), t, to)
 		if err != nil {
 			return err
 		}
 	}
-	s.place(c, t)
+	if err := s.place(c, t); err != nil {
+		return s.storeError(err)
+	}
 	if t.IsCall() {
 		s.events.Expect(c.Session, t.ID)
 	}
@@ -79,7 +76,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		stored, created, failed = s.Create(ctx, *t)
 	}
 	if t.Grant.GrantID != "" && (failed != nil || !created) {
-		s.logFailure("revoking the grant of a task that was not created failed", s.grants().EndTask(ctx, t.ID))
+		s.logFailure("revoking the grant of a task that was not created failed", s.o.Grants.EndTask(ctx, t.ID))
 	}
 	if failed != nil {
 		return s.storeError(failed)
@@ -107,7 +104,7 @@ func (s *Service) recordStart(c *Caller, t *store.Task, to address.Address) {
 	if t.IsCall() {
 		e.Action, e.Target, e.Detail = "call", to.String(), t.ID
 	} else {
-		e.Action, e.Target, e.Detail = "create task", t.ID, string(t.Mode)+" "+cmpOr(t.Target, t.Implementation)
+		e.Action, e.Target, e.Detail = "create task", t.ID, string(t.Mode)+" "+cmp.Or(t.Target, t.Implementation)
 	}
 	s.o.Audit.Record(e)
 }
@@ -133,28 +130,27 @@ func statusOf(t *store.Task) string {
 
 // place sets the initial state of a new task. A creator's own task is assigned at once. A task
 // for an offline, launchable identity becomes its launch.
-func (s *Service) place(c *Caller, t *store.Task) {
-	switch t.Mode {
-	case store.TaskSelf:
-		t.State, t.AssignedTo, t.Turn = store.TaskAssigned, c.Identity, 1
-		s.hold(t, c)
-	case store.TaskTargeted:
-		held, certain := s.o.Presence.Held(t.Target)
-		if !held && certain && s.launcher() != nil && s.launcher().Launchable(t.Workspace, t.Implementation) && !launchesSeparately(t) {
-			t.Launch = t.Target
-		}
+func (s *Service) place(c *Caller, t *store.Task) error {
+	switch err := s.initialise(t); {
+	case err != nil:
+		return err
+	case t.Mode == store.TaskSelf:
+		return s.step(t, machine.AssignWorker{To: s.actor(c).Holder})
+	case t.Mode == store.TaskTargeted && s.launchable(t.Workspace, t.Implementation) && s.presenceOf(t.Target) == machine.Offline && !launchesSeparately(t):
+		return s.step(t, machine.BecomeLaunch{})
 	}
+	return nil
 }
 
 // dispatchNew issues the token of a new task, or else starts its launch or assignment.
 func (s *Service) dispatchNew(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task, response *aetherv1.CreateTaskResponse) {
 	if r.GetTargetIdentity() != "" {
-		s.issueToken(ctx, c, tokenIdentity(r), t, response)
+		s.issueToken(ctx, c, t, response)
 		return
 	}
 	switch {
 	case t.Launch != "":
-		s.launcher().Launch(*t)
+		s.dispatch(t)
 	case t.Mode == store.TaskTargeted:
 		first := offerOf(t)
 		first.New = true
@@ -173,22 +169,9 @@ func (s *Service) dispatchNew(ctx context.Context, c *Caller, r *aetherv1.Create
 
 // issueToken issues the token for a task whose creator starts the worker itself. The creator
 // holds the task as an orchestrator would.
-func (s *Service) issueToken(ctx context.Context, c *Caller, identity string, t *store.Task, response *aetherv1.CreateTaskResponse) {
+func (s *Service) issueToken(ctx context.Context, c *Caller, t *store.Task, response *aetherv1.CreateTaskResponse) {
 	token, hash := s.o.NewToken()
-	stored, err := s.Change(ctx, t.ID, func(t *store.Task) error {
-		if t.State == store.TaskQueued {
-			if err := Move(t, Assign, "", s.o.Now()); err != nil {
-				return err
-			}
-		}
-		if t.State != store.TaskAssigned {
-			return invalidTransition(Assign, t.State)
-		}
-		t.Launch, t.AssignedTo, t.TokenHash = identity, identity, hash
-		t.Holder, t.HolderSession, t.HolderGateway = c.Identity, c.Session, s.o.Presence.Self().ID
-		t.DueAt = s.o.Now().Add(s.o.StartDeadline)
-		return nil
-	})
+	stored, err := s.Change(ctx, t.ID, machine.IssueToken{Creator: s.actor(c).Holder, TokenHash: hash})
 	if err != nil {
 		s.logFailure("storing a task's token failed", err)
 		return // the task stays queued, and the response has no token
@@ -210,8 +193,8 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 		{"root_task_id", r.GetRootTaskId()},
 		{"target_implementation", r.GetTargetImplementation()},
 	} {
-		if name, text := field[0], field[1]; len(text) > maxText {
-			return bad("%s has %d bytes; the limit is %d", name, len(text), maxText)
+		if name, text := field[0], field[1]; len(text) > machine.MaxText {
+			return bad("%s has %d bytes; the limit is %d", name, len(text), machine.MaxText)
 		}
 	}
 	switch {
@@ -228,19 +211,19 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	case r.GetSeparateLaunch() && r.GetTargetIdentity() != "":
 		return bad("separate_launch and target_identity are mutually exclusive")
 	}
-	if err := checkMap("metadata", r.GetMetadata()); err != nil {
+	if err := machine.CheckMap("metadata", r.GetMetadata()); err != nil {
 		return nil, address.Address{}, err
 	}
-	if err := checkMap("launch_param_overrides", r.GetLaunchParamOverrides()); err != nil {
+	if err := machine.CheckMap("launch_param_overrides", r.GetLaunchParamOverrides()); err != nil {
 		return nil, address.Address{}, err
 	}
-	if _, reserved := r.GetLaunchParamOverrides()[tokenParam]; reserved {
-		return bad("launch_param_overrides: %s is reserved for the gateway", tokenParam)
+	if _, reserved := r.GetLaunchParamOverrides()[TokenParam]; reserved {
+		return bad("launch_param_overrides: %s is reserved for the gateway", TokenParam)
 	}
 	if r.GetTaskType() == TypeStart {
 		return bad("task_type %s is reserved for the gateway", TypeStart)
 	}
-	policy, attempts, err := retryOf(r.GetRetryPolicy())
+	policy, attempts, err := machine.PolicyOf(r.GetRetryPolicy())
 	if err != nil {
 		return nil, address.Address{}, err
 	}
@@ -270,7 +253,7 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	if err != nil {
 		return nil, address.Address{}, err
 	}
-	t.Spec = (&Spec{
+	t.Spec = (&machine.Spec{
 		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: policy, TokenFor: tokenIdentity(r), Done: done,
 		SeparateLaunch: r.GetSeparateLaunch(), MediaType: r.GetCall().GetMediaType(),
 	}).Encode()
@@ -392,7 +375,7 @@ func (s *Service) checkOverrides(t *store.Task, overrides map[string]string) *wi
 	if len(overrides) == 0 {
 		return nil
 	}
-	if s.launcher() == nil || t.Mode != store.TaskTargeted {
+	if t.Mode != store.TaskTargeted {
 		return wireerr.New(wireerr.InvalidArgument, "launch_param_overrides: this task launches no worker")
 	}
 	if err := s.launcher().CheckOverrides(t.Workspace, t.Implementation, overrides); err != nil {
@@ -400,37 +383,6 @@ func (s *Service) checkOverrides(t *store.Task, overrides map[string]string) *wi
 			return rejected
 		}
 		return wireerr.New(wireerr.InvalidArgument, "launch_param_overrides: %v", err)
-	}
-	return nil
-}
-
-// setParent sets the task's parent and root.
-func (s *Service) setParent(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
-	within, bad := s.currentTask(ctx, c)
-	if bad != nil {
-		return s.storeError(bad)
-	}
-	if within != "" {
-		parent, ok, err := s.o.Store.Task(ctx, within)
-		if err != nil {
-			return s.storeError(err)
-		}
-		if ok && parent.Workspace == t.Workspace {
-			t.ParentID, t.RootID = parent.ID, parent.RootID
-		}
-	}
-	if id := r.GetRootTaskId(); id != "" && id != t.RootID {
-		root, err := s.visible(ctx, c, id)
-		if err != nil {
-			return err
-		}
-		if root.Workspace != t.Workspace {
-			return noTask()
-		}
-		t.RootID = root.RootID
-		if t.ParentID == "" {
-			t.ParentID = root.ID
-		}
 	}
 	return nil
 }
@@ -449,33 +401,4 @@ func (s *Service) checkOpenLimit(ctx context.Context, workspace string) *wireerr
 		return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", n)
 	}
 	return nil
-}
-
-// checkMap limits the number of keys and the total size of a map.
-func checkMap(name string, m map[string]string) *wireerr.Error {
-	if len(m) > maxMapKeys {
-		return wireerr.New(wireerr.InvalidArgument, "%s has %d keys; the limit is %d", name, len(m), maxMapKeys)
-	}
-	n := 0
-	for k, v := range m {
-		n += len(k) + len(v)
-	}
-	if n > maxMapBytes {
-		return wireerr.New(wireerr.InvalidArgument, "%s has %d bytes; the limit is %d", name, n, maxMapBytes)
-	}
-	return nil
-}
-
-// moveGrant transfers a task's grant to its current worker, or revokes it if the task has
-// ended.
-func (s *Service) moveGrant(ctx context.Context, id string) {
-	t, ok, err := s.o.Store.Task(ctx, id)
-	if err == nil && ok && s.grants() != nil {
-		if t.State.Over() {
-			err = s.grants().EndTask(ctx, id)
-		} else if t.AssignedTo != "" {
-			err = s.grants().AssignTask(ctx, id, t.AssignedTo)
-		}
-	}
-	s.logFailure("transferring a task's grant failed", err)
 }

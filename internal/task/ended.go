@@ -16,9 +16,8 @@ const (
 // ended holds the ended tasks whose dependents are not looked up yet. Few tasks have
 // dependents, so one statement covers many.
 type ended struct {
-	mu        sync.Mutex
-	ids       []string // at most maxChores; further ones are dropped and left to the recheck of the waiting task
-	scheduled bool     // a choreEnded is queued or running
+	mu  sync.Mutex
+	ids []string // at most maxChores; further ones are dropped and left to the recheck of the waiting task
 }
 
 // noteEnded wakes the dependents of a task soon. It does not block.
@@ -31,9 +30,7 @@ func (s *Service) noteEnded(id string) {
 		return
 	}
 	e.ids = append(e.ids, id)
-	if !e.scheduled {
-		e.scheduled = s.chores.add(chore{kind: choreEnded})
-	}
+	s.chores.add(chore{kind: choreEnded})
 }
 
 func (s *Service) findAwaited(ctx context.Context) {
@@ -42,6 +39,9 @@ func (s *Service) findAwaited(ctx context.Context) {
 	n := min(len(e.ids), maxEnded)
 	ids := e.ids[:n:n]
 	e.ids = e.ids[n:]
+	if len(e.ids) > 0 {
+		s.chores.add(chore{kind: choreEnded})
+	}
 	e.mu.Unlock()
 	awaited, err := s.o.Store.AwaitedTasks(ctx, ids)
 	s.logFailure("reading the dependents of ended tasks failed", err)
@@ -54,7 +54,4 @@ func (s *Service) findAwaited(ctx context.Context) {
 		case <-ctx.Done():
 		}
 	}
-	e.mu.Lock()
-	defer e.mu.Unlock()
-	e.scheduled = len(e.ids) > 0 && s.chores.add(chore{kind: choreEnded})
 }

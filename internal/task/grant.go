@@ -14,7 +14,7 @@ const grantTimeout = 2 * time.Second
 // before the worker is notified, because it may use the grant at once. A failed transfer, and
 // the revocation at the task's end, run in the background.
 func (s *Service) transferGrant(before, after *store.Task) {
-	if after.Grant.GrantID == "" || s.grants() == nil {
+	if after.Grant.GrantID == "" || s.o.Grants == nil {
 		return
 	}
 	transferred := false
@@ -24,9 +24,23 @@ func (s *Service) transferGrant(before, after *store.Task) {
 		}
 		ctx, cancel := context.WithTimeout(s.ctx, grantTimeout)
 		defer cancel()
-		transferred = s.grants().AssignTask(ctx, after.ID, after.AssignedTo) == nil
+		transferred = s.o.Grants.AssignTask(ctx, after.ID, after.AssignedTo) == nil
 	}
 	if !transferred {
 		s.chores.add(chore{kind: choreGrant, id: after.ID})
 	}
+}
+
+// moveGrant transfers a task's grant to its current worker, or revokes it if the task has
+// ended.
+func (s *Service) moveGrant(ctx context.Context, id string) {
+	t, ok, err := s.o.Store.Task(ctx, id)
+	if err == nil && ok && s.o.Grants != nil {
+		if t.State.Over() {
+			err = s.o.Grants.EndTask(ctx, id)
+		} else if t.AssignedTo != "" {
+			err = s.o.Grants.AssignTask(ctx, id, t.AssignedTo)
+		}
+	}
+	s.logFailure("transferring a task's grant failed", err)
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // heartbeats buffers the last sign of life of each task until the next tick writes it.
@@ -53,16 +54,11 @@ func (s *Service) Owned(ctx context.Context, task, identity string) (workspace s
 		return "", false, nil
 	}
 	t, found, err := s.o.Store.Task(ctx, task)
-	if err != nil || !found || t.AssignedTo != identity || t.State.Over() || t.State == store.TaskQueued {
+	if err != nil || !found || !machine.AssignedTo(&t, identity) {
 		return "", false, err
 	}
 	if t.State == store.TaskAssigned && t.Launch == "" {
-		_, err := s.Change(ctx, task, func(t *store.Task) error {
-			if t.AssignedTo != identity || t.State != store.TaskAssigned {
-				return ErrUnchanged
-			}
-			return Move(t, Run, "", s.o.Now())
-		})
+		_, err := s.Change(ctx, task, machine.Progress{Identity: identity})
 		s.logFailure("marking a task as running failed", err)
 	}
 	return t.Workspace, true, nil

@@ -9,6 +9,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 const agent = "ag::w::worker::1"
@@ -45,13 +46,24 @@ func (x *session) do(op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse
 }
 
 // queueFor stores a task for the agent.
-func queueFor(t *testing.T, s *Service, attempts int32, spec Spec) string {
+func queueFor(t *testing.T, s *Service, attempts int32, spec machine.Spec) string {
 	t.Helper()
 	created, _, err := s.Create(context.Background(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: agent, MaxAttempts: attempts, Spec: spec.Encode()})
 	if err != nil {
 		t.Fatal(err)
 	}
 	return created.ID
+}
+
+// cancelElsewhere cancels a task as another gateway does whose notice is lost.
+func cancelElsewhere(t *testing.T, s *Service, task store.Task) {
+	t.Helper()
+	if err := s.step(&task, machine.Command{Event: machine.Cancel}); err != nil {
+		t.Fatal(err)
+	}
+	if _, done, err := s.o.Store.UpdateTask(t.Context(), task); !done || err != nil {
+		t.Fatal(done, err)
+	}
 }
 
 func wantState(t *testing.T, s *Service, id string, state store.TaskState, attempt int32) store.Task {
@@ -66,7 +78,7 @@ func wantState(t *testing.T, s *Service, id string, state store.TaskState, attem
 func TestNewProcessFailsTheAttemptOfACallAndInheritsOtherTasks(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	last, retried, plain := queueCall(t, s, 1), queueCall(t, s, 2), queueFor(t, s, 1, Spec{})
+	last, retried, plain := queueCall(t, s, 1), queueCall(t, s, 2), queueFor(t, s, 1, machine.Spec{})
 	first := join(s, "s1", "process 1")
 	first.serve(t, 2)
 	for _, id := range []string{last, retried, plain} {
@@ -102,7 +114,7 @@ func TestNewProcessFailsTheAttemptOfACallAndInheritsOtherTasks(t *testing.T) {
 func TestOperationIsAppliedOnceAndOnlyToItsAttempt(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	id := queueFor(t, s, 5, Spec{Retry: &Policy{Backoff: int32(aetherv1.BackoffStrategy_BACKOFF_STRATEGY_EXPLICIT_SCHEDULE), ScheduleMS: []int64{0}}})
+	id := queueFor(t, s, 5, machine.Spec{Retry: &machine.Policy{Backoff: int32(aetherv1.BackoffStrategy_BACKOFF_STRATEGY_EXPLICIT_SCHEDULE), ScheduleMS: []int64{0}}})
 	x := join(s, "s1", "process")
 	fail := func(operation string, attempt int32) *aetherv1.TaskOperationResponse {
 		return x.do(&aetherv1.TaskOperation{
@@ -127,38 +139,36 @@ func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
 		meanwhile string
-		events    []Event
+		events    []machine.Event
 		other     bool
 		want      store.TaskState // empty: the retry fails
 	}{
 		{meanwhile: "nothing", want: store.TaskRunning},
-		{meanwhile: "paused", events: []Event{Pause}, want: store.TaskWaitingInput},
-		{meanwhile: "cancelled", events: []Event{Cancel}},
-		{meanwhile: "queued again", events: []Event{NextAttempt}, want: store.TaskRunning},
-		{meanwhile: "run by another worker", events: []Event{NextAttempt, Assign, Run}, other: true},
+		{meanwhile: "paused", events: []machine.Event{machine.Pause}, want: store.TaskWaitingInput},
+		{meanwhile: "cancelled", events: []machine.Event{machine.Cancel}},
+		{meanwhile: "queued again", events: []machine.Event{machine.NextAttempt}, want: store.TaskRunning},
+		{meanwhile: "run by another worker", events: []machine.Event{machine.NextAttempt, machine.Assign, machine.Run}, other: true},
 	} {
 		t.Run(c.meanwhile, func(t *testing.T) {
 			t.Parallel()
 			s, _ := newService(t)
-			id := queueFor(t, s, 3, Spec{})
+			id := queueFor(t, s, 3, machine.Spec{})
 			x := join(s, "s1", "process")
 			claim := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id, OperationId: "a"}
 			if r := x.do(claim); !r.GetSuccess() {
 				t.Fatal(r.GetError())
 			}
-			_, err := s.Change(t.Context(), id, func(task *store.Task) error {
-				for _, e := range c.events {
-					if err := Move(task, e, "", s.o.Now()); err != nil {
-						return err
-					}
+			task := wantState(t, s, id, store.TaskRunning, 1)
+			for _, e := range c.events {
+				if err := s.step(&task, machine.Command{Event: e}); err != nil {
+					t.Fatal(err)
 				}
-				if c.other {
-					task.AssignedTo = "ag::w::i::other"
-				}
-				return nil
-			})
-			if err != nil {
-				t.Fatal(err)
+			}
+			if c.other {
+				task.AssignedTo = "ag::w::i::other"
+			}
+			if _, done, err := s.o.Store.UpdateTask(t.Context(), task); !done || err != nil {
+				t.Fatal(done, err)
 			}
 			r := x.do(claim)
 			if r.GetSuccess() != (c.want != "") {
@@ -174,14 +184,14 @@ func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
 func TestUnstartedTaskWaitsOnlyForAnExpectedReconnect(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	id := queueFor(t, s, 1, Spec{})
+	id := queueFor(t, s, 1, machine.Spec{})
 	join(s, "s1", "").end(false)
 	wantState(t, s, id, store.TaskQueued, 1)
 	join(s, "s2", "process").end(true)
 	wantState(t, s, id, store.TaskQueued, 1)
 	join(s, "s3", "process").end(false)
 	held := wantState(t, s, id, store.TaskAssigned, 1)
-	if held.DueAt.Sub(held.DisconnectedAt) != reconnectHold {
+	if held.DueAt.Sub(held.DisconnectedAt) != machine.ReconnectHold {
 		t.Errorf("held from %v until %v", held.DisconnectedAt, held.DueAt)
 	}
 	s.due(context.Background(), &held, time.Time{})
@@ -192,7 +202,7 @@ func TestUnstartedTaskWaitsOnlyForAnExpectedReconnect(t *testing.T) {
 func TestTasksWithoutAKeyAreDistinctDuringALaunch(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	s.Use(idleLauncher{}, nil)
+	s.SetLauncher(idleLauncher{})
 	c := &Caller{Identity: "ag::w::boss::1", Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
 	ids := map[string]bool{}
 	for range 3 {
@@ -212,13 +222,12 @@ func TestTasksWithoutAKeyAreDistinctDuringALaunch(t *testing.T) {
 // idleLauncher accepts every launch and has no orchestrator.
 type idleLauncher struct{ Launcher }
 
-func (idleLauncher) Launchable(string, string) bool { return true }
-func (idleLauncher) Launch(store.Task)              {}
+func (idleLauncher) Implementation(_, _ string) *store.Implementation { return &store.Implementation{} }
 
 func TestFindStrandedReportsATaskWithoutHolderOrDeadline(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	running, paused := queueFor(t, s, 1, Spec{}), queueFor(t, s, 1, Spec{})
+	running, paused := queueFor(t, s, 1, machine.Spec{}), queueFor(t, s, 1, machine.Spec{})
 	x := join(s, "s1", "process")
 	x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: running})
 	x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_PAUSE, TaskId: paused})

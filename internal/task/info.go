@@ -5,6 +5,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // statuses maps the stored states to those of the protocol.
@@ -28,7 +29,7 @@ func Status(s store.TaskState) aetherv1.TaskStatus { return statuses[s] }
 
 // statesOf returns the stored states that map to a status.
 func statesOf(status aetherv1.TaskStatus) (states []store.TaskState) {
-	for _, s := range States() {
+	for _, s := range machine.States() {
 		if statuses[s] == status {
 			states = append(states, s)
 		}
@@ -53,24 +54,16 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	if t.Mode == store.TaskPool {
 		info.TargetTopic = poolAddress(t)
 	}
-	if spec, err := DecodeSpec(t.Spec); err == nil {
+	if spec, err := machine.DecodeSpec(t.Spec); err == nil {
 		info.Metadata = spec.Metadata
 		if spec.Done != nil {
-			info.CompletionEvent = spec.Done.wire()
+			info.CompletionEvent = spec.Done.Wire()
 		}
 	}
-	if w := decodeWait(t.Wait); w != nil {
-		info.WaitSpec, info.DependsOn = w.wire(), w.DependsOn
+	if w := machine.DecodeWait(t.Wait); w != nil {
+		info.WaitSpec, info.DependsOn = w.Wire(), w.DependsOn
 	}
 	return info
-}
-
-func (d *CompletionEvent) wire() *aetherv1.TaskCompletionEvent {
-	e := &aetherv1.TaskCompletionEvent{Enabled: true, EventName: d.Name}
-	for _, on := range d.On {
-		e.OnStatuses = append(e.OnStatuses, aetherv1.TaskStatus(on))
-	}
-	return e
 }
 
 // seconds returns Unix seconds, or 0 for the zero time.

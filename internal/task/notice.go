@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"strconv"
 	"sync"
@@ -8,19 +9,8 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
-
-// needsNotice reports whether the creator is notified of a change: the task runs, has ended or
-// is queued again.
-func needsNotice(before, after *store.Task) bool {
-	return (before.State != after.State || before.Attempt != after.Attempt) && notifiable(after)
-}
-
-// notifiable reports whether a task's state has a notice for its creator. The caller of a call
-// reads its events instead.
-func notifiable(after *store.Task) bool {
-	return after.Creator != "" && !after.IsCall() && (after.State == store.TaskRunning || after.State == store.TaskQueued || after.State.Over())
-}
 
 // noticeOf builds the progress update that reports a task's state.
 func (s *Service) noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUpdate {
@@ -29,7 +19,7 @@ func (s *Service) noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUp
 		completion = 1
 	}
 	u := &aetherv1.ProgressUpdate{
-		Source: cmpOr(t.AssignedTo, cmpOr(t.Target, t.Creator)), TaskId: t.ID, State: string(t.State), Completion: completion,
+		Source: cmp.Or(t.AssignedTo, t.Target, t.Creator), TaskId: t.ID, State: string(t.State), Completion: completion,
 		Summary:     diagnostic.Clean(t.Reason, diagnostic.Limit(s.o.Router.MaxPayload())),
 		TimestampMs: t.ChangedAt.UnixMilli(), Workspace: t.Workspace, Recipient: recipient, Kind: aetherv1.ProgressKind_PROGRESS_KIND_TASK,
 		// The id identifies a repeated notice as a duplicate.
@@ -47,7 +37,7 @@ func (s *Service) noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUp
 func (s *Service) notifyCreator(before, after *store.Task) {
 	u := s.noticeOf(after, after.Creator)
 	if after.AssignedTo == "" && before != nil {
-		u.Source = cmpOr(before.AssignedTo, u.Source)
+		u.Source = cmp.Or(before.AssignedTo, u.Source)
 	}
 	if len(u.MessageId) > maxMessageID {
 		u.MessageId = ""
@@ -60,44 +50,26 @@ func (s *Service) notifyCreator(before, after *store.Task) {
 // renotify repeats a notice that may have been lost. If the task's current state has no notice,
 // it only marks the task as notified.
 func (s *Service) renotify(t *store.Task) {
-	if !notifiable(t) {
+	if !machine.Notifiable(t) {
 		s.notified.add(t.ID, t.Rev)
 		return
 	}
 	s.notifyCreator(nil, t)
 }
 
-// isNotified reports whether no notice is pending for a task's current revision.
-func (s *Service) isNotified(t *store.Task) bool {
-	return t.NotifiedRev >= t.Rev || s.notified.rev(t.ID) >= t.Rev
+// notifiedRev returns [store.Task.NotifiedRev] for a change. A change that needs no notice counts as
+// notified, unless an earlier notice is still pending.
+func (s *Service) notifiedRev(c *machine.Change) int64 {
+	t := c.Before
+	if !c.Effects().Has(machine.NotifyCreator) && (t.NotifiedRev >= t.Rev || s.notified.rev(t.ID) >= t.Rev) {
+		return t.Rev + 1
+	}
+	return t.NotifiedRev
 }
 
 const maxMessageID = 64
 
-// notifyWorker notifies a task's worker that the task was cancelled or paused.
-func (s *Service) notifyWorker(before, after *store.Task) {
-	worker := before.AssignedTo
-	if worker == "" || after.IsCall() || worker == after.Creator || before.Launch != "" && before.State != store.TaskRunning {
-		return
-	}
-	if after.State != store.TaskCancelled && (after.PausedAt.IsZero() || !before.PausedAt.IsZero()) {
-		return
-	}
-	s.notifyStop(after, worker)
-}
-
-// stopWorker notifies a task's worker that another principal has completed the task or ended
-// the attempt.
-func (s *Service) stopWorker(before, after *store.Task) {
-	worker := before.AssignedTo
-	if worker == "" || after.IsCall() || before.State == after.State && before.Attempt == after.Attempt || before.Launch != "" && before.State != store.TaskRunning {
-		return
-	}
-	if after.State == store.TaskCompleted || after.State == store.TaskFailed || after.Attempt != before.Attempt {
-		s.notifyStop(after, worker)
-	}
-}
-
+// notifyStop notifies a worker that its task was cancelled, paused or ended by another principal.
 func (s *Service) notifyStop(after *store.Task, worker string) {
 	u := s.noticeOf(after, worker)
 	u.Source, u.MessageId = after.Creator, ""

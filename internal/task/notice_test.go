@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -52,7 +53,7 @@ func (l *fakeRouter) confirm() {
 	}
 }
 
-// newService returns a service without ticks, so that a test runs each sweep itself.
+// newService returns a service without periodic jobs, so that a test runs each sweep itself.
 func newService(t *testing.T) (*Service, *fakeRouter) {
 	t.Helper()
 	file := sqlitetest.Open(t, filepath.Join(t.TempDir(), "aether.db"))
@@ -64,7 +65,7 @@ func newService(t *testing.T) (*Service, *fakeRouter) {
 	t.Cleanup(func() { _ = db.Close() })
 	leases := local.New(nil)
 	l, net := &fakeRouter{}, rpc.NewPeers(leases, nil)
-	s := New(Options{Store: db, Router: l, Peers: net, Presence: leases, Sweep: time.Hour})
+	s := New(Options{Store: db, Router: l, Peers: net, Presence: leases})
 	t.Cleanup(func() {
 		s.Close()
 		net.Close()
@@ -82,21 +83,11 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	move := func(events ...Event) store.Task {
+	change := func(in machine.Input) {
 		t.Helper()
-		got, err := s.Change(ctx, created.ID, func(t *store.Task) error {
-			for _, e := range events {
-				if err := Move(t, e, "", time.Now()); err != nil {
-					return err
-				}
-			}
-			t.DisconnectedAt = time.Time{}
-			return nil
-		})
-		if err != nil {
+		if _, err := s.Change(ctx, created.ID, in); err != nil {
 			t.Fatal(err)
 		}
-		return got
 	}
 	pending := func() int {
 		t.Helper()
@@ -107,29 +98,24 @@ func TestNoticeCountsOnceStored(t *testing.T) {
 		}
 		return len(list)
 	}
-	move(Assign)
+	change(machine.AssignWorker{To: machine.Holder{Identity: agent, Session: "s", Gateway: "g"}})
 	if pending() != 0 {
 		t.Error("an assignment needs a notice")
 	}
-	move(Run)
+	change(machine.Progress{Identity: agent})
 	if pending() != 1 {
 		t.Error("a notice counts as sent before the log has confirmed it")
 	}
-	if _, err := s.Change(ctx, created.ID, func(t *store.Task) error { // its worker disconnects briefly
-		t.DisconnectedAt = time.Now()
-		return nil
-	}); err != nil {
-		t.Fatal(err)
-	}
+	change(machine.SessionEnded{Session: "s"})
 	if pending() != 1 {
 		t.Error("a change without a notice hides a pending notice")
 	}
-	s.sweepQueues(ctx) // renotifyAfter has not passed, so nothing is repeated
+	_ = s.renotifyAll(ctx) // renotifyAfter has not passed, so nothing is repeated
 	if len(router.notices) != 1 {
 		t.Errorf("%d notices", len(router.notices))
 	}
 	router.confirm()
-	move(Complete)
+	change(machine.Command{Event: machine.Complete})
 	router.confirm()
 	if pending() != 0 {
 		t.Error("the confirmed notice of the end is still pending")

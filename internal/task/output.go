@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -16,7 +17,7 @@ import (
 func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error) {
 	switch {
 	case r.GetTaskId() == "" || len(r.GetTaskId()) > maxID:
-		return 0, noTask()
+		return 0, machine.NoTask()
 	case r.GetTurn() == 0:
 		return 0, wireerr.New(wireerr.InvalidArgument, "turn is 0")
 	}
@@ -24,39 +25,8 @@ func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskE
 		return 0, err
 	}
 	w := taskevent.Write{Turn: r.GetTurn(), Offset: r.GetOffset(), Events: r.GetEvents()}
-	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error { return s.mayWrite(c, t, r.GetTurn()) })
+	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error { return s.machine.MayWrite(s.actor(c), t, r.GetTurn()) })
 	return uint64(last), s.rejection(err)
-}
-
-// mayWrite rejects output from any process but the one that runs the turn.
-func (s *Service) mayWrite(c *Caller, t *store.Task, turn uint64) error {
-	if s.roles(c, t)&assignee != 0 && t.State == store.TaskRunning && uint64(t.Turn) == turn &&
-		t.AssignedTo == c.Identity && t.HolderInstance == c.instance() {
-		return nil
-	}
-	return s.turnEnded(c, t, turn)
-}
-
-func (s *Service) turnEnded(c *Caller, t *store.Task, turn uint64) error {
-	if s.roles(c, t) == 0 && !s.claimable(c, t) {
-		return noTask()
-	}
-	return wireerr.New(wireerr.TurnEnded, "the sender does not hold turn %d: the task is %s in turn %d", turn, stateText(t.State), t.Turn)
-}
-
-// inTurn reports whether a task is in the turn that an operation names.
-func inTurn(t *store.Task, op *aetherv1.TaskOperation) bool {
-	switch kind := op.GetOp(); {
-	case op.GetTurn() == 0:
-		return true
-	case op.GetTurn() != uint64(t.Turn):
-		return false
-	case kind == aetherv1.TaskOperation_OP_TYPE_RETRY:
-		return true
-	case kind == aetherv1.TaskOperation_OP_TYPE_RESUME, kind == aetherv1.TaskOperation_OP_TYPE_CANCEL:
-		return !t.State.Over()
-	}
-	return !t.State.Over() && t.AssignedTo != ""
 }
 
 // checkEvents validates the events of an operation.
@@ -76,14 +46,9 @@ func (s *Service) checkEvents(op *aetherv1.TaskOperation) *wireerr.Error {
 	return wireerr.New(wireerr.InvalidArgument, "%s takes no events", opName(op.GetOp()))
 }
 
-// interjects reports whether an operation stores an input without a transition.
-func interjects(t *store.Task, op *aetherv1.TaskOperation) bool {
-	return op.GetInterject() && len(op.GetEvents()) > 0 && !t.State.Over() && !Suspended(t.State)
-}
-
 // eventsOf returns the rows that an operation adds to a task, which it takes as it
 // was before the transition.
-func (s *Service) eventsOf(ctx context.Context, c *Caller, op *aetherv1.TaskOperation, t *store.Task) ([]store.TaskEvent, error) {
+func (s *Service) eventsOf(ctx context.Context, op *aetherv1.TaskOperation, t *store.Task) ([]store.TaskEvent, error) {
 	w := taskevent.Write{Events: op.GetEvents()}
 	switch kind := op.GetOp(); {
 	case len(w.Events) == 0:
@@ -94,14 +59,7 @@ func (s *Service) eventsOf(ctx context.Context, c *Caller, op *aetherv1.TaskOper
 		if kind == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR { // the quota cuts any reason but a question
 			w.Transition = proto.Size(op.GetWaitSpec()) + min(len(op.GetReason()), diagnostic.MaxReason)
 		}
-	case kind == aetherv1.TaskOperation_OP_TYPE_RESUME:
-		if s.roles(c, t)&(creator|subject) == 0 {
-			return nil, wireerr.New(wireerr.PermissionDenied, "only the task's creator or subject may give it input")
-		}
-	default:
-		if err := s.mayWrite(c, t, op.GetTurn()); err != nil {
-			return nil, err
-		}
+	case kind != aetherv1.TaskOperation_OP_TYPE_RESUME:
 		w.Turn, w.Offset = op.GetTurn(), op.GetOffset()
 	}
 	return s.events.Prepare(ctx, t, w)

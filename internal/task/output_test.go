@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -100,7 +101,7 @@ func (k *sink) want(t *testing.T, end aetherv1.TaskEventBatch_End, want ...strin
 	var got []string
 	for b := range k.batches {
 		for _, e := range b.GetEvents() {
-			got = append(got, cmpOr(string(e.GetData()), strings.TrimPrefix(e.GetStatus().String(), "TASK_STATUS_")))
+			got = append(got, cmp.Or(string(e.GetData()), strings.TrimPrefix(e.GetStatus().String(), "TASK_STATUS_")))
 		}
 		if b.GetEnd() == aetherv1.TaskEventBatch_END_UNSPECIFIED {
 			continue
@@ -188,13 +189,7 @@ func TestStrangersReadNoEvents(t *testing.T) {
 func TestChangeByAnotherGatewayOverridesTheCachedCall(t *testing.T) {
 	t.Parallel()
 	x, id := runningCall(t)
-	task := wantState(t, x.s, id, store.TaskRunning, 1)
-	if err := Move(&task, Cancel, "", x.s.o.Now()); err != nil {
-		t.Fatal(err)
-	}
-	if _, _, err := x.s.o.Store.UpdateTask(context.Background(), task); err != nil {
-		t.Fatal(err)
-	}
+	cancelElsewhere(t, x.s, wantState(t, x.s, id, store.TaskRunning, 1))
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: id, Turn: 1}), wireerr.TurnEnded)
 	wantOp(t, x.s.Operate(context.Background(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: id}), "")
 }

@@ -2,12 +2,14 @@ package task
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -27,18 +29,16 @@ func (managers) Effect(p *acl.Principal, action acl.Action, _ address.Address) (
 func TestEveryOperationChecksItsPermission(t *testing.T) {
 	t.Parallel()
 	s, router := newService(t)
-	s.o.Rules = managers{}
+	s.machine.Rules = managers{}
 	router.denies.Store(true)
 	user, _ := address.Parse("us::manager::1")
 	stranger := &Caller{Identity: "ag::w::stranger::1", Principal: boss.Principal}
 	admin := &Caller{Identity: user.String(), Principal: acl.Principal{Kind: acl.User, Address: user, Workspace: "w"}}
+	sends := []string{"retry", "resume", "fail", "wait_for", "reject"}
 	values := aetherv1.TaskOperation_OpType(0).Descriptor().Values()
 	for i := range values.Len() {
 		op, denials := aetherv1.TaskOperation_OpType(values.Get(i).Number()), 0
-		if _, declared := permissions[op]; !declared && op != aetherv1.TaskOperation_OP_TYPE_CLAIM {
-			t.Errorf("%s has no entry in permissions", op)
-		}
-		for _, state := range States() {
+		for _, state := range machine.States() {
 			for _, c := range []*Caller{stranger, boss, admin} {
 				before, after, err := attempt(t, s, c, op, state)
 				stopped := after.State.Over() || !after.PausedAt.IsZero()
@@ -52,8 +52,8 @@ func TestEveryOperationChecksItsPermission(t *testing.T) {
 				}
 			}
 		}
-		if permissions[op].sends != (denials > 0) {
-			t.Errorf("%s was denied as a send %d times, which contradicts its entry", op, denials)
+		if slices.Contains(sends, opName(op)) != (denials > 0) {
+			t.Errorf("%s was denied as a send %d times", op, denials)
 		}
 	}
 }
@@ -102,16 +102,16 @@ func TestInputIsCheckedAsASend(t *testing.T) {
 func TestSuccessorIsCheckedAsASend(t *testing.T) {
 	t.Parallel()
 	s, router := newService(t)
-	s.o.Creator = func(string, string) (*acl.Principal, *wireerr.Error) { return &boss.Principal, nil }
+	s.machine.Creator = func(string, string) (*acl.Principal, *wireerr.Error) { return &boss.Principal, nil }
 	ended, _, err := s.Create(t.Context(), store.Task{
-		Type: TypeA2A, Workspace: "w", Mode: store.TaskTargeted, Target: agent, Creator: boss.Identity, Owner: boss.Identity, State: store.TaskFailed,
+		Type: machine.TypeA2A, Workspace: "w", Mode: store.TaskTargeted, Target: agent, Creator: boss.Identity, Owner: boss.Identity, State: store.TaskFailed,
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
 	router.denies.Store(true)
 	wantOp(t, s.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_RETRY, TaskId: ended.ID}), wireerr.PermissionDenied)
-	_, denied := s.OperatorMove(t.Context(), ended.ID, Retry, "")
+	_, denied := s.Command(t.Context(), ended.ID, machine.Command{Event: machine.Retry})
 	wantError(t, "an operator's retry", denied, wireerr.PermissionDenied)
 	if !strings.Contains(denied.Message, "creator "+boss.Identity) {
 		t.Errorf("the denial does not name the creator: %v", denied)

@@ -14,6 +14,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -57,7 +58,8 @@ func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, r
 	if err != nil {
 		return err
 	}
-	f.SeenBy, f.Subjects = c.seenBy(), c.subjects()
+	actor := s.actor(c)
+	f.SeenBy, f.Subjects = []string{actor.Owner()}, actor.Subjects()
 	switch kind := c.Principal.Kind; {
 	case kind.WorkspaceScoped():
 		if c.Principal.Workspace == "" || len(f.Workspaces) > 0 && f.Workspaces[0] != c.Principal.Workspace {
@@ -65,7 +67,7 @@ func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, r
 		}
 		f.Workspaces = []string{c.Principal.Workspace}
 	case len(f.Workspaces) > 0:
-		if !c.covers(f.Workspaces[0]) {
+		if !acl.CoversWorkspace(&c.Principal, f.Workspaces[0]) {
 			return nil
 		}
 	case kind != acl.Bridge && !c.Principal.Workspaces.IsAll():
@@ -246,7 +248,7 @@ func (s *Service) readable(ctx context.Context, c *Caller, id string) (*store.Ta
 		return t, rejected
 	}
 	call, ok, err := s.o.Store.Task(ctx, id)
-	if err == nil && ok && call.IsCall() && call.Turn > 0 && call.AssignedTo == "" && s.claimable(c, &call) {
+	if err == nil && ok && call.IsCall() && call.Turn > 0 && call.AssignedTo == "" && machine.Claimable(s.actor(c), &call) {
 		return &call, nil
 	}
 	return nil, rejected

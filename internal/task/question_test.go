@@ -10,6 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -97,12 +98,16 @@ func (d *dialog) row() store.Task {
 // expire passes the call's deadline: a backoff, a grace window or that of a wait.
 func (d *dialog) expire() {
 	d.t.Helper()
-	if _, err := d.s.Change(context.Background(), d.id, func(t *store.Task) error { return d.s.expire(t, time.Now().Add(time.Hour)) }); err != nil {
+	row := d.row()
+	c, err := d.s.machine.Step(&row, machine.Deadline{Rev: row.Rev}, time.Now().Add(time.Hour))
+	if err != nil {
 		d.t.Fatal(err)
 	}
-	if row := d.row(); row.State == store.TaskQueued && row.DueAt.IsZero() {
-		d.s.dispatch(&row)
+	w, err := d.s.write(context.Background(), c, nil)
+	if err != nil || !w.Done {
+		d.t.Fatal(w, err)
 	}
+	d.s.runEffects(c, w)
 }
 
 // question returns the id of the open question, which must have that text.
@@ -172,7 +177,7 @@ func TestCallThatEndedAtAQuestionAsksItAgain(t *testing.T) {
 		"twice":     {1, func(d *dialog) { d.do(cancel, ""); d.do(retry, ""); d.do(fail, ""); d.do(retry, "") }},
 		"by an operator": {1, func(d *dialog) {
 			d.do(cancel, "")
-			_, err := d.s.OperatorMove(context.Background(), d.id, Retry, "")
+			_, err := d.s.Command(context.Background(), d.id, machine.Command{Event: machine.Retry})
 			wantError(d.t, "the retry", err, "")
 		}},
 		"failed with attempts left": {2, func(d *dialog) { d.do(fail, "") }},

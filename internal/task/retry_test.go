@@ -21,7 +21,7 @@ func TestWorkerNamesTheDelayOfARetry(t *testing.T) {
 		wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: id, RetryAfterMs: delayMS}), "")
 		return id
 	}
-	for ms, want := range map[int64]time.Duration{10_000: 10 * time.Second, 5: 5 * time.Millisecond, math.MaxInt64: time.Hour, 0: defaultInitialDelay, -1: defaultInitialDelay} {
+	for ms, want := range map[int64]time.Duration{10_000: 10 * time.Second, 5: 5 * time.Millisecond, math.MaxInt64: time.Hour, 0: time.Second, -1: time.Second} {
 		if got := wantState(t, s, fail(2, ms), store.TaskQueued, 2); got.DueAt.Sub(got.ChangedAt) != want {
 			t.Errorf("retry_after_ms %d delays by %v, want %v", ms, got.DueAt.Sub(got.ChangedAt), want)
 		}

@@ -7,13 +7,14 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	running, paused := queueFor(t, s, 1, Spec{}), queueFor(t, s, 1, Spec{})
-	queueFor(t, s, 1, Spec{}) // stays assigned
+	running, paused := queueFor(t, s, 1, machine.Spec{}), queueFor(t, s, 1, machine.Spec{})
+	queueFor(t, s, 1, machine.Spec{}) // stays assigned
 	worker := join(s, "s1", "process 1")
 	var lists []map[string]uint64
 	worker.Worker.Notify = func(m *aetherv1.DownstreamMessage) {
@@ -47,7 +48,7 @@ func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
 func TestWorkerEndsItsAttemptAfterARestoreToAnEarlierOne(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	id := queueFor(t, s, 2, Spec{})
+	id := queueFor(t, s, 2, machine.Spec{})
 	worker := join(s, "s1", "process 1")
 	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id})
 	worker.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: id, Attempt: 2})
@@ -57,7 +58,7 @@ func TestWorkerEndsItsAttemptAfterARestoreToAnEarlierOne(t *testing.T) {
 func TestAssignmentThatARestoreBringsBackIsRepeated(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	id := queueFor(t, s, 1, Spec{})
+	id := queueFor(t, s, 1, machine.Spec{})
 	worker := join(s, "s1", "process 1")
 	<-worker.got
 	lost := wantState(t, s, id, store.TaskAssigned, 1)

@@ -2,10 +2,8 @@ package task
 
 import (
 	"context"
-	"errors"
 	"log/slog"
 	"math/rand/v2"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -15,9 +13,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/base/batch"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -44,24 +44,6 @@ type Peers interface {
 type Presence interface {
 	presence.Directory
 	presence.Notices
-}
-
-// Launcher launches offline identities. From the queue on, it drives the tasks that have Launch
-// set, through [Service.Change]. Its methods without a context must not block.
-type Launcher interface {
-	// Launchable reports whether an implementation is registered for a workspace.
-	Launchable(workspace, implementation string) bool
-	// CheckOverrides rejects launch parameters that are not overridable.
-	CheckOverrides(workspace, implementation string, overrides map[string]string) error
-	// Launch reports that a task with Launch set is queued.
-	Launch(t store.Task)
-	// LaunchFor creates a separate launch for the target of a queued task, unless a launch is
-	// active or a budget or the cooldown forbids it.
-	LaunchFor(ctx context.Context, t store.Task) error
-	// Due reports that the deadline of a task with Launch set has passed. Lost reports that its
-	// holder's session or gateway has ended. Both must be idempotent.
-	Due(ctx context.Context, t store.Task)
-	Lost(ctx context.Context, t store.Task)
 }
 
 // Grants manages the authority of tasks that run on behalf of another principal.
@@ -94,14 +76,14 @@ type Options struct {
 	Accepting func() bool
 	// Reserve is [taskevent.Options.Reserve].
 	Reserve taskevent.Reserve
-	// Launcher launches offline identities; nil: no on-demand launch.
-	Launcher Launcher
+	// Maintenance runs the periodic jobs, and must be closed before the service; nil: none run.
+	Maintenance *maintenance.Runner
 	// Grants checks authority; nil: requests that name a grant are rejected.
 	Grants Grants
 	// Emit sends an event to a workspace's workflow engine, in the name of source. It does not
 	// block. nil: tasks cannot ask for a completion event.
 	Emit func(to address.Address, source string, payload []byte)
-	// NewToken generates a task token and its hash; nil: task tokens are not supported.
+	// NewToken generates a task token and its hash; nil: task tokens and launches are not supported.
 	NewToken func() (token, hash string)
 	Audit    *audit.Recorder // nil records nothing
 	Logger   *slog.Logger
@@ -109,15 +91,13 @@ type Options struct {
 
 	// Grace is how long a worker may take to reconnect; default 30 s.
 	Grace time.Duration
-	// StartDeadline is how long the worker of a task token may take to connect; default 60 s.
+	// StartDeadline is how long a launched worker may take to connect; default 60 s.
 	StartDeadline time.Duration
 	// Retention is how long an ended task is kept, and how long a queued task waits for a
 	// worker before it fails; default 7 days.
 	Retention time.Duration
 	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000.
 	MaxOpen int
-	// Sweep is the time between two ticks of the background work; default 1 s.
-	Sweep time.Duration
 	// ClaimWait is how long a new call waits for the claim of a prompt worker, so that
 	// one write stores both; default 20 ms.
 	ClaimWait time.Duration
@@ -132,7 +112,6 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.StartDeadline, time.Minute, o.StartDeadline <= 0)
 	setDefault(&o.Retention, 7*24*time.Hour, o.Retention <= 0)
 	setDefault(&o.MaxOpen, 100_000, o.MaxOpen <= 0)
-	setDefault(&o.Sweep, time.Second, o.Sweep <= 0)
 	setDefault(&o.ClaimWait, 20*time.Millisecond, o.ClaimWait <= 0)
 	return o
 }
@@ -149,9 +128,12 @@ type Service struct {
 	stats  Stats
 	ctx    context.Context
 	cancel context.CancelFunc
-	wg     sync.WaitGroup
 	stops  []func()
-	parts  atomic.Pointer[parts]
+
+	machine  machine.Machine
+	launches atomic.Pointer[Launcher]
+	// launchQueued is set from when this gateway queues a launch until it serves that queue.
+	launchQueued atomic.Bool
 
 	events     *taskevent.Service
 	creates    batch.Queue[*store.TaskWrite]
@@ -164,14 +146,18 @@ type Service struct {
 	notified   notifiedRevs
 	open       openTasks
 	uptime     uptime
-	unknown    map[store.TaskHold]bool // the last reconcile's holds without a session; only tick uses it
+	unknown    map[store.TaskHold]bool // the last reconcile's holds without a session; only reconcile uses it
 }
 
 // New returns a service that runs until it is closed.
 func New(o Options) *Service {
 	s := &Service{o: o.withDefaults()}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
-	s.parts.Store(&parts{s.o.Launcher, s.o.Grants})
+	s.machine = machine.Machine{
+		Grace: s.o.Grace, StartDeadline: s.o.StartDeadline, Retention: s.o.Retention,
+		Rules: o.Rules, Decide: o.Router.Decide, Creator: o.Creator, Random: rand.Float64,
+	}
+	s.SetLauncher(noLauncher{})
 	s.uptime.since = s.o.Now()
 	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
 	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
@@ -181,34 +167,21 @@ func New(o Options) *Service {
 	s.o.Peers.Handle(kindCandidate, s.handleCandidate)
 	s.o.Peers.Handle(kindAssign, s.handleAssign)
 	s.o.Peers.Handle(kindRecall, s.handleRecall)
-	s.stops = append(s.stops, s.o.Presence.Listen(kindReported, s.onReportNotice))
-	s.wg.Go(s.tick)
+	s.stops = []func(){
+		s.o.Presence.Listen(kindReported, s.onReportNotice),
+		s.o.Presence.Listen(kindLaunchQueued, func(presence.Notice) { s.chores.add(chore{kind: choreLaunches}) }),
+	}
+	if o.Maintenance != nil {
+		o.Maintenance.Add(s.jobs()...)
+	}
 	return s
 }
 
-// parts are the dependencies that [Service.Use] can set after New.
-type parts struct {
-	launcher Launcher
-	grants   Grants
-}
+// SetLauncher enables on-demand launch. It is no option, because a launcher needs the service for
+// its own construction.
+func (s *Service) SetLauncher(l Launcher) { s.launches.Store(&l) }
 
-// Use sets the launcher and the grants, which need the service for their own construction. A
-// nil argument keeps the current value. Both are replaced atomically.
-func (s *Service) Use(launcher Launcher, grants Grants) {
-	for {
-		old := s.parts.Load()
-		next := *old
-		setDefault(&next.launcher, launcher, launcher != nil)
-		setDefault(&next.grants, grants, grants != nil)
-		if s.parts.CompareAndSwap(old, &next) {
-			return
-		}
-	}
-}
-
-// launcher and grants return nil if the dependency is not set.
-func (s *Service) launcher() Launcher { return s.parts.Load().launcher }
-func (s *Service) grants() Grants     { return s.parts.Load().grants }
+func (s *Service) launcher() Launcher { return *s.launches.Load() }
 
 // Close stops the service and waits for its goroutines. All sessions must have ended.
 func (s *Service) Close() {
@@ -218,7 +191,6 @@ func (s *Service) Close() {
 	s.cancel()
 	s.chores.close()
 	s.events.Close()
-	s.wg.Wait()
 	s.creates.Wait()
 	s.updates.Wait()
 	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
@@ -229,105 +201,6 @@ func (s *Service) Close() {
 
 // storeTimeout bounds the store operations of background work.
 const storeTimeout = 5 * time.Second
-
-// maxRaces is the number of revision conflicts after which a change fails with errBusy.
-const maxRaces = 12
-
-// Change updates a task with optimistic concurrency. decide modifies a copy of the task,
-// usually through [Move]. After a revision conflict it is called again with the current task.
-// If decide fails, nothing is stored and Change returns its error, or nil for [ErrUnchanged]. A
-// missing task is [store.ErrNotFound].
-//
-// After the write, Change notifies the creator and the subscribers, wakes the task's dependents
-// if it has ended, and dispatches it if it is queued.
-func (s *Service) Change(ctx context.Context, id string, decide func(t *store.Task) error) (store.Task, error) {
-	return s.changeWith(ctx, id, s.workers.row(id), decide, nil)
-}
-
-// changeWith is Change, with events that are stored in the same transaction.
-// events, which may be nil, gets the task as it was before decide. cached, which may
-// be nil, is a recent revision and saves a read.
-func (s *Service) changeWith(ctx context.Context, id string, cached *store.Task, decide func(*store.Task) error, events func(*store.Task) ([]store.TaskEvent, error)) (store.Task, error) {
-	// The revision guards a change of the cached row. Only a rejection needs the current one.
-	for range maxRaces {
-		before, current := cached, cached == nil
-		if cached = nil; current {
-			t, ok, err := s.o.Store.Task(ctx, id)
-			if err != nil {
-				return store.Task{}, err
-			}
-			if !ok {
-				return store.Task{}, store.ErrNotFound
-			}
-			before = &t
-		}
-		after := *before
-		var rows []store.TaskEvent
-		err := decide(&after)
-		if err == nil && events != nil {
-			rows, err = events(before)
-		}
-		switch {
-		case err != nil && !current:
-			continue
-		case errors.Is(err, ErrUnchanged):
-			return *before, nil
-		case err != nil:
-			return *before, err
-		}
-		s.timeouts().ensureDeadline(&after, s.o.Now())
-		write := s.update
-		if after.IsCall() && after.Attempt != before.Attempt {
-			write = s.restart
-		}
-		w, err := write(ctx, before, after, rows)
-		if err != nil {
-			return *before, err
-		}
-		if w.Done {
-			if len(rows) > 0 && before.State == w.Task.State {
-				s.events.Announce(id)
-			}
-			s.afterChange(before, w)
-			return w.Task, nil
-		}
-		s.stats.Races.Add(1)
-	}
-	return store.Task{}, errBusy
-}
-
-// update stores a change. A launch that released its identity while it waited takes it again
-// when it is queued, unless another launch has replaced it.
-func (s *Service) update(ctx context.Context, before *store.Task, after store.Task, events []store.TaskEvent) (*store.TaskWrite, error) {
-	relaunch := after.Mode == store.TaskStart && after.State == store.TaskQueued && after.Launch == ""
-	if relaunch {
-		after.Launch = after.Target
-	}
-	after.NotifiedRev = s.notifiedRev(before, &after)
-	if len(events) > 0 {
-		stored, done, err := s.o.Store.UpdateTaskWithEvents(ctx, after, events)
-		return &store.TaskWrite{Task: stored, Done: done}, err
-	}
-	w, err := s.save(ctx, after, false)
-	if !relaunch || !errors.Is(err, store.ErrActive) {
-		return w, err
-	}
-	if err := Move(&after, Cancel, "another launch of the identity is active", s.o.Now()); err != nil {
-		return nil, err
-	}
-	return s.update(ctx, before, after, nil)
-}
-
-// notifiedRev returns [store.Task.NotifiedRev] for a change. A change that needs no notice
-// counts as notified, unless an earlier notice is still pending.
-func (s *Service) notifiedRev(before, after *store.Task) int64 {
-	if !needsNotice(before, after) && s.isNotified(before) {
-		return before.Rev + 1
-	}
-	return before.NotifiedRev
-}
-
-var errBusy = errors.New("task: too many concurrent updates")
 
 // initialise gives a new task its id, times and defaults.
 func (s *Service) initialise(t *store.Task) error {
@@ -356,6 +229,7 @@ func (s *Service) initialise(t *store.Task) error {
 
 // Create stores a task, and fills in its id, times and defaults. If its idempotency key is
 // known or its identity has an active launch, Create returns the existing task and false.
+// It dispatches a task of mode start; the caller dispatches any other.
 func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
 	if err := s.initialise(&t); err != nil {
 		return store.Task{}, false, err
@@ -366,114 +240,9 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 		s.open.add(t.Workspace)
 		s.workers.observe(&w.Task)
 		s.events.Publish(nil, w)
+		if w.Task.Mode == store.TaskStart {
+			s.dispatch(&w.Task)
+		}
 	}
 	return w.Task, w.Done, err
-}
-
-// afterChange runs the side effects of a stored change. It blocks only for the transfer of a
-// grant.
-func (s *Service) afterChange(before *store.Task, w *store.TaskWrite) {
-	after := &w.Task
-	s.stats.count(before, after)
-	s.workers.observe(after)
-	s.transferGrant(before, after)
-	if needsNotice(before, after) {
-		s.notifyCreator(before, after)
-	}
-	s.notifyWorker(before, after)
-	s.events.Publish(before, w)
-	if before.State == after.State && before.Attempt == after.Attempt {
-		return
-	}
-	switch {
-	case after.State.Over():
-		s.recordEnd(before, after)
-		s.emitCompletion(after)
-		if after.State == store.TaskFailed && before.Launch != "" && (after.Mode == store.TaskStart || before.State != store.TaskRunning) {
-			s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", after.Reason)
-		}
-		s.open.drop(after.Workspace)
-		s.noteEnded(after.ID)
-		if after.Mode == store.TaskStart && after.State == store.TaskFailed {
-			s.chores.add(chore{kind: choreFailQueued, id: after.Target, why: after.Reason})
-		}
-		if after.Launch != "" { // other tasks of the identity may have waited for this launch
-			s.chores.addQueues(chore{kind: choreTarget, id: after.Target})
-		}
-	case after.State == store.TaskQueued && after.DueAt.IsZero():
-		s.dispatch(after)
-	}
-}
-
-// dispatch schedules the launch or assignment of a queued task.
-func (s *Service) dispatch(t *store.Task) {
-	switch {
-	case t.Launch != "":
-		if s.launcher() != nil {
-			s.launcher().Launch(*t)
-		}
-	case t.Mode == store.TaskPool:
-		s.chores.add(chore{kind: chorePool, pool: store.Pool{Workspace: t.Workspace, Implementation: t.Implementation}, calls: t.IsCall()})
-	case t.Mode == store.TaskTargeted:
-		s.chores.add(chore{kind: choreTarget, id: t.Target, calls: t.IsCall()})
-	case t.Mode == store.TaskSelf:
-		s.chores.add(chore{kind: choreSelf, id: t.ID})
-	}
-}
-
-// assignToCreator returns a requeued self-assigned task to its creator.
-func (s *Service) assignToCreator(ctx context.Context, id string) {
-	t, err := s.Change(ctx, id, func(t *store.Task) error {
-		if t.Mode != store.TaskSelf || t.State != store.TaskQueued || !t.DueAt.IsZero() {
-			return ErrUnchanged
-		}
-		if err := Move(t, Assign, t.Reason, s.o.Now()); err != nil {
-			return err
-		}
-		t.AssignedTo = t.Creator
-		return nil
-	})
-	s.logFailure("returning a task to its creator failed", err)
-	if err == nil && t.State == store.TaskAssigned {
-		s.recall(ctx, &t)
-	}
-}
-
-// logFailure logs an error of background work that a sweep will repeat. It ignores nil, lost
-// races and errors during shutdown.
-func (s *Service) logFailure(what string, err error) {
-	if err == nil || lostRace(err) {
-		return
-	}
-	if s.ctx.Err() == nil {
-		s.o.Logger.Warn(what, "error", err)
-	}
-}
-
-// lostRace reports whether a change failed because another one came first.
-func lostRace(err error) bool {
-	return errors.Is(err, ErrInvalidTransition) || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrActive)
-}
-
-// fail ends a failed attempt; see [FailOrRetry].
-func (s *Service) fail(t *store.Task, why string) error {
-	return FailOrRetry(t, why, s.o.Now(), rand.Float64())
-}
-
-// recordEnd records a task's end in the audit log.
-func (s *Service) recordEnd(before, after *store.Task) {
-	if after.IsCall() && after.State == store.TaskCompleted {
-		return // see recordStart
-	}
-	s.o.Audit.Record(audit.Event{
-		Kind: audit.Task, Actor: cmpOr(before.AssignedTo, after.Creator), Action: "task " + string(after.State), Target: after.ID,
-		Outcome: audit.OK, Detail: after.Reason,
-	})
-}
-
-func cmpOr(a, b string) string {
-	if a != "" {
-		return a
-	}
-	return b
 }

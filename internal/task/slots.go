@@ -2,6 +2,7 @@ package task
 
 import (
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
@@ -18,22 +19,23 @@ func (ws *workers) reserve(w *Worker, o offer) *slot {
 
 // reserveCalls is reserve for the head of a worker's queue. all reports that the
 // queue has no other calls.
-func (ws *workers) reserveCalls(w *Worker, calls []store.Task, all bool) []*slot {
+func (ws *workers) reserveCalls(w *Worker, calls []store.Task, all bool) []reservation {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	w.backlog = !all
-	slots := make([]*slot, len(calls))
+	reserved := make([]reservation, len(calls))
 	for i := range calls {
-		slots[i] = w.reserve(offerOf(&calls[i]))
+		o := offerOf(&calls[i])
+		reserved[i] = reservation{o, w, w.reserve(o)}
 	}
-	return slots
+	return reserved
 }
 
 func (w *Worker) reserve(o offer) *slot {
-	if w.slots[o.ID] != nil || w.left || w.declines(o.Mode, o.Call) {
+	if w.slots[o.ID] != nil || w.left || w.declines(o.Mode, o.lane()) {
 		return nil
 	}
-	x := w.add(o.ID, w.Principal.Workspace, o.Call)
+	x := w.add(o.ID, w.Principal.Workspace, o.lane())
 	x.busy = true
 	return x
 }
@@ -48,7 +50,7 @@ func (ws *workers) reclaim(w *Worker, id string) *slot {
 	case w.left, x != nil && (x.busy || x.announced):
 		return nil
 	case x == nil:
-		x = w.add(id, "", false)
+		x = w.add(id, "", laneTasks)
 	}
 	x.busy = true
 	return x
@@ -75,7 +77,7 @@ func (ws *workers) unused(w *Worker, x *slot) {
 func (ws *workers) observe(t *store.Task) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if w := ws.sessions[t.HolderSession]; w != nil && t.Holder == t.AssignedTo && t.HolderGateway != "" {
+	if w := ws.sessions[t.HolderSession]; w != nil && t.HolderGateway != "" && (t.Holder == t.AssignedTo || machine.WithOrchestrator(t)) {
 		ws.confirm(w, t)
 		return
 	}
@@ -101,6 +103,8 @@ func (ws *workers) observeRemote(c *taskevent.Transition) {
 	if c.To.Over() || c.To == store.TaskQueued {
 		ws.endTurn(c.ID, c.Rev)
 		ws.vacate(c.ID, c.Rev)
+	} else if w := ws.holders[c.ID]; w != nil && c.To == store.TaskRunning && w.slots[c.ID].lane == laneLaunches {
+		ws.vacate(c.ID, c.Rev) // the launched worker has connected to that gateway
 	}
 }
 
@@ -112,9 +116,14 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	} else if old != w {
 		ws.vacate(t.ID, t.Rev)
 	}
+	// The limit is for assigned work, and a hibernated task occupies no worker.
+	l, counts := laneOf(t.IsCall()), (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && t.State != store.TaskHibernated
+	if machine.WithOrchestrator(t) && t.Holder == w.Identity {
+		l, counts = laneLaunches, true
+	}
 	x := w.slots[t.ID]
 	if x == nil {
-		x = w.add(t.ID, t.Workspace, t.IsCall())
+		x = w.add(t.ID, t.Workspace, l)
 	}
 	ws.clock++
 	x.workspace, x.rev, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, ws.clock, w
@@ -122,18 +131,16 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 		x.row = new(*t)
 		x.row.Payload = nil
 	}
-	// The limit is for assigned work, and a hibernated task occupies no worker.
-	counts := (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && t.State != store.TaskHibernated
-	if x.counts == counts && x.call == t.IsCall() {
+	if x.counts == counts && x.lane == l {
 		return
 	}
 	if x.counts {
 		w.refill(x)
-		w.capacity(x.call).used--
+		w.lanes[x.lane].used--
 	}
-	x.counts, x.call = counts, t.IsCall()
+	x.counts, x.lane = counts, l
 	if counts {
-		w.capacity(x.call).used++
+		w.lanes[x.lane].used++
 	}
 }
 
@@ -150,10 +157,10 @@ func (ws *workers) vacate(id string, rev int64) {
 	}
 }
 
-func (w *Worker) add(id, workspace string, call bool) *slot {
-	x := &slot{id: id, workspace: workspace, call: call, counts: true}
+func (w *Worker) add(id, workspace string, l lane) *slot {
+	x := &slot{id: id, workspace: workspace, lane: l, counts: true}
 	w.slots[id] = x
-	w.capacity(call).used++
+	w.lanes[l].used++
 	return x
 }
 
@@ -163,19 +170,24 @@ func (ws *workers) remove(w *Worker, x *slot) {
 		delete(ws.holders, x.id)
 	}
 	if x.counts {
-		w.capacity(x.call).used--
+		w.lanes[x.lane].used--
 	}
 }
 
 // refill serves the queues of a worker that declined a task before a slot became free.
 func (w *Worker) refill(x *slot) {
-	if c := w.capacity(x.call); !w.left && c.declined {
+	if c := &w.lanes[x.lane]; !w.left && c.declined {
 		c.declined = false
-		w.serveQueues(x.workspace, x.call)
+		w.serveQueues(x.workspace, x.lane)
 	}
 }
 
-func (w *Worker) serveQueues(workspace string, calls bool) {
+func (w *Worker) serveQueues(workspace string, l lane) {
+	if l == laneLaunches {
+		w.s.chores.add(chore{kind: choreLaunches})
+		return
+	}
+	calls := l == laneCalls
 	w.s.chores.add(chore{kind: choreTarget, id: w.Identity, calls: calls})
 	if w.Implementation != "" {
 		w.s.chores.add(chore{kind: chorePool, pool: store.Pool{Workspace: workspace, Implementation: w.Implementation}, calls: calls})
@@ -210,7 +222,7 @@ func (ws *workers) compare(holds []store.TaskHold, asOf uint64) (adopt map[strin
 	for id, w := range ws.holders {
 		if x := w.slots[id]; stored[id] != w.Session && x.stamp <= asOf {
 			ws.vacate(id, x.rev)
-			if x.call {
+			if x.lane == laneCalls {
 				w.s.chores.add(chore{kind: choreTurn, id: id, worker: w, turn: x.row.Turn})
 			}
 		}

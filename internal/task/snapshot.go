@@ -12,6 +12,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -69,18 +70,18 @@ func (s *Service) Outline(ctx context.Context, c *Caller, id string) (*Snapshot,
 		return nil, err
 	}
 	if !t.IsCall() {
-		return nil, noTask()
+		return nil, machine.NoTask()
 	}
 	return s.outline(t), nil
 }
 
 func (s *Service) outline(t *store.Task) *Snapshot {
-	x := &Snapshot{Task: *t, Phase: t.Phase(), Metadata: specOf(t).Metadata}
-	x.Target, _ = s.workerAddress(t)
+	x := &Snapshot{Task: *t, Phase: t.Phase(), Metadata: machine.SpecOf(t).Metadata}
+	x.Target, _ = machine.WorkerAddress(t)
 	if t.State == store.TaskQueued && t.Mode == store.TaskTargeted {
 		held, certain := s.o.Presence.Held(t.Target)
 		x.Offline = certain && !held
-		x.Launchable = s.launcher() != nil && s.launcher().Launchable(t.Workspace, t.Implementation)
+		x.Launchable = s.launchable(t.Workspace, t.Implementation)
 	}
 	return x
 }
@@ -120,7 +121,7 @@ type CallPage struct {
 // Calls lists the calls that a caller has made.
 func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage, *wireerr.Error) {
 	f := store.TaskFilter{
-		Owner: c.owner(), Workspaces: []string{q.Target.Workspace()}, ContextID: q.ContextID, Phase: q.Phase, ChangedAfter: q.ChangedAfter, ByChange: true,
+		Owner: s.actor(c).Owner(), Workspaces: []string{q.Target.Workspace()}, ContextID: q.ContextID, Phase: q.Phase, ChangedAfter: q.ChangedAfter, ByChange: true,
 	}
 	if q.Target.Prefix() == address.PrefixTaskBroadcast {
 		f.Modes, f.Implementation = []store.TaskMode{store.TaskPool}, q.Target.Implementation()

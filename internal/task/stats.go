@@ -11,6 +11,9 @@ import (
 // Stats are the counters of a service since it started.
 type Stats struct {
 	Created, Assigned, Completed, Failed, Cancelled, Rejected, Retried atomic.Uint64
+	// Launches counts the assignments to local orchestrators, the workers that connected, and the
+	// attempts and launches that failed.
+	Launches struct{ Assigned, Arrived, Retried, Failed atomic.Uint64 }
 	// Races counts the revision conflicts of changes.
 	Races atomic.Uint64
 	// Dropped counts the chores that overflowed their queue and were left to a sweep.
@@ -23,6 +26,9 @@ func (s *Service) Stats() *Stats { return &s.stats }
 func (c *Stats) count(before, after *store.Task) {
 	if after.Attempt > before.Attempt {
 		c.Retried.Add(1)
+		if before.Launch != "" {
+			c.Launches.Retried.Add(1)
+		}
 	}
 	if before.State == after.State {
 		return
@@ -34,6 +40,9 @@ func (c *Stats) count(before, after *store.Task) {
 		c.Completed.Add(1)
 	case store.TaskFailed:
 		c.Failed.Add(1)
+		if before.Launch != "" {
+			c.Launches.Failed.Add(1)
+		}
 	case store.TaskCancelled:
 		c.Cancelled.Add(1)
 	case store.TaskRejected:

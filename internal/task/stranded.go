@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // Stranded is a task that has not ended and that nothing will move.
@@ -51,7 +52,7 @@ func whyStranded(t *store.Task, live func(store.Task) bool) string {
 		if t.Mode == store.TaskStart && t.Launch == "" {
 			return "it is in no queue"
 		}
-	case Suspended(t.State):
+	case machine.Suspended(t.State):
 		if t.Wait == "" && t.PausedAt.IsZero() {
 			return "it does not name what it waits for"
 		}

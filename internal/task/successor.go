@@ -4,22 +4,16 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
-
-// TypeA2A is the type of the calls that came by A2A. Their end is final, so a retry creates a
-// successor.
-const TypeA2A = "a2a"
-
-// errFinal ends the change of a retry that must create a successor.
-var errFinal = wireerr.New(wireerr.InvalidArgument, "the end of an A2A task is final")
 
 // createSuccessor creates a new call with the request of an ended one. A call has at most one
 // successor, so a repeated retry returns the same one.
 func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
 	t, ok, err := s.o.Store.Task(ctx, id)
 	if err == nil && !ok {
-		return nil, noTask()
+		return nil, machine.NoTask()
 	}
 	if err == nil {
 		t.Payload, err = s.o.Store.TaskPayload(ctx, id)

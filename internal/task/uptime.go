@@ -3,8 +3,6 @@ package task
 import (
 	"sync"
 	"time"
-
-	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // uptime records since when this gateway has accepted connections without an
@@ -13,8 +11,13 @@ import (
 type uptime struct {
 	mu       sync.Mutex
 	since    time.Time
+	checked  time.Time // the last call of accepting, on the monotonic clock
 	draining bool
 }
+
+// suspendedAfter is the gap between two checks that shows that the process was suspended. A job
+// checks every second.
+const suspendedAfter = 10 * time.Second
 
 func (u *uptime) interrupt(now time.Time) {
 	u.mu.Lock()
@@ -35,38 +38,17 @@ func (s *Service) accepting() (since time.Time, ok bool) {
 	u := &s.uptime
 	u.mu.Lock()
 	defer u.mu.Unlock()
-	if ok = ok && !u.draining; !ok {
+	suspended := !u.checked.IsZero() && time.Since(u.checked) > suspendedAfter
+	u.checked = time.Now()
+	if ok = ok && !u.draining; !ok || suspended {
 		u.since = s.o.Now()
 	}
 	return u.since, ok
 }
 
-// Interrupted reports whether the gateway stopped accepting connections after a
+// interrupted reports whether the gateway stopped accepting connections after a
 // time, and clients have not had a full grace window to reconnect since.
-func (s *Service) Interrupted(after time.Time) bool {
+func (s *Service) interrupted(after time.Time) bool {
 	since, ok := s.accepting()
 	return !ok || after.Before(since.Truncate(time.Millisecond)) && s.o.Now().Before(since.Add(s.o.Grace))
-}
-
-// extension returns the new deadline of a due task whose window was interrupted;
-// the window starts again at since. Otherwise it returns the zero time.
-func (s *Service) extension(t *store.Task, since, now time.Time) time.Time {
-	began, window := t.ChangedAt, s.o.Grace
-	switch {
-	case t.State == store.TaskQueued:
-		return time.Time{} // a backoff
-	case Suspended(t.State):
-		w := decodeWait(t.Wait)
-		if w != nil && w.woken(now) || t.Launch == "" && (w == nil || !w.timedOut(now)) {
-			return time.Time{}
-		}
-	case t.State == store.TaskRunning:
-		began = t.DisconnectedAt
-	case t.Launch != "":
-		window = s.o.StartDeadline
-	}
-	if end := since.Add(window); began.Before(since.Truncate(time.Millisecond)) && end.After(now) {
-		return end
-	}
-	return time.Time{}
 }

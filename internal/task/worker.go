@@ -1,8 +1,6 @@
 package task
 
 import (
-	"context"
-	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -10,7 +8,9 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 const (
@@ -24,7 +24,7 @@ const (
 )
 
 // Worker is a session that can hold tasks. Its exported fields do not change
-// after [Service.Join].
+// after [Service.Admit] or [Service.Join].
 type Worker struct {
 	Identity, Session string
 	Principal         acl.Principal
@@ -43,32 +43,53 @@ type Worker struct {
 	Deliver func(*aetherv1.DownstreamMessage) bool
 	// Notify queues a small frame for the session. It must not block, and may be nil.
 	Notify func(*aetherv1.DownstreamMessage)
+	// Profiles are those that an orchestrator can launch; [AnyProfile] matches all. Covers reports
+	// whether its credential covers a workspace. Other workers have neither.
+	Profiles []string
+	Covers   func(workspace string) bool
+	// Token is set if the session's credential is a task token. Revoke ends such a session, and
+	// must not block.
+	Token  Token
+	Revoke func(reason string)
 
 	s            *Service
 	callAttempts atomic.Int32 // ServeCalls.max_attempts
 	prompt       atomic.Bool  // its last claim of a call arrived within ClaimWait
 	// workers.mu guards the remaining fields.
 	slots   map[string]*slot // by task id; bounded by the open tasks of workspaces
-	tasks   capacity         // its limit is MaxTasks
-	calls   capacity         // its limit is ServeCalls.concurrency
-	adopted bool             // slots include the tasks of the identity's earlier sessions
-	backlog bool             // calls to its identity may be queued, and a new one must not overtake them
+	lanes   [laneCount]capacity
+	adopted bool // slots include the tasks of the identity's earlier sessions
+	backlog bool // calls to its identity may be queued, and a new one must not overtake them
 	left    bool
+	failed  time.Time // when a delivery last failed
 }
 
-// capacity is how many slots of one kind count against a worker's limit. Calls
-// and other tasks have separate capacities and queues.
+// lane is a kind of work. Each has its own queues, and its own capacity in a worker.
+type lane uint8
+
+const (
+	laneTasks    lane = iota // its limit is MaxTasks
+	laneCalls                // its limit is ServeCalls.concurrency
+	laneLaunches             // its limit is maxLaunches
+	laneCount
+)
+
+func laneOf(call bool) lane {
+	if call {
+		return laneCalls
+	}
+	return laneTasks
+}
+
+// capacity is how many slots of one lane count against a worker's limit.
 type capacity struct {
 	used, limit int
 	lingering   int  // ServeCalls.lingering; the limit already excludes them
 	declined    bool // the worker was too full for a task, so the next free slot serves its queues
 }
 
-func (w *Worker) capacity(calls bool) *capacity {
-	if calls {
-		return &w.calls
-	}
-	return &w.tasks
+func (w *Worker) holder() machine.Holder {
+	return machine.Holder{Identity: w.Identity, Session: w.Session, Gateway: w.s.o.Presence.Self().ID, Instance: w.Instance}
 }
 
 // slot is a task that a worker holds or is about to hold. The store is the
@@ -81,7 +102,7 @@ type slot struct {
 	unstored      *unstored   // of a call that is delivered but not yet stored
 	sent          time.Time   // when the worker got the call's assignment
 	quiet         quiet
-	call          bool // the task is a call
+	lane          lane
 	reporting     bool // the worker is ending its turn, so the response replaces TurnEnded
 	counts        bool // against the worker's limit
 	busy          bool // a goroutine is assigning or adopting the task
@@ -97,19 +118,41 @@ type workers struct {
 	pools    map[string]map[*Worker]struct{} // by implementation
 	holders  map[string]*Worker              // by task id, for stored slots
 	fresh    []*Worker                       // waiting for adoptNew; at most one for each session
-	clock    uint64                          // counts confirmations of slots; see compare
+	// orchestrators are the workers with profiles, until Leave. tokens are those whose token was
+	// valid at the last check.
+	orchestrators []*Worker
+	tokens        map[*Worker]struct{}
+	// closed holds the clean ends of the sessions whose release has failed, by session.
+	closed fifo.Map[string, sessionEnd]
+	clock  uint64 // counts confirmations of slots; see compare
 }
 
 func (ws *workers) init() {
 	ws.by, ws.sessions, ws.holders = map[string]*Worker{}, map[string]*Worker{}, map[string]*Worker{}
-	ws.pools = map[string]map[*Worker]struct{}{}
+	ws.pools, ws.tokens = map[string]map[*Worker]struct{}{}, map[*Worker]struct{}{}
+	ws.closed = fifo.New[string, sessionEnd](maxClosed)
 }
 
-// Join registers a worker. Its session must be ready to take frames.
-func (s *Service) Join(w *Worker) {
-	w.s, w.slots, w.tasks.limit = s, map[string]*slot{}, w.MaxTasks
+// register lets a worker hold tasks.
+func (s *Service) register(w *Worker) {
+	w.s, w.slots = s, map[string]*slot{}
+	w.lanes[laneTasks].limit, w.lanes[laneLaunches].limit = w.MaxTasks, maxLaunches
 	s.workers.mu.Lock()
-	s.workers.by[w.Identity], s.workers.sessions[w.Session] = w, w
+	defer s.workers.mu.Unlock()
+	s.workers.sessions[w.Session] = w
+}
+
+// Join begins the assignment of tasks to a worker. Its session must be ready to take frames.
+func (s *Service) Join(w *Worker) {
+	if w.s == nil {
+		s.register(w)
+	}
+	s.workers.mu.Lock()
+	s.workers.by[w.Identity] = w
+	if len(w.Profiles) > 0 {
+		s.workers.orchestrators = append(s.workers.orchestrators, w)
+		s.chores.add(chore{kind: choreLaunches})
+	}
 	if w.Implementation != "" {
 		pool := s.workers.pools[w.Implementation]
 		if pool == nil {
@@ -136,41 +179,14 @@ func (w *Worker) Leave() {
 	if ws.by[w.Identity] == w {
 		delete(ws.by, w.Identity)
 	}
+	if i := slices.Index(ws.orchestrators, w); i >= 0 {
+		ws.orchestrators = slices.Delete(ws.orchestrators, i, i+1)
+	}
 	if pool := ws.pools[w.Implementation]; pool != nil {
 		delete(pool, w)
 		if len(pool) == 0 {
 			delete(ws.pools, w.Implementation)
 		}
-	}
-}
-
-// releaseTimeout bounds how long a clean close waits for the store.
-const releaseTimeout = 2 * time.Second
-
-// Release takes the tasks from a worker whose session has ended. After a clean
-// close it waits for the store, so that the client's next step sees the result.
-func (w *Worker) Release(clean bool) {
-	if w == nil || w.s == nil {
-		return
-	}
-	s := w.s
-	s.workers.mu.Lock()
-	delete(s.workers.sessions, w.Session)
-	ids := slices.Sorted(maps.Keys(w.slots))
-	for _, x := range w.slots {
-		s.workers.remove(w, x)
-	}
-	s.workers.mu.Unlock()
-	if !clean {
-		for _, id := range ids {
-			s.chores.add(chore{kind: choreRelease, id: id, worker: w})
-		}
-		return
-	}
-	ctx, cancel := context.WithTimeout(s.ctx, releaseTimeout)
-	defer cancel()
-	for i := 0; i < len(ids) && ctx.Err() == nil; i++ {
-		s.release(ctx, ids[i], w.Session, true)
 	}
 }
 
@@ -190,7 +206,7 @@ func (ws *workers) bestOfPool(pool store.Pool, calls bool, missed []string) (bes
 		if !acl.CoversWorkspace(&c.Principal, pool.Workspace) {
 			continue
 		}
-		if present = true; c.declines(store.TaskPool, calls) || slices.Contains(missed, c.Identity) {
+		if present = true; c.declines(store.TaskPool, laneOf(calls)) || slices.Contains(missed, c.Identity) {
 			continue
 		}
 		if r := c.rank(calls); best == nil || r < rank || r == rank && c.Identity < best.Identity {
@@ -203,7 +219,7 @@ func (ws *workers) bestOfPool(pool store.Pool, calls bool, missed []string) (bes
 // rank orders the workers of a pool by load. At equal load a non-unique task comes first,
 // because it exists only to take pool work. The caller holds workers.mu.
 func (w *Worker) rank(calls bool) int {
-	c := w.capacity(calls)
+	c := &w.lanes[laneOf(calls)]
 	rank := (c.used + c.lingering) * 4
 	switch w.Principal.Kind {
 	case acl.Task:
@@ -218,10 +234,12 @@ func (w *Worker) rank(calls bool) int {
 }
 
 // room returns how many further tasks of a mode the worker takes. The caller holds workers.mu.
-func (w *Worker) room(mode store.TaskMode, calls bool) int {
-	c := w.capacity(calls)
+func (w *Worker) room(mode store.TaskMode, l lane) int {
+	c := &w.lanes[l]
 	switch {
-	case calls || c.limit > 0:
+	case !w.failed.IsZero() && time.Since(w.failed) < deliveryPause:
+		return 0
+	case l != laneTasks || c.limit > 0:
 		return c.limit - c.used
 	case mode == store.TaskPool:
 		return maxPooled - c.used
@@ -231,13 +249,23 @@ func (w *Worker) room(mode store.TaskMode, calls bool) int {
 
 // declines reports whether the worker has no room for a task that may be queued. It records
 // that, so that the next free slot serves the queues. The caller holds workers.mu.
-func (w *Worker) declines(mode store.TaskMode, calls bool) bool {
-	if w.room(mode, calls) > 0 {
+func (w *Worker) declines(mode store.TaskMode, l lane) bool {
+	if w.room(mode, l) > 0 {
 		return false
 	}
-	w.capacity(calls).declined = true
-	w.backlog = w.backlog || calls && mode == store.TaskTargeted
+	w.lanes[l].declined = true
+	w.backlog = w.backlog || l == laneCalls && mode == store.TaskTargeted
 	return true
+}
+
+// deliveryPause is how long a worker gets no assignment after a failed delivery. Otherwise the
+// requeued task would return to it at once, in a loop of writes.
+const deliveryPause = time.Second
+
+func (ws *workers) pause(w *Worker) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	w.failed = time.Now()
 }
 
 // adopted reports whether a worker's slots are complete.
@@ -252,12 +280,12 @@ func (ws *workers) adopted(w *Worker) bool {
 func (ws *workers) wanted(w *Worker, calls bool) int {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if w.declines(store.TaskTargeted, calls) {
+	if w.declines(store.TaskTargeted, laneOf(calls)) {
 		return 0
 	}
-	n := w.room(store.TaskTargeted, calls) + 1
+	n := w.room(store.TaskTargeted, laneOf(calls)) + 1
 	for _, x := range w.slots {
-		if x.rev == 0 && x.call == calls {
+		if x.rev == 0 && x.lane == laneOf(calls) {
 			n++
 		}
 	}

@@ -17,7 +17,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
@@ -122,7 +122,7 @@ func (x *agentRequest) start(ctx context.Context, r *a2a.SendMessageRequest, in 
 		}
 	}
 	id, err := x.caller.Start(ctx, httpapi.Request{
-		To: x.target, Type: task.TypeA2A, Key: in.Key, MediaType: in.MediaType, Data: in.Data, Metadata: metadata,
+		To: x.target, Type: machine.TypeA2A, Key: in.Key, MediaType: in.MediaType, Data: in.Data, Metadata: metadata,
 		// A retry must have the same context id.
 		ContextID: cmp.Or(r.Message.ContextID, uuid.NewSHA1(uuid.Nil, []byte(in.Key)).String()),
 	})

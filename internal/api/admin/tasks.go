@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/inspect"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -27,7 +28,7 @@ type Tasks interface {
 	Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*task.Page, *wireerr.Error)
 	Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error)
 	Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error)
-	OperatorMove(ctx context.Context, id string, e task.Event, reason string) (*aetherv1.TaskInfo, *wireerr.Error)
+	Command(ctx context.Context, id string, command machine.Command) (*aetherv1.TaskInfo, *wireerr.Error)
 }
 
 // statusName is a status as operators write it.
@@ -58,7 +59,7 @@ func taskStatus(err *wireerr.Error) error {
 	if err == nil {
 		return nil
 	}
-	if errors.Is(err, task.ErrInvalidTransition) { // the request is valid, but not in the task's state
+	if errors.Is(err, machine.ErrInvalidTransition) { // the request is valid, but not in the task's state
 		return status.Error(codes.FailedPrecondition, err.Message)
 	}
 	return status.Error(err.GRPC(), err.Message)
@@ -76,7 +77,7 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 	}
 	f.ByID = len(f.Workspaces) == 0
 	var names []string
-	for _, state := range task.States() {
+	for _, state := range machine.States() {
 		names = append(names, statusName(task.Status(state)))
 		if slices.Contains(r.GetStatuses(), statusName(task.Status(state))) {
 			f.States = append(f.States, state)
@@ -135,16 +136,16 @@ func (s *Service) MoveTask(ctx context.Context, r *adminv1.MoveTaskRequest) (*ad
 	if err != nil {
 		return nil, err
 	}
-	var e task.Event
+	var e machine.Event
 	switch r.GetAction() {
 	case "retry":
-		e = task.Retry
+		e = machine.Retry
 	case "cancel":
-		e = task.Cancel
+		e = machine.Cancel
 	default:
 		return nil, status.Errorf(codes.InvalidArgument, "unknown action %.64q; expected retry or cancel", r.GetAction())
 	}
-	info, refusal := t.OperatorMove(ctx, r.GetTaskId(), e, r.GetReason())
+	info, refusal := t.Command(ctx, r.GetTaskId(), machine.Command{Event: e, Reason: r.GetReason()})
 	err = taskStatus(refusal)
 	s.recordAction(ctx, audit.Operate, "task "+r.GetAction(), r.GetTaskId(), err)
 	if err != nil {

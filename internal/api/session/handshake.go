@@ -254,7 +254,8 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		return nil, err
 	}
 	s.attachHTTP()
-	if err := m.joinOrchestration(ctx, s, init, credential); err != nil {
+	s.worker = s.newWorker(init)
+	if err := s.admitWorker(ctx, credential.Run); err != nil {
 		s.leave(cause{})
 		return nil, err
 	}
@@ -266,7 +267,9 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		s.leave(cause{})
 		return nil, s.why.err
 	}
-	s.joinTasks(init)
+	if s.worker != nil {
+		m.o.Tasks.Join(s.worker)
+	}
 	return s, nil
 }
 

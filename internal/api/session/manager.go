@@ -80,8 +80,6 @@ type Options struct {
 	Audit *audit.Recorder
 	// Tasks serves task requests; nil rejects them.
 	Tasks Tasks
-	// Orchestration launches offline identities; nil launches none.
-	Orchestration Orchestration
 	// Workers checks progress reports on tasks; nil rejects them.
 	Workers Workers
 	// Tracer traces deliveries; nil traces none.

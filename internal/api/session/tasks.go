@@ -18,6 +18,7 @@ import (
 // Tasks serves task requests and assigns tasks to sessions. It is a [task.Service], except in
 // tests.
 type Tasks interface {
+	Admit(ctx context.Context, w *task.Worker) (map[string]string, error)
 	Join(w *task.Worker)
 	CreateFor(ctx context.Context, c *task.Caller, r *aetherv1.CreateTaskRequest) (*aetherv1.CreateTaskResponse, *wireerr.Error)
 	Query(ctx context.Context, c *task.Caller, q *aetherv1.TaskQuery) *aetherv1.TaskQueryResponse
@@ -36,10 +37,10 @@ type Tasks interface {
 
 var _ Tasks = (*task.Service)(nil)
 
-// joinTasks registers the session as a worker that can hold tasks.
-func (s *Session) joinTasks(init *aetherv1.InitConnection) {
+// newWorker describes the session to the task service. It returns nil if it cannot hold tasks.
+func (s *Session) newWorker(init *aetherv1.InitConnection) *task.Worker {
 	if s.m.o.Tasks == nil || s.kind == acl.MetricsBridge {
-		return
+		return nil
 	}
 	w := &task.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Instance: s.taskInstance(), Deliver: s.deliverTask, Notify: s.notify}
 	if s.negotiated(extensionTasks) {
@@ -50,14 +51,17 @@ func (s *Session) joinTasks(init *aetherv1.InitConnection) {
 	case acl.Agent, acl.UniqueTask, acl.Task:
 		w.Implementation = s.claim.Implementation
 	case acl.Orchestrator, acl.WorkflowEngine:
-		w.Deliver = nil // they hold only tasks that they created for themselves
+		w.Profiles = init.GetOrchestrator().GetSupportedProfiles()
+		w.Covers = func(workspace string) bool { return s.lifetime.held.Load().credential.Scope().Covers(workspace) }
+		if len(w.Profiles) == 0 {
+			w.Deliver = nil // it holds only tasks that it created for itself
+		}
 	case acl.Service:
 		if !init.GetService().GetNoPoolConsumer() {
 			w.Implementation = s.claim.Implementation
 		}
 	}
-	s.worker = w
-	s.m.o.Tasks.Join(w)
+	return w
 }
 
 // taskInstance is the session's [task.Worker.Instance]. Each session of a client
@@ -79,6 +83,12 @@ func (s *Session) leaveTasks() {
 	s.m.o.Tasks.Forget(s.id)
 }
 
+// releaseTasks notifies the task service that the session has ended and its lease is free.
+func (s *Session) releaseTasks(why cause) {
+	// A gRPC-Web client cannot half-close its stream, so it announces a clean close.
+	s.worker.Release(why.closed || s.downlink != nil && s.closing.Load())
+}
+
 // deliverTask queues a task for the client. It reports false if the session has ended or has too
 // many unread responses.
 func (s *Session) deliverTask(m *aetherv1.DownstreamMessage) bool {
@@ -91,12 +101,8 @@ func (s *Session) deliverTask(m *aetherv1.DownstreamMessage) bool {
 
 // taskCaller returns a snapshot of the session for the task service. The caller holds handling.
 func (s *Session) taskCaller() *task.Caller {
-	within := ""
-	if w := s.launch.worker; w != nil {
-		within = w.Run.Task
-	}
 	return &task.Caller{
-		Task: within, Identity: s.identity, Session: s.id, Principal: s.principal, Implementation: s.claim.Implementation, Worker: s.worker,
+		Identity: s.identity, Session: s.id, Principal: s.principal, Implementation: s.claim.Implementation, Worker: s.worker,
 	}
 }
 

@@ -116,6 +116,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 		q.where = append(q.where, q.identity("creator", f.Creator))
 	}
 	among(q, "id", " in ", f.IDs)
+	among(q, "launch", " in ", f.LaunchOf)
 	among(q, "workspace", " in ", f.Workspaces)
 	among(q, "state", " in ", f.States)
 	among(q, "state", " not in ", f.NotStates)
@@ -151,7 +152,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	}
 	q.number("created_at", " > ", millis(f.CreatedAfter))
 	// These conditions select partial indexes.
-	if f.Launches || f.Launch != "" {
+	if f.Launches || f.Launch != "" || len(f.LaunchOf) > 0 {
 		q.where = append(q.where, "launch <> ''")
 	}
 	if f.HolderGateway != "" {
@@ -360,7 +361,8 @@ const (
 	queuedBefore = selectTasks + `where state = 'queued' and changed_at > 0 and changed_at < $1 order by changed_at limit $2`
 	taskHolds    = `select id, holder_session, rev,
 			case when state = 'running' and mode in ('pool', 'targeted') and launch = '' then turn else 0 end from tasks
-		where ended_at = 0 and holder_gateway <> '' and holder_gateway = $1 and holder = assigned_to`
+		where ended_at = 0 and holder_gateway <> '' and holder_gateway = $1
+			and (holder = assigned_to or profile <> '' and state in ('assigned', 'starting'))`
 	openTasks       = `select cast(coalesce(sum(tasks), 0) as bigint) from task_counts where workspace = $1`
 	taskGateways    = `select distinct holder_gateway from tasks where ended_at = 0 and holder_gateway <> ''`
 	unnotifiedTasks = selectTasks + `where told < rev and changed_at < $1 order by changed_at limit $2`

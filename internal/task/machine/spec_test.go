@@ -1,4 +1,4 @@
-package task
+package machine
 
 import (
 	"reflect"
@@ -16,12 +16,12 @@ func FuzzSpec(f *testing.F) {
 				t.Errorf("%q: %+v, then %+v, %v", text, s, again, err)
 			}
 		}
-		w := decodeWait(text)
-		w.wire()
+		w := DecodeWait(text)
+		w.Wire()
 		if w == nil {
 			return
 		}
-		if again := decodeWait(w.encode()); again == nil || !reflect.DeepEqual(decodeWait(again.encode()), again) {
+		if again := DecodeWait(w.encode()); again == nil || !reflect.DeepEqual(DecodeWait(again.encode()), again) {
 			t.Errorf("%q: %+v, then %+v", text, w, again)
 		}
 	})

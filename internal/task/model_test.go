@@ -1,25 +1,22 @@
-package orchestrator
+package task_test
 
 import (
 	"context"
 	"fmt"
 	"math/rand/v2"
-	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/acl"
-	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/orchestrator"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 const (
@@ -57,44 +54,60 @@ func TestNoTaskIsStranded(t *testing.T) {
 }
 
 type model struct {
-	*cluster
+	*tasktest.Cluster
 	t        *testing.T
-	w        *world
 	rand     *rand.Rand
 	serial   int
-	gateways []*node
+	gateways []*modelGateway
 	sessions map[string]*modelSession // by identity
 	last     map[string]*modelSession // the latest session of each identity
 	ids      []string
-
-	inbox    sync.Mutex // guards launches and each session's assigned
-	launches []*aetherv1.TaskAssignment
+	launches chan *aetherv1.TaskAssignment // of all sessions of the orchestrator
 }
 
+type modelGateway struct {
+	*tasktest.Node
+	launcher *orchestrator.Service
+}
+
+// noBacklog is an [orchestrator.Backlog] without messages.
+type noBacklog struct{}
+
+func (noBacklog) Unread(context.Context, []string) (_, _ map[string]bool, _ error) {
+	return nil, nil, nil
+}
+func (noBacklog) Waiting(context.Context, string, string, int) ([]string, error) { return nil, nil }
+func (noBacklog) ReadAt(context.Context, string) (uint64, bool, error)           { return 0, false, nil }
+
 type modelSession struct {
-	n        *node
-	caller   task.Caller
-	token    string
-	launched WorkerSession
-	leave    func(final bool) // of the orchestrator
-	revoked  atomic.Bool
-	assigned []string
+	*tasktest.Session
+	token string
 }
 
 func newModel(t *testing.T, seed uint64) *model {
-	w := newWorld(t)
 	m := &model{
-		cluster: &cluster{rows: w.s, nodes: map[string]*node{}, entries: map[string]presence.Entry{}},
-		t:       t, w: w, rand: rand.New(rand.NewPCG(seed, 0)), sessions: map[string]*modelSession{}, last: map[string]*modelSession{},
+		Cluster: tasktest.NewCluster(t), t: t, rand: rand.New(rand.NewPCG(seed, 0)),
+		sessions: map[string]*modelSession{}, last: map[string]*modelSession{}, launches: make(chan *aetherv1.TaskAssignment, 4096),
 	}
-	m.gateways = []*node{m.start(m.name(), w.s, w.s, w), m.start(m.name(), w.s, w.s, w)}
-	t.Cleanup(func() {
-		for _, n := range m.gateways {
-			n.close()
-		}
-	})
-	w.register(m.gateways[0].orc, "echo")
+	if _, err := m.Store.PutImplementation(t.Context(), echoEntry); err != nil {
+		t.Fatal(err)
+	}
+	m.gateways = []*modelGateway{m.start(), m.start()}
 	return m
+}
+
+func (m *model) start() *modelGateway {
+	n, r := m.Start(m.name(), modelGrace), orchestrator.NewRegistry(m.Store, m.Store, nil)
+	launcher := orchestrator.New(orchestrator.Options{Store: n.Store, Tasks: n.Tasks, Registry: r, Presence: n, Backlog: noBacklog{}, Maintenance: n.Maintenance})
+	closeNode := n.Close
+	n.Close = func() {
+		launcher.Close()
+		closeNode()
+		r.Close()
+	}
+	m.t.Cleanup(n.Close)
+	synctest.Wait()
+	return &modelGateway{n, launcher}
 }
 
 func (m *model) name() string {
@@ -113,17 +126,17 @@ func (m *model) step() {
 	case n < 17:
 		m.fault()
 	case n < 20:
-		m.gateways[0].orc.Trigger(identity, "us::u::1", "w")
+		m.gateways[0].launcher.Trigger(identity, "us::u::1", "w")
 	case n < 30:
 		m.orchestrate()
 	case s == nil:
 		if old := m.last[identity]; old != nil && m.rand.IntN(2) == 0 { // the same process
-			m.connect(identity, old.caller.Worker.Instance, old.token)
+			m.connect(identity, old.Worker.Instance, old.token)
 		} else {
 			m.connect(identity, pick(m, "", m.name(), m.name()), "")
 		}
-	case n < 42 || s.revoked.Load():
-		m.disconnect(identity, pick(m, true, false) && !s.revoked.Load())
+	case n < 42 || len(s.Revoked) > 0:
+		m.disconnect(identity, pick(m, true, false) && len(s.Revoked) == 0)
 	case n < 57 || len(m.ids) == 0:
 		m.create(s)
 	default:
@@ -134,20 +147,23 @@ func (m *model) step() {
 func (m *model) fault() {
 	switch m.rand.IntN(7) {
 	case 0:
-		m.storeDown.Store(true)
+		m.StoreDown.Store(true)
 	case 1:
-		m.responsesLost.Store(true)
+		m.ResponsesLost.Store(true)
 	case 2:
-		m.noticesLost.Store(true)
+		m.NoticesLost.Store(true)
 	case 3:
-		m.presenceDown.Store(true)
+		m.PresenceDown.Store(true)
 		m.disconnectAll(nil)
 	case 4: // a gateway is killed or drained, and another replaces it
 		i := m.rand.IntN(len(m.gateways))
-		m.gateways[i].dead.Store(pick(m, true, false))
-		m.disconnectAll(m.gateways[i])
-		m.gateways[i].close()
-		m.gateways[i] = m.start(m.name(), m.w.s, m.w.s, m.w)
+		n := m.gateways[i].Node
+		if pick(m, true, false) {
+			n.Kill()
+		}
+		m.disconnectAll(n)
+		n.Close()
+		m.gateways[i] = m.start()
 	default:
 		m.heal()
 		return
@@ -160,111 +176,55 @@ func (m *model) fault() {
 }
 
 func (m *model) heal() {
-	for _, fault := range []*atomic.Bool{&m.storeDown, &m.responsesLost, &m.noticesLost, &m.presenceDown} {
+	for _, fault := range []*atomic.Bool{&m.StoreDown, &m.ResponsesLost, &m.NoticesLost, &m.PresenceDown} {
 		fault.Store(false)
 	}
 }
 
-// enter takes the lease of an identity; it returns nil if it cannot.
-func (m *model) enter(identity string) *modelSession {
-	if m.presenceDown.Load() || m.sessions[identity] != nil {
-		return nil
-	}
-	s := &modelSession{n: pick(m, m.gateways...), caller: task.Caller{Identity: identity, Session: m.name()}}
-	m.sessions[identity] = s
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.entries[identity] = presence.Entry{SessionID: s.caller.Session, Instance: s.n.id}
-	return s
-}
-
-func (m *model) exit(identity string) {
-	delete(m.sessions, identity)
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	delete(m.entries, identity)
-}
-
-// connect begins a session in the order in which package session does.
+// connect begins a session, unless its identity is online or its token is rejected.
 func (m *model) connect(identity, instance, token string) {
-	s := m.enter(identity)
-	if s == nil {
+	if m.PresenceDown.Load() || m.sessions[identity] != nil {
 		return
 	}
-	deliver := func(a *aetherv1.TaskAssignment) bool {
-		m.inbox.Lock()
-		defer m.inbox.Unlock()
-		s.assigned = append(s.assigned, a.GetTaskId())
-		return true
-	}
-	c := &s.caller
-	s.token, s.launched = token, WorkerSession{Session: c.Session, Identity: identity, Instance: instance, Deliver: deliver, End: func(string) { s.revoked.Store(true) }}
-	var err error
-	if hash, ok := auth.TaskTokenHash(token); ok {
-		s.launched.Run, _, err = s.n.orc.Find(context.Background(), hash)
-	}
-	if err != nil || s.n.orc.Connected(context.Background(), s.launched) != nil {
-		m.exit(identity)
-		return
-	}
-	a, _ := address.Parse(identity)
-	c.Principal, c.Implementation = acl.Principal{Kind: acl.Agent, Address: a, Workspace: "w"}, a.Implementation()
-	c.Worker = &task.Worker{
-		Identity: identity, Session: c.Session, Principal: c.Principal, Implementation: c.Implementation, Instance: instance,
-		Deliver: func(f *aetherv1.DownstreamMessage) bool { return deliver(f.GetTaskAssignment()) },
-	}
+	s := &modelSession{pick(m, m.gateways...).NewSession(identity), token}
+	s.Worker.Instance = instance
 	if instance != "" {
-		c.Worker.MaxTasks = pick(m, 1, 3, 16)
+		s.Worker.MaxTasks = pick(m, 1, 3, 16)
 	}
-	s.n.tasks.Join(c.Worker)
-	m.last[identity] = s
+	if identity == modelOrc {
+		s.Worker.Profiles, s.Assignments = []string{task.AnyProfile}, m.launches
+	}
+	if s.Begin(token) == nil {
+		m.sessions[identity], m.last[identity] = s, s
+	}
 }
 
 func (m *model) disconnect(identity string, clean bool) {
-	s := m.sessions[identity]
-	s.caller.Worker.Leave()
-	m.exit(identity)
-	if s.leave != nil {
-		s.leave(clean)
-		return
-	}
-	s.caller.Worker.Release(clean)
-	s.n.orc.Disconnected(s.launched, clean)
+	m.sessions[identity].End(clean)
+	delete(m.sessions, identity)
 }
 
 // disconnectAll breaks the sessions of one gateway, or of all.
-func (m *model) disconnectAll(of *node) {
+func (m *model) disconnectAll(of *tasktest.Node) {
 	for _, identity := range append([]string{modelOrc}, modelAgents...) {
-		if s := m.sessions[identity]; s != nil && (of == nil || s.n == of) {
+		if s := m.sessions[identity]; s != nil && (of == nil || s.Node == of) {
 			m.disconnect(identity, false)
 		}
 	}
 }
 
-// orchestrate connects the orchestrator, ends its session, or launches a worker.
+// orchestrate connects the orchestrator, ends its session, or launches workers.
 func (m *model) orchestrate() {
-	if s := m.enter(modelOrc); s != nil {
-		s.leave = s.n.orc.Join(Orchestrator{
-			Session: s.caller.Session, Identity: modelOrc, Profiles: []string{AnyProfile}, Covers: func(string) bool { return true },
-			Assign: func(a *aetherv1.TaskAssignment) bool {
-				m.inbox.Lock()
-				defer m.inbox.Unlock()
-				m.launches = append(m.launches, a)
-				return true
-			},
-		})
-		return
-	}
-	if m.sessions[modelOrc] != nil && m.rand.IntN(6) == 0 {
+	switch {
+	case m.sessions[modelOrc] == nil:
+		m.connect(modelOrc, "", "")
+	case m.rand.IntN(6) == 0:
 		m.disconnect(modelOrc, pick(m, true, false))
-		return
-	}
-	m.inbox.Lock()
-	launches := m.launches
-	m.launches = nil
-	m.inbox.Unlock()
-	for _, a := range launches {
-		m.connect(a.GetAssignedTo(), pick(m, "", m.name()), a.GetLaunchParams()[AuthToken])
+	default:
+		for range len(m.launches) {
+			a := <-m.launches
+			m.connect(a.GetAssignedTo(), pick(m, "", m.name()), a.GetLaunchParams()[task.TokenParam])
+		}
 	}
 }
 
@@ -274,7 +234,7 @@ func (m *model) create(s *modelSession) {
 		TargetImplementation: pick(m, "echo", "plain"), SeparateLaunch: pick(m, true, false),
 		RetryPolicy: &aetherv1.RetryPolicy{MaxAttempts: pick[int32](m, 1, 3)},
 	}
-	if response, err := s.n.tasks.CreateFor(context.Background(), &s.caller, r); err == nil {
+	if response, err := s.Node.Tasks.CreateFor(context.Background(), &s.Caller, r); err == nil {
 		m.ids = append(m.ids, response.GetTaskId())
 	}
 }
@@ -282,10 +242,10 @@ func (m *model) create(s *modelSession) {
 // operate tries any operation, mostly on a task in which the session has a role.
 func (m *model) operate(s *modelSession) {
 	id := pick(m, m.ids...)
-	if own := m.list(store.TaskFilter{Around: s.caller.Identity, Active: true}); len(own) > 0 && m.rand.IntN(6) > 0 {
+	if own := m.list(store.TaskFilter{Around: s.Caller.Identity, Active: true}); len(own) > 0 && m.rand.IntN(6) > 0 {
 		id = pick(m, own...).ID
 	}
-	s.n.tasks.Operate(context.Background(), &s.caller, &aetherv1.TaskOperation{
+	s.Node.Tasks.Operate(context.Background(), &s.Caller, &aetherv1.TaskOperation{
 		Op: aetherv1.TaskOperation_OpType(pick[int32](m, 0, 1, 2, 3, 4, 4, 5, 5, 6, 6, 6, 7, 8, 8, 8, 8)), TaskId: id, OperationId: m.name(),
 		WaitSpec: &aetherv1.WaitSpec{
 			Reason: aetherv1.WaitReason(1 + m.rand.IntN(4)), DependsOn: []string{pick(m, m.ids...)}[:m.rand.IntN(2)], TimeoutMs: pick[int64](m, 0, 5000),
@@ -295,7 +255,7 @@ func (m *model) operate(s *modelSession) {
 }
 
 func (m *model) list(f store.TaskFilter) []store.Task {
-	list, err := m.rows.Tasks(context.Background(), f, store.TaskPage{}, 1000)
+	list, err := m.Store.Tasks(context.Background(), f, store.TaskPage{}, 1000)
 	if err != nil {
 		m.t.Fatal(err)
 	}
@@ -306,9 +266,9 @@ func (m *model) checkInvariant() {
 	m.heal()
 	time.Sleep(noticeTime)
 	synctest.Wait()
-	stranded, err := task.FindStranded(context.Background(), m.rows, func(t store.Task) bool {
+	stranded, err := task.FindStranded(context.Background(), m.Store, func(t store.Task) bool {
 		s := m.sessions[t.Holder]
-		return s != nil && s.caller.Session == t.HolderSession
+		return s != nil && s.Caller.Session == t.HolderSession
 	})
 	if err != nil || len(stranded) > 0 {
 		m.t.Fatalf("stranded: %v, %v", stranded, err)
@@ -335,10 +295,10 @@ func (m *model) drain() {
 		}
 		for _, t := range open {
 			switch {
-			case task.Suspended(t.State):
-				_, _ = m.gateways[0].tasks.OperatorMove(ctx, t.ID, task.Resume, "") // a timer may have been first
+			case machine.Suspended(t.State):
+				_, _ = m.gateways[0].Tasks.Command(ctx, t.ID, machine.Command{Event: machine.Resume}) // a timer may have been first
 			case strings.Contains(t.Missed, "ag::") && t.State == store.TaskQueued: // its pool rejected it
-				_, _ = m.gateways[0].tasks.OperatorMove(ctx, t.ID, task.Cancel, "")
+				_, _ = m.gateways[0].Tasks.Command(ctx, t.ID, machine.Command{Event: machine.Cancel})
 			}
 		}
 		for _, identity := range modelAgents {
@@ -353,17 +313,7 @@ func (m *model) drain() {
 }
 
 func (m *model) completeAll(s *modelSession) {
-	for {
-		synctest.Wait()
-		m.inbox.Lock()
-		ids := slices.Clone(s.assigned)
-		s.assigned = nil
-		m.inbox.Unlock()
-		if len(ids) == 0 {
-			return
-		}
-		for _, id := range ids {
-			s.n.tasks.Operate(context.Background(), &s.caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: id})
-		}
+	for synctest.Wait(); len(s.Assignments) > 0; synctest.Wait() {
+		s.Node.Tasks.Operate(context.Background(), &s.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE, TaskId: s.Next().GetTaskId()})
 	}
 }

@@ -1,4 +1,4 @@
-package task
+package machine
 
 import (
 	"errors"
@@ -49,7 +49,7 @@ func TestEveryEventInEveryState(t *testing.T) {
 		for j, from := range States() {
 			before := store.Task{ID: "t", State: from, Attempt: 1, AssignedTo: "w", Holder: "w", TokenHash: "h", ResumeTo: store.TaskRunning}
 			after := before
-			err := Move(&after, e, "why", now)
+			err := move(&after, e, "why", now)
 			if want := cells[j]; want == "-" {
 				if !errors.Is(err, ErrInvalidTransition) || fmt.Sprint(after) != fmt.Sprint(before) {
 					t.Errorf("%s of a task that is %s: %v, %+v", e, from, err, after)
@@ -98,10 +98,10 @@ func TestResumeRestoresThePausedState(t *testing.T) {
 	now := time.UnixMilli(1000)
 	for _, from := range []store.TaskState{store.TaskQueued, store.TaskAssigned, store.TaskRunning} {
 		x := store.Task{State: from, Attempt: 1, AssignedTo: "w", Holder: "w"}
-		if err := errors.Join(Move(&x, Pause, "", now)); err != nil || x.PausedAt.IsZero() {
+		if err := errors.Join(move(&x, Pause, "", now)); err != nil || x.PausedAt.IsZero() {
 			t.Fatal(err, x)
 		}
-		if err := Move(&x, Resume, "", now); err != nil || x.State != from || !x.PausedAt.IsZero() || x.ResumeTo != "" {
+		if err := move(&x, Resume, "", now); err != nil || x.State != from || !x.PausedAt.IsZero() || x.ResumeTo != "" {
 			t.Errorf("%s: %v, %+v", from, err, x)
 		}
 		if from != store.TaskQueued && x.AssignedTo != "w" {
@@ -111,23 +111,29 @@ func TestResumeRestoresThePausedState(t *testing.T) {
 }
 
 // A failed attempt is retried until MaxAttempts is reached.
-func TestFailOrRetry(t *testing.T) {
+func TestFailedAttemptIsRetried(t *testing.T) {
 	t.Parallel()
 	now := time.UnixMilli(1_000_000)
 	spec := Spec{Retry: &Policy{Backoff: 3, ScheduleMS: []int64{10, 0}}}
 	x := store.Task{State: store.TaskRunning, Attempt: 1, MaxAttempts: 3, Spec: spec.Encode()}
+	failAttempt := func() error {
+		c := Change{Task: x, m: &Machine{Random: func() float64 { return 0 }}, now: now}
+		err := c.failAttempt("why")
+		x = c.Task
+		return err
+	}
 	for attempt, want := range []struct {
 		state store.TaskState
 		due   time.Time
 	}{{store.TaskQueued, now.Add(10 * time.Millisecond)}, {store.TaskQueued, time.Time{}}, {store.TaskFailed, time.Time{}}} {
-		if err := FailOrRetry(&x, "why", now, 0); err != nil || x.State != want.state || !x.DueAt.Equal(want.due) || x.Reason != "why" {
+		if err := failAttempt(); err != nil || x.State != want.state || !x.DueAt.Equal(want.due) || x.Reason != "why" {
 			t.Fatalf("attempt %d: %v, %+v", attempt, err, x)
 		}
 		if x.State == store.TaskQueued {
 			x.State = store.TaskRunning
 		}
 	}
-	if err := FailOrRetry(&x, "why", now, 0); !errors.Is(err, ErrInvalidTransition) {
+	if err := failAttempt(); !errors.Is(err, ErrInvalidTransition) {
 		t.Error(err)
 	}
 }

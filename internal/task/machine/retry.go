@@ -1,4 +1,4 @@
-package task
+package machine
 
 import (
 	"math"
@@ -39,9 +39,9 @@ type Policy struct {
 	Honor bool    `json:"honor,omitempty"`
 }
 
-// retryOf validates and converts a policy, which may be nil. It also returns the number of
+// PolicyOf validates and converts a policy, which may be nil. It also returns the number of
 // attempts.
-func retryOf(p *aetherv1.RetryPolicy) (*Policy, int32, *wireerr.Error) {
+func PolicyOf(p *aetherv1.RetryPolicy) (*Policy, int32, *wireerr.Error) {
 	if p == nil {
 		return nil, 1, nil
 	}
@@ -51,7 +51,7 @@ func retryOf(p *aetherv1.RetryPolicy) (*Policy, int32, *wireerr.Error) {
 	switch n := p.GetMaxAttempts(); {
 	case n < 0 || n > MaxAttempts:
 		return bad("max_attempts must be 0 to %d", MaxAttempts)
-	case !known(aetherv1.BackoffStrategy_name, int32(p.GetBackoff())):
+	case aetherv1.BackoffStrategy_name[int32(p.GetBackoff())] == "":
 		return bad("backoff %d is unknown", p.GetBackoff())
 	case p.GetInitialDelayMs() < 0 || p.GetInitialDelayMs() > maxDelay.Milliseconds(),
 		p.GetMaxDelayMs() < 0 || p.GetMaxDelayMs() > maxDelay.Milliseconds():
@@ -104,16 +104,59 @@ func (r *Policy) Delay(attempt int32, draw float64) time.Duration {
 	return time.Duration(delay) * time.Millisecond
 }
 
-// failAfter fails an attempt. A positive delay replaces that of the policy.
-func (s *Service) failAfter(t *store.Task, why string, delayMS int64) error {
-	err := s.fail(t, why)
-	if err == nil && delayMS > 0 && t.State == store.TaskQueued {
-		t.DueAt = t.ChangedAt.Add(time.Duration(min(delayMS, maxRetryAfter.Milliseconds())) * time.Millisecond)
+// failAttempt ends a failed attempt. If attempts remain, it queues the next one after the policy's
+// backoff. Otherwise the task fails.
+func (c *Change) failAttempt(why string) error {
+	t := &c.Task
+	spec, err := DecodeSpec(t.Spec)
+	if err != nil || t.Attempt >= t.MaxAttempts {
+		return c.move(Fail, why)
+	}
+	backoff := spec.Retry.Delay(t.Attempt, c.m.Random())
+	if err := c.move(NextAttempt, why); err != nil {
+		return err
+	}
+	if backoff > 0 {
+		t.DueAt = c.now.Add(backoff)
+	}
+	return nil
+}
+
+// failAttemptAfter is failAttempt with a delay that replaces the policy's if it is positive.
+func (c *Change) failAttemptAfter(why string, delayMS int64) error {
+	err := c.failAttempt(why)
+	if err == nil && delayMS > 0 && c.Task.State == store.TaskQueued {
+		c.Task.DueAt = c.now.Add(time.Duration(min(delayMS, maxRetryAfter.Milliseconds())) * time.Millisecond)
 	}
 	return err
 }
 
-func known(names map[int32]string, value int32) bool {
-	_, ok := names[value]
-	return ok
+// RestartsCall reports whether the change begins a new attempt of a call. Before it is stored,
+// [Change.AskAgain] or [Change.FailRestart] may apply.
+func (c *Change) RestartsCall() bool { return c.Task.IsCall() && c.Task.Attempt != c.Before.Attempt }
+
+// AskAgain makes the new attempt of a call wait at the question that the call was at, so that no
+// handler runs. The turn rises, so that it fences a reply as the question's new id does.
+func (c *Change) AskAgain(question *store.TaskEvent) {
+	t, w := &c.Task, DecodeWait(c.Before.Wait)
+	t.State, t.Reason, t.ResumeTo = store.TaskState(question.Name), string(question.Data), store.TaskQueued
+	if w == nil {
+		w = &Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_INPUT)}
+		if t.State == store.TaskWaitingAuthority {
+			w.Reason = int32(aetherv1.WaitReason_WAIT_REASON_AUTHORITY)
+		}
+	}
+	w.TimeoutMS = timeoutAt(w.Timeout, c.now)
+	t.Wait = w.encode()
+	t.DueAt = wakeAt(t, c.now)
+	t.Turn++
+	markStarted(t, c.now)
+}
+
+// FailRestart makes the change fail an open call instead of beginning its next attempt.
+func (c *Change) FailRestart(cause error) error {
+	why, operations := c.Task.Reason+"; the call cannot be retried: "+cause.Error(), c.Task.Operations
+	c.Task = *c.Before
+	c.Task.Operations = operations
+	return c.move(Fail, why)
 }

@@ -1,4 +1,4 @@
-package task
+package machine
 
 import (
 	"errors"
@@ -8,7 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// Event is an input of the state machine.
+// Event is a kind of transition. An [Input] causes one, several or none.
 type Event uint8
 
 // The events.
@@ -116,23 +116,18 @@ func awaits(to store.TaskState) map[store.TaskState]store.TaskState {
 	return map[store.TaskState]store.TaskState{store.TaskAssigned: to, store.TaskStarting: to, store.TaskRunning: to}
 }
 
-var (
-	// ErrInvalidTransition is wrapped by the error for an event that the task's state does not
-	// allow.
-	ErrInvalidTransition = errors.New("task: invalid state transition")
-	// ErrUnchanged makes [Service.Change] succeed without a write.
-	ErrUnchanged = errors.New("task: nothing to change")
-)
+// ErrInvalidTransition is wrapped by the error for an event that the task's state does not allow.
+var ErrInvalidTransition = errors.New("task: invalid state transition")
 
 func invalidTransition(e Event, s store.TaskState) error {
 	if s.Over() {
-		return fmt.Errorf("%w: the task is %s: it has already ended", ErrInvalidTransition, stateText(s))
+		return fmt.Errorf("%w: the task is %s: it has already ended", ErrInvalidTransition, StateText(s))
 	}
-	return fmt.Errorf("%w: a task that is %s cannot be %s", ErrInvalidTransition, stateText(s), e)
+	return fmt.Errorf("%w: a task that is %s cannot be %s", ErrInvalidTransition, StateText(s), e)
 }
 
-// stateText returns a state as it is written in messages.
-func stateText(s store.TaskState) string {
+// StateText returns a state as it is written in messages.
+func StateText(s store.TaskState) string {
 	switch s {
 	case store.TaskWaitingInput:
 		return "waiting for input"
@@ -144,12 +139,12 @@ func stateText(s store.TaskState) string {
 	return string(s)
 }
 
-// Move applies an event to t, and stores why as its reason. If the state does not allow the
+// move applies an event to t, and stores why as its reason. If the state does not allow the
 // event, it leaves t unchanged and returns an error that wraps [ErrInvalidTransition].
 //
-// Move clears the deadline, and the holder of a task that is requeued or has ended. After
+// move clears the deadline, and the holder of a task that is requeued or has ended. After
 // Assign the caller sets the worker, the holder and the deadline.
-func Move(t *store.Task, e Event, why string, now time.Time) error {
+func move(t *store.Task, e Event, why string, now time.Time) error {
 	to, ok := transitions[e][t.State]
 	if !ok {
 		return invalidTransition(e, t.State)
@@ -212,22 +207,8 @@ func clearHolder(t *store.Task) {
 	t.HolderInstance = ""
 }
 
-// FailOrRetry ends a failed attempt. If attempts remain, it queues the next one after the
-// policy's backoff. Otherwise the task fails. draw is a random number in [0, 1) for the jitter.
-func FailOrRetry(t *store.Task, why string, now time.Time, draw float64) error {
-	if t.Attempt >= t.MaxAttempts {
-		return Move(t, Fail, why, now)
-	}
-	spec, err := DecodeSpec(t.Spec)
-	if err != nil {
-		return Move(t, Fail, why, now)
-	}
-	failed := t.Attempt
-	if err := Move(t, NextAttempt, why, now); err != nil {
-		return err
-	}
-	if after := spec.Retry.Delay(failed, draw); after > 0 {
-		t.DueAt = now.Add(after)
-	}
-	return nil
+// Suspended reports whether a task in the state waits for [Resume].
+func Suspended(s store.TaskState) bool {
+	_, ok := transitions[Resume][s]
+	return ok
 }

@@ -1,0 +1,78 @@
+package orchestrator
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+const (
+	// cooldownPeriod is how long an old backlog does not launch an identity whose launches fail
+	// or consume nothing. A new message launches it at once.
+	cooldownPeriod = 10 * time.Minute
+	// cooldownLaunches is the number of launches without progress, within cooldownPeriod, that
+	// begin a cooldown. A worker that consumes messages and exits is healthy.
+	cooldownLaunches = 3
+)
+
+// errLaunched reports that a launch is in progress. A second one must not be tried: the
+// first may consume the backlog and end before the second is stored.
+var errLaunched = errors.New("orchestrator: a launch is in progress")
+
+// cooldown returns how long a backlog must not launch an identity. read is the identity's
+// progress, and asOf is the time of the lookup that found the backlog.
+func (s *Service) cooldown(ctx context.Context, k check, read *uint64, asOf time.Time) (time.Duration, error) {
+	now := s.o.Now()
+	list, err := s.recentLaunches(ctx, k.identity, now)
+	if err != nil || len(list) == 0 {
+		return 0, err
+	}
+	last := list[0]
+	switch {
+	case !last.State.Over() && last.Launch == k.identity:
+		return 0, errLaunched
+	case !last.State.Over():
+		return 0, nil
+	case !last.ChangedAt.Before(asOf.Truncate(time.Millisecond)): // the store keeps milliseconds
+		return firstRetry, nil // that launch may have consumed the backlog after the lookup
+	case k.sender != "":
+		return 0, nil
+	}
+	// A poison message fails launches too, and needs more of them to be dead-lettered.
+	if n := withoutProgress(list, read); n == 0 || last.State != store.TaskFailed && n < cooldownLaunches {
+		return 0, nil
+	}
+	return list[0].ChangedAt.Add(cooldownPeriod).Sub(now), nil
+}
+
+// recentLaunches returns the launches of an address that decide its cooldown, the
+// newest first.
+func (s *Service) recentLaunches(ctx context.Context, target string, now time.Time) ([]store.Task, error) {
+	f := store.TaskFilter{Target: target, Modes: []store.TaskMode{store.TaskStart}, ChangedAfter: now.Add(-cooldownPeriod)}
+	return s.o.Store.Tasks(ctx, f, store.TaskPage{}, cooldownLaunches)
+}
+
+// withoutProgress counts the newest launches since whose creation the identity has consumed
+// nothing.
+func withoutProgress(list []store.Task, read *uint64) (n int) {
+	for i := range list {
+		spec, err := machine.DecodeSpec(list[i].Spec)
+		if err == nil && (spec.ReadAt == nil) != (read == nil) || err == nil && read != nil && *spec.ReadAt != *read {
+			break
+		}
+		n++
+	}
+	return n
+}
+
+// readAt is [Backlog.ReadAt], with nil for an identity that has never consumed a message.
+func (s *Service) readAt(ctx context.Context, identity string) (*uint64, error) {
+	position, ok, err := s.o.Backlog.ReadAt(ctx, identity)
+	if err != nil || !ok {
+		return nil, err
+	}
+	return &position, nil
+}

@@ -1,0 +1,133 @@
+package orchestrator
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// createLaunch stores a launch unless the identity has an active one. The sender becomes its
+// creator, and so gets its status notices. The launch of a pool has the pool as its identity.
+func (s *Service) createLaunch(ctx context.Context, a address.Address, sender string, spec machine.Spec) (created bool, err error) {
+	if err := s.checkBudgets(ctx, a, sender); err != nil {
+		return false, err
+	}
+	id, err := uuid.NewV7()
+	if err != nil {
+		return false, err
+	}
+	now := s.o.Now()
+	t := store.Task{
+		ID: id.String(), Type: task.TypeStart, Workspace: a.Workspace(), Creator: sender, Target: a.String(), Implementation: a.Implementation(),
+		Mode: store.TaskStart, RootID: id.String(), MaxAttempts: s.o.MaxAttempts, Spec: spec.Encode(), CreatedAt: now,
+		State: store.TaskQueued, Attempt: 1, Launch: a.String(), ChangedAt: now,
+	}
+	t.AssignedTo = machine.LaunchedIdentity(&t)
+	_, created, err = s.o.Tasks.Create(ctx, t)
+	if created {
+		s.stats.Started.Add(1)
+	}
+	return created, err
+}
+
+var errBudget = errors.New("orchestrator: launch rate limit reached")
+
+const budgetWindow = time.Minute
+
+// checkBudgets returns errBudget if another launch would exceed a budget. It counts in the
+// store, so the budgets cover all gateways.
+func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator string) error {
+	since := s.o.Now().Add(-budgetWindow)
+	for _, b := range []struct {
+		limit int
+		f     store.TaskFilter
+	}{
+		{s.o.Budgets.Sender, store.TaskFilter{Creator: creator}},
+		{s.o.Budgets.Workspace, store.TaskFilter{Workspaces: []string{a.Workspace()}}},
+		{s.o.Budgets.Implementation, store.TaskFilter{Workspaces: []string{a.Workspace()}, Implementation: a.Implementation()}},
+	} {
+		if b.limit <= 0 || b.f.Creator == "" && len(b.f.Workspaces) == 0 {
+			continue
+		}
+		b.f.Modes, b.f.CreatedAfter = []store.TaskMode{store.TaskStart}, since
+		n, err := s.o.Store.CountTasks(ctx, b.f, b.limit)
+		if err != nil {
+			return err
+		}
+		if n >= b.limit {
+			return errBudget
+		}
+	}
+	return nil
+}
+
+// LaunchFor creates a separate launch for the target of a queued task. It implements
+// [task.Launcher], whose sweep calls it again while the task is queued.
+//
+// The cooldown applies to a target that was launched cooldownLaunches times for one attempt and
+// never began it.
+func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
+	a, err := address.Parse(t.Target)
+	if err != nil {
+		return err
+	}
+	active, err := s.o.Store.Tasks(ctx, store.TaskFilter{Launch: t.Target, Active: true}, store.TaskPage{}, 1)
+	if err != nil || len(active) > 0 {
+		return err
+	}
+	recent, err := s.recentLaunches(ctx, t.Target, s.o.Now())
+	if err != nil {
+		return err
+	}
+	spec := machine.Spec{For: fmt.Sprintf("%s/%d", t.ID, t.Attempt)}
+	if t.StartedAt.IsZero() && len(recent) == cooldownLaunches && !slices.ContainsFunc(recent, func(launch store.Task) bool {
+		other, err := machine.DecodeSpec(launch.Spec)
+		return err != nil || other.For != spec.For
+	}) {
+		return nil
+	}
+	if own, err := machine.DecodeSpec(t.Spec); err == nil {
+		spec.Overrides = own.Overrides
+	}
+	spec.ReadAt, err = s.readAt(ctx, t.Target)
+	if err != nil {
+		return err
+	}
+	if _, err = s.createLaunch(ctx, a, t.Creator, spec); errors.Is(err, errBudget) {
+		s.stats.OverBudget.Add(1)
+		return nil
+	}
+	return err
+}
+
+// Implementation implements [task.Launcher].
+func (s *Service) Implementation(workspace, name string) *store.Implementation {
+	i, _ := s.o.Registry.Find(name, workspace)
+	return i
+}
+
+// Implementations implements [task.Launcher].
+func (s *Service) Implementations() []store.Implementation {
+	if t := s.o.Registry.current.Load(); t != nil {
+		return t.list
+	}
+	return nil
+}
+
+// CheckOverrides implements [task.Launcher].
+func (s *Service) CheckOverrides(workspace, implementation string, overrides map[string]string) error {
+	i, ok := s.o.Registry.Find(implementation, workspace)
+	if !ok {
+		return fmt.Errorf("%w: implementation %q is not registered", ErrEntry, implementation)
+	}
+	return CheckOverrides(i, overrides)
+}

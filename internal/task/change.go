@@ -1,0 +1,193 @@
+package task
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+// maxRaces is the number of revision conflicts after which a change fails with errBusy.
+const maxRaces = 12
+
+var errBusy = errors.New("task: too many concurrent updates")
+
+// update describes a change of a task. Its functions run again after each revision conflict.
+type update struct {
+	// input returns the input for the task's current revision.
+	input func(*store.Task) (machine.Input, error)
+	// events returns the events to store in the same transaction; it may be nil. It gets the task
+	// as it was before the input.
+	events func(*store.Task) ([]store.TaskEvent, error)
+	// cached is a recent revision that saves a read, or nil.
+	cached *store.Task
+}
+
+// always is an [update.input] that does not depend on the task.
+func always(in machine.Input) func(*store.Task) (machine.Input, error) {
+	return func(*store.Task) (machine.Input, error) { return in, nil }
+}
+
+// Change applies an input to a stored task, runs the effects, and returns the task. An input without
+// an effect succeeds. A missing task is [store.ErrNotFound].
+func (s *Service) Change(ctx context.Context, id string, in machine.Input) (store.Task, error) {
+	return s.update(ctx, id, update{input: always(in), cached: s.workers.row(id)})
+}
+
+// update is the only path by which a stored task changes.
+func (s *Service) update(ctx context.Context, id string, u update) (store.Task, error) {
+	for try := range maxRaces {
+		before, cached := u.cached, try == 0 && u.cached != nil
+		if !cached {
+			t, err := s.read(ctx, id)
+			if err != nil {
+				return t, err
+			}
+			before = &t
+		}
+		c, events, err := s.decide(ctx, before, u)
+		switch {
+		case err != nil && cached:
+			continue // the revision guards a write, but a rejection needs the current task
+		case errors.Is(err, machine.ErrUnchanged):
+			return *before, nil
+		case err != nil:
+			return *before, err
+		}
+		w, err := s.write(ctx, c, events)
+		if err != nil {
+			return *before, err
+		}
+		if w.Done {
+			if len(events) > 0 && before.State == w.Task.State {
+				s.events.Announce(id)
+			}
+			s.runEffects(c, w)
+			return w.Task, nil
+		}
+		s.stats.Races.Add(1)
+	}
+	return store.Task{}, errBusy
+}
+
+// read returns a task, or [store.ErrNotFound].
+func (s *Service) read(ctx context.Context, id string) (store.Task, error) {
+	t, ok, err := s.o.Store.Task(ctx, id)
+	if err == nil && !ok {
+		err = store.ErrNotFound
+	}
+	return t, err
+}
+
+// decide returns the change of one revision and its events.
+func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machine.Change, events []store.TaskEvent, err error) {
+	in, err := u.input(t)
+	if err != nil {
+		return nil, nil, err
+	}
+	c, err = s.machine.Step(t, in, s.o.Now())
+	if err != nil {
+		return nil, nil, err
+	}
+	if c.GrantCheck != nil && s.o.Grants != nil {
+		if denied := s.o.Grants.CheckTask(ctx, t.Grant.GrantID, t.Workspace, *c.GrantCheck); denied != nil {
+			return nil, nil, denied
+		}
+	}
+	if u.events != nil {
+		events, err = u.events(t)
+	}
+	return c, events, err
+}
+
+// step applies an input to a task that is not stored yet.
+func (s *Service) step(t *store.Task, in machine.Input) error {
+	c, err := s.machine.Step(t, in, s.o.Now())
+	if err == nil {
+		*t = c.Task
+	}
+	return err
+}
+
+// write stores a change, unless the task has a later revision.
+func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent) (*store.TaskWrite, error) {
+	if c.RestartsCall() {
+		if w, err := s.restart(ctx, c, events); w != nil || err != nil {
+			return w, err
+		}
+	}
+	c.Task.NotifiedRev = s.notifiedRev(c)
+	if len(events) > 0 {
+		stored, done, err := s.o.Store.UpdateTaskWithEvents(ctx, c.Task, events)
+		return &store.TaskWrite{Task: stored, Done: done}, err
+	}
+	w, err := s.save(ctx, c.Task, false)
+	if errors.Is(err, store.ErrActive) && c.Relaunches() && c.CancelRelaunch() == nil {
+		return s.write(ctx, c, nil)
+	}
+	return w, err
+}
+
+// runEffects follows the write of a change. It blocks only for the transfer of a grant.
+func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
+	before, after, effects := c.Before, &w.Task, c.Effects()
+	s.stats.count(before, after)
+	s.workers.observe(after)
+	s.transferGrant(before, after)
+	if effects.Has(machine.NotifyCreator) {
+		s.notifyCreator(before, after)
+	}
+	if effects.Has(machine.StopWorker) {
+		s.notifyStop(after, before.AssignedTo)
+	}
+	s.events.Publish(before, w)
+	if effects.Has(machine.CheckDependencies) {
+		s.chores.add(chore{kind: choreCheck, id: after.ID})
+	}
+	if effects.Has(machine.Ended) {
+		s.recordEnd(before, after)
+		s.emitCompletion(after)
+		s.open.drop(after.Workspace)
+		s.noteEnded(after.ID)
+	}
+	if effects.Has(machine.LaunchFailed) {
+		s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", after.Reason)
+		s.launcher().CheckBacklog(before.Launch)
+	}
+	if effects.Has(machine.FailQueued) {
+		s.chores.add(chore{kind: choreFailQueued, id: after.Target, why: after.Reason})
+	}
+	if effects.Has(machine.ServeTarget) {
+		s.chores.addQueues(chore{kind: choreTarget, id: after.Target})
+	}
+	if effects.Has(machine.Dispatch) {
+		s.dispatch(after)
+	}
+}
+
+// recordEnd records a task's end in the audit log.
+func (s *Service) recordEnd(before, after *store.Task) {
+	if after.IsCall() && after.State == store.TaskCompleted {
+		return // see recordStart
+	}
+	s.o.Audit.Record(audit.Event{
+		Kind: audit.Task, Actor: cmp.Or(before.AssignedTo, after.Creator), Action: "task " + string(after.State), Target: after.ID,
+		Outcome: audit.OK, Detail: after.Reason,
+	})
+}
+
+// logFailure logs an error of background work that a sweep will repeat. It ignores nil, lost
+// races and errors during shutdown.
+func (s *Service) logFailure(what string, err error) {
+	if err != nil && !lostRace(err) && !errors.Is(err, context.Canceled) && s.ctx.Err() == nil {
+		s.o.Logger.Warn(what, "error", err)
+	}
+}
+
+// lostRace reports whether a change failed because another one came first.
+func lostRace(err error) bool {
+	return errors.Is(err, machine.ErrInvalidTransition) || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrActive)
+}

@@ -1,0 +1,109 @@
+package machine
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Actor is the session that makes a request.
+type Actor struct {
+	Holder
+	Principal *acl.Principal
+	// Implementation is the principal's implementation, or empty.
+	Implementation string
+}
+
+// Role is a set of relations between an actor and a task.
+type Role uint8
+
+// The roles.
+const (
+	Creator Role = 1 << iota
+	Assignee
+	// Subject is the principal under whose grant the task runs.
+	Subject
+	// Manager is a principal that an access rule allows task:manage.
+	Manager
+)
+
+// Owner returns the actor's [store.Task.Owner]. All windows of a user have the same one, which is
+// the prefix of their identities.
+func (a Actor) Owner() string {
+	if a.Principal.Kind == acl.User {
+		return "us::" + a.Principal.Address.UserID() + "::"
+	}
+	return a.Identity
+}
+
+// is reports whether an identity is the actor, or another window of the same user.
+func (a Actor) is(identity string) bool {
+	if a.Principal.Kind == acl.User {
+		return strings.HasPrefix(identity, a.Owner())
+	}
+	return identity != "" && identity == a.Identity
+}
+
+// Subjects returns the pairs of type and id by which a grant can name the actor.
+func (a Actor) Subjects() [][2]string {
+	switch kind := a.Principal.Kind; kind {
+	case acl.User:
+		return [][2]string{{"user", a.Principal.Address.UserID()}}
+	case acl.UniqueTask, acl.Task:
+		return [][2]string{{kind.String(), a.Identity}, {"task", a.Identity}}
+	default:
+		return [][2]string{{kind.String(), a.Identity}}
+	}
+}
+
+// Roles returns an actor's roles in a task. A task is invisible to an actor without a role. A rule
+// that denies task:manage removes all roles, and one that allows it adds Manager.
+func (m *Machine) Roles(a Actor, t *store.Task) Role {
+	var r Role
+	if acl.CoversWorkspace(a.Principal, t.Workspace) {
+		if a.is(t.Creator) {
+			r |= Creator
+		}
+		if a.is(t.AssignedTo) || a.is(t.Holder) && !t.State.Over() {
+			r |= Assignee
+		}
+		if t.Grant.SubjectID != "" && slices.Contains(a.Subjects(), [2]string{t.Grant.SubjectType, t.Grant.SubjectID}) {
+			r |= Subject
+		}
+	}
+	at, ok := WorkerAddress(t)
+	if !ok || m.Rules == nil {
+		return r
+	}
+	// Permit returns the default if no rule matches, so each default reveals one kind of rule.
+	if !acl.Permit(a.Principal, acl.ActionTaskManage, at, acl.Decision{Allowed: true}, m.Rules).Allowed {
+		return 0
+	}
+	if acl.Permit(a.Principal, acl.ActionTaskManage, at, acl.Decision{}, m.Rules).Allowed {
+		r |= Manager
+	}
+	return r
+}
+
+// WorkerAddress returns the address of a task's worker or pool. Access rules match this address.
+func WorkerAddress(t *store.Task) (a address.Address, ok bool) {
+	var err error
+	switch t.Mode {
+	case store.TaskPool:
+		a, err = address.TaskBroadcast(t.Workspace, t.Implementation)
+	case store.TaskSelf:
+		a, err = address.Parse(cmp.Or(t.AssignedTo, t.Creator))
+	default:
+		a, err = address.Parse(t.Target)
+	}
+	return a, err == nil
+}
+
+// NoTask is the error for a task that does not exist or is invisible. A client must not be able to
+// distinguish the two.
+func NoTask() *wireerr.Error { return wireerr.New(wireerr.NotFound, "there is no such task") }

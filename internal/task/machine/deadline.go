@@ -1,0 +1,112 @@
+package machine
+
+import (
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// ReconnectHold is how long an assigned task that has not begun waits for its worker's reconnect
+// before it returns to the queue.
+const ReconnectHold = 5 * time.Second
+
+// ensureDeadline gives a deadline to a task whose holder is absent, which it is while
+// HolderGateway is empty.
+//
+// A waiting task needs no deadline, because [Resume] queues it. It only releases its launch, which
+// would block every other launch of the identity.
+func (c *Change) ensureDeadline() {
+	t, now, grace := &c.Task, c.now, c.m.Grace
+	if t.State.Over() || t.State == store.TaskQueued || t.HolderGateway != "" {
+		return
+	}
+	if Suspended(t.State) && t.Holder == "" {
+		t.Launch = ""
+	}
+	if t.AssignedTo == "" {
+		return
+	}
+	if t.DisconnectedAt.IsZero() {
+		t.DisconnectedAt = now
+	}
+	switch {
+	case Suspended(t.State):
+		if end := t.DisconnectedAt.Add(grace); t.Launch != "" && (t.DueAt.IsZero() || end.Before(t.DueAt) && end.After(now)) {
+			t.DueAt = end
+		}
+	case !t.DueAt.IsZero():
+	case t.State != store.TaskAssigned:
+		t.DueAt = now.Add(grace)
+	case t.Mode == store.TaskSelf:
+		t.DueAt = now.Add(c.m.Retention)
+	default:
+		t.DueAt = now.Add(min(ReconnectHold, grace))
+	}
+}
+
+// Deadline reports that the DueAt of a task has passed: the end of a backoff, a wait, a grace
+// window or a start deadline.
+type Deadline struct {
+	// Rev is the revision whose deadline has passed.
+	Rev int64
+	// AcceptingSince is when the gateway began to accept connections without an interruption.
+	AcceptingSince time.Time
+	// Worker is the presence of the [LaunchedIdentity]. It is needed for a launch.
+	Worker Presence
+}
+
+func (in Deadline) apply(c *Change) error {
+	t := &c.Task
+	if t.Rev != in.Rev {
+		return ErrUnchanged // the next sweep decides again
+	}
+	switch until := c.m.Extension(t, in.AcceptingSince, c.now); {
+	case !until.IsZero():
+		t.DueAt = until
+		return nil
+	case t.State == store.TaskQueued, t.State.Over(): // a backoff is over
+		t.DueAt = time.Time{}
+		return nil
+	case Suspended(t.State):
+		return c.expireWait()
+	case t.Launch != "":
+		return c.expireLaunch(in.Worker)
+	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf:
+		return c.move(Requeue, "its worker disconnected")
+	}
+	return c.failAttempt("its worker did not reconnect in time")
+}
+
+// Extension returns the new deadline of a due task, or zero if the deadline stands. An attempt fails
+// only if the gateway accepted connections during the whole window in which the worker could have
+// connected. Otherwise the window begins again at acceptingSince.
+func (m *Machine) Extension(t *store.Task, acceptingSince, now time.Time) time.Time {
+	began, window := t.ChangedAt, m.Grace
+	switch {
+	case t.State == store.TaskQueued:
+		return time.Time{} // a backoff
+	case Suspended(t.State):
+		w := DecodeWait(t.Wait)
+		if w != nil && w.woken(now) || t.Launch == "" && (w == nil || !w.timedOut(now)) {
+			return time.Time{}
+		}
+	case t.State == store.TaskRunning:
+		began = t.DisconnectedAt
+	case t.Launch != "":
+		window = m.StartDeadline
+	}
+	if end := acceptingSince.Add(window); began.Before(acceptingSince.Truncate(time.Millisecond)) && end.After(now) {
+		return end
+	}
+	return time.Time{}
+}
+
+// QueueTimeout fails a task that has been queued for the retention.
+type QueueTimeout struct{}
+
+func (QueueTimeout) apply(c *Change) error {
+	if !ready(&c.Task) || c.now.Sub(c.Task.ChangedAt) < c.m.Retention {
+		return ErrUnchanged
+	}
+	return c.move(Fail, "no worker claimed it in time")
+}

@@ -1,0 +1,19 @@
+// Package machine is the state machine of tasks. It does no I/O, takes no lock and reads no clock.
+//
+// [Machine.Step] takes a task and an [Input], and returns a [Change]: the new task and the
+// [Effects] that must follow its write. An input carries the facts that its decision needs, such as
+// whether an identity is online. Only this package can define inputs, so every change of a stored
+// task is decided here:
+//   - operation.go and claim.go: the requests of clients and operators, with the permission checks
+//     of permit.go and the fences of idempotency.go;
+//   - holder.go: assignments, and sessions that end or reconnect;
+//   - launch.go: the launch of an offline identity;
+//   - deadline.go: deadlines that have passed;
+//   - wait.go: tasks that wait for a reply, a time or other tasks.
+//
+// states.go has the table of transitions that all of them use.
+//
+// The holder of a task is the session that has it at the moment: its worker, or the orchestrator
+// while that launches the worker. Step gives a deadline to every task whose holder is absent, so no
+// input can strand a task.
+package machine

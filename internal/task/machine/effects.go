@@ -1,0 +1,71 @@
+package machine
+
+import "github.com/aether-gateway/gateway/internal/store"
+
+// Effects is a set of actions that follow the write of a change. A sweep or a poll makes up for
+// those that a dying gateway loses, apart from StopWorker and the records of Ended.
+type Effects uint16
+
+// The effects.
+const (
+	// Dispatch finds a worker or an orchestrator for the queued task.
+	Dispatch Effects = 1 << iota
+	// NotifyCreator reports the new state to the task's creator.
+	NotifyCreator
+	// StopWorker notifies the previous worker that it must stop.
+	StopWorker
+	// CheckDependencies looks up whether the tasks that this one waits for have ended.
+	CheckDependencies
+	// Ended records the task's end, and wakes the tasks that wait for it.
+	Ended
+	// LaunchFailed reports that the last attempt to launch an identity has failed.
+	LaunchFailed
+	// FailQueued fails the tasks that are queued for the task's target.
+	FailQueued
+	// ServeTarget dispatches the tasks that are queued for the task's target.
+	ServeTarget
+)
+
+// Has reports whether the set contains an effect.
+func (e Effects) Has(effect Effects) bool { return e&effect != 0 }
+
+// Effects returns the effects of the change.
+func (c *Change) Effects() Effects {
+	before, after, e := c.Before, &c.Task, c.extra
+	add := func(effect Effects, applies bool) {
+		if applies {
+			e |= effect
+		}
+	}
+	moved := c.moved()
+	add(Dispatch, after.State == store.TaskQueued && after.DueAt.IsZero() && (moved || !before.DueAt.IsZero() || before.Launch != after.Launch))
+	add(NotifyCreator, moved && Notifiable(after))
+	add(StopWorker, c.hadWorker() && before.AssignedTo != after.Creator &&
+		(after.State == store.TaskCancelled || before.PausedAt.IsZero() && !after.PausedAt.IsZero()))
+	if moved && after.State.Over() {
+		failed, onlyLaunch := after.State == store.TaskFailed, after.Mode == store.TaskStart
+		e |= Ended
+		add(LaunchFailed, failed && before.Launch != "" && (onlyLaunch || before.State != store.TaskRunning))
+		add(FailQueued, failed && onlyLaunch)
+		add(ServeTarget, after.Launch != "") // other tasks of the identity may have waited for this launch
+	}
+	return e
+}
+
+// moved reports whether the change is a transition.
+func (c *Change) moved() bool {
+	return c.Before.State != c.Task.State || c.Before.Attempt != c.Task.Attempt
+}
+
+// hadWorker reports whether the task had a worker that StopWorker can reach. The worker of a call
+// learns from its slot that the turn has ended.
+func (c *Change) hadWorker() bool {
+	t := c.Before
+	return t.AssignedTo != "" && !t.IsCall() && (t.Launch == "" || t.State == store.TaskRunning)
+}
+
+// Notifiable reports whether a task's state has a notice for its creator. The caller of a call
+// reads its events instead.
+func Notifiable(t *store.Task) bool {
+	return t.Creator != "" && !t.IsCall() && (t.State == store.TaskRunning || t.State == store.TaskQueued || t.State.Over())
+}

@@ -1,0 +1,152 @@
+package machine
+
+import (
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// Holder is a session that can hold tasks.
+type Holder struct {
+	Identity, Session string
+	// Gateway is the instance id of the session's gateway.
+	Gateway string
+	// Instance identifies the client process across its sessions. It is empty unless the client
+	// negotiated the tasks extension.
+	Instance string
+}
+
+// setHolder records the session that has the task.
+func (c *Change) setHolder(h Holder) {
+	c.Task.Holder, c.Task.HolderSession, c.Task.HolderGateway = h.Identity, h.Session, h.Gateway
+}
+
+// adopt makes a worker's session the holder, and ends the wait for an absent one.
+func (c *Change) adopt(h Holder) {
+	c.setHolder(h)
+	c.Task.AssignedTo, c.Task.DisconnectedAt, c.Task.DueAt = h.Identity, time.Time{}, wakeAt(&c.Task, c.now)
+}
+
+// giveTo is adopt for the process that will work on the attempt.
+func (c *Change) giveTo(h Holder) {
+	c.adopt(h)
+	c.Task.HolderInstance = h.Instance
+}
+
+// AssignedTo reports whether an open task has an identity as its worker.
+func AssignedTo(t *store.Task, identity string) bool {
+	return t.AssignedTo == identity && !t.State.Over() && t.State != store.TaskQueued
+}
+
+// ready reports whether a task is queued and its backoff has ended.
+func ready(t *store.Task) bool { return t.State == store.TaskQueued && t.DueAt.IsZero() }
+
+// AssignWorker gives a queued task to a worker.
+type AssignWorker struct {
+	To Holder
+	// CallAttempts is the worker's default for a call whose caller has set no retry policy.
+	CallAttempts int32
+}
+
+func (in AssignWorker) apply(c *Change) error {
+	t := &c.Task
+	if !ready(t) || t.Mode == store.TaskStart {
+		return invalidTransition(Assign, t.State)
+	}
+	if t.IsCall() && in.CallAttempts > t.MaxAttempts && SpecOf(t).Retry == nil {
+		t.MaxAttempts = in.CallAttempts
+	}
+	err := c.move(Assign, "")
+	t.Launch = ""
+	c.giveTo(in.To)
+	return err
+}
+
+// AssignCreator returns a requeued self-assigned task to its creator. The task has no holder until
+// a session of the creator adopts it.
+type AssignCreator struct{}
+
+func (AssignCreator) apply(c *Change) error {
+	t := &c.Task
+	if t.Mode != store.TaskSelf || !ready(t) {
+		return ErrUnchanged
+	}
+	t.AssignedTo = t.Creator
+	return c.move(Assign, t.Reason)
+}
+
+// Undelivered reports that a session could not take its assignment. It uses up no attempt.
+type Undelivered struct{ Session string }
+
+func (in Undelivered) apply(c *Change) error {
+	switch t := &c.Task; {
+	case t.HolderSession != in.Session || t.State != store.TaskAssigned:
+		return ErrUnchanged
+	case t.Launch != "":
+		return c.move(Requeue, "its orchestrator disconnected")
+	}
+	return c.move(Requeue, "its worker could not be reached")
+}
+
+// Reconnected offers a task to a new session of the identity that has it.
+type Reconnected struct{ Holder }
+
+func (in Reconnected) apply(c *Change) error {
+	t := &c.Task
+	switch {
+	case WithOrchestrator(t) && t.Holder == in.Identity && t.HolderSession != in.Session:
+		c.setHolder(in.Holder) // the start deadline stays
+		return nil
+	case !AssignedTo(t, in.Identity):
+		return ErrUnchanged
+	case t.Launch != "" && t.HolderSession != in.Session:
+		return ErrUnchanged // only Arrived gives a launch to its worker
+	case t.IsCall() && t.HolderInstance != in.Instance && t.State == store.TaskRunning:
+		return c.failAttempt("a new process took over the worker's identity")
+	case t.IsCall() && t.HolderInstance != in.Instance: // the new process may not serve calls
+		return c.move(Requeue, "its worker disconnected")
+	case t.HolderSession == in.Session && t.HolderGateway != "":
+		return ErrUnchanged
+	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf:
+		t.HolderInstance = in.Instance // the attempt has not begun
+	}
+	c.adopt(in.Holder)
+	return nil
+}
+
+// SessionEnded reports the end of a session that may hold the task.
+//
+// A task that has not begun returns to the queue, at once if no reconnect is expected. A running
+// task gets the grace window, and a waiting task keeps waiting. A launched worker completes its
+// task by a clean close. The attempt of a launch fails with its orchestrator.
+type SessionEnded struct {
+	Session string
+	// Clean means that the client closed the session itself.
+	Clean bool
+	// HadToken means that the session's credential was the token of this task.
+	HadToken bool
+	// GatewayDown means that the session ended with its gateway.
+	GatewayDown bool
+	// Holder is the presence of the holder's identity. It is needed if the task is [Launching].
+	Holder Presence
+}
+
+func (in SessionEnded) apply(c *Change) error {
+	t := &c.Task
+	switch {
+	case t.HolderSession != in.Session, t.State.Over(), t.State == store.TaskQueued:
+		return ErrUnchanged
+	case Launching(t):
+		return c.loseOrchestrator(in)
+	case in.Clean && (t.Launch != "" || in.HadToken) && !Suspended(t.State):
+		return c.move(Complete, "")
+	case t.HolderGateway == "":
+		return ErrUnchanged
+	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf && (in.Clean || t.HolderInstance == ""):
+		return c.move(Requeue, "its worker disconnected")
+	case in.Clean && Suspended(t.State):
+		t.Launch = ""
+	}
+	t.HolderGateway = ""
+	return nil
+}

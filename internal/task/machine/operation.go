@@ -1,0 +1,183 @@
+package machine
+
+import (
+	"cmp"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// TypeA2A is the type of the calls that came by A2A. Their end is final.
+const TypeA2A = "a2a"
+
+// ErrFinal is the result of a permitted retry of a task whose end is final. The caller creates a
+// successor instead.
+var ErrFinal = wireerr.New(wireerr.InvalidArgument, "the end of an A2A task is final")
+
+// Operation is a client's request to change a task.
+type Operation struct {
+	By      Actor
+	Request *aetherv1.TaskOperation
+	// Wait is the condition of a WAIT_FOR, from [WaitOf].
+	Wait *Wait
+	// Questions must be set for a RESUME. It must have been read after the task: every question
+	// and every reply changes the task's revision, so the write fails if it is out of date.
+	Questions Questions
+}
+
+// Questions is what the stored events show of a call's questions.
+type Questions struct {
+	// Open is the id of the open question, or 0. It is needed if the request names a question.
+	Open uint64
+	// Replied reports that the call has had a reply. It is needed if the call waits at a question
+	// and the request has no reply.
+	Replied bool
+}
+
+func (o *Operation) apply(c *Change) error {
+	digest := o.digest()
+	if err := c.checkFences(o, digest); err != nil {
+		return err
+	}
+	if digest != "" {
+		c.Task.Operations = appendWord(c.Task.Operations, digest, maxOperations)
+	}
+	op := o.Request.GetOp()
+	if op == aetherv1.TaskOperation_OP_TYPE_CLAIM {
+		return c.claim(o.By)
+	}
+	before := c.Before
+	has := c.m.Roles(o.By, before)
+	if denied := has.Permits(op); denied != nil {
+		return denied
+	}
+	err := c.transition(o, has)
+	works := has&Assignee != 0 && !before.State.Over() // a worker sends nothing to itself
+	if permissions[op].sends && !works && c.staysOpen(err) {
+		if denied := c.maySend(o.By.Principal, has&Creator != 0); denied != nil {
+			return denied
+		}
+	}
+	if err != nil {
+		return err
+	}
+	attemptEnded := c.Task.State == store.TaskCompleted || c.Task.State == store.TaskFailed || c.Task.Attempt != before.Attempt
+	if attemptEnded && c.hadWorker() && !o.By.is(before.AssignedTo) && !o.By.is(before.Holder) {
+		c.extra |= StopWorker
+	}
+	return c.mayAddEvents(o, has)
+}
+
+// transition makes the transition that an operation asks for. The actor has the given roles.
+func (c *Change) transition(o *Operation, has Role) error {
+	t, r := &c.Task, o.Request
+	why := diagnostic.Clean(r.GetReason(), diagnostic.MaxReason)
+	switch r.GetOp() {
+	case aetherv1.TaskOperation_OP_TYPE_RETRY:
+		return c.retry(why)
+	case aetherv1.TaskOperation_OP_TYPE_CANCEL:
+		return c.move(Cancel, why)
+	case aetherv1.TaskOperation_OP_TYPE_COMPLETE:
+		return c.move(Complete, why)
+	case aetherv1.TaskOperation_OP_TYPE_FAIL:
+		if r.GetFinal() {
+			return c.move(Fail, cmp.Or(why, "it failed"))
+		}
+		return c.failAttemptAfter(cmp.Or(why, "it failed"), r.GetRetryAfterMs())
+	case aetherv1.TaskOperation_OP_TYPE_PAUSE:
+		if t.Launch != "" && t.State == store.TaskAssigned {
+			return invalidTransition(Pause, t.State) // an orchestrator is launching its worker
+		}
+		if t.IsCall() && t.AssignedTo != "" && !t.State.Over() {
+			return wireerr.New(wireerr.InvalidArgument, "a call that has a worker cannot be paused")
+		}
+		return c.move(Pause, why)
+	case aetherv1.TaskOperation_OP_TYPE_RESUME:
+		return c.resume(o, why)
+	case aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
+		return c.await(o.Wait, why)
+	case aetherv1.TaskOperation_OP_TYPE_REJECT:
+		return c.reject(o, has, why)
+	}
+	return invalidTransition(0, t.State)
+}
+
+// retry begins a new attempt of an ended task.
+func (c *Change) retry(why string) error {
+	t := &c.Task
+	if t.State.Over() && t.Grant.GrantID != "" {
+		return wireerr.New(wireerr.GrantInvalid, "the task ran under a grant that ended with it: create a new task under a grant")
+	}
+	t.Missed = ""
+	if err := c.move(Retry, why); err != nil || !t.IsCall() || t.Type != TypeA2A {
+		return err
+	}
+	return ErrFinal
+}
+
+// resume handles RESUME. A reply reaches only the question that it names. Without a reply, a
+// question that follows an earlier reply stays open, because the handler could only start over.
+func (c *Change) resume(o *Operation, why string) error {
+	t, r := &c.Task, o.Request
+	hasInput, named := len(r.GetEvents()) > 0, r.GetQuestion()
+	switch {
+	case !hasInput && t.IsCall() && t.Phase() == store.PhaseAsking && o.Questions.Replied:
+		return ErrUnchanged
+	case named != 0 && o.Questions.Open == 0:
+		return wireerr.New(wireerr.InvalidArgument, "question %d is not open: the task is %s", named, StateText(t.State))
+	case named != 0 && named != o.Questions.Open:
+		return wireerr.New(wireerr.StaleQuestion, "question %d is not open: the call waits at another question", named)
+	case hasInput && r.GetInterject() && !t.State.Over() && !Suspended(t.State):
+		return nil // the input is stored without a transition
+	}
+	return c.move(Resume, why)
+}
+
+// maxMissed bounds the identities in [store.Task.Missed]. The oldest is dropped, and may get the
+// task again.
+const maxMissed = 32
+
+// reject handles REJECT. A worker returns a call to its queue, or rejects it for good. A launch
+// that its orchestrator declines is retried, and a pool task goes to another worker. Any other
+// task ends as rejected, as does every such task that a manager rejects.
+func (c *Change) reject(o *Operation, has Role, why string) error {
+	t := &c.Task
+	switch {
+	case t.IsCall() && o.Request.GetFinal() && t.State == store.TaskRunning:
+		err := c.move(Fail, why)
+		t.State = store.TaskRejected
+		return err
+	case t.IsCall() && o.Request.GetTurn() != 0:
+		return c.move(Requeue, why)
+	case has&Manager == 0 && t.Launch != "" && !o.By.is(t.Target):
+		return c.failAttempt(cmp.Or(why, "the orchestrator declined to launch it"))
+	case has&Manager == 0 && t.Mode == store.TaskPool:
+		t.Missed = appendWord(t.Missed, o.By.Identity, maxMissed)
+		return c.move(Requeue, why)
+	}
+	return c.move(Reject, why)
+}
+
+// Command is an operator's request to apply an event to any task. If the task stays open, its
+// creator must still be allowed to send to the worker.
+type Command struct {
+	Event  Event
+	Reason string
+}
+
+func (in Command) apply(c *Change) (err error) {
+	why := diagnostic.Clean(in.Reason, diagnostic.MaxReason)
+	if in.Event == Retry {
+		err = c.retry(why)
+	} else {
+		err = c.move(in.Event, why)
+	}
+	if c.staysOpen(err) {
+		if denied := c.creatorMaySend(); denied != nil {
+			return denied
+		}
+	}
+	return err
+}

@@ -1,0 +1,98 @@
+package machine
+
+import (
+	"encoding/json"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Spec holds the immutable fields of a task that no query searches. It is stored as JSON.
+type Spec struct {
+	Metadata map[string]string `json:"metadata,omitempty"`
+	// Overrides are the launch parameters that the creator has set. They may contain secrets,
+	// and are never shown.
+	Overrides map[string]string `json:"overrides,omitempty"`
+	Retry     *Policy           `json:"retry,omitempty"`
+	// Done is the completion event that the creator has asked for, or nil.
+	Done *CompletionEvent `json:"done,omitempty"`
+	// TokenFor is the identity for which the creator got a token.
+	TokenFor string `json:"token_for,omitempty"`
+	// ReadAt is the target's consumption progress when the launch was created. It is nil if the
+	// target had consumed nothing. The cooldown compares it.
+	ReadAt *uint64 `json:"read_at,omitempty"`
+	// SeparateLaunch keeps the task from being the launch of its target.
+	SeparateLaunch bool `json:"separate_launch,omitempty"`
+	// MediaType is that of a call's payload.
+	MediaType string `json:"media_type,omitempty"`
+	// For names the task and attempt that a separate launch was made for.
+	For string `json:"for,omitempty"`
+}
+
+// CompletionEvent is the request for an event at the end of a task.
+type CompletionEvent struct {
+	Name string  `json:"name"`
+	On   []int32 `json:"on,omitempty"` // aetherv1.TaskStatus; empty: every final status
+}
+
+// Encode returns the stored form.
+func (s *Spec) Encode() string {
+	b, err := json.Marshal(s)
+	if err != nil {
+		panic("task: a spec cannot be encoded: " + err.Error()) // unreachable: it has only strings and finite numbers
+	}
+	return string(b)
+}
+
+// DecodeSpec parses the result of [Spec.Encode].
+func DecodeSpec(text string) (*Spec, error) {
+	s := &Spec{}
+	if text == "" || text == "{}" {
+		return s, nil
+	}
+	if err := json.Unmarshal([]byte(text), s); err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+// SpecOf returns the spec of a task; an unreadable one counts as empty.
+func SpecOf(t *store.Task) *Spec {
+	if spec, err := DecodeSpec(t.Spec); err == nil {
+		return spec
+	}
+	return &Spec{}
+}
+
+// Wire returns the request as clients see it.
+func (d *CompletionEvent) Wire() *aetherv1.TaskCompletionEvent {
+	e := &aetherv1.TaskCompletionEvent{Enabled: true, EventName: d.Name}
+	for _, on := range d.On {
+		e.OnStatuses = append(e.OnStatuses, aetherv1.TaskStatus(on))
+	}
+	return e
+}
+
+// Limits of a request's fields.
+const (
+	// MaxText is the length of a short string, in bytes.
+	MaxText     = 256
+	maxMapKeys  = 64
+	maxMapBytes = 16 << 10
+)
+
+// CheckMap limits the number of keys and the total size of a map.
+func CheckMap(name string, m map[string]string) *wireerr.Error {
+	if len(m) > maxMapKeys {
+		return wireerr.New(wireerr.InvalidArgument, "%s has %d keys; the limit is %d", name, len(m), maxMapKeys)
+	}
+	n := 0
+	for k, v := range m {
+		n += len(k) + len(v)
+	}
+	if n > maxMapBytes {
+		return wireerr.New(wireerr.InvalidArgument, "%s has %d bytes; the limit is %d", name, n, maxMapBytes)
+	}
+	return nil
+}

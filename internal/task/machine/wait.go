@@ -1,0 +1,214 @@
+package machine
+
+import (
+	"encoding/json"
+	"math"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Limits of a wait.
+const (
+	maxDependsOn = 64
+	maxWait      = 30 * 24 * time.Hour
+)
+
+// Wait is the condition that a suspended task waits for. It is stored as JSON.
+type Wait struct {
+	Reason       int32             `json:"reason"`
+	Expected     string            `json:"expected,omitempty"`
+	InputMatch   map[string]string `json:"input_match,omitempty"`
+	AuthorityID  string            `json:"authority_id,omitempty"`
+	DependsOn    []string          `json:"depends_on,omitempty"`
+	Any          bool              `json:"any,omitempty"`
+	TimeoutMS    int64             `json:"timeout_at,omitempty"` // Unix ms
+	WakeMS       int64             `json:"wake_ms,omitempty"`
+	CheckpointBy string            `json:"checkpoint,omitempty"`
+	Session      string            `json:"session,omitempty"`
+	Wakers       []string          `json:"wakers,omitempty"`
+	Escalation   string            `json:"escalation,omitempty"`
+	Timeout      int64             `json:"timeout,omitempty"` // the requested duration in ms
+}
+
+func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }
+
+func (w *Wait) timedOut(now time.Time) bool { return w.TimeoutMS > 0 && w.TimeoutMS <= now.UnixMilli() }
+
+func (w *Wait) encode() string {
+	b, err := json.Marshal(w)
+	if err != nil {
+		panic("task: a wait cannot be encoded: " + err.Error())
+	}
+	return string(b)
+}
+
+// DecodeWait parses [store.Task.Wait]. It returns nil for an empty or invalid text.
+func DecodeWait(text string) *Wait {
+	if text == "" {
+		return nil
+	}
+	w := &Wait{}
+	if json.Unmarshal([]byte(text), w) != nil {
+		return nil
+	}
+	return w
+}
+
+// Wire returns the wait as clients see it.
+func (w *Wait) Wire() *aetherv1.WaitSpec {
+	if w == nil {
+		return nil
+	}
+	spec := &aetherv1.WaitSpec{
+		Reason: aetherv1.WaitReason(w.Reason), ExpectedPrincipal: w.Expected, InputMatch: w.InputMatch, AuthorityRequestId: w.AuthorityID,
+		DependsOn: w.DependsOn, WakeOnAny: w.Any, TimeoutMs: w.Timeout, ScheduledWakeUnixMs: w.WakeMS,
+	}
+	if w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION) {
+		spec.Hibernation = w.Hibernation()
+	}
+	return spec
+}
+
+// Hibernation returns the part of the wait that describes a hibernation.
+func (w *Wait) Hibernation() *aetherv1.HibernationDescriptor {
+	return &aetherv1.HibernationDescriptor{
+		CheckpointKey: w.CheckpointBy, ResumeSessionId: w.Session, WakeEventTypes: w.Wakers, EscalationPolicy: w.Escalation,
+	}
+}
+
+// waitEvents maps each reason to wait to its event.
+var waitEvents = map[aetherv1.WaitReason]Event{
+	aetherv1.WaitReason_WAIT_REASON_INPUT:       AwaitInput,
+	aetherv1.WaitReason_WAIT_REASON_AUTHORITY:   AwaitAuthority,
+	aetherv1.WaitReason_WAIT_REASON_DEPENDENCY:  AwaitDependency,
+	aetherv1.WaitReason_WAIT_REASON_HIBERNATION: Hibernate,
+}
+
+// WaitOf validates and converts a WaitSpec.
+func WaitOf(p *aetherv1.WaitSpec, now time.Time) (*Wait, *wireerr.Error) {
+	bad := func(format string, args ...any) (*Wait, *wireerr.Error) {
+		return nil, wireerr.New(wireerr.InvalidArgument, "wait_spec: "+format, args...)
+	}
+	if _, ok := waitEvents[p.GetReason()]; !ok {
+		return bad("reason is unknown")
+	}
+	h := p.GetHibernation()
+	switch latest := now.Add(maxWait).UnixMilli(); {
+	case p.GetTimeoutMs() < 0 || p.GetTimeoutMs() > maxWait.Milliseconds():
+		return bad("timeout_ms must be 0 to %d", maxWait.Milliseconds())
+	case p.GetScheduledWakeUnixMs() < 0 || p.GetScheduledWakeUnixMs() > latest:
+		return bad("scheduled_wake_unix_ms must be at most %d days ahead", int(math.Round(maxWait.Hours()/24)))
+	case len(p.GetDependsOn()) > maxDependsOn:
+		return bad("depends_on has %d entries; the limit is %d", len(p.GetDependsOn()), maxDependsOn)
+	case p.GetReason() == aetherv1.WaitReason_WAIT_REASON_DEPENDENCY && len(p.GetDependsOn()) == 0:
+		return bad("depends_on is empty")
+	case len(h.GetWakeEventTypes()) > maxDependsOn:
+		return bad("hibernation has %d wake_event_types; the limit is %d", len(h.GetWakeEventTypes()), maxDependsOn)
+	}
+	texts := append([]string{p.GetExpectedPrincipal(), p.GetAuthorityRequestId(), h.GetCheckpointKey(), h.GetResumeSessionId(), h.GetEscalationPolicy()}, p.GetDependsOn()...)
+	for _, text := range append(texts, h.GetWakeEventTypes()...) {
+		if len(text) > MaxText {
+			return bad("a string has %d bytes; the limit is %d", len(text), MaxText)
+		}
+	}
+	if err := CheckMap("wait_spec.input_match", p.GetInputMatch()); err != nil {
+		return nil, err
+	}
+	return &Wait{
+		Reason: int32(p.GetReason()), Expected: p.GetExpectedPrincipal(), InputMatch: p.GetInputMatch(), AuthorityID: p.GetAuthorityRequestId(),
+		DependsOn: p.GetDependsOn(), Any: p.GetWakeOnAny(), TimeoutMS: timeoutAt(p.GetTimeoutMs(), now), WakeMS: p.GetScheduledWakeUnixMs(),
+		CheckpointBy: h.GetCheckpointKey(), Session: h.GetResumeSessionId(), Wakers: h.GetWakeEventTypes(), Escalation: h.GetEscalationPolicy(),
+		Timeout: p.GetTimeoutMs(),
+	}, nil
+}
+
+// recheckEvery is the time between two checks of a task's dependencies. They cover a missed
+// end.
+const recheckEvery = time.Minute
+
+// wakeAt returns the next deadline of a waiting task: its timeout, its wake time or the next
+// recheck. It returns zero if there is none.
+func wakeAt(t *store.Task, now time.Time) time.Time {
+	w := DecodeWait(t.Wait)
+	if w == nil || t.State == store.TaskQueued {
+		return time.Time{}
+	}
+	var first time.Time
+	for _, ms := range []int64{w.TimeoutMS, w.WakeMS} {
+		if at := time.UnixMilli(ms); ms > 0 && (first.IsZero() || at.Before(first)) {
+			first = at
+		}
+	}
+	if at := now.Add(recheckEvery); len(w.DependsOn) > 0 && (first.IsZero() || at.Before(first)) {
+		first = at
+	}
+	return first
+}
+
+// timeoutAt returns the end of a wait of ms milliseconds, in Unix ms. 0 means no timeout.
+func timeoutAt(ms int64, now time.Time) int64 {
+	if ms == 0 {
+		return 0
+	}
+	return now.UnixMilli() + ms
+}
+
+// await suspends the task until w is met.
+func (c *Change) await(w *Wait, why string) error {
+	if err := c.move(waitEvents[aetherv1.WaitReason(w.Reason)], why); err != nil {
+		return err
+	}
+	c.Task.Wait = w.encode()
+	c.Task.DueAt = wakeAt(&c.Task, c.now)
+	if len(w.DependsOn) > 0 {
+		c.extra |= CheckDependencies // one may have ended already
+	}
+	return nil
+}
+
+// expireWait handles the deadline of a waiting task. The task resumes at its wake time, and its
+// attempt fails at its timeout. Otherwise its dependencies are checked.
+func (c *Change) expireWait() error {
+	t := &c.Task
+	if !t.DisconnectedAt.IsZero() {
+		t.Launch = ""
+	}
+	switch w := DecodeWait(t.Wait); {
+	case w == nil:
+	case w.woken(c.now):
+		return c.move(Resume, "its wake time was reached")
+	case w.timedOut(c.now):
+		return c.failAttempt("its wait timed out")
+	default:
+		c.extra |= CheckDependencies
+	}
+	t.DueAt = wakeAt(t, c.now)
+	return nil
+}
+
+// Dependencies returns the tasks whose end resumes a task, or nil if it does not wait for any.
+func Dependencies(t *store.Task) []string {
+	if w := DecodeWait(t.Wait); w != nil && (t.State == store.TaskWaitingDependency || t.State == store.TaskHibernated) {
+		return w.DependsOn
+	}
+	return nil
+}
+
+// DependenciesRead resumes a task if its [Dependencies] have ended: all of them, or one with
+// [Wait.Any].
+type DependenciesRead struct {
+	// Open counts those that have not ended. It must have been read after the task.
+	Open int
+}
+
+func (in DependenciesRead) apply(c *Change) error {
+	t := &c.Task
+	all := len(Dependencies(t))
+	if in.Open >= all || in.Open > 0 && !DecodeWait(t.Wait).Any {
+		return ErrUnchanged
+	}
+	return c.move(Resume, "its dependencies have ended")
+}

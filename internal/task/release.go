@@ -1,0 +1,176 @@
+package task
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+const (
+	// releaseTimeout bounds how long a clean close waits for the store.
+	releaseTimeout = 2 * time.Second
+	// resumeWait is how long an orchestrator may take to reconnect before its launches are
+	// reassigned.
+	resumeWait = time.Second
+	// maxClosed bounds [workers.closed]. The tasks of a forgotten session get the grace window.
+	maxClosed = 1 << 14
+)
+
+// sessionEnd describes the end of a session that held tasks.
+type sessionEnd struct {
+	session string
+	token   string // the task of the session's token, or empty
+	// clean means that the client closed the session itself. orphaned means that the session ended
+	// some time ago, without a release.
+	clean, orphaned bool
+}
+
+// Release takes the tasks from a worker whose session has ended and whose lease is free. After a
+// clean close it waits for the store, so that the client's next step sees the result. If the store
+// fails, [Service.reconcile] releases the tasks later.
+func (w *Worker) Release(clean bool) {
+	if w == nil || w.s == nil {
+		return
+	}
+	s, end := w.s, sessionEnd{session: w.Session, token: w.Token.Task, clean: clean}
+	defer s.launcher().CheckBacklog(w.Identity)
+	slots := s.workers.forget(w)
+	if !clean {
+		for _, x := range slots {
+			release := chore{kind: choreRelease, id: x.id, worker: w}
+			if x.lane == laneLaunches {
+				time.AfterFunc(resumeWait, func() { s.chores.add(release) })
+			} else {
+				s.chores.add(release)
+			}
+		}
+		return
+	}
+	ctx, cancel := context.WithTimeout(s.ctx, releaseTimeout)
+	defer cancel()
+	for _, x := range slots {
+		if !s.release(ctx, x.id, end) {
+			s.workers.mu.Lock()
+			s.workers.closed.Put(w.Session, end)
+			s.workers.mu.Unlock()
+			return
+		}
+	}
+}
+
+// forget removes a worker's session, and returns the slots that it had.
+func (ws *workers) forget(w *Worker) []*slot {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	delete(ws.sessions, w.Session)
+	delete(ws.tokens, w)
+	var slots []*slot
+	for _, id := range slices.Sorted(maps.Keys(w.slots)) {
+		slots = append(slots, w.slots[id])
+		ws.remove(w, w.slots[id])
+	}
+	return slots
+}
+
+// closedSession returns the clean end of a session whose release has failed.
+func (ws *workers) closedSession(session string) (sessionEnd, bool) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	return ws.closed.Get(session)
+}
+
+// release takes a task from a session that has ended. It returns false if the store failed.
+func (s *Service) release(ctx context.Context, id string, end sessionEnd) bool {
+	_, err := s.update(ctx, id, update{input: func(t *store.Task) (machine.Input, error) {
+		in := machine.SessionEnded{
+			Session: end.session, Clean: end.clean, HadToken: end.token == id, GatewayDown: t.HolderGateway != s.o.Presence.Self().ID,
+		}
+		switch {
+		case !machine.Launching(t):
+		case s.interrupted(t.ChangedAt): // the orchestrator has not had the time to reconnect
+		case !end.orphaned && !machine.WithOrchestrator(t): // a creator may leave to make room for its worker
+		case end.clean:
+			in.Holder = machine.Offline
+		default:
+			in.Holder = s.presenceOf(t.Holder)
+		}
+		return in, nil
+	}})
+	s.logFailure("releasing a task of an ended session failed", err)
+	return err == nil || lostRace(err)
+}
+
+func (s *Service) presenceOf(identity string) machine.Presence {
+	switch held, certain := s.o.Presence.Held(identity); {
+	case !certain:
+		return machine.Unknown
+	case held:
+		return machine.Online
+	}
+	return machine.Offline
+}
+
+// reconcile compares this gateway's workers with the store. It repairs the effects of lost notices,
+// failed writes and writes with an unknown outcome.
+func (s *Service) reconcile(ctx context.Context) {
+	asOf := s.workers.now()
+	holds, err := s.o.Store.TaskHolds(ctx, s.o.Presence.Self().ID)
+	if err != nil {
+		s.uptime.interrupt(s.o.Now())
+		s.logFailure("reading the tasks of this gateway failed", err)
+		return
+	}
+	adopt, unknown := s.workers.compare(holds, asOf)
+	s.workers.listRunning(holds)
+	for id, w := range adopt {
+		if !s.adopt(ctx, id, w) {
+			return
+		}
+	}
+	// A session may be about to join or to release its tasks, so it must be unknown twice.
+	before := s.unknown
+	s.unknown = make(map[store.TaskHold]bool, len(unknown))
+	for _, h := range unknown {
+		s.unknown[h] = true
+		if ctx.Err() != nil {
+			continue
+		}
+		if end, ok := s.workers.closedSession(h.Session); ok {
+			s.release(ctx, h.ID, end)
+		} else if before[h] {
+			s.release(ctx, h.ID, sessionEnd{session: h.Session, orphaned: true})
+		}
+	}
+}
+
+// releaseOrphans releases the tasks that dead gateways held.
+func (s *Service) releaseOrphans(ctx context.Context) {
+	held, err := s.o.Store.TaskGateways(ctx)
+	s.logFailure("reading the gateways that hold tasks failed", err)
+	live, certain := s.o.Presence.Instances()
+	for _, gateway := range held {
+		if certain && !slices.ContainsFunc(live, func(i presence.Instance) bool { return i.ID == gateway }) {
+			s.releaseOrphansOf(ctx, gateway)
+		}
+	}
+}
+
+func (s *Service) releaseOrphansOf(ctx context.Context, gateway string) {
+	for page := (store.TaskPage{}); ctx.Err() == nil; {
+		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{HolderGateway: gateway, Active: true}, page, sweepPage)
+		s.logFailure("reading the tasks of a dead gateway failed", err)
+		for i := range tasks {
+			t := &tasks[i]
+			page = store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}
+			s.release(ctx, t.ID, sessionEnd{session: t.HolderSession, orphaned: true})
+		}
+		if len(tasks) < sweepPage {
+			return
+		}
+	}
+}

@@ -1,0 +1,109 @@
+package task
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// Token names the attempt that a task token is valid for.
+type Token struct {
+	Task    string
+	Attempt int32
+}
+
+// Admit registers a worker that has a [Worker.Token], and makes it the holder of the token's task.
+// It returns ConfigSnapshot.task_context. The error is [machine.ErrToken] or a store error.
+// [Service.Join] follows if the session begins, and [Worker.Release] in any case.
+func (s *Service) Admit(ctx context.Context, w *Worker) (map[string]string, error) {
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
+	s.register(w)
+	t, err := s.arrive(ctx, w.Token.Task, w)
+	if lostRace(err) {
+		err = machine.ErrToken
+	}
+	if err != nil {
+		return nil, err
+	}
+	s.workers.mu.Lock()
+	s.workers.tokens[w] = struct{}{}
+	s.workers.mu.Unlock()
+	return s.taskContext(&t), nil
+}
+
+// arrive makes a worker the holder of its launch. If the launch carries work, the worker gets its
+// assignment.
+func (s *Service) arrive(ctx context.Context, id string, w *Worker) (store.Task, error) {
+	x, announced := s.workers.reclaim(w, id), false
+	if x != nil {
+		defer func() { s.workers.finish(w, x, announced) }()
+	}
+	t, err := s.Change(ctx, id, machine.Arrived{Worker: w.holder(), TokenAttempt: w.Token.Attempt})
+	if err == nil && t.HolderSession == w.Session {
+		s.stats.Launches.Arrived.Add(1)
+		announced = t.Mode == store.TaskStart || t.Launch == "" || s.deliver(ctx, &t, w, nil)
+	}
+	return t, err
+}
+
+// taskContext returns what a launched worker learns of its task when it connects.
+func (s *Service) taskContext(t *store.Task) map[string]string {
+	c := map[string]string{}
+	maps.Copy(c, machine.SpecOf(t).Metadata)
+	for k, v := range s.launchParams(t) {
+		c["lp."+k] = v
+	}
+	c["task_id"], c["workspace"], c["implementation"], c["profile"] = t.ID, t.Workspace, t.Implementation, t.Profile
+	if a, ok := addressOf(machine.LaunchedIdentity(t)); ok {
+		c["specifier"] = a.Specifier()
+	}
+	if t.Grant.SubjectType == "user" {
+		c["user"] = t.Grant.SubjectID
+	} else if a, ok := addressOf(t.Creator); ok && a.Prefix() == address.PrefixUser {
+		c["user"] = a.UserID()
+	}
+	if t.Grant.RootSubjectType == "user" {
+		c["root_user"] = t.Grant.RootSubjectID
+	}
+	return c
+}
+
+// tokenPage is the number of tasks that one query of revokeTokens reads.
+const tokenPage = 500
+
+// revokeTokens ends the sessions whose tokens are no longer valid.
+func (s *Service) revokeTokens(ctx context.Context) error {
+	ws := &s.workers
+	ws.mu.Lock()
+	all := slices.Collect(maps.Keys(ws.tokens))
+	ws.mu.Unlock()
+	for page := range slices.Chunk(all, tokenPage) {
+		ids := make([]string, len(page))
+		for i, w := range page {
+			ids[i] = w.Token.Task
+		}
+		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
+		if err != nil {
+			return err
+		}
+		valid := make(map[Token]bool, len(tasks))
+		for i := range tasks {
+			t := &tasks[i]
+			valid[Token{t.ID, t.Attempt}] = t.TokenHash != "" // the end of an attempt clears it
+		}
+		for _, w := range page {
+			if !valid[w.Token] {
+				ws.mu.Lock()
+				delete(ws.tokens, w)
+				ws.mu.Unlock()
+				w.Revoke("the task has ended or moved to another attempt")
+			}
+		}
+	}
+	return nil
+}
