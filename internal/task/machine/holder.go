@@ -138,7 +138,7 @@ func (in SessionEnded) apply(c *Change) error {
 		return ErrUnchanged
 	case Launching(t):
 		return c.loseOrchestrator(in)
-	case in.Clean && (t.Launch != "" || in.HadToken) && !Suspended(t.State):
+	case in.Clean && (t.Launch != "" || t.Mode == store.TaskStart || in.HadToken) && !Suspended(t.State):
 		return c.move(Complete, "")
 	case t.HolderGateway == "":
 		return ErrUnchanged
