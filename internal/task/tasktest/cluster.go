@@ -34,6 +34,8 @@ type Cluster struct {
 	Store *sqlite.Store
 	// StoreDown fails the calls of nodes. ResponsesLost applies writes and then fails them.
 	StoreDown, ResponsesLost, PresenceDown, NoticesLost atomic.Bool
+	// Configure changes the options of the nodes that start afterwards. It may be nil.
+	Configure func(*task.Options)
 
 	t       *testing.T
 	mu      sync.Mutex
@@ -87,10 +89,14 @@ func (c *Cluster) Start(id string, timeout time.Duration) *Node {
 	c.mu.Unlock()
 	peers := rpc.NewPeers(n, nil)
 	n.Store, n.Maintenance = faultyStore{c.Store, n}, maintenance.New(n, nil)
-	n.Tasks = task.New(task.Options{
+	o := task.Options{
 		Store: n.Store, Router: n, Peers: peers, Presence: n, Maintenance: n.Maintenance, NewToken: auth.NewTaskToken,
 		Accepting: func() bool { return !c.PresenceDown.Load() }, Grace: timeout, StartDeadline: timeout,
-	})
+	}
+	if c.Configure != nil {
+		c.Configure(&o)
+	}
+	n.Tasks = task.New(o)
 	n.Close = sync.OnceFunc(func() {
 		c.mu.Lock()
 		delete(c.nodes, id)
