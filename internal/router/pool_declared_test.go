@@ -30,7 +30,7 @@ func TestPoolDeclaredDurableKeepsJobsBeforeItsFirstWorker(t *testing.T) {
 		if w.agent("a", client(0)).sendsJob(workersTopic, "x").GetNoConsumers() {
 			t.Error("the receipt reports no consumers")
 		}
-		time.Sleep(time.Hour)
+		time.Sleep(time.Minute) // beyond the grace window
 		w.consumer(workersTopic, "c", durable).gets(time.Second, "x")
 		if len(audited) != 1 {
 			t.Errorf("the durability was recorded %d times", len(audited))

@@ -347,7 +347,7 @@ func TestDurablePoolKeepsJobsUntilItIsDeleted(t *testing.T) {
 			unread, _, err := w.r.NeedConsumers(t.Context(), []string{workersTopic})
 			return err == nil && unread[workersTopic]
 		}
-		if time.Sleep(time.Hour); needsWorker() || a.sendsJob(workersTopic, "1").GetNoConsumers() || !needsWorker() {
+		if time.Sleep(time.Minute); needsWorker() || a.sendsJob(workersTopic, "1").GetNoConsumers() || !needsWorker() {
 			t.Fatal("only the job must make the pool need a worker")
 		}
 		two := w.consumer(workersTopic, "two")

@@ -177,7 +177,7 @@ func TestDurablePoolKeepsJobsUntilItIsDeleted(t *testing.T) {
 		}
 		g.join("one", durable).end(retry.Closed)
 		w.send("a", "b", "c")
-		w.pass(40 * time.Second)
+		w.pass(time.Hour)
 		if s := g.status(); !s.Keeps || !s.Durable || !slices.Equal(w.madeBy, []string{"one"}) || w.unattended < 2 {
 			t.Errorf("status %+v, made durable by %q, %d reports that it has no worker", s, w.madeBy, w.unattended)
 		}
@@ -205,6 +205,7 @@ func TestDeclarationOverridesTheWorkers(t *testing.T) {
 			t.Errorf("before the first worker: status %+v, made durable by %q", s, w.madeBy)
 		}
 		w.send("a")
+		w.pass(time.Hour)
 		k := g.join("one")
 		k.gets(0, "a")
 		k.end(retry.Closed)
