@@ -24,7 +24,7 @@ type recycler struct {
 	owner *testing.T
 
 	mu   sync.Mutex
-	free []string // URLs
+	free []*pgx.Conn // one connection to each database that no test uses
 }
 
 // take returns the URL of a database that only t uses, until it ends.
@@ -32,33 +32,32 @@ func (r *recycler) take(t *testing.T) (url string) {
 	t.Helper()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if n := len(r.free); n > 0 {
-		url, r.free = r.free[n-1], r.free[:n-1]
-	} else {
-		url = withTables(outliving{t, r.owner}).URL()
+	if len(r.free) == 0 {
+		conn, err := pgx.Connect(t.Context(), withTables(outliving{t, r.owner}).URL())
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.owner.Cleanup(func() { _ = conn.Close(context.Background()) })
+		r.free = append(r.free, conn)
 	}
-	t.Cleanup(func() { r.release(t, url) })
-	return url
+	conn := r.free[0]
+	r.free = r.free[1:]
+	t.Cleanup(func() { r.release(t, conn) })
+	return conn.Config().ConnString()
 }
 
-func (r *recycler) release(t *testing.T, url string) {
-	ctx := context.Background()
-	conn, err := pgx.Connect(ctx, url)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Close(ctx)
+func (r *recycler) release(t *testing.T, conn *pgx.Conn) {
 	// A statement that a cancelled call left running must not write after the deletion.
 	const endOthers = `select pg_terminate_backend(pid, 60000) from pg_stat_activity
 		where datname = current_database() and backend_type = 'client backend' and state <> 'idle' and pid <> pg_backend_pid()`
 	for _, statement := range []string{endOthers, emptyTables} {
-		if _, err := conn.Exec(ctx, statement); err != nil {
+		if _, err := conn.Exec(context.Background(), statement); err != nil {
 			t.Fatal(err)
 		}
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.free = append(r.free, url)
+	r.free = append(r.free, conn)
 }
 
 // outliving is a subtest whose cleanups run when owner ends.
