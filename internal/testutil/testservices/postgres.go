@@ -255,33 +255,16 @@ func postgresUser() (*syscall.Credential, error) {
 }
 
 func (c *cluster) create() error {
-	dir, err := newDir("postgres")
+	dir, err := c.newDir("postgres")
 	if err != nil {
 		return err
 	}
 	c.dir = dir
-	if c.cred != nil {
-		if err := os.Chown(dir, int(c.cred.Uid), int(c.cred.Gid)); err != nil {
-			return err
-		}
-	}
 	if err := freePorts(&c.port); err != nil {
 		return err
 	}
-	initdb, err := start(command{
-		path: filepath.Join(c.bin, "initdb"),
-		args: []string{"-D", c.data(), "-A", "trust", "-U", "postgres", "-E", "UTF8", "--locale=C", "--no-sync"},
-		env:  c.env(),
-		dir:  dir,
-		log:  c.logFile(),
-		cred: c.cred,
-	})
-	if err != nil {
+	if err := c.initialise(); err != nil {
 		return err
-	}
-	<-initdb.done
-	if initdb.err != nil {
-		return fmt.Errorf("initdb: %w\n%s", initdb.err, logTail(c.logFile()))
 	}
 	return c.boot()
 }

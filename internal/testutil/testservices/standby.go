@@ -12,15 +12,12 @@ func (d *Database) Standby() *Database {
 	primary := d.cluster
 	c := &cluster{bin: primary.bin, cred: primary.cred}
 	var err error
-	c.dir, err = newDir("standby")
+	c.dir, err = c.newDir("standby")
 	d.must(err)
 	d.tb.Cleanup(func() {
 		c.end()
 		d.must(os.RemoveAll(c.dir))
 	})
-	if c.cred != nil {
-		d.must(os.Chown(c.dir, int(c.cred.Uid), int(c.cred.Gid)))
-	}
 	d.must(freePorts(&c.port))
 	d.must(primary.backUp(c.data(), "--write-recovery-conf"))
 	d.must(c.boot())
@@ -51,16 +48,6 @@ func (d *Database) must(err error) {
 
 // backUp copies the running server into a new data directory.
 func (c *cluster) backUp(dir string, args ...string) error {
-	backup, err := start(command{
-		path: filepath.Join(c.bin, "pg_basebackup"),
-		args: append(args, "--dbname", c.url("postgres"), "--pgdata", dir, "--checkpoint=fast", "--no-sync", "--no-manifest"),
-		env:  c.env(), dir: c.dir, log: c.logFile(), cred: c.cred,
-	})
-	if err != nil {
-		return err
-	}
-	if <-backup.done; backup.err != nil {
-		return fmt.Errorf("pg_basebackup: %w\n%s", backup.err, logTail(c.logFile()))
-	}
-	return nil
+	args = append(args, "--dbname", c.url("postgres"), "--pgdata", dir, "--checkpoint=fast", "--no-sync", "--no-manifest")
+	return c.runTool(filepath.Join(c.bin, "pg_basebackup"), args...)
 }
