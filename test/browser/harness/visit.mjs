@@ -4,6 +4,9 @@ import assert from 'node:assert/strict';
 import { alone, userToken } from './control.mjs';
 import { eventually, known, patience } from './scenario.mjs';
 
+// By default Playwright asks at every animation frame, which makes the browser draw them all.
+const waiting = { timeout: patience, polling: 50 };
+
 export class Visit {
   constructor(page, options) {
     this.page = page;
@@ -69,13 +72,13 @@ export class Visit {
 
   /** Waits until the page has received n messages; returns their texts. */
   async texts(n) {
-    await this.page.waitForFunction((n) => globalThis.page?.kept.length >= n, n, { timeout: patience });
+    await this.page.waitForFunction((n) => globalThis.page?.kept.length >= n, n, waiting);
     return (await this.kept()).map((m) => m.text);
   }
 
   /** Waits until the session's state is this one. */
   async reaches(state) {
-    await this.page.waitForFunction((s) => globalThis.page.state() === s, state, { timeout: patience });
+    await this.page.waitForFunction((s) => globalThis.page.state() === s, state, waiting);
   }
 
   /** Waits until the gateway knows of n sessions of the user. */
