@@ -22,7 +22,7 @@ done
 slow="./test/browser ./test/e2e ./internal/streams/rabbitmq ./test/compat ./test/conformance ./internal/gateway ./internal/cli
 	./test/work ./internal/store/postgres ./internal/testutil/testservices ./test/... ./scripts ./internal/store/sqlite
 	./internal/store/migrate ./internal/store/tables ./internal/store/feed ./internal/cluster/presence/redis
-	./internal/streams/embedded ./internal/acl/limits ./internal/base/socket ./docs"
+	./internal/streams/embedded ./internal/acl/limits ./internal/base/socket ./internal/config ./docs"
 
 # These packages also have tests that start whole gateways, which run with the slow suites. The tag
 # unit leaves those tests out.
@@ -133,6 +133,8 @@ sdk_suites() {
 # shellcheck disable=SC2046 # a list
 computing_suites() {
 	stage "virtual time" roomy go_test -count=1 -p 1 ./test/sim/...
+	# By default each of these test programs sleeps for a second before it exits.
+	export GORACE=atexit_sleep_ms=10
 	stage "race detector" roomy go_test -race -tags unit -p 4 $(quick)
 }
 
