@@ -14,7 +14,7 @@ const maxAPIKey = 256 // bytes
 // APIKeys looks up API keys. It must be safe for concurrent use.
 type APIKeys interface {
 	// Find returns the id and the claims of a key. A zero ExpiresAt means that the key does
-	// not expire. The error wraps ErrAPIKey for an unknown or revoked key, and ErrKeysAway if
+	// not expire. The error wraps ErrAPIKey for an unknown or revoked key, and ErrKeysUnavailable if
 	// the keys are unavailable. The time that Find takes must not depend on how much of a
 	// wrong key matches.
 	//

@@ -44,8 +44,8 @@ var (
 	// ErrCertificate means that the only credential is a certificate that is unmapped or no
 	// longer valid.
 	ErrCertificate error = &codedError{codes.Unauthenticated, "the client certificate is not accepted as a credential, and no other was presented"}
-	// ErrKeysAway means that the credential cannot be checked now. The client should retry.
-	ErrKeysAway error = &codedError{codes.Unavailable, "the keys to verify this credential are unavailable; reconnect"}
+	// ErrKeysUnavailable means that the credential cannot be checked now. The client should retry.
+	ErrKeysUnavailable error = &codedError{codes.Unavailable, "the keys to verify this credential are unavailable; reconnect"}
 
 	// ErrKeyPending means that the issuer may have published the token's key since the last fetch.
 	ErrKeyPending error = &codedError{codes.Unavailable, "retry in a few seconds, after the gateway has fetched the issuer's keys again"}

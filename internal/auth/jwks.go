@@ -143,7 +143,7 @@ var errKeyPending = fmt.Errorf("%w: %w", ErrKeyPending, ErrUnknownKey)
 func (j *JWKS) cached(ctx context.Context, kid string, named bool) ([]Key, error) {
 	set := j.current()
 	if set == nil {
-		return nil, ErrKeysAway
+		return nil, ErrKeysUnavailable
 	}
 	return set.Lookup(ctx, kid, named)
 }

@@ -312,7 +312,7 @@ func TestJWKSInvalidResponses(t *testing.T) {
 		p.accepts(t, name, p.token(t, "k", pair))
 	}
 	p.advance(DefaultJWKSMaxStale)
-	p.rejects(t, "stale", p.token(t, "k", pair), ErrKeysAway)
+	p.rejects(t, "stale", p.token(t, "k", pair), ErrKeysUnavailable)
 	if p.Err() == nil {
 		t.Error("Err is nil for stale keys")
 	}
@@ -364,9 +364,9 @@ func TestJWKSUnavailableAtStartup(t *testing.T) {
 	t.Parallel()
 	pair := newPair(t, EdDSA)
 	p := newPublisher(t)
-	p.rejects(t, "no keys yet", p.token(t, "k", pair), ErrKeysAway)
+	p.rejects(t, "no keys yet", p.token(t, "k", pair), ErrKeysUnavailable)
 	p.publish(published("k", pair))
-	p.rejects(t, "within the fetch interval", p.token(t, "k", pair), ErrKeysAway)
+	p.rejects(t, "within the fetch interval", p.token(t, "k", pair), ErrKeysUnavailable)
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() {

@@ -159,7 +159,7 @@ func (k Key) GoString() string { return k.String() }
 // KeySource supplies a Verifier's keys. It must be safe for concurrent use.
 type KeySource interface {
 	// Lookup returns the candidate keys for a token. named reports whether the token has a
-	// kid. The error is ErrUnknownKey if no key matches, and ErrKeysAway if the keys are
+	// kid. The error is ErrUnknownKey if no key matches, and ErrKeysUnavailable if the keys are
 	// unavailable. Lookup may wait for a fetch, for a bounded time.
 	Lookup(ctx context.Context, kid string, named bool) ([]Key, error)
 	// Holds reports whether a key from Lookup is still accepted. It reports false for another

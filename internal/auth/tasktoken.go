@@ -67,7 +67,7 @@ type TaskRun struct {
 type TaskTokens interface {
 	// Find returns the attempt of the token with this hash, and claims that cover one
 	// identity. The error wraps ErrTaskToken if the token is unknown or its attempt has ended,
-	// and ErrKeysAway if the tasks are unavailable.
+	// and ErrKeysUnavailable if the tasks are unavailable.
 	Find(ctx context.Context, hash string) (TaskRun, Claims, error)
 }
 

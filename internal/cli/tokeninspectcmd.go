@@ -131,7 +131,7 @@ func (c *tokenInspectCmd) configured(p *program) (*credentials, error) {
 // cause returns why a token was rejected. It has the details that a gateway keeps from its clients.
 func (c *credentials) cause(in *auth.Inspection) error {
 	switch {
-	case !errors.Is(in.Err, auth.ErrKeysAway):
+	case !errors.Is(in.Err, auth.ErrKeysUnavailable):
 		return in.Err
 	case in.Provider != nil:
 		return cmp.Or(in.Provider.Keys().Err(), in.Err)

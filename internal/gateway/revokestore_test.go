@@ -125,7 +125,7 @@ func notReady(t *testing.T, away *postgres.Store) {
 	if err := g.Ready(waiting); !errors.Is(err, router.ErrUnready) {
 		t.Errorf("ready before the revocations are loaded: %v", err)
 	}
-	if err := g.Trust.Revoked(&auth.Credential{}, ""); !errors.Is(err, auth.ErrKeysAway) {
+	if err := g.Trust.Revoked(&auth.Credential{}, ""); !errors.Is(err, auth.ErrKeysUnavailable) {
 		t.Errorf("before the revocations are loaded: %v", err)
 	}
 	stopping, cancel := context.WithTimeout(t.Context(), waitLimit)

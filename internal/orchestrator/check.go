@@ -146,12 +146,6 @@ func (l *checkQueue) hasRoom() bool {
 	return len(l.by) < maxChecks/2
 }
 
-func (l *checkQueue) size() int {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return len(l.by)
-}
-
 // checkHeap implements [heap.Interface], with the earliest due time first.
 type checkHeap []*check
 

@@ -143,7 +143,7 @@ func TestLaunchSurvivesAStoreOutage(t *testing.T) {
 		w.StoreDown.Store(false)
 		hash, _ := auth.TaskTokenHash(orc.Next().GetLaunchParams()[task.TokenParam])
 		w.StoreDown.Store(true)
-		if _, _, err := s.Find(t.Context(), hash); !errors.Is(err, auth.ErrKeysAway) {
+		if _, _, err := s.Find(t.Context(), hash); !errors.Is(err, auth.ErrKeysUnavailable) {
 			t.Errorf("while the store is down: %v", err)
 		}
 		w.StoreDown.Store(false)

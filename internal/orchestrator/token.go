@@ -16,7 +16,7 @@ func (s *Service) Find(ctx context.Context, hash string) (auth.TaskRun, auth.Cla
 	t, ok, err := s.o.Store.TaskByToken(ctx, hash)
 	switch {
 	case err != nil:
-		return auth.TaskRun{}, auth.Claims{}, fmt.Errorf("%w: %w", auth.ErrKeysAway, err)
+		return auth.TaskRun{}, auth.Claims{}, fmt.Errorf("%w: %w", auth.ErrKeysUnavailable, err)
 	case !ok || t.State.Over() || t.TokenHash != hash:
 		return auth.TaskRun{}, auth.Claims{}, auth.ErrTaskToken
 	}

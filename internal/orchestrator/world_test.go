@@ -114,3 +114,9 @@ func (w *world) ReadAt(_ context.Context, identity string) (position uint64, ok 
 	position, ok = w.read[identity]
 	return position, ok, nil
 }
+
+func (l *checkQueue) size() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.by)
+}

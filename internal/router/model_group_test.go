@@ -157,7 +157,8 @@ func (c *poolModel) startWorker(name string, o delivery.Options) *modelWorker {
 	for {
 		h := &modelWorker{box: delivery.NewMailbox(o)}
 		c.w.r.NewSender(&acl.Principal{Kind: acl.Task, Address: a, Workspace: "w"}, a.String(), Reads{}.Lease, h.box, func() {})
-		if h.sub, err = c.w.r.Subscribe(context.Background(), h.box, Reads{Workers: workersTopic, Identity: a.String()}); err == nil {
+		h.sub, err = c.w.r.Subscribe(context.Background(), h.box, Reads{Workers: workersTopic, Identity: a.String()})
+		if err == nil {
 			return h
 		} else if !errors.Is(err, storetest.ErrFault) {
 			c.t.Error(err)

@@ -133,7 +133,8 @@ func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.
 		}
 	}
 	if t.Payload == nil && t.Mode != store.TaskStart { // only a task that was just created has it
-		if a.Payload, err = s.o.Store.TaskPayload(ctx, t.ID); err != nil {
+		a.Payload, err = s.o.Store.TaskPayload(ctx, t.ID)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
 )
 
 const agent = "ag::w::worker::1"
@@ -233,7 +234,7 @@ func TestFindStrandedReportsATaskWithoutHolderOrDeadline(t *testing.T) {
 	x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_PAUSE, TaskId: paused})
 	want := func(live bool, n int) {
 		t.Helper()
-		found, err := FindStranded(context.Background(), s.o.Store, func(store.Task) bool { return live })
+		found, err := machinetest.FindStranded(context.Background(), s.o.Store, func(store.Task) bool { return live })
 		if err != nil || len(found) != n {
 			t.Errorf("found %v, %v; want %d", found, err, n)
 		}

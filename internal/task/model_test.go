@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -266,7 +267,7 @@ func (m *model) checkInvariant() {
 	m.heal()
 	time.Sleep(noticeTime)
 	synctest.Wait()
-	stranded, err := task.FindStranded(context.Background(), m.Store, func(t store.Task) bool {
+	stranded, err := machinetest.FindStranded(context.Background(), m.Store, func(t store.Task) bool {
 		s := m.sessions[t.Holder]
 		return s != nil && s.Caller.Session == t.HolderSession
 	})

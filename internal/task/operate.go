@@ -82,7 +82,8 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 			return &t, nil
 		}
 		var err *wireerr.Error
-		if in.Wait, err = s.prepareWait(ctx, c, op); err != nil {
+		in.Wait, err = s.prepareWait(ctx, c, op)
+		if err != nil {
 			return nil, err
 		}
 	}

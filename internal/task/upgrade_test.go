@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
+	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
 )
 
 func TestUpgradeRecoversStrandedTasksAndCountsOpenOnes(t *testing.T) {
@@ -58,7 +59,7 @@ func TestUpgradeRecoversStrandedTasksAndCountsOpenOnes(t *testing.T) {
 	s := New(Options{Store: db, Router: &fakeRouter{}, Peers: net, Presence: leases})
 	defer s.Close()
 	s.releaseOrphans(ctx)
-	if found, err := FindStranded(ctx, db, func(store.Task) bool { return false }); len(found) > 0 || err != nil {
+	if found, err := machinetest.FindStranded(ctx, db, func(store.Task) bool { return false }); len(found) > 0 || err != nil {
 		t.Errorf("stranded: %v, %v", found, err)
 	}
 }

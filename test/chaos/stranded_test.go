@@ -12,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
 	"github.com/aether-gateway/gateway/test/chaos/check"
 )
 
@@ -25,26 +25,26 @@ func (o *office) findStranded(d *deployment) {
 	tb := d.tb
 	tb.Helper()
 	ctx := tb.Context()
-	var stranded []task.Stranded
+	var stranded []machinetest.Stranded
 	if d.database == nil {
 		d.nodes[0].end(syscall.SIGTERM, 30*time.Second)
 		file := check1[*sqlitefile.File](tb)(sqlitefile.Open(filepath.Join(d.nodes[0].data, "aether.db")))
 		defer file.Close()
 		rows := check1[*sqlite.Store](tb)(sqlite.Open(ctx, file, sqlite.Options{}))
 		defer rows.Close()
-		stranded = check1[[]task.Stranded](tb)(task.FindStranded(ctx, rows, func(store.Task) bool { return false }))
+		stranded = check1[[]machinetest.Stranded](tb)(machinetest.FindStranded(ctx, rows, func(store.Task) bool { return false }))
 	} else {
 		rows := check1[*postgres.Store](tb)(postgres.Open(ctx, d.database.URL(), postgres.Options{}))
 		defer rows.Close()
-		find := func() []task.Stranded {
+		find := func() []machinetest.Stranded {
 			live := check1[map[string]bool](tb)(o.sessions())
-			return check1[[]task.Stranded](tb)(task.FindStranded(ctx, rows, func(t store.Task) bool { return live[t.HolderSession] }))
+			return check1[[]machinetest.Stranded](tb)(machinetest.FindStranded(ctx, rows, func(t store.Task) bool { return live[t.HolderSession] }))
 		}
 		stranded = find()
 		for deadline := time.Now().Add(sweepLimit); len(stranded) > 0 && time.Now().Before(deadline) && wait(ctx, time.Second); {
 			now := find()
-			stranded = slices.DeleteFunc(stranded, func(s task.Stranded) bool {
-				return !slices.ContainsFunc(now, func(n task.Stranded) bool { return n.Task.ID == s.Task.ID })
+			stranded = slices.DeleteFunc(stranded, func(s machinetest.Stranded) bool {
+				return !slices.ContainsFunc(now, func(n machinetest.Stranded) bool { return n.Task.ID == s.Task.ID })
 			})
 		}
 	}

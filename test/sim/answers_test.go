@@ -7,7 +7,7 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
 )
 
 // cancelLimit is the time within which a cancellation reaches the handler.
@@ -25,7 +25,7 @@ func (l *calls) finished() bool {
 
 func (l *calls) check() {
 	for _, t := range l.open() {
-		l.violate("no call is stranded", "%v", task.Stranded{Task: t, Why: string(t.Payload)})
+		l.violate("no call is stranded", "%v", machinetest.Stranded{Task: t, Why: string(t.Payload)})
 	}
 	ctx, cancel := context.WithTimeout(l.ctx, time.Minute)
 	defer cancel()

@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -117,7 +118,8 @@ func (l *tasks) attempt(p *process, a client.TaskAssigned) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if err == nil && p.Alive() && !slices.Contains(t.completions, p.Name) {
-		if t.completions = append(t.completions, p.Name); t.completed.IsZero() {
+		t.completions = append(t.completions, p.Name)
+		if t.completed.IsZero() {
 			t.completed = time.Now()
 		}
 	}
@@ -134,7 +136,7 @@ func (l *tasks) check() {
 	defer l.mu.Unlock()
 	l.tally.add("tasks", len(l.all))
 	for _, t := range l.openTasks(func(t store.Task) bool { return t.Implementation == taskPool }) {
-		l.violate("no task is stranded", "%v", task.Stranded{Task: t, Why: string(t.Payload)})
+		l.violate("no task is stranded", "%v", machinetest.Stranded{Task: t, Why: string(t.Payload)})
 	}
 	for _, t := range l.all {
 		stored, found := l.storedTask(t.id)

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
+	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 )
 
 func TestBurstThenRate(t *testing.T) {
@@ -203,7 +203,7 @@ func TestInfrequentSenderHasItsWholeBurst(t *testing.T) {
 // Two limiters run their own rounds on the real clock, until Close.
 func TestRealTime(t *testing.T) {
 	t.Parallel()
-	c := local.NewCounters(nil)
+	c := presencetest.NewMemoryCounters(nil)
 	o := Options{Source: Rate{Messages: 500}, SourceSessions: 2}
 	o.Counters = c.Of("a")
 	a := New(o)
@@ -246,7 +246,7 @@ func TestRealTime(t *testing.T) {
 func TestCloseReportsUsage(t *testing.T) {
 	t.Parallel()
 	stopped := time.Unix(1_800_000_000, 0)
-	c := local.NewCounters(func() time.Time { return stopped })
+	c := presencetest.NewMemoryCounters(func() time.Time { return stopped })
 	o := Options{Identity: Rate{Messages: 1000}, Counters: c.Of("a")}
 	a := New(o)
 	account, err := a.Open(t.Context(), Party{Identity: "i"})

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/cluster/presence/local"
+	"github.com/aether-gateway/gateway/internal/cluster/presence/presencetest"
 )
 
 // world is a set of gateways with shared counters and a manual clock.
@@ -17,7 +17,7 @@ type world struct {
 	t           *testing.T
 	mu          sync.Mutex
 	at          time.Time
-	counters    *local.Counters
+	counters    *presencetest.MemoryCounters
 	gateways    []*Limiter
 	unavailable atomic.Bool // the counters are unavailable
 }
@@ -44,7 +44,7 @@ func (f faulty) Exchange(ctx context.Context, usages []*presence.Usage) error {
 func setup(t *testing.T, n int, o Options) *world {
 	t.Helper()
 	w := &world{t: t, at: time.Unix(1_800_000_000, 0)}
-	w.counters = local.NewCounters(w.now)
+	w.counters = presencetest.NewMemoryCounters(w.now)
 	o.Now, o.manual, o.Gateways = w.now, true, func() int { return n }
 	for i := range n {
 		if n > 1 {

@@ -50,7 +50,7 @@ func (c *Credentials) Find(ctx context.Context, text string) (id string, claims 
 	k := c.key(id)
 	if k == nil {
 		if err := c.lookups.Lookup(ctx); err != nil {
-			return "", claims, auth.ErrKeysAway
+			return "", claims, auth.ErrKeysUnavailable
 		}
 		k = c.key(id)
 	}

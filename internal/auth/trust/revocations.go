@@ -12,12 +12,12 @@ import (
 )
 
 // Revoked returns [auth.ErrRevoked] if the credential is revoked for the identity, which is
-// empty for operators. It returns [auth.ErrKeysAway] before the first load.
+// empty for operators. It returns [auth.ErrKeysUnavailable] before the first load.
 func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	if !c.known {
-		return auth.ErrKeysAway
+		return auth.ErrKeysUnavailable
 	}
 	if cr.Type == auth.TypeAPIKey {
 		if k := c.keys[cr.KeyID]; k == nil || !k.stored.RevokedAt.IsZero() {

@@ -280,7 +280,7 @@ func TestCredentialsDuringAStoreOutage(t *testing.T) {
 	if _, err := find(t, c, text); err != nil {
 		t.Errorf("a known key: %v", err)
 	}
-	if _, err := find(t, c, keyText(randomText(idBytes), randomText(secretBytes))); !errors.Is(err, auth.ErrKeysAway) {
+	if _, err := find(t, c, keyText(randomText(idBytes), randomText(secretBytes))); !errors.Is(err, auth.ErrKeysUnavailable) {
 		t.Errorf("an unknown key: %v", err)
 	}
 	if err := c.Revoked(&auth.Credential{Claims: auth.Claims{ID: "lost"}}, ""); !errors.Is(err, auth.ErrRevoked) {
@@ -288,7 +288,7 @@ func TestCredentialsDuringAStoreOutage(t *testing.T) {
 	}
 	fresh := Keep(Options{Store: s, Feed: s})
 	defer fresh.Close()
-	if err := fresh.Revoked(&auth.Credential{}, ""); !errors.Is(err, auth.ErrKeysAway) {
+	if err := fresh.Revoked(&auth.Credential{}, ""); !errors.Is(err, auth.ErrKeysUnavailable) {
 		t.Errorf("before the first load: %v", err)
 	}
 	select {

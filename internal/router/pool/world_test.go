@@ -241,7 +241,8 @@ func (g *gateway) tryJoin(name string, options ...option) (k *worker, err error)
 	}
 	k = &worker{w: g.w, name: name, box: delivery.NewMailbox(box), ids: map[string]uint64{}}
 	o.Inbox = k.box.NewInbox(name, address, 0, false)
-	if k.Worker, err = g.Join(g.w.t.Context(), address, o); err == nil {
+	k.Worker, err = g.Join(g.w.t.Context(), address, o)
+	if err == nil {
 		g.w.workers = append(g.w.workers, k)
 	}
 	return k, err

@@ -70,7 +70,8 @@ func (s *Session) Begin(token string) error {
 	n.c.SetOnline(s.Identity, n)
 	if s.Worker.Token.Task != "" {
 		var err error
-		if s.Context, err = n.Tasks.Admit(context.Background(), s.Worker); err != nil {
+		s.Context, err = n.Tasks.Admit(context.Background(), s.Worker)
+		if err != nil {
 			s.End(false)
 			return err
 		}

@@ -50,7 +50,7 @@ func TestConformance(t *testing.T) {
 
 type countersWorld struct {
 	*world
-	c *Counters
+	c *presencetest.MemoryCounters
 }
 
 func (w countersWorld) Counters() (a, b presence.Counters) { return w.c.Of("a"), w.c.Of("b") }
@@ -59,6 +59,6 @@ func TestCounters(t *testing.T) {
 	t.Parallel()
 	presencetest.RunCounters(t, func(t *testing.T) presencetest.CountersWorld {
 		w := &world{now: time.Unix(1_800_000_000, 0)}
-		return countersWorld{w, NewCounters(w.Now)}
+		return countersWorld{w, presencetest.NewMemoryCounters(w.Now)}
 	})
 }

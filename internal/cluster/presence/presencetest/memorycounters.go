@@ -1,4 +1,4 @@
-package local
+package presencetest
 
 import (
 	"context"
@@ -8,9 +8,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 )
 
-// Counters are [presence.Counters] in memory, for the gateways of one process. Only [Counters.Len]
+// MemoryCounters are [presence.Counters] in memory, for the gateways of one process. Only [MemoryCounters.Len]
 // drops unused keys.
-type Counters struct {
+type MemoryCounters struct {
 	now func() time.Time
 
 	mu   sync.Mutex
@@ -31,19 +31,19 @@ type reporter struct {
 	holders int
 }
 
-// NewCounters returns empty counters. now is their clock; nil is [time.Now].
-func NewCounters(now func() time.Time) *Counters {
+// NewMemoryCounters returns empty counters. now is their clock; nil is [time.Now].
+func NewMemoryCounters(now func() time.Time) *MemoryCounters {
 	if now == nil {
 		now = time.Now
 	}
-	return &Counters{now: now, keys: map[string]*counter{}}
+	return &MemoryCounters{now: now, keys: map[string]*counter{}}
 }
 
 // Of returns the counters for the gateway with that id.
-func (c *Counters) Of(gateway string) presence.Counters { return &countersOf{c, gateway} }
+func (c *MemoryCounters) Of(gateway string) presence.Counters { return &countersOf{c, gateway} }
 
 type countersOf struct {
-	c  *Counters
+	c  *MemoryCounters
 	id string
 }
 
@@ -70,7 +70,7 @@ func (o *countersOf) Exchange(ctx context.Context, usages []*presence.Usage) err
 
 // Len drops the keys that no gateway uses and whose buckets are full, and returns the number of the
 // others.
-func (c *Counters) Len() int {
+func (c *MemoryCounters) Len() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := c.now()
@@ -83,7 +83,7 @@ func (c *Counters) Len() int {
 	return len(c.keys)
 }
 
-func (c *Counters) exchange(id string, u *presence.Usage, now time.Time) {
+func (c *MemoryCounters) exchange(id string, u *presence.Usage, now time.Time) {
 	k := c.keys[u.Key]
 	if k == nil {
 		k = &counter{at: now, reporters: map[string]*reporter{}}

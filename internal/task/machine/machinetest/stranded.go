@@ -1,4 +1,5 @@
-package task
+// Package machinetest checks the invariant of the state machine on stored tasks.
+package machinetest
 
 import (
 	"context"
@@ -7,6 +8,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
+
+const pageSize = 500
 
 // Stranded is a task that has not ended and that nothing will move.
 type Stranded struct {
@@ -29,7 +32,7 @@ func (s Stranded) String() string {
 func FindStranded(ctx context.Context, rows store.Tasks, live func(store.Task) bool) ([]Stranded, error) {
 	var found []Stranded
 	for page := (store.TaskPage{}); ; {
-		tasks, err := rows.Tasks(ctx, store.TaskFilter{Active: true}, page, MaxPage)
+		tasks, err := rows.Tasks(ctx, store.TaskFilter{Active: true}, page, pageSize)
 		if err != nil {
 			return nil, err
 		}
@@ -39,7 +42,7 @@ func FindStranded(ctx context.Context, rows store.Tasks, live func(store.Task) b
 			}
 			page = store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}
 		}
-		if len(tasks) < MaxPage {
+		if len(tasks) < pageSize {
 			return found, nil
 		}
 	}
