@@ -108,7 +108,7 @@ func (s *Service) arriveUnlaunched(ctx context.Context, by map[string]*Worker) b
 	}
 	launches, err := s.o.Store.Tasks(ctx, store.TaskFilter{LaunchOf: identities, Active: true}, store.TaskPage{}, len(identities))
 	for i := 0; i < len(launches) && (err == nil || lostRace(err)); i++ {
-		if w := by[launches[i].Launch]; launches[i].HolderSession != w.Session && !s.workers.hasLeft(w) {
+		if w := by[launches[i].Launch]; launches[i].HolderSession != w.Session {
 			_, err = s.arrive(ctx, launches[i].ID, w)
 		}
 	}
@@ -131,15 +131,15 @@ func (s *Service) adopt(ctx context.Context, id string, w *Worker) bool {
 		s.logFailure("returning a task to its worker failed", err)
 		return lostRace(err)
 	}
-	if t.HolderSession != w.Session && !machine.AssignedTo(&t, w.Identity) {
+	if t.HolderSession != w.Session {
 		return true
 	}
 	s.workers.addHeld(w, &t)
 	switch {
 	case t.Mode == store.TaskStart, w.Deliver == nil, len(w.Profiles) > 0:
 		announced = true
-	case t.Launch != "": // arrive has not delivered it, or has not run
-		announced = t.HolderSession != w.Session || machine.Launching(&t) || s.deliver(ctx, &t, w, nil)
+	case t.Launch != "": // the worker needs it only if arrive could not deliver it
+		announced = x.wasAnnounced || machine.Launching(&t) || s.deliver(ctx, &t, w, nil)
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf:
 		announced = s.deliver(ctx, &t, w, nil)
 	case w.Instance != "" && w.Instance != t.HolderInstance:

@@ -134,7 +134,7 @@ func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.
 	}
 	if t.Payload == nil && t.Mode != store.TaskStart { // only a task that was just created has it
 		a.Payload, err = s.o.Store.TaskPayload(ctx, t.ID)
-		if err != nil {
+		if err != nil && !machine.WithOrchestrator(t) { // the launched worker gets it when it connects
 			return nil, err
 		}
 	}

@@ -155,6 +155,8 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	}
 	if effects.Has(machine.LaunchFailed) {
 		s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", after.Reason)
+	}
+	if effects.Has(machine.CheckBacklog) {
 		s.launcher().CheckBacklog(before.Launch)
 	}
 	if effects.Has(machine.FailQueued) {

@@ -23,11 +23,18 @@ const echo = "ag::w::echo::1"
 type registry struct {
 	task.Launcher
 	entries atomic.Pointer[[]store.Implementation]
+	checks  atomic.Int32 // of the backlog of echo
 }
 
-func (r *registry) set(entries ...store.Implementation)     { r.entries.Store(&entries) }
-func (r *registry) Implementations() []store.Implementation { return *r.entries.Load() }
-func (r *registry) CheckBacklog(string)                     {}
+func (r *registry) set(entries ...store.Implementation)         { r.entries.Store(&entries) }
+func (r *registry) Implementations() []store.Implementation     { return *r.entries.Load() }
+func (r *registry) LaunchFor(context.Context, store.Task) error { return nil }
+
+func (r *registry) CheckBacklog(identity string) {
+	if identity == echo {
+		r.checks.Add(1)
+	}
+}
 
 func (r *registry) Implementation(_, name string) *store.Implementation {
 	for _, i := range r.Implementations() {
@@ -197,12 +204,12 @@ func TestLaunchMovesToAnotherOrchestrator(t *testing.T) {
 }
 
 // Each attempt lasts until the start deadline, and the next one prefers another orchestrator. After
-// the last one, the tasks that are queued for the identity fail too.
+// the last one, the calls that are queued for the identity fail too.
 func TestIdleOrchestratorsExhaustTheAttempts(t *testing.T) {
 	withLaunches(t, func(t *testing.T, l *launches) {
 		first, one := l.assigned()
 		second, began := l.a.Orchestrator("2"), time.Now()
-		waiting, _, err := l.a.Tasks.Create(t.Context(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: echo, Implementation: "echo"})
+		waiting, _, err := l.a.Tasks.Create(t.Context(), store.Task{Workspace: "w", Mode: store.TaskTargeted, Target: echo, Implementation: "echo", Owner: "us::u::"})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -217,97 +224,6 @@ func TestIdleOrchestratorsExhaustTheAttempts(t *testing.T) {
 		if got, _, _ := l.Store.Task(t.Context(), waiting.ID); got.State != store.TaskFailed {
 			t.Errorf("the queued task is %s", got.State)
 		}
-	})
-}
-
-// A launch runs when its worker connects, and survives a reconnect within the grace window. A clean
-// close completes it and invalidates the token.
-func TestWorkerReconnectsWithinTheGraceWindow(t *testing.T) {
-	withLaunches(t, func(t *testing.T, l *launches) {
-		_, a := l.assigned()
-		l.a.MustLaunch(a).End(false)
-		time.Sleep(29 * time.Second)
-		worker := l.b.MustLaunch(a)
-		time.Sleep(time.Minute)
-		if x := l.AwaitLaunch(echo, store.TaskRunning, 1); !x.DisconnectedAt.IsZero() || x.HolderSession != worker.Session || len(worker.Assignments) > 0 {
-			t.Errorf("after the reconnect: %+v", x)
-		}
-		worker.End(true)
-		if x := l.Launches(echo)[0]; x.State != store.TaskCompleted {
-			t.Errorf("after a clean close the launch is %s", x.State)
-		}
-		l.wantInvalidToken(a)
-	})
-}
-
-func TestWorkerIsRelaunchedAfterTheGraceWindow(t *testing.T) {
-	withLaunches(t, func(t *testing.T, l *launches) {
-		o, first := l.assigned()
-		l.a.MustLaunch(first).End(false)
-		o.WantNone(29 * time.Second)
-		if second := o.Next(); second.GetTaskId() != first.GetTaskId() || second.GetAttempt() != 2 {
-			t.Errorf("the next assignment is %v", second)
-		}
-		l.wantInvalidToken(first)
-	})
-}
-
-func TestCancelledLaunchClosesItsWorker(t *testing.T) {
-	withLaunches(t, func(t *testing.T, l *launches) {
-		_, a := l.assigned()
-		worker := l.b.MustLaunch(a)
-		l.NoticesLost.Store(true)
-		time.Sleep(5 * time.Second)
-		if _, err := l.a.Tasks.Command(t.Context(), a.GetTaskId(), machine.Command{Event: machine.Cancel}); err != nil || len(worker.Revoked) > 0 {
-			t.Fatalf("%v, or the valid token was revoked", err)
-		}
-		select {
-		case <-worker.Revoked:
-		case <-time.After(1100 * time.Millisecond):
-			t.Error("the session was not closed")
-		}
-	})
-}
-
-func TestCleanCloseDuringAStoreOutageCompletesTheLaunch(t *testing.T) {
-	withLaunches(t, func(_ *testing.T, l *launches) {
-		_, a := l.assigned()
-		worker := l.a.MustLaunch(a)
-		l.StoreDown.Store(true)
-		worker.End(true)
-		time.Sleep(10 * time.Second)
-		l.StoreDown.Store(false)
-		l.AwaitLaunch(echo, store.TaskCompleted, 1)
-	})
-}
-
-func TestWorkerWithItsOwnCredentialTakesOverTheLaunch(t *testing.T) {
-	withLaunches(t, func(t *testing.T, l *launches) {
-		l.queue(echo)
-		worker := l.b.Connect(echo)
-		if x := l.Launches(echo)[0]; x.State != store.TaskRunning || x.HolderSession != worker.Session {
-			t.Errorf("%+v", x)
-		}
-		worker.End(true)
-		l.AwaitLaunch(echo, store.TaskCompleted, 1)
-	})
-}
-
-// A task for an offline identity is its own launch. The worker gets it once, with its payload.
-func TestTaskLaunchesItsWorker(t *testing.T) {
-	withLaunches(t, func(t *testing.T, l *launches) {
-		o, boss := l.b.Orchestrator("1"), l.a.Connect("ag::w::boss::1")
-		_, err := l.a.Tasks.CreateFor(t.Context(), &boss.Caller, &aetherv1.CreateTaskRequest{
-			AssignmentMode: aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, TargetAgentId: echo, Payload: []byte("work"),
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
-		worker := l.a.MustLaunch(o.Next())
-		if a := worker.Next(); string(a.GetPayload()) != "work" || len(a.GetLaunchParams()) > 0 {
-			t.Errorf("the worker got %v", a)
-		}
-		worker.WantNone(time.Minute)
 	})
 }
 

@@ -24,7 +24,7 @@ const (
 // sessionEnd describes the end of a session that held tasks.
 type sessionEnd struct {
 	session string
-	token   string // the task of the session's token, or empty
+	token   Token
 	// clean means that the client closed the session itself. orphaned means that the session ended
 	// some time ago, without a release.
 	clean, orphaned bool
@@ -37,7 +37,7 @@ func (w *Worker) Release(clean bool) {
 	if w == nil || w.s == nil {
 		return
 	}
-	s, end := w.s, sessionEnd{session: w.Session, token: w.Token.Task, clean: clean}
+	s, end := w.s, sessionEnd{session: w.Session, token: w.Token, clean: clean}
 	defer s.launcher().CheckBacklog(w.Identity)
 	slots := s.workers.forget(w)
 	if !clean {
@@ -88,7 +88,7 @@ func (ws *workers) closedSession(session string) (sessionEnd, bool) {
 func (s *Service) release(ctx context.Context, id string, end sessionEnd) bool {
 	_, err := s.update(ctx, id, update{input: func(t *store.Task) (machine.Input, error) {
 		in := machine.SessionEnded{
-			Session: end.session, Clean: end.clean, HadToken: end.token == id, GatewayDown: t.HolderGateway != s.o.Presence.Self().ID,
+			Session: end.session, Clean: end.clean, HadToken: end.token == Token{id, t.Attempt}, GatewayDown: t.HolderGateway != s.o.Presence.Self().ID,
 		}
 		switch {
 		case !machine.Launching(t):

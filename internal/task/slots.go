@@ -60,7 +60,7 @@ func (ws *workers) reclaim(w *Worker, id string) *slot {
 func (ws *workers) finish(w *Worker, x *slot, announced bool) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	x.busy, x.announced = false, announced
+	x.busy, x.announced, x.wasAnnounced = false, announced, x.wasAnnounced || announced
 	if x.rev == 0 && w.slots[x.id] == x {
 		ws.remove(w, x)
 	}

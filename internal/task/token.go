@@ -16,13 +16,16 @@ type Token struct {
 	Attempt int32
 }
 
-// Admit registers a worker that has a [Worker.Token], and makes it the holder of the token's task.
-// It returns ConfigSnapshot.task_context. The error is [machine.ErrToken] or a store error.
+// Admit registers a worker. If it has a [Worker.Token], Admit makes it the holder of that task and
+// returns ConfigSnapshot.task_context. The error is [machine.ErrToken] or a store error.
 // [Service.Join] follows if the session begins, and [Worker.Release] in any case.
 func (s *Service) Admit(ctx context.Context, w *Worker) (map[string]string, error) {
+	s.register(w)
+	if w.Token.Task == "" {
+		return nil, nil
+	}
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	s.register(w)
 	t, err := s.arrive(ctx, w.Token.Task, w)
 	if lostRace(err) {
 		err = machine.ErrToken
@@ -40,13 +43,14 @@ func (s *Service) Admit(ctx context.Context, w *Worker) (map[string]string, erro
 // assignment.
 func (s *Service) arrive(ctx context.Context, id string, w *Worker) (store.Task, error) {
 	x, announced := s.workers.reclaim(w, id), false
-	if x != nil {
-		defer func() { s.workers.finish(w, x, announced) }()
+	if x == nil {
+		return store.Task{}, nil // the worker has left, or another goroutine gives it the task
 	}
+	defer func() { s.workers.finish(w, x, announced) }()
 	t, err := s.Change(ctx, id, machine.Arrived{Worker: w.holder(), TokenAttempt: w.Token.Attempt})
 	if err == nil && t.HolderSession == w.Session {
 		s.stats.Launches.Arrived.Add(1)
-		announced = t.Mode == store.TaskStart || t.Launch == "" || s.deliver(ctx, &t, w, nil)
+		announced = t.Mode == store.TaskStart || t.Launch != "" && s.deliver(ctx, &t, w, nil) // otherwise adopt decides
 	}
 	return t, err
 }

@@ -107,6 +107,7 @@ type slot struct {
 	counts        bool // against the worker's limit
 	busy          bool // a goroutine is assigning or adopting the task
 	announced     bool // the session got the assignment, or needs none
+	wasAnnounced  bool // like announced, but a restore of the database does not reset it
 }
 
 // workers indexes this gateway's workers. Only the locks of the chores and of a session's

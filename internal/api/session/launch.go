@@ -40,16 +40,14 @@ func checkProfiles(init *aetherv1.InitConnection) error {
 	return nil
 }
 
-// admitWorker gives a session with a task token its task. The session is subscribed, but has
-// received nothing yet. The error is the status of the stream.
+// admitWorker registers the session's worker, and gives it the task of its token. The session is
+// subscribed, but has received nothing yet. The error is the status of the stream.
 func (s *Session) admitWorker(ctx context.Context, run auth.TaskRun) (err error) {
-	if run.Task == "" {
-		return nil
-	}
-	err = machine.ErrToken
 	if s.worker != nil {
 		s.worker.Token, s.worker.Revoke = task.Token{Task: run.Task, Attempt: run.Attempt}, s.revokeTaskToken
 		s.launch.context, err = s.m.o.Tasks.Admit(ctx, s.worker)
+	} else if run.Task != "" {
+		err = machine.ErrToken
 	}
 	switch {
 	case err == nil:

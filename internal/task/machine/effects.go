@@ -20,6 +20,9 @@ const (
 	Ended
 	// LaunchFailed reports that the last attempt to launch an identity has failed.
 	LaunchFailed
+	// CheckBacklog launches the identity again if it has unread messages, which the active launch
+	// has kept from doing so.
+	CheckBacklog
 	// FailQueued fails the tasks that are queued for the task's target.
 	FailQueued
 	// ServeTarget dispatches the tasks that are queued for the task's target.
@@ -46,8 +49,9 @@ func (c *Change) Effects() Effects {
 		failed, onlyLaunch := after.State == store.TaskFailed, after.Mode == store.TaskStart
 		e |= Ended
 		add(LaunchFailed, failed && before.Launch != "" && (onlyLaunch || before.State != store.TaskRunning))
+		add(CheckBacklog, failed && before.Launch != "")
 		add(FailQueued, failed && onlyLaunch)
-		add(ServeTarget, after.Launch != "") // other tasks of the identity may have waited for this launch
+		add(ServeTarget, after.Launch != "" && !e.Has(FailQueued)) // other tasks of the identity may have waited for this launch
 	}
 	return e
 }

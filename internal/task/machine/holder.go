@@ -123,7 +123,7 @@ type SessionEnded struct {
 	Session string
 	// Clean means that the client closed the session itself.
 	Clean bool
-	// HadToken means that the session's credential was the token of this task.
+	// HadToken means that the session's credential was the token of this attempt.
 	HadToken bool
 	// GatewayDown means that the session ended with its gateway.
 	GatewayDown bool

@@ -34,6 +34,9 @@ type Cluster struct {
 	Store *sqlite.Store
 	// StoreDown fails the calls of nodes. ResponsesLost applies writes and then fails them.
 	StoreDown, ResponsesLost, PresenceDown, NoticesLost atomic.Bool
+	// PayloadsDown fails only the reads of payloads. RevisionsLost lists the holds with revision 1, as
+	// after a restore.
+	PayloadsDown, RevisionsLost atomic.Bool
 	// Configure changes the options of the nodes that start afterwards. It may be nil.
 	Configure func(*task.Options)
 
@@ -226,7 +229,11 @@ func (r faultyStore) TaskHolds(ctx context.Context, gateway string) ([]store.Tas
 	if r.down() {
 		return nil, ErrDown
 	}
-	return r.healthy.TaskHolds(ctx, gateway)
+	holds, err := r.healthy.TaskHolds(ctx, gateway)
+	for i := 0; i < len(holds) && r.n.c.RevisionsLost.Load(); i++ {
+		holds[i].Rev = 1
+	}
+	return holds, err
 }
 
 func (r faultyStore) TaskByToken(ctx context.Context, hash string) (store.Task, bool, error) {
@@ -248,4 +255,11 @@ func (r faultyStore) QueuedTasks(ctx context.Context, f store.TaskFilter, limit 
 		return nil, ErrDown
 	}
 	return r.healthy.QueuedTasks(ctx, f, limit)
+}
+
+func (r faultyStore) TaskPayload(ctx context.Context, id string) ([]byte, error) {
+	if r.down() || r.n.c.PayloadsDown.Load() {
+		return nil, ErrDown
+	}
+	return r.healthy.TaskPayload(ctx, id)
 }

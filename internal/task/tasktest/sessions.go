@@ -68,13 +68,11 @@ func (s *Session) Begin(token string) error {
 		s.Worker.Token = task.Token{Task: t.ID, Attempt: t.Attempt}
 	}
 	n.c.SetOnline(s.Identity, n)
-	if s.Worker.Token.Task != "" {
-		var err error
-		s.Context, err = n.Tasks.Admit(context.Background(), s.Worker)
-		if err != nil {
-			s.End(false)
-			return err
-		}
+	var err error
+	s.Context, err = n.Tasks.Admit(context.Background(), s.Worker)
+	if err != nil {
+		s.End(false)
+		return err
 	}
 	n.Tasks.Join(s.Worker)
 	return nil
