@@ -178,6 +178,14 @@ linters:
           deny:
             - pkg: github.com/aether-gateway/gateway
               desc: tasks and keys know neither sessions nor the log
+        machine:
+          list-mode: lax
+          files: ["**/internal/task/machine/*.go", "!$test"]
+          deny:
+            - pkg: context
+              desc: the state machine does no I/O
+            - pkg: sync
+              desc: the state machine takes no lock
         orchestrator:
           list-mode: lax
           files: ["**/internal/orchestrator/**", "!$test", "!**/*test/*.go"]

@@ -174,7 +174,8 @@ func (g *grants) record(what string) error {
 }
 
 func (g *grants) AssignTask(_ context.Context, _, identity string) error { return g.record(identity) }
-func (g *grants) EndTask(context.Context, string) error                  { return g.record("ended") }
+
+func (g *grants) EndTask(context.Context, string) error { return g.record("ended") }
 
 func (g *grants) ForTask(context.Context, *task.Caller, *aetherv1.AuthorizationContext, *store.Task, address.Address) (store.TaskGrant, *wireerr.Error) {
 	return store.TaskGrant{GrantID: "g"}, nil
