@@ -17,18 +17,18 @@ const adoptBatch = 200
 func (s *Service) adoptNew(ctx context.Context) {
 	ws := &s.workers
 	ws.mu.Lock()
-	ws.fresh = slices.DeleteFunc(ws.fresh, func(w *Worker) bool { return w.left })
-	n := min(len(ws.fresh), adoptBatch)
-	fresh := slices.Clone(ws.fresh[:n])
-	ws.fresh = slices.Delete(ws.fresh, 0, n)
-	more := len(ws.fresh) > 0
+	ws.toAdopt = slices.DeleteFunc(ws.toAdopt, func(w *Worker) bool { return w.left })
+	n := min(len(ws.toAdopt), adoptBatch)
+	fresh := slices.Clone(ws.toAdopt[:n])
+	ws.toAdopt = slices.Delete(ws.toAdopt, 0, n)
+	more := len(ws.toAdopt) > 0
 	ws.mu.Unlock()
 	if n == 0 {
 		return
 	}
 	if !s.adoptAll(ctx, fresh) {
 		ws.mu.Lock()
-		ws.fresh = append(ws.fresh, fresh...) // the next flush tries again
+		ws.toAdopt = append(ws.toAdopt, fresh...) // [Service.flush] repeats the chore within a second
 		ws.mu.Unlock()
 		return
 	}
@@ -38,7 +38,7 @@ func (s *Service) adoptNew(ctx context.Context) {
 	targets, err := s.o.Store.TargetsWithQueue(ctx, identitiesOf(fresh))
 	s.logFailure("reading the queues of new workers failed", err)
 	for _, target := range targets {
-		s.chores.addQueues(chore{kind: choreTarget, id: target})
+		s.chores.addForBothQueues(chore{kind: choreTarget, id: target})
 	}
 	for _, w := range fresh {
 		if w.Implementation != "" && w.Principal.Workspace != "" {
@@ -64,7 +64,7 @@ func (s *Service) adoptAll(ctx context.Context, list []*Worker) bool {
 			return false
 		}
 	}
-	if !s.arriveUnlaunched(ctx, by) {
+	if !s.arriveWithOwnCredential(ctx, by) {
 		return false
 	}
 	tasks, err := s.o.Store.AssignedTasks(ctx, identitiesOf(list), s.o.MaxOpen)
@@ -93,9 +93,9 @@ func (s *Service) adoptLaunches(ctx context.Context, w *Worker) bool {
 	return err == nil && !slices.ContainsFunc(launches, func(t store.Task) bool { return !s.adopt(ctx, t.ID, w) })
 }
 
-// arriveUnlaunched gives the active launch of an identity to a worker that has connected with a
+// arriveWithOwnCredential gives the active launch of an identity to a worker that has connected with a
 // credential of its own. by holds the workers by identity.
-func (s *Service) arriveUnlaunched(ctx context.Context, by map[string]*Worker) bool {
+func (s *Service) arriveWithOwnCredential(ctx context.Context, by map[string]*Worker) bool {
 	var identities []string
 	for _, w := range by {
 		kind := w.Principal.Kind
@@ -125,7 +125,7 @@ func (s *Service) adopt(ctx context.Context, id string, w *Worker) bool {
 		return true
 	}
 	announced := false
-	defer func() { s.workers.finish(w, x, announced) }()
+	defer func() { s.workers.endBusy(w, x, announced) }()
 	t, err := s.Change(ctx, id, machine.Reconnected{Holder: w.holder()})
 	if err != nil {
 		s.logFailure("returning a task to its worker failed", err)

@@ -11,23 +11,24 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// A call to a worker of this gateway needs one write to start instead of three.
-// The gateway stores it as assigned. If the worker claims promptly, the gateway
-// sends the assignment ahead of that write and stores the claim with it. The
-// worker runs the handler only after the claim's response, so the guarantees do
-// not change: if the call is not created, the claim fails.
+// A queued call needs three writes to start: its creation, its assignment and its claim. A call to
+// a worker of this gateway needs fewer, because the gateway stores it as assigned. If the worker's
+// last claim was prompt, the gateway sends the assignment ahead of that write and stores the claim
+// with it. The worker runs the handler only after the claim's response, so the guarantees do not
+// change: if the call is not created, the claim fails.
 
 // unstored is a call whose assignment went ahead of its first write.
 type unstored struct {
 	answered atomic.Bool             // a value has been sent on claims
-	claims   chan *machine.Operation // capacity 1; nil only ends the wait
+	claims   chan *machine.Operation // capacity 1; nil ends the wait without a claim
 	done     chan struct{}           // closed after the write
 	// running is the stored call, if it includes the claim. It is set before done is closed.
 	running *store.Task
 }
 
-// createAssigned stores a new call and gives it to its target. tried is false unless
-// the target is connected to this gateway and has room.
+// createAssigned stores a new call and gives it to its target. If tried is false, it has stored
+// nothing. That is so if t is no call or has a grant, or if the target is not connected to this
+// gateway, has not adopted its earlier tasks yet, is full, or has a backlog.
 func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored store.Task, created, tried bool, err error) {
 	w := s.workers.find(t.Target)
 	if w == nil || !t.IsCall() || t.Grant.GrantID != "" || !s.workers.adopted(w) {
@@ -43,14 +44,14 @@ func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored sto
 	}
 	var delivered bool
 	if err = s.initialise(&stored); err == nil {
-		err = s.step(&stored, w.assignment())
+		err = s.step(&stored, w.assignInput())
 	}
 	if err == nil {
 		created, delivered, err = s.storeAssigned(ctx, &stored, w, x)
 	}
-	s.workers.finish(w, x, delivered)
+	s.workers.endBusy(w, x, delivered)
 	if !created && (err == nil || wireerr.From(err).Code == wireerr.QuotaExceeded) {
-		s.workers.unused(w, x)
+		s.workers.reservationUnused(w, x)
 	}
 	return stored, created, true, err
 }
@@ -58,7 +59,7 @@ func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored sto
 // storeAssigned stores and delivers an assigned call, and replaces t with the stored task.
 func (s *Service) storeAssigned(ctx context.Context, t *store.Task, w *Worker, x *slot) (created, delivered bool, err error) {
 	var u *unstored
-	if w.prompt.Load() {
+	if w.claimsPromptly.Load() {
 		u = &unstored{claims: make(chan *machine.Operation, 1), done: make(chan struct{})}
 		s.workers.setUnstored(x, u)
 		defer close(u.done)
@@ -78,7 +79,7 @@ func (s *Service) storeAssigned(ctx context.Context, t *store.Task, w *Worker, x
 	switch {
 	case !delivered:
 		delivered = s.deliverOrRequeue(ctx, t, w, "")
-	case s.workers.hasLeft(w): // its release may have preceded the write
+	case s.workers.hasLeft(w): // the session may have released its tasks before this write
 		s.release(ctx, t.ID, sessionEnd{session: w.Session, clean: true})
 	}
 	return true, delivered, nil
@@ -95,13 +96,14 @@ func (s *Service) awaitClaim(ctx context.Context, t *store.Task, w *Worker, u *u
 			_ = s.step(t, claim) // a rejected claim is decided again after the write
 		}
 	case <-timeout.C:
-		w.prompt.Store(false)
+		w.claimsPromptly.Store(false)
 	case <-ctx.Done():
 	}
 }
 
-// awaitStored waits until the call of an operation is stored, if the caller got its assignment
-// ahead of that. A claim is offered to that write; the result is the call if the write took it.
+// awaitStored waits for the first write of an operation's call, if the worker got the assignment
+// ahead of that write. It passes a claim to the writing goroutine. It returns the stored call if
+// the write included that claim, and nil otherwise.
 func (s *Service) awaitStored(ctx context.Context, c *Caller, op *machine.Operation) *store.Task {
 	if c.Worker == nil {
 		return nil
@@ -110,9 +112,9 @@ func (s *Service) awaitStored(ctx context.Context, c *Caller, op *machine.Operat
 	if op.Request.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM {
 		claim = new(*op) // the creator's goroutine may still read it after ctx has ended
 	}
-	u, sent := s.workers.assignment(c.Worker, op.Request.GetTaskId())
+	u, sent := s.workers.sentCall(c.Worker, op.Request.GetTaskId())
 	if claim != nil && !sent.IsZero() {
-		c.Worker.prompt.Store(time.Since(sent) < s.o.ClaimWait)
+		c.Worker.claimsPromptly.Store(time.Since(sent) < s.o.ClaimWait)
 	}
 	if u == nil {
 		return nil
@@ -148,9 +150,9 @@ func (ws *workers) markSent(w *Worker, id string) {
 	}
 }
 
-// assignment returns the pending write of a worker's call, or nil, and the time of
+// sentCall returns the pending write of a worker's call, or nil, and the time of
 // its assignment, or zero.
-func (ws *workers) assignment(w *Worker, id string) (*unstored, time.Time) {
+func (ws *workers) sentCall(w *Worker, id string) (*unstored, time.Time) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if x := w.slots[id]; x != nil {

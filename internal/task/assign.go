@@ -59,7 +59,7 @@ func (s *Service) assignAll(ctx context.Context, reserved []reservation) int {
 // gets a new token for the worker that it will launch.
 func (s *Service) assign(ctx context.Context, r reservation) (delivered bool) {
 	w := r.worker
-	in, token := machine.Input(w.assignment()), ""
+	in, token := machine.Input(w.assignInput()), ""
 	if r.offer.lane() == laneLaunches {
 		launch := machine.AssignOrchestrator{To: w.holder(), Profile: r.offer.profile}
 		token, launch.TokenHash = s.o.NewToken()
@@ -68,9 +68,9 @@ func (s *Service) assign(ctx context.Context, r reservation) (delivered bool) {
 	t, err := s.update(ctx, r.offer.ID, update{input: always(in), cached: r.offer.row})
 	s.logFailure("assigning a task failed", err)
 	delivered = err == nil && s.deliverOrRequeue(ctx, &t, w, token)
-	s.workers.finish(w, r.slot, delivered)
+	s.workers.endBusy(w, r.slot, delivered)
 	if lostRace(err) {
-		s.workers.unused(w, r.slot)
+		s.workers.reservationUnused(w, r.slot)
 	}
 	if delivered && token != "" {
 		s.stats.Launches.Assigned.Add(1)
@@ -79,8 +79,8 @@ func (s *Service) assign(ctx context.Context, r reservation) (delivered bool) {
 	return delivered
 }
 
-// assignment returns the input that gives a queued task to the worker.
-func (w *Worker) assignment() machine.AssignWorker {
+// assignInput returns the input that gives a queued task to the worker.
+func (w *Worker) assignInput() machine.AssignWorker {
 	return machine.AssignWorker{To: w.holder(), CallAttempts: w.callAttempts.Load()}
 }
 
@@ -126,13 +126,13 @@ func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.
 	if to, ok := addressOf(t.Target); ok {
 		a.Specifier = to.Specifier()
 	}
-	if t.Launch == "" { // the token fences a launch
+	if t.Launch == "" { // a launch needs no turn, because its token identifies the attempt
 		a.Turn = uint64(t.Turn)
 		if w := machine.DecodeWait(t.Wait); w != nil { // a new process inherits a hibernated task
 			a.CheckpointKey, a.ResumeSessionId = w.CheckpointBy, w.Session
 		}
 	}
-	if t.Payload == nil && t.Mode != store.TaskStart { // only a task that was just created has it
+	if t.Payload == nil && t.Mode != store.TaskStart { // only a new task still has its payload in memory
 		a.Payload, err = s.o.Store.TaskPayload(ctx, t.ID)
 		if err != nil && !machine.WithOrchestrator(t) { // the launched worker gets it when it connects
 			return nil, err

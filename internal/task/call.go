@@ -41,9 +41,9 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	return nil
 }
 
-// row returns the last revision that this gateway saw of a call that one of its
+// cachedCall returns the last revision that this gateway saw of a call that one of its
 // workers holds, or nil.
-func (ws *workers) row(id string) *store.Task {
+func (ws *workers) cachedCall(id string) *store.Task {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if w := ws.holders[id]; w != nil {
@@ -96,17 +96,17 @@ func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 // endTurn notifies the worker that has a call's slot that its turn ended at revision rev. The
 // caller holds ws.mu.
 func (ws *workers) endTurn(id string, rev int64) {
-	if w := ws.holders[id]; w != nil && !w.left && w.slots[id].rev <= rev && w.slots[id].lane == laneCalls && !w.slots[id].reporting {
+	if w := ws.holders[id]; w != nil && !w.left && w.slots[id].rev <= rev && w.slots[id].lane == laneCalls && !w.slots[id].endingTurn {
 		w.turnEnded(id, w.slots[id].row.Turn)
 	}
 }
 
-// setReporting marks a worker's slot while the worker itself ends the call's turn.
-func (ws *workers) setReporting(w *Worker, id string, reporting bool) {
+// setEndingTurn marks a worker's slot while the worker itself ends the call's turn.
+func (ws *workers) setEndingTurn(w *Worker, id string, endingTurn bool) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if x := w.slots[id]; x != nil {
-		x.reporting = reporting
+		x.endingTurn = endingTurn
 	}
 }
 

@@ -34,10 +34,11 @@ func always(in machine.Input) func(*store.Task) (machine.Input, error) {
 // Change applies an input to a stored task, runs the effects, and returns the task. An input without
 // an effect succeeds. A missing task is [store.ErrNotFound].
 func (s *Service) Change(ctx context.Context, id string, in machine.Input) (store.Task, error) {
-	return s.update(ctx, id, update{input: always(in), cached: s.workers.row(id)})
+	return s.update(ctx, id, update{input: always(in), cached: s.workers.cachedCall(id)})
 }
 
-// update is the only path by which a stored task changes.
+// update applies an input to a stored task, and decides again after a revision conflict. Every
+// input takes this path. Only the bulk writes of heartbeats and of notified revisions bypass it.
 func (s *Service) update(ctx context.Context, id string, u update) (store.Task, error) {
 	for try := range maxRaces {
 		before, cached := u.cached, try == 0 && u.cached != nil
@@ -163,7 +164,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 		s.chores.add(chore{kind: choreFailQueued, id: after.Target, why: after.Reason})
 	}
 	if effects.Has(machine.ServeTarget) {
-		s.chores.addQueues(chore{kind: choreTarget, id: after.Target})
+		s.chores.addForBothQueues(chore{kind: choreTarget, id: after.Target})
 	}
 	if effects.Has(machine.Dispatch) {
 		s.dispatch(after)

@@ -55,7 +55,8 @@ type chores struct {
 	mu     sync.Mutex
 	queue  []chore // at most maxChores
 	queued map[chore]struct{}
-	// again has the exclusive kinds that are running. It is true for one that was added meanwhile.
+	// again has a key for each exclusive kind that is running. Its value is true if the kind was
+	// added meanwhile.
 	again   map[choreKind]bool
 	running int
 	closed  bool
@@ -89,8 +90,8 @@ func (c *chores) add(x chore) {
 	}
 }
 
-// addQueues adds a chorePool or choreTarget for calls and for other tasks.
-func (c *chores) addQueues(x chore) {
+// addForBothQueues adds a chorePool or choreTarget for calls and for other tasks.
+func (c *chores) addForBothQueues(x chore) {
 	c.add(x)
 	x.calls = true
 	c.add(x)
@@ -166,7 +167,7 @@ func (s *Service) runChore(ctx context.Context, x chore) {
 	case choreAdopt:
 		s.adoptNew(ctx)
 	case choreGrant:
-		s.moveGrant(ctx, x.id)
+		s.syncGrant(ctx, x.id)
 	case choreTurn:
 		s.checkTurn(ctx, x.worker, x.id, x.turn)
 	case choreRelease:

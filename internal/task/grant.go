@@ -31,9 +31,9 @@ func (s *Service) transferGrant(before, after *store.Task) {
 	}
 }
 
-// moveGrant transfers a task's grant to its current worker, or revokes it if the task has
+// syncGrant transfers a task's grant to its current worker, or revokes it if the task has
 // ended.
-func (s *Service) moveGrant(ctx context.Context, id string) {
+func (s *Service) syncGrant(ctx context.Context, id string) {
 	t, ok, err := s.o.Store.Task(ctx, id)
 	if err == nil && ok && s.o.Grants != nil {
 		if t.State.Over() {

@@ -54,9 +54,10 @@ const (
 	// maxLaunches is the number of launches that one orchestrator holds at most. It is also the
 	// number that one query reads.
 	maxLaunches = 256
-	// missedPause is how long a requeued launch avoids the orchestrators that have failed it.
+	// missedPause is how long a requeued launch avoids the orchestrators in its Missed: those that
+	// were lost, or whose worker missed the start deadline.
 	missedPause = 2 * time.Second
-	// unclaimedAfter is how long a launch is queued before it gets a reason.
+	// unclaimedAfter is how long a launch is queued before explainUnclaimed stores the reason.
 	unclaimedAfter = 5 * time.Second
 )
 
@@ -97,7 +98,7 @@ func (s *Service) launchPool(ctx context.Context, pool store.Pool) {
 // serveLaunches assigns queued launches to this gateway's orchestrators. If this gateway has queued
 // some that it cannot assign, it notifies the other gateways. Their poll covers a lost notice.
 func (s *Service) serveLaunches(ctx context.Context) {
-	announce, left := s.launchQueued.Swap(false), true
+	announce, remaining := s.launchQueued.Swap(false), true
 	if s.workers.canLaunch("") {
 		read, assigned := s.assignLaunches(ctx, store.TaskFilter{})
 		if read == maxLaunches && assigned == 0 {
@@ -107,9 +108,9 @@ func (s *Service) serveLaunches(ctx context.Context) {
 		} else if read == maxLaunches {
 			s.chores.add(chore{kind: choreLaunches})
 		}
-		left = assigned < read || read == maxLaunches
+		remaining = assigned < read || read == maxLaunches
 	}
-	if announce && left {
+	if announce && remaining {
 		_ = s.o.Presence.Send("", kindLaunchQueued, nil)
 	}
 }
@@ -161,8 +162,9 @@ func (w *Worker) announces(profile string) bool {
 	return slices.Contains(w.Profiles, AnyProfile) || slices.Contains(w.Profiles, profile)
 }
 
-// reserveOrchestrator takes a slot of the orchestrator with the fewest launches. It prefers those
-// that have not failed this launch, and skips the others during missedPause.
+// reserveOrchestrator takes a slot of the orchestrator with the fewest launches. It skips the
+// orchestrators in the launch's Missed during missedPause. Afterwards it takes one of them only if
+// no other has room.
 func (ws *workers) reserveOrchestrator(t *store.Task, profile string, now time.Time) (r reservation) {
 	missed, paused := strings.Fields(t.Missed), now.Sub(t.ChangedAt) < missedPause
 	ws.mu.Lock()

@@ -19,7 +19,7 @@ const (
 // assignPage is the number of queued tasks that one chore reads. Another chore continues.
 const assignPage = 64
 
-// offer is a queued task, as far as a worker's capacity depends on it.
+// offer has the fields of a queued task that decide whether a worker has room for it.
 type offer struct {
 	ID   string         `json:"id"`
 	Mode store.TaskMode `json:"mode,omitempty"`
@@ -51,7 +51,7 @@ func poolQueue(pool store.Pool, calls bool) store.TaskFilter {
 type candidate struct {
 	Identity string `json:"identity"`
 	Rank     int    `json:"rank"`
-	instance string
+	gateway  string
 }
 
 type candidateRequest struct {
@@ -115,8 +115,8 @@ func (s *Service) handleRecall(ctx context.Context, request []byte) []byte {
 	return []byte("ok")
 }
 
-// candidates returns each gateway's candidate, best first. absent reports that the pool
-// certainly has no worker.
+// candidates returns each gateway's candidate, best first. It skips the identities in missed, which
+// have rejected the task. absent reports that the pool certainly has no worker.
 func (s *Service) candidates(ctx context.Context, pool store.Pool, calls bool, missed []string) (all []candidate, absent bool) {
 	self := s.o.Presence.Self().ID
 	w, rank, present := s.workers.bestOfPool(pool, calls, missed)
@@ -133,7 +133,7 @@ func (s *Service) candidates(ctx context.Context, pool store.Pool, calls bool, m
 			var c candidate
 			present = present || a.Err != nil || len(a.Payload) > 0
 			if a.Err == nil && a.From.ID != self && len(a.Payload) > 0 && json.Unmarshal(a.Payload, &c) == nil && c.Identity != "" {
-				c.instance = a.From.ID
+				c.gateway = a.From.ID
 				all = append(all, c)
 			}
 		}
@@ -186,11 +186,11 @@ func (s *Service) servePool(ctx context.Context, pool store.Pool, calls bool) {
 
 // assignTo assigns a task to a worker on any gateway.
 func (s *Service) assignTo(ctx context.Context, t offer, c candidate) bool {
-	if c.instance == s.o.Presence.Self().ID {
+	if c.gateway == s.o.Presence.Self().ID {
 		w := s.workers.find(c.Identity)
 		return w != nil && s.assignLocal(ctx, t, w)
 	}
-	response, err := s.o.Peers.Call(ctx, c.instance, kindAssign, encode(assignRequest{t, c.Identity}))
+	response, err := s.o.Peers.Call(ctx, c.gateway, kindAssign, encode(assignRequest{t, c.Identity}))
 	return err == nil && len(response) > 0
 }
 
@@ -199,7 +199,7 @@ func (s *Service) assignTo(ctx context.Context, t offer, c candidate) bool {
 func (s *Service) serveTarget(ctx context.Context, identity string, calls bool) {
 	limit, w := assignPage, s.workers.find(identity)
 	if w != nil {
-		if limit = s.workers.wanted(w, calls); limit == 0 {
+		if limit = s.workers.queueReadLimit(w, calls); limit == 0 {
 			return
 		}
 	} else if held, _ := s.o.Presence.Held(identity); !held {
@@ -248,5 +248,5 @@ func (s *Service) assignTarget(ctx context.Context, target string, t offer) (ass
 	if !ok || entry.Instance == s.o.Presence.Self().ID {
 		return false, true // it is just connecting, and adoptNew will serve its queue
 	}
-	return s.assignTo(ctx, t, candidate{Identity: target, instance: entry.Instance}), true
+	return s.assignTo(ctx, t, candidate{Identity: target, gateway: entry.Instance}), true
 }

@@ -73,8 +73,8 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		return claimed, nil
 	}
 	if c.Worker != nil && op.GetTurn() != 0 && op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
-		s.workers.setReporting(c.Worker, op.GetTaskId(), true)
-		defer s.workers.setReporting(c.Worker, op.GetTaskId(), false)
+		s.workers.setEndingTurn(c.Worker, op.GetTaskId(), true)
+		defer s.workers.setEndingTurn(c.Worker, op.GetTaskId(), false)
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
 		// prepareWait writes, so a retry must not reach it.
@@ -95,7 +95,7 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 
 // request makes the change that a client or an operator asks for.
 func (s *Service) request(ctx context.Context, id string, u update) (*store.Task, *wireerr.Error) {
-	u.cached = s.workers.row(id)
+	u.cached = s.workers.cachedCall(id)
 	t, err := s.update(ctx, id, u)
 	switch {
 	case errors.Is(err, machine.ErrFinal):

@@ -17,8 +17,9 @@ const (
 	// resumeWait is how long an orchestrator may take to reconnect before its launches are
 	// reassigned.
 	resumeWait = time.Second
-	// maxClosed bounds [workers.closed]. The tasks of a forgotten session get the grace window.
-	maxClosed = 1 << 14
+	// maxFailedReleases bounds [workers.failedReleases]. The service treats an evicted session as
+	// lost, so its tasks get the grace window.
+	maxFailedReleases = 1 << 14
 )
 
 // sessionEnd describes the end of a session that held tasks.
@@ -56,7 +57,7 @@ func (w *Worker) Release(clean bool) {
 	for _, x := range slots {
 		if !s.release(ctx, x.id, end) {
 			s.workers.mu.Lock()
-			s.workers.closed.Put(w.Session, end)
+			s.workers.failedReleases.Put(w.Session, end)
 			s.workers.mu.Unlock()
 			return
 		}
@@ -77,11 +78,11 @@ func (ws *workers) forget(w *Worker) []*slot {
 	return slots
 }
 
-// closedSession returns the clean end of a session whose release has failed.
-func (ws *workers) closedSession(session string) (sessionEnd, bool) {
+// failedRelease returns the clean end of a session whose release has failed.
+func (ws *workers) failedRelease(session string) (sessionEnd, bool) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	return ws.closed.Get(session)
+	return ws.failedReleases.Get(session)
 }
 
 // release takes a task from a session that has ended. It returns false if the store failed.
@@ -118,7 +119,7 @@ func (s *Service) presenceOf(identity string) machine.Presence {
 // reconcile compares this gateway's workers with the store. It repairs the effects of lost notices,
 // failed writes and writes with an unknown outcome.
 func (s *Service) reconcile(ctx context.Context) {
-	asOf := s.workers.now()
+	asOf := s.workers.readClock()
 	holds, err := s.o.Store.TaskHolds(ctx, s.o.Presence.Self().ID)
 	if err != nil {
 		s.uptime.interrupt(s.o.Now())
@@ -140,7 +141,7 @@ func (s *Service) reconcile(ctx context.Context) {
 		if ctx.Err() != nil {
 			continue
 		}
-		if end, ok := s.workers.closedSession(h.Session); ok {
+		if end, ok := s.workers.failedRelease(h.Session); ok {
 			s.release(ctx, h.ID, end)
 		} else if before[h] {
 			s.release(ctx, h.ID, sessionEnd{session: h.Session, orphaned: true})

@@ -6,8 +6,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
-// reserve takes a slot for a queued task. It returns nil if the worker is full,
-// has left, or has a slot for the task, and for a new call behind a backlog.
+// reserve takes a slot for a queued task. It returns nil if the worker is full, has left, or
+// already has a slot for the task. It also returns nil for a new call while the worker has a
+// backlog.
 func (ws *workers) reserve(w *Worker, o offer) *slot {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
@@ -17,8 +18,8 @@ func (ws *workers) reserve(w *Worker, o offer) *slot {
 	return w.reserve(o)
 }
 
-// reserveCalls is reserve for the head of a worker's queue. all reports that the
-// queue has no other calls.
+// reserveCalls reserves slots for the first calls in the queue of a worker's identity. all reports
+// that the queue has no other calls, which ends the backlog if the worker has room for each.
 func (ws *workers) reserveCalls(w *Worker, calls []store.Task, all bool) []reservation {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
@@ -31,6 +32,7 @@ func (ws *workers) reserveCalls(w *Worker, calls []store.Task, all bool) []reser
 	return reserved
 }
 
+// reserve is [workers.reserve] without the check of the backlog. The caller holds workers.mu.
 func (w *Worker) reserve(o offer) *slot {
 	if w.slots[o.ID] != nil || w.left || w.declines(o.Mode, o.lane()) {
 		return nil
@@ -40,8 +42,8 @@ func (w *Worker) reserve(o offer) *slot {
 	return x
 }
 
-// reclaim takes a slot for a task that the worker's identity holds, whatever its
-// limit. It returns nil if there is nothing to adopt or to announce.
+// reclaim takes a slot for a task that the worker's identity holds, even above the worker's limit.
+// It returns nil if the worker has left, or if the slot is busy or already announced.
 func (ws *workers) reclaim(w *Worker, id string) *slot {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
@@ -56,8 +58,9 @@ func (ws *workers) reclaim(w *Worker, id string) *slot {
 	return x
 }
 
-// finish ends what reserve or reclaim began. It frees a slot that was not stored.
-func (ws *workers) finish(w *Worker, x *slot, announced bool) {
+// endBusy ends the assignment or adoption for which reserve or reclaim marked a slot as busy. It
+// frees the slot if no stored revision has confirmed it.
+func (ws *workers) endBusy(w *Worker, x *slot, announced bool) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	x.busy, x.announced, x.wasAnnounced = false, announced, x.wasAnnounced || announced
@@ -66,11 +69,11 @@ func (ws *workers) finish(w *Worker, x *slot, announced bool) {
 	}
 }
 
-// unused serves the queues of a worker whose reserved slot was not needed.
-func (ws *workers) unused(w *Worker, x *slot) {
+// reservationUnused serves the queues of a worker whose reserved slot was not needed.
+func (ws *workers) reservationUnused(w *Worker, x *slot) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	w.refill(x)
+	w.serveIfDeclined(x)
 }
 
 // observe updates the slots after a change of a task that this gateway stored.
@@ -108,8 +111,8 @@ func (ws *workers) observeRemote(c *taskevent.Transition) {
 	}
 }
 
-// confirm records that a worker holds a task. The caller holds ws.mu, as for the following
-// methods up to serveQueues.
+// confirm records that a worker holds a task. The caller holds ws.mu, as it does for vacate, add,
+// remove, serveIfDeclined and serveQueues.
 func (ws *workers) confirm(w *Worker, t *store.Task) {
 	if old := ws.holders[t.ID]; old != nil && old.slots[t.ID].rev > t.Rev {
 		return
@@ -135,7 +138,7 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 		return
 	}
 	if x.counts {
-		w.refill(x)
+		w.serveIfDeclined(x)
 		w.lanes[x.lane].used--
 	}
 	x.counts, x.lane = counts, l
@@ -153,7 +156,7 @@ func (ws *workers) vacate(id string, rev int64) {
 	x := w.slots[id]
 	ws.remove(w, x)
 	if x.counts {
-		w.refill(x)
+		w.serveIfDeclined(x)
 	}
 }
 
@@ -174,8 +177,9 @@ func (ws *workers) remove(w *Worker, x *slot) {
 	}
 }
 
-// refill serves the queues of a worker that declined a task before a slot became free.
-func (w *Worker) refill(x *slot) {
+// serveIfDeclined serves the worker's queues for the lane of a freed slot, if the worker has
+// declined a task of that lane.
+func (w *Worker) serveIfDeclined(x *slot) {
 	if c := &w.lanes[x.lane]; !w.left && c.declined {
 		c.declined = false
 		w.serveQueues(x.workspace, x.lane)
@@ -194,8 +198,8 @@ func (w *Worker) serveQueues(workspace string, l lane) {
 	}
 }
 
-// now returns the clock, for a later call of compare.
-func (ws *workers) now() uint64 {
+// readClock returns the clock, for a later call of compare.
+func (ws *workers) readClock() uint64 {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	return ws.clock

@@ -64,7 +64,7 @@ func (s *Service) repairLocal(ctx context.Context) error {
 // repairCluster is the part of the repair that the elected gateway does.
 func (s *Service) repairCluster(ctx context.Context) error {
 	s.releaseOrphans(ctx)
-	return errors.Join(s.sweepTargets(ctx), s.launchPools(ctx), s.sweepOwnTasks(ctx), s.renotifyAll(ctx), s.failUnclaimed(ctx), s.purgeEvents(ctx))
+	return errors.Join(s.sweepTargets(ctx), s.launchPools(ctx), s.sweepSelfAssigned(ctx), s.renotifyAll(ctx), s.failLongQueued(ctx), s.purgeEvents(ctx))
 }
 
 // sweepDue handles the tasks whose deadline passed at least overdue ago.
@@ -135,7 +135,7 @@ func (s *Service) sweepTargets(ctx context.Context) error {
 	return eachQueue(ctx, s.o.Store.QueuedTargets, func(target string) {
 		held, certain := s.o.Presence.Held(target)
 		if to, ok := addressOf(target); held || ok && certain && s.launchable(to.Workspace(), to.Implementation()) {
-			s.chores.addQueues(chore{kind: choreTarget, id: target})
+			s.chores.addForBothQueues(chore{kind: choreTarget, id: target})
 		}
 	})
 }
@@ -155,8 +155,8 @@ func eachQueue[Q any](ctx context.Context, list func(ctx context.Context, after 
 	return nil
 }
 
-// sweepOwnTasks returns queued self-assigned tasks to their creators.
-func (s *Service) sweepOwnTasks(ctx context.Context) error {
+// sweepSelfAssigned returns queued self-assigned tasks to their creators.
+func (s *Service) sweepSelfAssigned(ctx context.Context) error {
 	own, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskSelf}}, sweepPage)
 	for i := range own {
 		s.dispatch(&own[i])
@@ -173,8 +173,8 @@ func (s *Service) renotifyAll(ctx context.Context) error {
 	return err
 }
 
-// failUnclaimed fails the tasks that have been queued for longer than Retention.
-func (s *Service) failUnclaimed(ctx context.Context) error {
+// failLongQueued fails the tasks that have been queued for longer than Retention.
+func (s *Service) failLongQueued(ctx context.Context) error {
 	expired := s.o.Now().Add(-s.o.Retention)
 	if s.interrupted(expired) {
 		return nil

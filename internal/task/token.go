@@ -46,7 +46,7 @@ func (s *Service) arrive(ctx context.Context, id string, w *Worker) (store.Task,
 	if x == nil {
 		return store.Task{}, nil // the worker has left, or another goroutine gives it the task
 	}
-	defer func() { s.workers.finish(w, x, announced) }()
+	defer func() { s.workers.endBusy(w, x, announced) }()
 	t, err := s.Change(ctx, id, machine.Arrived{Worker: w.holder(), TokenAttempt: w.Token.Attempt})
 	if err == nil && t.HolderSession == w.Session {
 		s.stats.Launches.Arrived.Add(1)

@@ -52,16 +52,16 @@ type Worker struct {
 	Token  Token
 	Revoke func(reason string)
 
-	s            *Service
-	callAttempts atomic.Int32 // ServeCalls.max_attempts
-	prompt       atomic.Bool  // its last claim of a call arrived within ClaimWait
+	s              *Service
+	callAttempts   atomic.Int32 // ServeCalls.max_attempts
+	claimsPromptly atomic.Bool  // its last claim of a call arrived within ClaimWait
 	// workers.mu guards the remaining fields.
-	slots   map[string]*slot // by task id; bounded by the open tasks of workspaces
-	lanes   [laneCount]capacity
-	adopted bool // slots include the tasks of the identity's earlier sessions
-	backlog bool // calls to its identity may be queued, and a new one must not overtake them
-	left    bool
-	failed  time.Time // when a delivery last failed
+	slots            map[string]*slot // by task id; bounded by the open tasks of workspaces
+	lanes            [laneCount]capacity
+	adopted          bool // slots include the tasks of the identity's earlier sessions
+	backlog          bool // calls to its identity may be queued, and a new one must not overtake them
+	left             bool
+	deliveryFailedAt time.Time // when a delivery last failed
 }
 
 // lane is a kind of work. Each has its own queues, and its own capacity in a worker.
@@ -81,10 +81,10 @@ func laneOf(call bool) lane {
 	return laneTasks
 }
 
-// capacity is how many slots of one lane count against a worker's limit.
+// capacity is the limit of one lane in a worker, and the number of slots that count against it.
 type capacity struct {
 	used, limit int
-	lingering   int  // ServeCalls.lingering; the limit already excludes them
+	lingering   int  // handlers that still run after their turns; the worker has subtracted them from limit
 	declined    bool // the worker was too full for a task, so the next free slot serves its queues
 }
 
@@ -103,35 +103,36 @@ type slot struct {
 	sent          time.Time   // when the worker got the call's assignment
 	quiet         quiet
 	lane          lane
-	reporting     bool // the worker is ending its turn, so the response replaces TurnEnded
-	counts        bool // against the worker's limit
+	endingTurn    bool // the worker is ending its turn, so the response replaces TurnEnded
+	counts        bool // the slot counts against the limit of its lane
 	busy          bool // a goroutine is assigning or adopting the task
 	announced     bool // the session got the assignment, or needs none
 	wasAnnounced  bool // like announced, but a restore of the database does not reset it
 }
 
-// workers indexes this gateway's workers. Only the locks of the chores and of a session's
-// mailbox are taken below its lock.
+// workers indexes this gateway's workers. A goroutine that holds mu may take only the lock of the
+// chores and that of a session's mailbox.
 type workers struct {
-	mu       sync.Mutex
-	by       map[string]*Worker              // by identity, until Leave
-	sessions map[string]*Worker              // by session, until their tasks are released
-	pools    map[string]map[*Worker]struct{} // by implementation
-	holders  map[string]*Worker              // by task id, for stored slots
-	fresh    []*Worker                       // waiting for adoptNew; at most one for each session
+	mu         sync.Mutex
+	byIdentity map[string]*Worker              // by identity, until Leave
+	sessions   map[string]*Worker              // by session, until their tasks are released
+	pools      map[string]map[*Worker]struct{} // by implementation
+	holders    map[string]*Worker              // by task id, for stored slots
+	toAdopt    []*Worker                       // waiting for adoptNew; at most one for each session
 	// orchestrators are the workers with profiles, until Leave. tokens are those whose token was
 	// valid at the last check.
 	orchestrators []*Worker
 	tokens        map[*Worker]struct{}
-	// closed holds the clean ends of the sessions whose release has failed, by session.
-	closed fifo.Map[string, sessionEnd]
-	clock  uint64 // counts confirmations of slots; see compare
+	// failedReleases has the sessions that closed cleanly and whose release failed in the store, by
+	// session id. [Service.reconcile] repeats their release.
+	failedReleases fifo.Map[string, sessionEnd]
+	clock          uint64 // counts confirmations of slots; see compare
 }
 
 func (ws *workers) init() {
-	ws.by, ws.sessions, ws.holders = map[string]*Worker{}, map[string]*Worker{}, map[string]*Worker{}
+	ws.byIdentity, ws.sessions, ws.holders = map[string]*Worker{}, map[string]*Worker{}, map[string]*Worker{}
 	ws.pools, ws.tokens = map[string]map[*Worker]struct{}{}, map[*Worker]struct{}{}
-	ws.closed = fifo.New[string, sessionEnd](maxClosed)
+	ws.failedReleases = fifo.New[string, sessionEnd](maxFailedReleases)
 }
 
 // register lets a worker hold tasks.
@@ -149,7 +150,7 @@ func (s *Service) Join(w *Worker) {
 		s.register(w)
 	}
 	s.workers.mu.Lock()
-	s.workers.by[w.Identity] = w
+	s.workers.byIdentity[w.Identity] = w
 	if len(w.Profiles) > 0 {
 		s.workers.orchestrators = append(s.workers.orchestrators, w)
 		s.chores.add(chore{kind: choreLaunches})
@@ -162,7 +163,7 @@ func (s *Service) Join(w *Worker) {
 		}
 		pool[w] = struct{}{}
 	}
-	s.workers.fresh = append(s.workers.fresh, w)
+	s.workers.toAdopt = append(s.workers.toAdopt, w)
 	s.workers.mu.Unlock()
 	s.chores.add(chore{kind: choreAdopt})
 }
@@ -177,8 +178,8 @@ func (w *Worker) Leave() {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	w.left = true
-	if ws.by[w.Identity] == w {
-		delete(ws.by, w.Identity)
+	if ws.byIdentity[w.Identity] == w {
+		delete(ws.byIdentity, w.Identity)
 	}
 	if i := slices.Index(ws.orchestrators, w); i >= 0 {
 		ws.orchestrators = slices.Delete(ws.orchestrators, i, i+1)
@@ -195,7 +196,7 @@ func (w *Worker) Leave() {
 func (ws *workers) find(identity string) *Worker {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	return ws.by[identity]
+	return ws.byIdentity[identity]
 }
 
 // bestOfPool returns the local worker of a pool that has room and the lowest rank, or nil.
@@ -238,7 +239,7 @@ func (w *Worker) rank(calls bool) int {
 func (w *Worker) room(mode store.TaskMode, l lane) int {
 	c := &w.lanes[l]
 	switch {
-	case !w.failed.IsZero() && time.Since(w.failed) < deliveryPause:
+	case !w.deliveryFailedAt.IsZero() && time.Since(w.deliveryFailedAt) < deliveryPause:
 		return 0
 	case l != laneTasks || c.limit > 0:
 		return c.limit - c.used
@@ -266,19 +267,19 @@ const deliveryPause = time.Second
 func (ws *workers) pause(w *Worker) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	w.failed = time.Now()
+	w.deliveryFailedAt = time.Now()
 }
 
-// adopted reports whether a worker's slots are complete.
+// adopted reports whether a worker's slots include the tasks of its identity's earlier sessions.
 func (ws *workers) adopted(w *Worker) bool {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	return w.adopted
 }
 
-// wanted returns how many tasks to read from the queue of a worker's identity, or 0 if the
+// queueReadLimit returns how many tasks to read from the queue of a worker's identity, or 0 if the
 // worker is full. It includes those being assigned, and one more to find the end of the queue.
-func (ws *workers) wanted(w *Worker, calls bool) int {
+func (ws *workers) queueReadLimit(w *Worker, calls bool) int {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if w.declines(store.TaskTargeted, laneOf(calls)) {

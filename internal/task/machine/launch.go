@@ -149,7 +149,8 @@ func (c *Change) loseOrchestrator(in SessionEnded) error {
 	return err
 }
 
-// failLaunch fails an attempt, and makes the next one prefer another orchestrator.
+// failLaunch fails an attempt and adds the holder to Missed. If the holder is an orchestrator, the
+// next attempt prefers another one.
 func (c *Change) failLaunch(why string) error {
 	c.Task.Missed = appendWord(c.Task.Missed, c.Task.Holder, maxMissed)
 	return c.failAttempt(why)
@@ -219,7 +220,8 @@ func (in Explain) apply(c *Change) error {
 }
 
 // Relaunches reports whether the change queues a launch that had released its identity. The store
-// rejects that if the identity has another launch now, and [Change.CancelRelaunch] then applies.
+// rejects the change if the identity has another launch now. The caller then calls
+// [Change.CancelRelaunch].
 func (c *Change) Relaunches() bool {
 	return c.Task.Mode == store.TaskStart && c.Before.Launch == "" && c.Task.Launch != ""
 }
