@@ -18,9 +18,9 @@ const (
 	cooldownLaunches = 3
 )
 
-// errLaunched reports that a launch is in progress. A second one must not be tried: the
+// errLaunchActive reports that a launch is in progress. A second one must not be tried: the
 // first may consume the backlog and end before the second is stored.
-var errLaunched = errors.New("orchestrator: a launch is in progress")
+var errLaunchActive = errors.New("orchestrator: a launch is in progress")
 
 // cooldown returns how long a backlog must not launch an identity. read is the identity's
 // progress, and asOf is the time of the lookup that found the backlog.
@@ -33,7 +33,7 @@ func (s *Service) cooldown(ctx context.Context, k check, read *uint64, asOf time
 	last := list[0]
 	switch {
 	case !last.State.Over() && last.Launch == k.identity:
-		return 0, errLaunched
+		return 0, errLaunchActive
 	case !last.State.Over():
 		return 0, nil
 	case !last.ChangedAt.Before(asOf.Truncate(time.Millisecond)): // the store keeps milliseconds
@@ -41,7 +41,9 @@ func (s *Service) cooldown(ctx context.Context, k check, read *uint64, asOf time
 	case k.sender != "":
 		return 0, nil
 	}
-	// A poison message fails launches too, and needs more of them to be dead-lettered.
+	// A launch that made progress begins no cooldown, even if it failed: a message that crashes its
+	// worker needs several launches to reach the dead-letter queue. Without progress, one failed
+	// launch or cooldownLaunches other ones begin it.
 	if n := withoutProgress(list, read); n == 0 || last.State != store.TaskFailed && n < cooldownLaunches {
 		return 0, nil
 	}

@@ -3,13 +3,13 @@
 //
 // A stored message, the end of a session or a sweep queues a check of an identity (trigger.go). The
 // check creates a launch if the identity is offline and has a backlog, and neither a budget nor the
-// cooldown forbids it. Queued tasks and calls ask through [Service.LaunchFor], and HTTP calls through
-// [Service.LaunchAndWait]. The store allows one active launch per identity, so all gateways run
-// these steps concurrently.
+// cooldown forbids it. Queued tasks and calls ask through [Service.LaunchFor], and HTTP calls
+// through [Service.LaunchAndWait]. The store allows one active launch per identity, so all gateways
+// run these steps concurrently.
 //
 // A launch is a task. Package task assigns it to an orchestrator, which is the client that starts
 // the process, and retries it until its attempts are used up.
 //
-// A failed launch, or several launches that consume nothing, begin a cooldown. The old backlog
-// does not launch the identity during the cooldown, but a new message does.
+// A cooldown begins if an identity consumes nothing in one failed launch, or in three launches in a
+// row. The old backlog does not launch the identity during the cooldown, but a new message does.
 package orchestrator

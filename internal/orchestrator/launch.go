@@ -71,10 +71,10 @@ func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator s
 }
 
 // LaunchFor creates a separate launch for the target of a queued task. It implements
-// [task.Launcher], whose sweep calls it again while the task is queued.
+// [task.Launcher]. The task service calls it again in each sweep while the task is queued.
 //
-// The cooldown applies to a target that was launched cooldownLaunches times for one attempt and
-// never began it.
+// LaunchFor creates nothing if the task has never started and the last cooldownLaunches launches
+// within cooldownPeriod were all for its current attempt.
 func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
 	a, err := address.Parse(t.Target)
 	if err != nil {

@@ -25,7 +25,7 @@ type Registry struct {
 	onChange func()
 }
 
-// snapshot is an immutable snapshot of the registry.
+// snapshot is the content of the registry at one version. It never changes.
 type snapshot struct {
 	version int64
 	list    []store.Implementation

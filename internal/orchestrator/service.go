@@ -88,11 +88,12 @@ type Stats struct {
 const (
 	defaultDeadline = time.Minute
 	defaultAttempts = 3
-	// callTimeout bounds one store operation.
-	callTimeout = 5 * time.Second
+	// storeTimeout bounds one store operation.
+	storeTimeout = 5 * time.Second
 )
 
-// New starts a service, and makes it the launcher of the tasks. Its first sweep finds the backlogs that arose earlier.
+// New starts a service, and makes it the launcher of the tasks. Its first sweep finds the backlogs
+// that arose before the start.
 func New(o Options) *Service {
 	if o.Logger == nil {
 		o.Logger = slog.New(slog.DiscardHandler)
@@ -128,7 +129,7 @@ func (s *Service) Close() {
 }
 
 func (s *Service) storeContext() (context.Context, context.CancelFunc) {
-	return context.WithTimeout(s.ctx, callTimeout)
+	return context.WithTimeout(s.ctx, storeTimeout)
 }
 
 func signal(wake chan struct{}) {

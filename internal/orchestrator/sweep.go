@@ -101,7 +101,7 @@ func (s *Service) sweep(ctx context.Context) (finished bool, err error) {
 			if !s.checks.hasRoom() {
 				return false, nil
 			}
-			ctx, cancel := context.WithTimeout(ctx, callTimeout)
+			ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 			list, err := s.o.Backlog.Waiting(ctx, prefix, after, sweepPage)
 			cancel()
 			if err != nil {

@@ -11,7 +11,7 @@ import (
 
 // Find implements [auth.TaskTokens].
 func (s *Service) Find(ctx context.Context, hash string) (auth.TaskRun, auth.Claims, error) {
-	ctx, cancel := context.WithTimeout(ctx, callTimeout)
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
 	t, ok, err := s.o.Store.TaskByToken(ctx, hash)
 	switch {

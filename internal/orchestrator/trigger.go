@@ -15,7 +15,8 @@ const (
 	// firstRetry and maxRetry bound the exponential backoff after a failed lookup or write.
 	firstRetry = time.Second
 	maxRetry   = 30 * time.Second
-	// budgetRetry is the delay before a launch that exceeded a budget is tried again.
+	// budgetRetry is the delay before a check runs again after it exceeded a budget, or after an
+	// inconclusive backlog lookup.
 	budgetRetry = 10 * time.Second
 	// maxUnknown is the number of inconclusive backlog lookups after which a check assumes that
 	// there is a backlog.
@@ -175,7 +176,7 @@ func (s *Service) runCheck(k check, found backlogs) time.Duration {
 			return 0
 		}
 		switch remaining, err := s.cooldown(ctx, k, read, found.asOf); {
-		case errors.Is(err, errLaunched):
+		case errors.Is(err, errLaunchActive):
 			return 0
 		case err != nil:
 			return backoff(k.tries)

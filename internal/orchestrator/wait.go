@@ -53,9 +53,9 @@ func (s *Service) LaunchAndWait(ctx context.Context, a address.Address, caller s
 	}
 }
 
-// ensureLaunch creates a launch unless one is active. started reports whether the caller has
-// already created one; if that one has ended, the result is an error. The first result is the
-// new value of started.
+// ensureLaunch creates a launch unless one is active. started reports whether an earlier call has
+// created one. If so, and no launch is active, ensureLaunch returns an error with the reason why
+// the launch ended. The first result is the new value of started.
 func (s *Service) ensureLaunch(ctx context.Context, a address.Address, caller string, started bool) (bool, error) {
 	active, err := s.o.Store.Tasks(ctx, store.TaskFilter{Launch: a.String(), Active: true}, store.TaskPage{}, 1)
 	if err != nil || len(active) > 0 {
