@@ -78,15 +78,15 @@ func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callR
 	return answer, err
 }
 
-// appendShare is the fraction of a message that an append counts against the rate limits. A worker
+// appendCost is the fraction of a message that an append counts as in the rate limits. A worker
 // that streams the maximum of 1,024 answers, each with 20 appends a second, then uses about half of
 // the default rate.
-const appendShare = 0.25
+const appendCost = 0.25
 
-// shareOf returns how many messages a task request counts as in the rate limits.
-func shareOf(m proto.Message) float64 {
+// messageCost returns how many messages a task request counts as in the rate limits.
+func messageCost(m proto.Message) float64 {
 	if _, ok := m.(*aetherv1.AppendTaskEvents); ok {
-		return appendShare
+		return appendCost
 	}
 	return 1
 }

@@ -81,10 +81,10 @@ func (c *concurrent) end() <-chan struct{} {
 	return c.settled()
 }
 
-// concurrently is [frameHandler.enqueue] for a request that needs no order. With isJob, the request
-// first takes a permit of the session and then one of the manager. Appends take none, because they
-// share one statement.
-func (s *frameHandler) concurrently(size int, isJob bool, do func(context.Context)) *wireerr.Error {
+// concurrently is [frameHandler.enqueue] for a request that needs no order. With needsPermits, the
+// request first takes a permit of the session and then one of the manager. Appends need no permits,
+// because they share one statement.
+func (s *frameHandler) concurrently(size int, needsPermits bool, do func(context.Context)) *wireerr.Error {
 	c := &s.concurrent
 	size, err := s.charge(size)
 	if err != nil {
@@ -99,7 +99,7 @@ func (s *frameHandler) concurrently(size int, isJob bool, do func(context.Contex
 		defer c.leave(size)
 		defer s.free(size)
 		defer s.collector.release()
-		if !isJob {
+		if !needsPermits {
 			ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)
 			defer cancel()
 			s.guard(func() { do(ctx) })

@@ -10,8 +10,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// connectionStatus responds whether a principal is connected to any gateway. It reads this gateway's cache of
-// the directory.
+// connectionStatus tells the client whether a principal is connected to any gateway. It reads this
+// gateway's cache of the directory.
 func (s *frameHandler) connectionStatus(r *aetherv1.ConnectionStatusRequest) {
 	response := &aetherv1.ConnectionStatusResponse{RequestId: r.GetRequestId()}
 	connected, err := s.isConnected(r.GetPrincipal())

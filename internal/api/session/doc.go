@@ -6,8 +6,10 @@
 //   - The receive loop passes each frame to the router or to a service (handle.go). Requests that
 //     need the store run beside it (work.go, concurrent.go).
 //   - The pump writes the frames of the session's mailbox and of its HTTP calls ([Session.pump]).
-//     The frames that a client has not read are charged to its caller (unread.go).
-//   - The teardown commits the positions and releases the lease ([Session.leave]).
+//     The frames that a client has not read count against the memory of its caller (unread.go). The
+//     caller is the credential or user of the session, which may have other sessions too.
+//   - The teardown commits the positions, and releases the lease and the session's tasks
+//     ([Session.tearDown]).
 //
 // The package decides who may stay connected. It ends a session whose credential expires or is
 // revoked, whose lease is lost, or whose user loses the workspace. It also checks the permissions
@@ -16,4 +18,6 @@
 // It has no storage of its own, but the handshake records memberships and cards through other
 // packages. It reads and writes only through [Stream], which package server implements for gRPC and
 // gRPC-Web. A browser's frames arrive as separate HTTP requests, called uploads (upload.go).
+//
+// Comments cite the delivery rules, such as L4 and S7, which ARCHITECTURE.md lists.
 package session

@@ -106,7 +106,7 @@ func (s *Session) checkExpiry() {
 	}
 	h := s.lifetime.held.Load()
 	next := h.expires
-	if s.extended && !h.warned.Load() {
+	if s.hasDeliveryOptions && !h.warned.Load() {
 		if now.UnixNano() < h.warning {
 			next = h.warning
 		} else if h.warned.CompareAndSwap(false, true) {

@@ -114,7 +114,7 @@ func (m *Manager) GrantsRevoked(list []grants.Revoked) {
 	}
 	for _, s := range m.all() {
 		notified := map[int]bool{}
-		for _, id := range []string{s.identity, s.claim.UserID} {
+		for _, id := range []string{s.identity, s.claimedID.UserID} {
 			for _, i := range byParty[id] {
 				if notified[i] || len(notified) >= maxRevocationNotices || s.hasEnded() {
 					continue

@@ -23,8 +23,8 @@ import (
 func (m *Manager) Serve(st Stream) error {
 	var s *Session
 	var err error
-	// The handshake runs on its own goroutine. This one lives as long as the session and would keep
-	// the handshake's stack, which is twice as large as it needs.
+	// The handshake runs on its own goroutine, because it needs twice the stack of a running
+	// session. The stream's goroutine would keep that stack for as long as the session lives.
 	begun := make(chan struct{})
 	m.wg.Go(func() {
 		defer close(begun)
@@ -196,8 +196,8 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	}
 	s := &Session{
 		m: m, st: st, id: uuid.NewString(), principal: principal,
-		extended: init.GetDelivery() != nil, connectedAt: m.o.Now(), extensions: extensions, instance: init.GetClientInstance(),
-		ended: make(chan struct{}), flush: make(chan struct{}), pumpDone: make(chan struct{}), park: make(chan struct{}), idle: make(chan struct{}, 1), left: make(chan struct{}),
+		hasDeliveryOptions: init.GetDelivery() != nil, connectedAt: m.o.Now(), extensions: extensions, instance: init.GetClientInstance(),
+		ended: make(chan struct{}), flush: make(chan struct{}), pumpDone: make(chan struct{}), park: make(chan struct{}), idle: make(chan struct{}, 1), tornDown: make(chan struct{}),
 	}
 	if isDownlink {
 		s.downlink, s.uploads = downlink, newUploads()
@@ -212,7 +212,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 			return nil, err
 		}
 	}
-	s.identity, s.kind, s.claim = id.String(), id.Kind, id
+	s.identity, s.kind, s.claimedID = id.String(), id.Kind, id
 	if err := filterStatus(m.o.Router.MayFilter(&s.principal, filters)); err != nil {
 		return nil, err
 	}
@@ -229,7 +229,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		return nil, err
 	}
 	s.claimMemory(credential.Source(&s.principal))
-	mailbox.Lagged, mailbox.Shares = s.lagged, s.unread.mailbox
+	mailbox.Lagged, mailbox.Shares = s.endLagging, s.unread.mailbox
 	s.box = delivery.NewMailbox(mailbox)
 	s.sender = m.o.Router.NewSender(&s.principal, s.identity, s.lease, s.box, s.endSlowReader)
 	s.sender.Limit(s.account)
@@ -256,15 +256,15 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	s.attachHTTP()
 	s.worker = s.newWorker(init)
 	if err := s.admitWorker(ctx, credential.Run); err != nil {
-		s.leave(cause{})
+		s.tearDown(cause{})
 		return nil, err
 	}
 	if err := m.add(s); err != nil {
-		s.leave(cause{})
+		s.tearDown(cause{})
 		return nil, err
 	}
 	if s.endIfLeaseLost() || s.endIfRevoked() || s.endIfWorkspaceLost() { // the manager could not end the session before it was added
-		s.leave(cause{})
+		s.tearDown(cause{})
 		return nil, s.why.err
 	}
 	if s.worker != nil {
@@ -273,9 +273,9 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	return s, nil
 }
 
-// authenticate verifies the credential of a renewal, and binds the identity to it. Unlike
+// verifyRenewal verifies the credential of a renewal, and binds the identity to it. Unlike
 // [Manager.login], it counts no failure. Its errors are those of package auth.
-func (m *Manager) authenticate(ctx context.Context, presented auth.Presented, id auth.Identity) (acl.Principal, *auth.Credential, error) {
+func (m *Manager) verifyRenewal(ctx context.Context, presented auth.Presented, id auth.Identity) (acl.Principal, *auth.Credential, error) {
 	credential, err := m.o.Verifier.Verify(ctx, presented.Token())
 	if err != nil {
 		return acl.Principal{}, nil, err

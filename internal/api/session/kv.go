@@ -16,7 +16,7 @@ const snapshotTimeout = 2 * time.Second
 
 // kvCaller returns a snapshot of the session's principal for the key-value service.
 func (s *Session) kvCaller() *kv.Caller {
-	return &kv.Caller{Principal: s.principal, Identity: s.identity, Session: s.id, Implementation: s.claim.Implementation}
+	return &kv.Caller{Principal: s.principal, Identity: s.identity, Session: s.id, Implementation: s.claimedID.Implementation}
 }
 
 // kvOp queues a key-value request. A request that Prepare rejects is queued too, because some
@@ -24,35 +24,35 @@ func (s *Session) kvCaller() *kv.Caller {
 func (s *frameHandler) kvOp(op *aetherv1.KVOperation) {
 	id, ok := s.validRequestID(op.GetRequestId())
 	if !ok {
-		s.rejectKeys("", "", wireerr.New(wireerr.InvalidArgument, "request_id has more than %d bytes", maxRequestID))
+		s.rejectKV("", "", wireerr.New(wireerr.InvalidArgument, "request_id has more than %d bytes", maxRequestID))
 		return
 	}
 	if s.m.o.KV == nil {
-		s.rejectKeys(id, "", wireerr.New(wireerr.NotImplemented, "kv_op is not supported"))
+		s.rejectKV(id, "", wireerr.New(wireerr.NotImplemented, "kv_op is not supported"))
 		return
 	}
 	operation, rejection := s.m.o.KV.Prepare(s.kvCaller(), op)
 	err := s.enqueue(kv.Size(op), func(ctx context.Context) {
 		if rejection != nil {
-			s.rejectKeys(id, "", rejection)
+			s.rejectKV(id, "", rejection)
 			return
 		}
 		response, err := operation.Run(ctx)
 		if err != nil {
-			s.rejectKeys(id, operation.Name(), err)
+			s.rejectKV(id, operation.Name(), err)
 			return
 		}
 		response.RequestId = id
 		s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: response}})
 	})
 	if err != nil {
-		s.rejectKeys(id, "", err)
+		s.rejectKV(id, "", err)
 	}
 }
 
-// rejectKeys reports a failed key-value request with its typed response, followed by an error
+// rejectKV reports a failed key-value request with its typed response, followed by an error
 // frame.
-func (s *frameHandler) rejectKeys(id, target string, err *wireerr.Error) {
+func (s *frameHandler) rejectKV(id, target string, err *wireerr.Error) {
 	s.recordRejection("kv", target, err)
 	s.reply(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Kv{Kv: &aetherv1.KVResponse{RequestId: id}}})
 	s.respondInOrder(router.ErrorFrame(id, kv.Failure(err)))

@@ -15,7 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
-// launchState is a session's part in on-demand launches.
+// launchState has the values that the greeting passes to a launched worker or a non-unique task.
 type launchState struct {
 	// context is the task context for the ConfigSnapshot.
 	context map[string]string

@@ -122,7 +122,7 @@ func (m *Manager) subscribe(ctx context.Context, s *Session, reads router.Reads)
 			return nil, err
 		}
 		select {
-		case <-old.left:
+		case <-old.tornDown:
 		case <-timeout.C:
 			return nil, err
 		case <-ctx.Done():
@@ -162,7 +162,7 @@ func (m *Manager) Yield(ctx context.Context, sessionID string) (watermark []byte
 		defer cancel()
 	}
 	select {
-	case <-s.left:
+	case <-s.tornDown:
 	case <-ctx.Done():
 	}
 	// The watermark is exact even before it is committed, because the successor stores it under its

@@ -53,7 +53,7 @@ func (s *Session) endIfWorkspaceLost() bool {
 	switch {
 	case !exists || generation != at.generation:
 		s.evict(codes.PermissionDenied, signalWorkspace, fmt.Sprintf("workspace %q was deleted", ws))
-	case s.kind == acl.User && !r.Members().MayEnter(s.claim.UserID, ws, s.lifetime.held.Load().credential.Scope()):
+	case s.kind == acl.User && !r.Members().MayEnter(s.claimedID.UserID, ws, s.lifetime.held.Load().credential.Scope()):
 		s.evict(codes.PermissionDenied, signalMembership, fmt.Sprintf("the user has no membership in workspace %q", ws))
 	default:
 		return false

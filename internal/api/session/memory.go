@@ -41,9 +41,9 @@ func (s *Session) releaseMemory() {
 	}
 }
 
-// charge charges the client for the current frame, which outlives its turn in the receive loop and
-// holds at least size bytes. It returns the charged size, for [Session.free]. The end of the
-// session frees any remaining charge.
+// charge charges the client for the current frame, which stays in memory after the receive loop has
+// moved on and holds at least size bytes. It returns the charged size, for [Session.free]. The end
+// of the session frees any remaining charge.
 func (s *frameHandler) charge(size int) (int, *wireerr.Error) {
 	if st, ok := s.st.(Measuring); ok {
 		size = max(size, st.FrameSize())

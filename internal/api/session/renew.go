@@ -98,11 +98,11 @@ func (s *Session) runRenewals() {
 func (s *frameHandler) renewWith(presented auth.Presented) error {
 	ctx, cancel := context.WithTimeout(s.st.Context(), renewalTimeout)
 	defer cancel()
-	claim := s.claim
+	claim := s.claimedID
 	if s.kind == acl.User {
 		claim.Workspace = "" // the user may have switched; checkCovers checks the current workspace
 	}
-	principal, credential, err := s.m.authenticate(ctx, presented, claim)
+	principal, credential, err := s.m.verifyRenewal(ctx, presented, claim)
 	if err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func (s *frameHandler) renewWith(presented auth.Presented) error {
 	if err != nil {
 		return err
 	}
-	if err := s.m.recordMembership(ctx, &principal, s.claim, credential.ExpiresAt); err != nil {
+	if err := s.m.recordMembership(ctx, &principal, s.claimedID, credential.ExpiresAt); err != nil {
 		return wireerr.New(wireerr.Unavailable, "the membership could not be stored").After(time.Second)
 	}
 	return s.replaceCredential(h, &principal)
@@ -131,7 +131,7 @@ func (s *frameHandler) renewWith(presented auth.Presented) error {
 // an operator has added the user to it. The caller holds handling.
 func (s *Session) checkCovers(p *acl.Principal) error {
 	ws := s.principal.Workspace
-	byOverride := s.kind == acl.User && s.m.o.Router.Members().Added(s.claim.UserID, ws)
+	byOverride := s.kind == acl.User && s.m.o.Router.Members().Added(s.claimedID.UserID, ws)
 	if ws != "" && !p.Workspaces.Covers(ws) && !byOverride {
 		return fmt.Errorf("%w: not in workspace %q", auth.ErrNotCovered, ws)
 	}
@@ -157,7 +157,7 @@ func (s *frameHandler) replaceCredential(h *heldCredential, p *acl.Principal) er
 	}
 	s.m.stats.Reauthenticated.Add(1)
 	s.m.o.Logger.Info("reauthenticated", "identity", s.identity, "session", s.id, "credential", h.credential.String())
-	if s.extended {
+	if s.hasDeliveryOptions {
 		s.urgent(reauthenticatedFrame(h.expiresAtMs()))
 	}
 	s.checkExpiry()

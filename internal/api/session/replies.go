@@ -14,7 +14,8 @@ func (s *Session) checkFlow() *wireerr.Error {
 	return nil
 }
 
-// prepareSend applies the flow extension to a send: it registers the reply to a request.
+// prepareSend rejects a send that uses the flow extension without declaring it. If the send awaits
+// a reply, prepareSend registers its correlation id.
 func (s *Session) prepareSend(m *aetherv1.SendMessage) *wireerr.Error {
 	if !m.GetAwaitReply() {
 		if m.GetSequence() == 0 {

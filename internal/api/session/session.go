@@ -26,38 +26,40 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
 
-// Session is one connected principal. Up to three goroutines serve it:
+// Session is one connected principal. Three goroutines serve its stream:
 //
 //   - The stream's own goroutine ([Session.run]) restarts the pump, waits for the end and runs the
-//     teardown.
+//     teardown. If the cause has a timeout, another goroutine runs the teardown.
 //   - The receive loop ([Session.receive]) handles the client's frames.
 //   - The pump ([Session.pump]) writes frames. An idle session has none.
 //
+// Requests that wait for the store run on further goroutines (work.go, concurrent.go, renew.go).
+//
 // Any goroutine may end the session with [Session.end]. The first cause wins.
 type Session struct {
-	m           *Manager
-	st          Stream
-	id          string
-	identity    string
-	kind        acl.Kind
-	principal   acl.Principal
-	lease       presence.Lease
-	location    atomic.Pointer[location] // its current workspace
-	assignedID  string                   // the bare id of a non-unique task
-	resumed     bool
-	extended    bool     // init had delivery options, so the client understands heartbeats, gaps and notices
-	batches     Batching // st, if the client negotiated batches; otherwise nil
-	connectedAt time.Time
-	claim       auth.Identity // identity in its parts, as init claimed it; its workspace ignores later switches
-	lifetime    lifetime      // the credential and its expiry
-	renewals    renewals
-	switches    tokenBucket // limits workspace switches; one frame uses it at a time
-	launch      launchState
-	config      chan *aetherv1.ConfigSnapshot // receives the result of configSnapshot, for the greeting
-	work        work
-	unread      unread
-	uploads     *uploads // nil unless the client's frames arrive as uploads
-	downlink    Downlink // st, if uploads is set
+	m                  *Manager
+	st                 Stream
+	id                 string
+	identity           string
+	kind               acl.Kind
+	principal          acl.Principal
+	lease              presence.Lease
+	location           atomic.Pointer[location] // its current workspace
+	assignedID         string                   // the bare id of a non-unique task
+	resumed            bool
+	hasDeliveryOptions bool     // init had delivery options, so the client understands heartbeats, gaps and notices
+	batches            Batching // st, if the client negotiated batches; otherwise nil
+	connectedAt        time.Time
+	claimedID          auth.Identity // the parts of identity, from init; a workspace switch does not change it
+	lifetime           lifetime      // the credential and its expiry
+	renewals           renewals
+	switches           tokenBucket // limits workspace switches; one frame uses it at a time
+	launch             launchState
+	config             chan *aetherv1.ConfigSnapshot // receives the result of configSnapshot, for the greeting
+	work               work
+	unread             unread
+	uploads            *uploads // nil unless the client's frames arrive as uploads
+	downlink           Downlink // st, if uploads is set
 
 	concurrent concurrent // requests of the extension urn:aether:calls
 	extensions []*aetherv1.NegotiatedExtension
@@ -98,24 +100,24 @@ type Session struct {
 
 	writingSince atomic.Int64 // Unix ms at which the current or failed write began; 0 if there is none
 
-	endOnce  sync.Once
-	why      cause
-	ended    chan struct{} // closed when why is set
-	flush    chan struct{} // closed when the teardown tells the pump to finish
-	park     chan struct{} // unbuffered; an idle pump sends on it and exits
-	idle     chan struct{} // capacity 1; check signals that nothing was written for a second
-	pumpDone chan struct{} // closed when the pump has exited for the last time
-	broken   atomic.Bool   // a write of the pump has failed
-	greeted  bool          // the ConnectionAck was sent; only the pump uses it
-	left     chan struct{} // closed when the teardown is complete and the lease is free
+	endOnce     sync.Once
+	why         cause
+	ended       chan struct{} // closed when the session has a cause to end, in why
+	flush       chan struct{} // closed when the teardown tells the pump to finish
+	park        chan struct{} // unbuffered; an idle pump sends on it and exits
+	idle        chan struct{} // capacity 1; check signals that nothing was written for a second
+	pumpDone    chan struct{} // closed when the pump has exited for the last time
+	writeFailed atomic.Bool   // a write of the pump has failed
+	greeted     bool          // the ConnectionAck was sent; only the pump uses it
+	tornDown    chan struct{} // closed when the teardown is complete and the lease is free
 }
 
 // cause is why a session ends, and how its teardown proceeds.
 type cause struct {
 	err error // the status of the stream
-	// flush lets the pump write the queued responses. receipts first waits until every send and
-	// request has its response. hurry shortens all waits, because a successor may need the
-	// identity.
+	// flush lets the pump write the queued responses. receipts makes the teardown first wait until
+	// every send and request has its response. hurry shortens the teardown's waits to hurryTimeout,
+	// because a successor may need the identity.
 	flush, receipts, hurry bool
 	// closed reports that the client half-closed and reads to the end. cancelled reports that it
 	// cancelled the stream on a live connection (delivery rule A).
@@ -146,11 +148,11 @@ func (s *Session) endSlowReader() {
 	s.end(cause{err: status.Error(codes.ResourceExhausted, "the client is not reading the responses to its requests")})
 }
 
-// lagged ends the session of a client that has fallen behind a topic with on_lag: disconnect. It
+// endLagging ends the session of a client that has fallen behind a topic with on_lag: disconnect. It
 // does not block.
-func (s *Session) lagged(topic string) {
+func (s *Session) endLagging(topic string) {
 	s.m.stats.SlowReaders.Add(1)
-	if s.extended {
+	if s.hasDeliveryOptions {
 		s.urgent(gapFrame(delivery.Gap{Topic: topic, Reason: store.GapLagged, First: delivery.NoPosition}))
 	}
 	s.end(cause{err: status.Errorf(codes.ResourceExhausted, "the client is too slow for %s", topic), flush: true})
@@ -169,26 +171,26 @@ func (s *Session) run() error {
 	s.checkExpiry()
 	s.supervisePump()
 	if s.why.timeout == 0 {
-		s.leave(s.why)
+		s.tearDown(s.why)
 		// A successor does not wait for the last frame, but the stream does.
 		if s.why.last != nil {
 			s.awaitFlush(false)
 		}
 		return s.why.err
 	}
-	s.m.wg.Go(func() { s.guard(func() { s.leave(s.why) }) })
+	s.m.wg.Go(func() { s.guard(func() { s.tearDown(s.why) }) })
 	timeout := time.NewTimer(s.why.timeout)
 	defer timeout.Stop()
 	select {
-	case <-s.left:
+	case <-s.tornDown:
 	case <-timeout.C:
 	}
 	return s.why.err
 }
 
 // supervisePump starts the pump, and starts it again whenever it has parked and the mailbox has
-// frames. It returns when the session has ended. A pump has always been started and not parked at
-// that point, so the teardown can rely on it to flush.
+// frames. It returns when the session has ended. The last pump has not parked then, so it flushes
+// for the teardown unless a write has failed.
 func (s *Session) supervisePump() {
 	for {
 		s.m.wg.Go(func() { s.guard(s.pump) })
@@ -222,19 +224,20 @@ const (
 	hurryTimeout = 80 * time.Millisecond
 )
 
-// leave is the teardown. The order of its steps matters (delivery rule S7):
+// tearDown frees what an ended session holds. The order of its steps matters (delivery rule S7):
 //
 //   - It stops new work: task assignments, the client's frames and HTTP calls.
 //   - It finishes or cancels the requests in flight, as the cause says.
 //   - It lets the pump flush, which shows whether the client has read to the end.
 //   - It stops the deliveries and commits the positions.
-//   - It releases the lease last, so that the next session finds those positions.
-func (s *Session) leave(why cause) {
+//   - It releases the lease after the commit, so that the next session finds those positions.
+//   - It releases the session's tasks.
+func (s *Session) tearDown(why cause) {
 	s.stopAlarm()
 	s.leaveTasks()
 	// Wait for the frame that is being handled. Later frames see that the session has ended.
 	s.handling.Lock()
-	s.handling.Unlock() //nolint:staticcheck // a barrier
+	s.handling.Unlock() //nolint:staticcheck // the lock only waits for that frame
 	s.http.Close()
 	switch {
 	case why.receipts:
@@ -249,7 +252,7 @@ func (s *Session) leave(why cause) {
 		s.endWork(settleTimeout)
 	}
 	close(s.flush)
-	if why.flush && !s.awaitFlush(why.hurry) || s.broken.Load() || s.st.Lost() {
+	if why.flush && !s.awaitFlush(why.hurry) || s.writeFailed.Load() || s.st.Lost() {
 		why.closed = false // the client has not read to the end
 	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(s.st.Context()), releaseTimeout)
@@ -264,10 +267,11 @@ func (s *Session) leave(why cause) {
 	s.m.release(s)
 	s.m.remove(s)
 	s.releaseTasks(why)
-	close(s.left)
+	close(s.tornDown)
 }
 
-// settleTimeout bounds how long the teardown keeps the lease for requests and sends in flight.
+// settleTimeout bounds each wait of an ending session for its requests or its sends in flight. The
+// session keeps its lease meanwhile.
 const settleTimeout = time.Second
 
 // stopSending waits up to limit for the outcomes of the session's sends, and drops the rest. If the
@@ -378,7 +382,7 @@ func (s *Session) check() {
 		default:
 		}
 	}
-	if s.extended && silent >= (s.m.o.HeartbeatInterval-watchInterval).Milliseconds() {
+	if s.hasDeliveryOptions && silent >= (s.m.o.HeartbeatInterval-watchInterval).Milliseconds() {
 		s.urgent(heartbeatFrame(now))
 	}
 }
@@ -399,8 +403,9 @@ func (s *Session) receive() {
 	}
 }
 
-// withHandling runs the handling of one frame while it holds handling. It reports false, and
-// does nothing, if the session has ended. The first frame also confirms the lease of a resumed session.
+// withHandling calls do, which handles one frame, with s.handling locked. It reports false, and
+// does not call do, if the session has ended, its credential has expired or its lease is lost. The
+// first frame also confirms the lease of a resumed session.
 func (s *Session) withHandling(do func()) bool {
 	s.handling.Lock()
 	defer s.handling.Unlock()
@@ -475,7 +480,7 @@ func (s *Session) pump() {
 	if !s.greeted {
 		s.greeted = true
 		if err := s.greet(); err != nil {
-			s.broken.Store(true)
+			s.writeFailed.Store(true)
 			s.end(cause{err: err})
 			return
 		}
@@ -507,7 +512,7 @@ func (s *Session) pump() {
 			}
 			var err error
 			if took {
-				err = s.send(&batch, flushing)
+				err = s.writeBatch(&batch, flushing)
 			}
 			if err == nil {
 				err = s.sendHTTP(&relayed, flushing)
@@ -516,7 +521,7 @@ func (s *Session) pump() {
 				continue // the credential expired during the batch; wait for the teardown
 			}
 			if err != nil {
-				s.broken.Store(true)
+				s.writeFailed.Store(true)
 				if why, gone := s.disconnectCause(); gone {
 					s.end(why)
 				}
@@ -544,11 +549,11 @@ func (s *Session) pump() {
 	}
 }
 
-// send writes a batch of the mailbox, its gap notices first, and records it as written. It then
+// writeBatch writes a batch of the mailbox, its gap notices first, and records it as written. It then
 // resumes the catch-up of the inboxes that have room again.
-func (s *Session) send(b *delivery.Batch, flushing bool) error {
+func (s *Session) writeBatch(b *delivery.Batch, flushing bool) error {
 	for _, g := range b.Gaps {
-		if s.extended {
+		if s.hasDeliveryOptions {
 			if err := s.deliver(outgoing{frames: [][]byte{gapFrame(g)}}, flushing); err != nil {
 				return err
 			}

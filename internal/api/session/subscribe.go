@@ -24,7 +24,7 @@ import (
 // startReading subscribes a new session to its addresses. The error is the status
 // of the stream.
 func (m *Manager) startReading(ctx context.Context, s *Session, init *aetherv1.InitConnection, filters *filter.Set, lease presence.ClaimResult) error {
-	reads := subscriptions(&s.principal, s.claim)
+	reads := subscriptions(&s.principal, s.claimedID)
 	s.addresses = slices.Concat(reads.Exclusive, reads.Shared)
 	if reads.Workers != "" {
 		s.addresses = append(s.addresses, reads.Workers)

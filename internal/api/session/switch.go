@@ -139,7 +139,7 @@ func (s *Session) mayEnter(workspace string) bool {
 	s.handling.Lock()
 	covered := s.principal.Workspaces
 	s.handling.Unlock()
-	return s.m.o.Router.Members().MayEnter(s.claim.UserID, workspace, covered)
+	return s.m.o.Router.Members().MayEnter(s.claimedID.UserID, workspace, covered)
 }
 
 // commitSwitch makes the switch, unless the workspace or the membership has gone since prepareSwitch. The
@@ -147,12 +147,12 @@ func (s *Session) mayEnter(workspace string) bool {
 func (s *Session) commitSwitch(to string, move *limits.PendingMove) *wireerr.Error {
 	r := s.m.o.Router
 	generation, exists := r.Workspaces().Check(to)
-	if !exists || !r.Members().MayEnter(s.claim.UserID, to, s.principal.Workspaces) {
+	if !exists || !r.Members().MayEnter(s.claimedID.UserID, to, s.principal.Workspaces) {
 		move.Cancel()
 		return errNoMembership(to)
 	}
 	if was := s.location.Load(); was.workspace == to && was.generation == generation {
-		if s.extended {
+		if s.hasDeliveryOptions {
 			s.urgent(switchedFrame(to))
 		}
 		return nil
@@ -160,10 +160,10 @@ func (s *Session) commitSwitch(to string, move *limits.PendingMove) *wireerr.Err
 	// From here on nothing can fail.
 	from := s.principal.Workspace
 	s.principal.Workspace = to
-	reads := subscriptions(&s.principal, s.claim)
+	reads := subscriptions(&s.principal, s.claimedID)
 	s.addresses = slices.Concat(reads.Exclusive, reads.Shared)
 	var frame []byte
-	if s.extended {
+	if s.hasDeliveryOptions {
 		frame = switchedFrame(to)
 	}
 	move.Commit()

@@ -37,8 +37,8 @@ func (m *Manager) assignTaskID(ctx context.Context, s *Session, id auth.Identity
 	return id, nil
 }
 
-// taskID returns the id that a resume secret proves, or that of the resumed
-// session, or a new one. A new id has a secret if the client negotiated it.
+// taskID returns the id that a resume secret proves, or that of the resumed session, or a new one.
+// A new id has a secret if the client negotiated the tasks extension.
 func (m *Manager) taskID(ctx context.Context, id auth.Identity, init *aetherv1.InitConnection, negotiated bool) (specifier, secret string, err error) {
 	if secret := init.GetResumeSecret(); negotiated && secret != "" {
 		if len(secret) < minSecret || len(secret) > maxSecret {

@@ -49,7 +49,7 @@ func (s *Session) newWorker(init *aetherv1.InitConnection) *task.Worker {
 	}
 	switch s.kind {
 	case acl.Agent, acl.UniqueTask, acl.Task:
-		w.Implementation = s.claim.Implementation
+		w.Implementation = s.claimedID.Implementation
 	case acl.Orchestrator, acl.WorkflowEngine:
 		w.Profiles = init.GetOrchestrator().GetSupportedProfiles()
 		w.Covers = func(workspace string) bool { return s.lifetime.held.Load().credential.Scope().Covers(workspace) }
@@ -58,7 +58,7 @@ func (s *Session) newWorker(init *aetherv1.InitConnection) *task.Worker {
 		}
 	case acl.Service:
 		if !init.GetService().GetNoPoolConsumer() {
-			w.Implementation = s.claim.Implementation
+			w.Implementation = s.claimedID.Implementation
 		}
 	}
 	return w
@@ -102,7 +102,7 @@ func (s *Session) deliverTask(m *aetherv1.DownstreamMessage) bool {
 // taskCaller returns a snapshot of the session for the task service. The caller holds handling.
 func (s *Session) taskCaller() *task.Caller {
 	return &task.Caller{
-		Identity: s.identity, Session: s.id, Principal: s.principal, Implementation: s.claim.Implementation, Worker: s.worker,
+		Identity: s.identity, Session: s.id, Principal: s.principal, Implementation: s.claimedID.Implementation, Worker: s.worker,
 	}
 }
 
@@ -117,7 +117,7 @@ func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bo
 	case needsCalls(m) && (!s.negotiated(extensionCalls) || !s.negotiated(extensionTasks)):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extensions %s and %s", extensionCalls, extensionTasks)
 	default:
-		err = s.sender.Spend(s.principal.Workspace, shareOf(m), size)
+		err = s.sender.Spend(s.principal.Workspace, messageCost(m), size)
 	}
 	if err != nil {
 		s.reject(requestID, err)

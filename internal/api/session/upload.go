@@ -46,9 +46,9 @@ func errNoSession() error {
 }
 
 // Upload passes a frame to its session, on any gateway. It returns an encoded
-// aether.v1.BrowserReply with the responses that Connect would send. It waits for them up to
-// [replyTimeout]. The end of ctx ends the wait, but not the handling of the frame. The error is the
-// status of the request.
+// aether.v1.BrowserReply with the responses that a gRPC client would get on its stream. It waits
+// for them up to [replyTimeout]. The end of ctx ends the wait, but not the handling of the frame.
+// The error is the status of the request.
 func (m *Manager) Upload(ctx context.Context, c Requester, u Upload) ([]byte, error) {
 	m.stats.Uploads.Add(1)
 	reply, err := m.upload(ctx, c, u)
@@ -66,7 +66,7 @@ func (m *Manager) upload(ctx context.Context, c Requester, u Upload) ([]byte, er
 	request := auth.Request{Authorization: c.Authorization, Transport: c.Transport}
 	s := m.uploadSession(u.SessionID)
 	if s != nil {
-		if err := m.checkOwner(ctx, request, s.claim); err != nil {
+		if err := m.checkOwner(ctx, request, s.claimedID); err != nil {
 			return nil, err
 		}
 		return s.upload(ctx, u)
@@ -138,7 +138,7 @@ func (s *Session) upload(ctx context.Context, u Upload) ([]byte, error) {
 	select {
 	case <-collector.done:
 		return collector.encoded(), nil
-	case <-s.left:
+	case <-s.tornDown:
 	case <-ctx.Done():
 		return nil, status.FromContextError(ctx.Err()).Err()
 	}
@@ -156,7 +156,7 @@ func (s *Session) awaitTeardown(ctx context.Context) error {
 	timeout := time.NewTimer(releaseTimeout)
 	defer timeout.Stop()
 	select {
-	case <-s.left:
+	case <-s.tornDown:
 	case <-timeout.C:
 	case <-ctx.Done():
 		return status.FromContextError(ctx.Err()).Err()

@@ -19,9 +19,11 @@ const (
 	maxRunningJobs = 5
 	// jobTimeout bounds a job, including its wait for the gateway's permit.
 	jobTimeout = 5 * time.Second
-	// maxUnread bounds a client's unread responses, in bytes. Above it, its next job waits.
+	// maxUnread bounds a client's unread responses, in bytes. Above it, the session's next job
+	// waits, and the session takes no task assignments and drops task events.
 	maxUnread = 1 << 20
-	// jobRetry is the retry delay of a rejected job.
+	// jobRetry is the retry delay of a throttled request. It is also the interval at which a
+	// request or the pump polls for room in its caller's memory.
 	jobRetry = 100 * time.Millisecond
 )
 
@@ -48,8 +50,8 @@ type work struct {
 	idle    chan struct{}      // closed when the goroutine finishes; created by settled
 }
 
-// put queues a job; ok is false if the queue is full. If begin is not nil, the caller must start
-// the queue's goroutine with that context.
+// put queues a job; ok is false if the queue is full. An ended queue drops the job. If begin is not
+// nil, the caller must start the queue's goroutine with that context.
 func (w *work) put(parent context.Context, j job) (begin context.Context, ok bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -164,9 +166,9 @@ func (w *work) awaitRoom(ctx context.Context, unread func() int) {
 
 // enqueue queues a request that needs the store. It runs after the session's earlier jobs, with a
 // context that ends after jobTimeout or with the session. size is the memory that the job holds, in
-// bytes. do runs without handling, so the caller must first copy any part of the principal that do
-// needs. If the queue is full, enqueue returns an error. do is not called then, nor if the session
-// ends first.
+// bytes. do runs without the lock s.handling, so the caller must first copy any part of the
+// principal that do needs. If the queue is full, enqueue returns an error. do is not called then,
+// nor if the session ends first.
 func (s *Session) enqueue(size int, do func(context.Context)) *wireerr.Error {
 	begin, ok := s.work.put(s.st.Context(), job{size, do})
 	if !ok {
@@ -192,9 +194,9 @@ func (s *Session) runJobs(ctx context.Context) {
 			return
 		}
 		s.work.awaitRoom(ctx, s.box.Unread)
-		for ran := false; !ran; {
+		for done := false; !done; {
 			s.unread.awaitShare(ctx)
-			ran = s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost() || s.runJob(ctx, do)
+			done = s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost() || s.runJob(ctx, do)
 		}
 	}
 }
