@@ -10,11 +10,11 @@ import (
 // AuthorizeHTTP is [Service.Authorize] for an HTTP call, whose target also receives the terms of
 // the grant. The result is nil if the caller acts for itself.
 func (s *Service) AuthorizeHTTP(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (resolved *aetherv1.AuthorizationContext, cacheMiss bool, err *wireerr.Error) {
-	named, err := ActsOnBehalf(p, a)
-	if err != nil || !named {
+	delegated, err := ActsOnBehalf(p, a)
+	if err != nil || !delegated {
 		return nil, false, err
 	}
-	e, cacheMiss, err := s.use(&Use{Actor: p, Session: session, Authorization: a, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to})
+	e, cacheMiss, err := s.checkUse(&Use{Actor: p, Session: session, Authorization: a, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to})
 	if err != nil {
 		return nil, cacheMiss, err
 	}

@@ -12,9 +12,9 @@ import (
 const (
 	// pageSize is the number of changes that one store query returns.
 	pageSize = 1000
-	// reloadAfter is shorter than the time for which the store keeps ended grants. A gateway
-	// that has not refreshed for this long may have missed a revocation, so it reloads the
-	// whole cache.
+	// A gateway that has not refreshed for reloadAfter reloads the whole cache, because it may have
+	// missed a revocation. The store guarantees to report the end of a grant only for
+	// [store.GrantRetention].
 	reloadAfter = store.GrantRetention / 2
 )
 
@@ -25,11 +25,11 @@ type grantCache struct {
 	mu     sync.RWMutex
 	loaded bool
 	grants map[string]*entry
-	// bound maps a session id to the grants that end with that session.
-	bound  map[string]map[string]struct{}
-	cursor store.Cursor
-	asOf   time.Time // time of the last refresh
-	pruned time.Time // time of the last prune
+	// bySession maps a session id to the grants that end with that session.
+	bySession map[string]map[string]struct{}
+	cursor    store.Cursor
+	asOf      time.Time // time of the last refresh
+	pruned    time.Time // time of the last prune
 }
 
 // put adds or replaces a grant. The caller holds mu.
@@ -42,17 +42,17 @@ func (c *grantCache) put(e *entry) {
 		c.unbind(e)
 		return
 	}
-	if c.bound[e.AudienceID] == nil {
-		c.bound[e.AudienceID] = map[string]struct{}{}
+	if c.bySession[e.AudienceID] == nil {
+		c.bySession[e.AudienceID] = map[string]struct{}{}
 	}
-	c.bound[e.AudienceID][e.ID] = struct{}{}
+	c.bySession[e.AudienceID][e.ID] = struct{}{}
 }
 
 func (c *grantCache) unbind(e *entry) {
-	if ids := c.bound[e.AudienceID]; ids != nil {
+	if ids := c.bySession[e.AudienceID]; ids != nil {
 		delete(ids, e.ID)
 		if len(ids) == 0 {
-			delete(c.bound, e.AudienceID)
+			delete(c.bySession, e.AudienceID)
 		}
 	}
 }
@@ -149,7 +149,7 @@ func (s *Service) apply(changes []store.Grant, reload bool) (revoked []*entry) {
 	defer s.cache.mu.Unlock()
 	old := s.cache.grants
 	if reload || old == nil {
-		s.cache.grants, s.cache.bound = make(map[string]*entry, len(compiled)), map[string]map[string]struct{}{}
+		s.cache.grants, s.cache.bySession = make(map[string]*entry, len(compiled)), map[string]map[string]struct{}{}
 	}
 	for _, e := range compiled {
 		if previous := old[e.ID]; previous != nil && previous.RevokedAt.IsZero() && !e.RevokedAt.IsZero() {

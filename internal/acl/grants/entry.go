@@ -73,11 +73,12 @@ func (e *entry) hasDelegate(p *acl.Principal, session string) bool {
 	if e.AudienceType == audienceSession && e.AudienceID != session {
 		return false
 	}
-	return isRef(e.DelegateType, e.DelegateID, p)
+	return refersTo(e.DelegateType, e.DelegateID, p)
 }
 
-// boundToTask reports whether the grant is bound to a stored task. The audience type "task" also
-// names task principals, whose ids contain "::".
+// boundToTask reports whether the grant is bound to a stored task. The audience type "task" can
+// also name a principal of the kind task. The id of a principal contains "::", and that of a stored
+// task does not.
 func (e *entry) boundToTask() bool {
 	return e.AudienceType == audienceTask && !strings.Contains(e.AudienceID, "::")
 }

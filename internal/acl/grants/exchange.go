@@ -248,7 +248,8 @@ func (s *Service) checkNoCycle(parent *entry, delegate ref) *wireerr.Error {
 	return nil
 }
 
-// newChild builds a grant derived from parent. hops replaces the parent's remaining hops.
+// newChild builds a grant derived from parent. hops is how many more times parent may be delegated;
+// see [Service.deriveForTask] for a value other than that of its terms.
 func (s *Service) newChild(parent *entry, hops int32, by string, req *request, to audience) (store.Grant, *wireerr.Error) {
 	if parent.Depth >= MaxDepth {
 		return store.Grant{}, errGrantInvalid("the delegation chain already has %d grants", parent.Depth)

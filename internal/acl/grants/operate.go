@@ -160,11 +160,11 @@ func errNotFound() *wireerr.Error { return wireerr.New(wireerr.NotFound, "there 
 // isPartyTo reports whether the caller may see a grant; see [Service.visibleGrant].
 func (s *Service) isPartyTo(g *store.Grant, c *Caller) bool {
 	p := c.Principal
-	if isRef(g.SubjectType, g.SubjectID, p) || isRef(g.DelegateType, g.DelegateID, p) || g.IssuedBy == p.Name() {
+	if refersTo(g.SubjectType, g.SubjectID, p) || refersTo(g.DelegateType, g.DelegateID, p) || g.IssuedBy == p.Name() {
 		return true
 	}
 	for e, depth := s.find(g.ParentID), 0; e != nil && depth <= MaxDepth; e, depth = s.find(e.ParentID), depth+1 {
-		if isRef(e.DelegateType, e.DelegateID, p) {
+		if refersTo(e.DelegateType, e.DelegateID, p) {
 			return true
 		}
 	}

@@ -65,9 +65,9 @@ func refOf(p *acl.Principal) ref {
 	return ref{p.Kind.String(), p.Name()}
 }
 
-// isRef reports whether a reference names the principal. Identities contain "::" and user ids
+// refersTo reports whether a reference names the principal. Identities contain "::" and user ids
 // do not, so the two cannot collide.
-func isRef(kind, id string, p *acl.Principal) bool {
+func refersTo(kind, id string, p *acl.Principal) bool {
 	if id == "" || kind != p.Kind.String() {
 		return false
 	}

@@ -28,7 +28,7 @@ const (
 	maxID           = 128
 )
 
-// The audience types that are bound to a lifetime.
+// The audience types that name a session or a task. The other audience types are principal types.
 const (
 	audienceSession = "session"
 	audienceTask    = "task"
@@ -223,25 +223,25 @@ func (req *request) rootTerms(subject *acl.Principal) (terms, *wireerr.Error) {
 	}
 	switch {
 	case len(req.workspaces) > 0:
-		t.Workspaces = setNames(workspaceSet(req.workspaces))
+		t.Workspaces = workspaceNames(workspaceSet(req.workspaces))
 	case subject.Kind == acl.User:
 		if subject.Workspace == "" {
 			return terms{}, errArgument("workspace_scope is missing, and the user has no current workspace")
 		}
 		t.Workspaces = []string{subject.Workspace}
 	default:
-		t.Workspaces = setNames(covered)
+		t.Workspaces = workspaceNames(covered)
 	}
 	switch {
 	case len(t.Workspaces) == 0:
 		return terms{}, errGrantInvalid("the credential covers no workspace in which the grant could be used")
 	case len(t.Workspaces) > maxWorkspaces:
 		return terms{}, errArgument("the credential covers %d workspaces; name at most %d in workspace_scope", len(t.Workspaces), maxWorkspaces)
-	case !within(workspaceSet(t.Workspaces), covered):
+	case !isSubset(workspaceSet(t.Workspaces), covered):
 		return terms{}, errGrantInvalid("workspace_scope has a workspace that the credential does not cover")
 	}
 	if !subject.Kind.WorkspaceScoped() {
-		t.CredentialWorkspaces = setNames(covered)
+		t.CredentialWorkspaces = workspaceNames(covered)
 		if len(t.CredentialWorkspaces) > maxWorkspaces {
 			t.CredentialWorkspaces = t.Workspaces // the grant is not valid in the others anyway
 		}
@@ -249,8 +249,8 @@ func (req *request) rootTerms(subject *acl.Principal) (terms, *wireerr.Error) {
 	return t, nil
 }
 
-// childTerms returns the terms and times of a grant derived from parent. hops replaces the
-// parent's remaining hops. It rejects a request that is wider than the parent.
+// childTerms returns the terms and times of a grant derived from parent. hops is how many more
+// times parent may be delegated. childTerms rejects a request that is wider than the parent.
 func (req *request) childTerms(parent *entry, hops int32, now time.Time) (t terms, expires, renewable time.Time, err *wireerr.Error) {
 	p := &parent.terms
 	t = terms{
@@ -269,8 +269,8 @@ func (req *request) childTerms(parent *entry, hops int32, now time.Time) (t term
 		return t, now, now, errWider("max_access_level")
 	}
 	if len(req.workspaces) > 0 {
-		t.Workspaces = setNames(workspaceSet(req.workspaces))
-		if !within(workspaceSet(req.workspaces), parent.workspaces) {
+		t.Workspaces = workspaceNames(workspaceSet(req.workspaces))
+		if !isSubset(workspaceSet(req.workspaces), parent.workspaces) {
 			return t, now, now, errWider("workspace_scope")
 		}
 	}

@@ -68,7 +68,7 @@ func (s *Service) resolve(ctx context.Context, c *Caller, r *aetherv1.ResolveAut
 // user's windows.
 func isActor(actor ref, e *entry) bool {
 	if p, err := policy.PrincipalOf(actor.id); err == nil {
-		return isRef(e.DelegateType, e.DelegateID, p)
+		return refersTo(e.DelegateType, e.DelegateID, p)
 	}
 	return actor.kind == acl.User.String() && actor.same(ref{e.DelegateType, e.DelegateID})
 }

@@ -193,7 +193,7 @@ func (s *Service) sweep(ctx context.Context) error {
 	s.Recheck()
 	s.sweepTasks(ctx)
 	s.cache.mu.RLock()
-	sessions := slices.Collect(maps.Keys(s.cache.bound))
+	sessions := slices.Collect(maps.Keys(s.cache.bySession))
 	s.cache.mu.RUnlock()
 	for _, id := range sessions {
 		withTimeout(ctx, func(ctx context.Context) {
@@ -212,7 +212,7 @@ func (s *Service) SessionEnded(id string) {
 		return
 	}
 	s.cache.mu.RLock()
-	_, bound := s.cache.bound[id]
+	_, bound := s.cache.bySession[id]
 	s.cache.mu.RUnlock()
 	if bound {
 		s.enqueue(func(ctx context.Context) { s.endSession(ctx, id) })
@@ -221,7 +221,7 @@ func (s *Service) SessionEnded(id string) {
 
 func (s *Service) endSession(ctx context.Context, id string) {
 	s.cache.mu.RLock()
-	gone := slices.Collect(maps.Keys(s.cache.bound[id]))
+	gone := slices.Collect(maps.Keys(s.cache.bySession[id]))
 	s.cache.mu.RUnlock()
 	s.revokeAll(ctx, gone, "its session has ended")
 }

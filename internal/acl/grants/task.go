@@ -25,11 +25,11 @@ type Task struct {
 // the caller must call [Service.EndTask] if the creation fails. The result is zero if the
 // creator acts for itself.
 func (s *Service) ForTask(ctx context.Context, c *Caller, authorization *aetherv1.AuthorizationContext, t Task) (store.TaskGrant, *wireerr.Error) {
-	named, err := ActsOnBehalf(c.Principal, authorization)
-	if err != nil || !named {
+	delegated, err := ActsOnBehalf(c.Principal, authorization)
+	if err != nil || !delegated {
 		return store.TaskGrant{}, err
 	}
-	e, err := s.useAfterLookup(ctx, &Use{
+	e, err := s.checkUseWithLookup(ctx, &Use{
 		Actor: c.Principal, Session: c.Session, Authorization: authorization, Operation: OperationTaskCreate, Level: LevelWrite, Workspace: t.Workspace, To: t.To,
 	})
 	if err != nil {
@@ -130,11 +130,11 @@ func (s *Service) sweepTasks(ctx context.Context) {
 // principal in the workspace, or nil if the actor acts for itself. The caller must check the
 // subject's permissions, as it does the actor's.
 func (s *Service) AuthorizeUse(ctx context.Context, u *Use) (*acl.Principal, *wireerr.Error) {
-	named, err := ActsOnBehalf(u.Actor, u.Authorization)
-	if err != nil || !named {
+	delegated, err := ActsOnBehalf(u.Actor, u.Authorization)
+	if err != nil || !delegated {
 		return nil, err
 	}
-	e, err := s.useAfterLookup(ctx, u)
+	e, err := s.checkUseWithLookup(ctx, u)
 	if err != nil {
 		return nil, err
 	}

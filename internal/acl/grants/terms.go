@@ -133,16 +133,16 @@ func workspaceSet(names []string) acl.WorkspaceSet {
 	return acl.Workspaces(names...)
 }
 
-// setNames is the inverse of workspaceSet.
-func setNames(s acl.WorkspaceSet) []string {
+// workspaceNames is the inverse of workspaceSet.
+func workspaceNames(s acl.WorkspaceSet) []string {
 	if s.IsAll() {
 		return []string{wildcard}
 	}
 	return s.Names()
 }
 
-// within reports whether a is a subset of b.
-func within(a, b acl.WorkspaceSet) bool {
+// isSubset reports whether a is a subset of b.
+func isSubset(a, b acl.WorkspaceSet) bool {
 	if b.IsAll() {
 		return true
 	}

@@ -53,7 +53,7 @@ func ActsOnBehalf(actor *acl.Principal, a *aetherv1.AuthorizationContext) (bool,
 		return false, errArgument("authority_mode is direct, but the request names a grant")
 	case a.GetGrantId() != "":
 		return true, nil
-	case sub != nil && !isRef(sub.GetPrincipalType(), sub.GetPrincipalId(), actor):
+	case sub != nil && !refersTo(sub.GetPrincipalType(), sub.GetPrincipalId(), actor):
 		return false, errGrantInvalid("the request is on behalf of another principal but names no grant")
 	case sub == nil && mode != "" && mode != Direct:
 		return false, errGrantInvalid("authority_mode is %.64q, but the request names no grant", mode)
@@ -61,7 +61,8 @@ func ActsOnBehalf(actor *acl.Principal, a *aetherv1.AuthorizationContext) (bool,
 	return false, nil
 }
 
-// errNoGrant is the same for a missing grant and for another delegate's grant.
+// errNoGrant returns the same error for a missing grant and for another delegate's grant, so that
+// guessing ids reveals nothing.
 func errNoGrant() *wireerr.Error { return errGrantInvalid("there is no such grant") }
 
 // Authorize checks the authorization of a send, from memory. onBehalf is the subject as an
@@ -69,20 +70,20 @@ func errNoGrant() *wireerr.Error { return errGrantInvalid("there is no such gran
 // itself. If cacheMiss is set, a stale cache may have caused the error, and the caller should
 // retry after [Service.Lookup].
 func (s *Service) Authorize(p *acl.Principal, session string, a *aetherv1.AuthorizationContext, to address.Address, workspace string) (onBehalf []byte, cacheMiss bool, err *wireerr.Error) {
-	named, err := ActsOnBehalf(p, a)
-	if err != nil || !named {
+	delegated, err := ActsOnBehalf(p, a)
+	if err != nil || !delegated {
 		return nil, false, err
 	}
 	u := Use{Actor: p, Session: session, Authorization: a, Operation: acl.ActionSend.String(), Level: LevelWrite, Workspace: workspace, To: to}
-	e, cacheMiss, err := s.use(&u)
+	e, cacheMiss, err := s.checkUse(&u)
 	if err != nil {
 		return nil, cacheMiss, err
 	}
 	return e.onBehalf, false, nil
 }
 
-// use finds the grant that u names and checks that it covers u, from memory.
-func (s *Service) use(u *Use) (e *entry, cacheMiss bool, err *wireerr.Error) {
+// checkUse finds the grant that u names and checks that it covers u, from memory.
+func (s *Service) checkUse(u *Use) (e *entry, cacheMiss bool, err *wireerr.Error) {
 	e = s.find(u.Authorization.GetGrantId())
 	if e == nil || !e.hasDelegate(u.Actor, u.Session) {
 		return nil, true, errNoGrant()
@@ -96,16 +97,17 @@ func (s *Service) use(u *Use) (e *entry, cacheMiss bool, err *wireerr.Error) {
 	return e, false, s.checkSubjectPermission(e, u)
 }
 
-// useAfterLookup is use with one refresh after a cache miss. It may block, so sends do not call it.
-func (s *Service) useAfterLookup(ctx context.Context, u *Use) (*entry, *wireerr.Error) {
-	e, cacheMiss, err := s.use(u)
+// checkUseWithLookup is checkUse with one refresh after a cache miss. It may block, so sends do not
+// call it.
+func (s *Service) checkUseWithLookup(ctx context.Context, u *Use) (*entry, *wireerr.Error) {
+	e, cacheMiss, err := s.checkUse(u)
 	if err == nil || !cacheMiss {
 		return e, err
 	}
 	if lookupErr := s.Lookup(ctx); lookupErr != nil {
 		return nil, unavailable(lookupErr)
 	}
-	e, _, err = s.use(u)
+	e, _, err = s.checkUse(u)
 	return e, err
 }
 
@@ -183,7 +185,8 @@ func (e *entry) checkCovers(u *Use) *wireerr.Error {
 	return nil
 }
 
-// checkSubjectPermission returns an error unless the subject itself may perform u.
+// checkSubjectPermission returns an error unless the subject has access to the workspace of u. If u
+// is a send, the subject must also be allowed to send to the address.
 func (s *Service) checkSubjectPermission(e *entry, u *Use) *wireerr.Error {
 	p := e.subjectIn(u.Workspace)
 	if err := s.checkSubjectWorkspace(p, u.Workspace); err != nil {
