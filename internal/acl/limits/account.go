@@ -23,7 +23,7 @@ const maxForeign = 64
 func (a *Account) Take(workspace string, bytes int) Verdict { return a.TakeShare(workspace, 1, bytes) }
 
 // TakeShare is Take for a request that counts as a fraction of a message, at most 1.
-func (a *Account) TakeShare(workspace string, share float64, bytes int) Verdict {
+func (a *Account) TakeShare(workspace string, fraction float64, bytes int) Verdict {
 	if a == nil {
 		return Verdict{}
 	}
@@ -31,7 +31,7 @@ func (a *Account) TakeShare(workspace string, share float64, bytes int) Verdict 
 	if workspace != a.workspaceName {
 		workspaceBucket = a.foreignBucket(workspace)
 	}
-	c := cost{Messages: share, Bytes: float64(bytes)}
+	c := cost{Messages: fraction, Bytes: float64(bytes)}
 	now := a.l.o.Now()
 	path := [scopes]*bucket{a.identity, a.source, workspaceBucket}
 	for i, b := range path {

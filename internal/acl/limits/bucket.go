@@ -84,7 +84,8 @@ func (b *bucket) take(now time.Time, c *cost) Verdict {
 	return Verdict{}
 }
 
-// shareWait is the time in which a busy gateway can expect its share to grow.
+// shareWait estimates how long the rounds take to raise the share of a gateway whose demand has
+// grown.
 const shareWait = 250 * time.Millisecond
 
 // retryAfter estimates when the missing tokens will be available: at the current share, or at the whole
@@ -131,8 +132,8 @@ func (b *bucket) full(now time.Time) bool {
 	return true
 }
 
-// needsEarlyReport reports whether this gateway needs a larger share, or has used a quarter of the
-// burst since its last report.
+// needsEarlyReport reports whether this gateway shares the rate with others and has used half of
+// its tokens, or has used a quarter of the whole burst since its last report.
 func (b *bucket) needsEarlyReport() bool {
 	for i := range b.meters {
 		m := &b.meters[i]
@@ -146,9 +147,9 @@ func (b *bucket) needsEarlyReport() bool {
 	return false
 }
 
-// due reports whether a round should report the bucket: on request, after maxReportDelay, or when
+// reportDue reports whether a round should report the bucket: on request, after maxReportDelay, or when
 // usage or demand has changed by reportFraction of the rate.
-func (b *bucket) due(now time.Time) bool {
+func (b *bucket) reportDue(now time.Time) bool {
 	elapsed := max(now.Sub(b.reportedAt), roundInterval)
 	if b.reportSoon || b.reportedAt.IsZero() || elapsed >= maxReportDelay {
 		return true
@@ -168,8 +169,8 @@ func (b *bucket) due(now time.Time) bool {
 	return false
 }
 
-// report fills u with the bucket's usage and demand, and starts a new reporting interval.
-func (b *bucket) report(now time.Time, u *presence.Usage) {
+// fillReport fills u with the bucket's usage and demand, and starts a new reporting interval.
+func (b *bucket) fillReport(now time.Time, u *presence.Usage) {
 	elapsed := now.Sub(b.reportedAt).Seconds()
 	if b.reportedAt.IsZero() || elapsed > maxReportDelay.Seconds() {
 		elapsed = maxReportDelay.Seconds()
@@ -188,9 +189,9 @@ func (b *bucket) report(now time.Time, u *presence.Usage) {
 	b.reportedAt, b.reportSoon = now, false
 }
 
-// apply updates the share and the tokens from the response to a report. It subtracts the usage
+// applyResponse updates the share and the tokens from the response to a report. It subtracts the usage
 // since that report.
-func (b *bucket) apply(now time.Time, u *presence.Usage) {
+func (b *bucket) applyResponse(now time.Time, u *presence.Usage) {
 	b.refill(now)
 	b.otherSessions, b.otherGateways = 0, len(u.Others)
 	for _, o := range u.Others {

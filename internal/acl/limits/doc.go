@@ -5,8 +5,10 @@
 // A session calls [Limiter.Open] once, and [Account.Take] for each send. Take decides from token
 // buckets in memory and never waits. The caller turns the [Verdict] into an error.
 //
-// With several gateways, each one gets a share of every rate. In a round, a background goroutine
-// reports the usage and demand of active buckets to [presence.Counters]. The response has the
-// tokens left and the demand of the other gateways, from which the limiter computes its new share.
-// While the counters are unavailable, each gateway keeps its last share.
+// With several gateways, each one gets a share of every rate. A round is one exchange with
+// [presence.Counters], in which a background goroutine reports the usage and demand of active
+// buckets (round.go). The response has the tokens that all gateways have left, and the demand of
+// the other gateways. The limiter computes its new share from the demands (share.go), and moves its
+// tokens towards that share of the tokens left. While the counters are unavailable, each gateway
+// keeps its last share.
 package limits

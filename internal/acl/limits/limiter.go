@@ -59,8 +59,9 @@ const (
 	// maxReportDelay.
 	reportFraction = 0.02
 	maxReportDelay = time.Second
-	// renewInterval is how often a gateway reports a key that has sessions but no sends. It must be
-	// below [presence.CounterTTL].
+	// renewInterval is how often a gateway reports a source or workspace bucket that is in use but
+	// has no sends. The report keeps the gateway's sessions counted, so the interval must be below
+	// [presence.CounterTTL].
 	renewInterval = 10 * time.Second
 	// openTimeout bounds how long a new session waits for the first round on its buckets.
 	openTimeout = 500 * time.Millisecond
@@ -82,12 +83,12 @@ type Limiter struct {
 	maxIdle   int // the constant maxIdle, except in tests
 	throttled [scopes]atomic.Uint64
 
-	wake    chan struct{} // capacity 1: requests a round, after minRoundInterval
-	wakeNow chan struct{} // capacity 1: requests a round at once, for a new session
-	stop    chan struct{}
-	once    sync.Once
-	wg      sync.WaitGroup
-	failed  bool // the last round failed; only the goroutine of run uses it
+	wake            chan struct{} // capacity 1: requests a round, after minRoundInterval
+	wakeNow         chan struct{} // capacity 1: requests a round at once, for a new session
+	stop            chan struct{}
+	once            sync.Once
+	wg              sync.WaitGroup
+	lastRoundFailed bool // the last round failed; only the goroutine of run uses it
 
 	mu        sync.Mutex
 	buckets   map[bucketName]*bucket
@@ -106,7 +107,8 @@ type bucketName struct {
 	name  string
 }
 
-// debt is the deficit of evicted buckets at a time, for each unit in seconds of its rate.
+// debt records the tokens that evicted buckets lacked when the last of them was evicted. deficit
+// has one value for each unit, in seconds of the rate.
 type debt struct {
 	at      time.Time
 	deficit [units]float64
@@ -324,8 +326,9 @@ func debtSlot(scope Scope, name string) int {
 	return int(maphash.Comparable(seed, bucketName{scope, name}) % debtSlots)
 }
 
-// release removes one reference and the given number of sessions from a bucket. An unused bucket
-// stays idle until it has refilled, or until a round has reported its usage. The caller holds l.mu.
+// release removes one reference and the given number of sessions from a bucket. The limiter keeps
+// an unused bucket as idle: until a round has made its last report if it has ever been reported,
+// and otherwise until it has refilled. The caller holds l.mu.
 func (l *Limiter) release(b *bucket, sessions int) {
 	b.refs--
 	b.sessions -= sessions

@@ -67,7 +67,7 @@ func (m *PendingMove) Commit() {
 		l.release(old, 1)
 	}
 	l.mu.Unlock()
-	m.report()
+	m.reportSessions()
 }
 
 // Cancel leaves the account in its old workspace.
@@ -79,11 +79,11 @@ func (m *PendingMove) Cancel() {
 	l.mu.Lock()
 	l.release(m.to, 1)
 	l.mu.Unlock()
-	m.report()
+	m.reportSessions()
 }
 
-// report requests a round, so that other gateways learn the new session counts.
-func (m *PendingMove) report() {
+// reportSessions requests a round, so that other gateways learn the new session counts.
+func (m *PendingMove) reportSessions() {
 	if m.a.l.o.Counters != nil {
 		m.a.l.requestRound()
 	}

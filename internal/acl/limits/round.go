@@ -70,7 +70,7 @@ type roundItem struct {
 // round reports the due buckets to the counters and applies the response. It queues a bucket again
 // if the exchange failed or the bucket is still active.
 func (l *Limiter) round(now time.Time) {
-	waiters, list, usages := l.collect(now)
+	waiters, list, usages := l.collectReports(now)
 	defer func() {
 		for _, o := range waiters {
 			close(o.done)
@@ -82,8 +82,8 @@ func (l *Limiter) round(now time.Time) {
 	ctx, cancel := context.WithTimeout(context.Background(), roundTimeout)
 	defer cancel()
 	err := l.o.Counters.Exchange(ctx, usages)
-	if (err != nil) != l.failed {
-		l.failed = err != nil
+	if (err != nil) != l.lastRoundFailed {
+		l.lastRoundFailed = err != nil
 		if err != nil {
 			l.log.Warn("sharing limits with other gateways failed; keeping the current share", "error", err)
 		} else {
@@ -95,7 +95,7 @@ func (l *Limiter) round(now time.Time) {
 		item := &list[i]
 		item.b.mu.Lock()
 		if err == nil {
-			item.b.apply(now, &item.usage)
+			item.b.applyResponse(now, &item.usage)
 		}
 		again := err != nil || !item.b.quiet()
 		enqueue := again && !item.b.queued
@@ -110,9 +110,9 @@ func (l *Limiter) round(now time.Time) {
 	}
 }
 
-// collect builds the reports of a round. It takes the buckets of new sessions, the queued buckets
+// collectReports builds the reports of a round. It takes the buckets of new sessions, the queued buckets
 // that are due, and the next few renewable buckets, so that each is renewed within renewInterval.
-func (l *Limiter) collect(now time.Time) ([]roundWaiter, []roundItem, []*presence.Usage) {
+func (l *Limiter) collectReports(now time.Time) ([]roundWaiter, []roundItem, []*presence.Usage) {
 	l.queueMu.Lock()
 	queued := l.queue
 	l.queue = nil
@@ -138,7 +138,7 @@ func (l *Limiter) collect(now time.Time) ([]roundWaiter, []roundItem, []*presenc
 	var later []*bucket
 	for _, b := range queued {
 		b.mu.Lock()
-		due := b.leaving || b.due(now)
+		due := b.leaving || b.reportDue(now)
 		b.queued = !due
 		b.mu.Unlock()
 		if due {
@@ -169,7 +169,7 @@ func (l *Limiter) collect(now time.Time) ([]roundWaiter, []roundItem, []*presenc
 	for i := range list {
 		item := &list[i]
 		item.b.mu.Lock()
-		item.b.report(now, &item.usage)
+		item.b.fillReport(now, &item.usage)
 		item.b.mu.Unlock()
 		item.usage.Holders, item.usage.Leaving = item.b.sessions, item.leaving
 		usages[i] = &item.usage
