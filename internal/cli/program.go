@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -84,6 +85,19 @@ type commands struct {
 	Completion completionCmd `cmd:"" help:"Print the completion script for bash, zsh or fish."`
 }
 
+// grammar returns the commands that kong needs to parse args. Reading all of them takes half of the
+// program's start, so it returns only the one that args name. Help and completion need all.
+func grammar(args []string) any {
+	if len(args) > 0 && args[0] != "help" {
+		for _, field := range reflect.VisibleFields(reflect.TypeFor[commands]()) {
+			if args[0] == cmp.Or(field.Tag.Get("name"), strings.ToLower(field.Name)) {
+				return reflect.New(reflect.StructOf([]reflect.StructField{{Name: field.Name, Type: field.Type, Tag: field.Tag}})).Interface()
+			}
+		}
+	}
+	return &commands{}
+}
+
 // usageError reports an invalid command line; the exit code is 2.
 type usageError struct{ text string }
 
@@ -105,8 +119,7 @@ func run(args []string, p *program) (code int) {
 			code = e.code
 		}
 	}()
-	var c commands
-	parser, err := kong.New(&c, append(numberMappers(),
+	parser, err := kong.New(grammar(args), append(numberMappers(),
 		kong.Name("gateway"),
 		kong.Description("Aether Gateway: durable, authorised messaging between agents, tasks, users and services over gRPC."),
 		kong.Writers(p.stdout, p.stderr),
