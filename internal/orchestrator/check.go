@@ -61,7 +61,7 @@ func (l *checkQueue) add(identity, sender string, due, again time.Time) bool {
 		heap.Push(&l.heap, k)
 	default:
 		if k.sender == "" && sender != "" {
-			// A new message ends the backoff or cooldown.
+			// The first new message ends the backoff or cooldown of an old backlog.
 			k.sender, k.tries = sender, 0
 		}
 		if sender != "" {

@@ -25,8 +25,8 @@ func TestDurablePoolLaunchesOneWorker(t *testing.T) {
 		w.setBacklog("tb::w::unregistered", true)
 		for range 20 {
 			for _, pool := range []string{echoPool, "tb::w::unregistered", "tb::served::echo"} {
-				a.Trigger(pool, "us::u::1", "w")
-				b.Trigger(pool, "", "w")
+				a.Trigger(pool, "us::u::1")
+				b.Trigger(pool, "")
 			}
 		}
 		got := orc.Next()
@@ -55,7 +55,7 @@ func TestLaunchInProgressIsNotAttemptedAgain(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		w, s, orc := oneGateway(t, Budgets{Sender: 1})
 		w.setBacklog(echoPool, true)
-		s.Trigger(echoPool, "us::u::1", "w")
+		s.Trigger(echoPool, "us::u::1")
 		orc.Next()
 		backlog := backlogs{asOf: time.Now(), unread: map[string]bool{echoPool: true}}
 		if later := s.runCheck(check{identity: echoPool, sender: "us::u::1"}, backlog); later != 0 || s.stats.OverBudget.Load() != 0 {
@@ -92,7 +92,7 @@ func TestPoolHasACooldownOnlyWithoutProgress(t *testing.T) {
 			t.Fatalf("after %d launches without progress the next is deferred by %v", cooldownLaunches, later)
 		}
 		w.setBacklog(echoPool, true)
-		s.Trigger(echoPool, "us::u::1", "w") // a new job ends the cooldown
+		s.Trigger(echoPool, "us::u::1") // a new job ends the cooldown
 		orc.Next()
 	})
 }
@@ -103,7 +103,7 @@ func TestPoolLaunchesCountAgainstBudgets(t *testing.T) {
 		for n := range 3 {
 			pool := fmt.Sprintf("tb::w%d::echo", n)
 			w.addUnlistedBacklog(pool) // a launch by a backlog scan would have no sender
-			s.Trigger(pool, "us::u::1", "")
+			s.Trigger(pool, "us::u::1")
 			tasktest.Eventually(t, "the check has run", func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() > uint64(n) })
 		}
 		if n := s.stats.Started.Load(); n != 2 {

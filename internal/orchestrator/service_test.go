@@ -26,7 +26,7 @@ func TestConcurrentTriggersCauseOneLaunch(t *testing.T) {
 		for i := range 200 {
 			all.Go(func() {
 				for _, to := range []string{echo, "ag::w::echo::there", "ag::w::other::1", "us::u::1", "ga::w", "tu::w::echo::x", "nonsense"} {
-					[]gateway{a, b}[i%2].Trigger(to, fmt.Sprintf("us::u%d::1", i), "w")
+					[]gateway{a, b}[i%2].Trigger(to, fmt.Sprintf("us::u%d::1", i))
 				}
 			})
 		}
@@ -59,12 +59,12 @@ func TestFailedLaunchCausesACooldown(t *testing.T) {
 			}
 			w.AwaitLaunch(echo, store.TaskFailed, defaultAttempts)
 		}
-		s.Trigger(echo, "us::u::1", "w")
+		s.Trigger(echo, "us::u::1")
 		fail()
 		s.Sweep()
 		orc.WantNone(cooldownPeriod - time.Second)
 		fail()
-		s.Trigger(echo, "us::v::1", "w")
+		s.Trigger(echo, "us::v::1")
 		orc.Next()
 		if list := w.Launches(echo); len(list) != 3 || list[0].Creator != "us::v::1" {
 			t.Errorf("%+v", list)
@@ -92,7 +92,7 @@ func TestLaunchesWithoutProgressCauseACooldown(t *testing.T) {
 		}
 		s.Sweep()
 		orc.WantNone(cooldownPeriod / 2)
-		s.Trigger(echo, "us::v::1", "w")
+		s.Trigger(echo, "us::v::1")
 		session(20)
 		session(21)
 	})
@@ -104,7 +104,7 @@ func TestBacklogOfAnEndedSessionLaunches(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		w, s, orc := oneGateway(t, Budgets{})
 		w.SetOnline(echo, s.node)
-		s.Trigger(echo, "us::u::1", "w")
+		s.Trigger(echo, "us::u::1")
 		s.CheckBacklog("ag::w::echo::without")
 		orc.WantNone(30 * time.Second)
 		w.setBacklog(echo, true)
@@ -138,7 +138,7 @@ func TestLaunchSurvivesAStoreOutage(t *testing.T) {
 		w, s, orc := oneGateway(t, Budgets{})
 		w.StoreDown.Store(true)
 		w.setBacklog(echo, true)
-		s.Trigger(echo, "us::u::1", "w")
+		s.Trigger(echo, "us::u::1")
 		orc.WantNone(10 * time.Second)
 		w.StoreDown.Store(false)
 		hash, _ := auth.TaskTokenHash(orc.Next().GetLaunchParams()[task.TokenParam])
@@ -159,7 +159,7 @@ func TestLaunchesBeyondABudgetWait(t *testing.T) {
 		for i, b := range []Budgets{{Sender: 3}, {Workspace: 3}, {Implementation: 3}} {
 			s := w.gateway(fmt.Sprint(i), b)
 			for n := range 6 {
-				s.Trigger(fmt.Sprintf("ag::w%d::echo::%d", i, n), fmt.Sprintf("us::u%d::1", i), "")
+				s.Trigger(fmt.Sprintf("ag::w%d::echo::%d", i, n), fmt.Sprintf("us::u%d::1", i))
 				tasktest.Eventually(t, "the check has run", func() bool { return s.stats.Started.Load()+s.stats.OverBudget.Load() == uint64(n+1) })
 			}
 			if n := s.stats.Started.Load(); n != 3 {
@@ -215,7 +215,7 @@ func TestMessageConsumedDuringACheckLaunchesOnce(t *testing.T) {
 
 		w, s, o := oneGateway(t, Budgets{})
 		before := backlogs{asOf: time.Now(), unread: map[string]bool{echo: true}}
-		s.Trigger(echo, "us::u::1", "w")
+		s.Trigger(echo, "us::u::1")
 		launchAndClose(s, o, func() {})
 		w.AwaitLaunch(echo, store.TaskCompleted, 1)
 		for _, k := range []check{{identity: echo}, {identity: echo, sender: "us::u::1", tries: 1}} {

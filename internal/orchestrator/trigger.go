@@ -34,7 +34,7 @@ func (s *Service) Enabled() bool { return !s.o.Registry.Empty() }
 // Trigger reports that a message was stored for an address that has no receiver on this
 // gateway. For a durable pool it reports that the pool has no worker and may have a backlog. An
 // empty sender means that there is no new message. It does not block.
-func (s *Service) Trigger(to, sender, _ string) {
+func (s *Service) Trigger(to, sender string) {
 	if _, _, ok := s.launchable(to); !ok {
 		return
 	}
@@ -111,7 +111,8 @@ func (s *Service) runBatch(list []check) {
 	for range min(parallelism, len(list)) {
 		all.Go(func() {
 			for k := range next {
-				s.checks.done(k.identity, s.o.Now(), s.runCheck(k, found))
+				later := s.runCheck(k, found)
+				s.checks.done(k.identity, s.o.Now(), later)
 			}
 		})
 	}

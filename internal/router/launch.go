@@ -34,7 +34,7 @@ type Launcher interface {
 	Enabled() bool
 	// Trigger reports a stored message for an address that has no session here. For a durable pool
 	// without workers it is also called periodically, with an empty sender.
-	Trigger(to, sender, workspace string)
+	Trigger(to, sender string)
 }
 
 // SetLauncher sets the launcher. It is called before the first session.
@@ -76,11 +76,7 @@ func (r *Router) notifyLauncher(s Launcher, list []offlineTarget) {
 		if r.heldElsewhere(w.to) {
 			continue // that gateway checks the backlog when the session ends (delivery rule L6)
 		}
-		workspace := ""
-		if a, err := address.Parse(w.to); err == nil {
-			workspace = a.Workspace()
-		}
-		s.Trigger(w.to, w.sender, workspace)
+		s.Trigger(w.to, w.sender)
 	}
 }
 

@@ -16,10 +16,10 @@ type launchRecorder struct {
 
 func (*launchRecorder) Enabled() bool { return true }
 
-func (a *launchRecorder) Trigger(to, sender, workspace string) {
+func (a *launchRecorder) Trigger(to, sender string) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.who = append(a.who, to+" "+sender+" "+workspace)
+	a.who = append(a.who, to+" "+sender)
 }
 
 func (a *launchRecorder) list() []string {
@@ -55,7 +55,7 @@ func TestOnlyStoredMessagesLaunch(t *testing.T) {
 		a.answer()
 	}
 	w.settled()
-	if got, want := launcher.list(), []string{"ag::w::i::c ag::w::i::a w"}; !slices.Equal(got, want) {
+	if got, want := launcher.list(), []string{"ag::w::i::c ag::w::i::a"}; !slices.Equal(got, want) {
 		t.Errorf("to be started: %q, want %q", got, want)
 	}
 }

@@ -275,8 +275,8 @@ func TestRebuildReportsItsEnd(t *testing.T) {
 
 type launches struct{ sync.Map }
 
-func (*launches) Enabled() bool             { return true }
-func (l *launches) Trigger(to, _, _ string) { l.Store(to, true) }
+func (*launches) Enabled() bool          { return true }
+func (l *launches) Trigger(to, _ string) { l.Store(to, true) }
 
 // An entry that is resent after an outage lies behind much newer ones. A consumer that had
 // closed cleanly once skipped it.

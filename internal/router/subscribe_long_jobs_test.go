@@ -404,5 +404,5 @@ func TestRetryLaunchesItsConsumerOnlyWhenItIsNearlyDue(t *testing.T) {
 
 type launchReports struct{ atomic.Int32 }
 
-func (*launchReports) Enabled() bool            { return true }
-func (l *launchReports) Trigger(_, _, _ string) { l.Add(1) }
+func (*launchReports) Enabled() bool         { return true }
+func (l *launchReports) Trigger(_, _ string) { l.Add(1) }

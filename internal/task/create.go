@@ -60,20 +60,20 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if t.IsCall() {
 		s.events.Expect(c.Session, t.ID)
 	}
-	stored, created, assigned, failed := s.createAssigned(ctx, t)
-	if !assigned {
-		stored, created, failed = s.Create(ctx, *t)
+	stored, created, tried, storeErr := s.createAssigned(ctx, t)
+	if !tried {
+		stored, created, storeErr = s.Create(ctx, *t)
 	}
-	if failed == nil && !created && t.Launch != "" && !sameRequest(&stored, t) || errors.Is(failed, store.ErrActive) {
+	if storeErr == nil && !created && t.Launch != "" && !sameRequest(&stored, t) || errors.Is(storeErr, store.ErrActive) {
 		// The identity already has a launch, so the task waits in its queue.
 		t.Launch = ""
-		stored, created, failed = s.Create(ctx, *t)
+		stored, created, storeErr = s.Create(ctx, *t)
 	}
-	if t.Grant.GrantID != "" && (failed != nil || !created) {
+	if t.Grant.GrantID != "" && (storeErr != nil || !created) {
 		s.logFailure("revoking the grant of a task that was not created failed", s.o.Grants.EndTask(ctx, t.ID))
 	}
-	if failed != nil {
-		return s.storeError(failed)
+	if storeErr != nil {
+		return s.storeError(storeErr)
 	}
 	if !created && t.IsCall() {
 		if err := s.sameCall(ctx, &stored, t); err != nil {
@@ -83,7 +83,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if created {
 		s.recordStart(c, &stored, to)
 	}
-	if created && !assigned {
+	if created && !tried {
 		s.dispatchNew(ctx, c, r, &stored, response)
 	}
 	response.TaskId, response.AssignedTo, response.AuthorityGrantId = stored.ID, stored.AssignedTo, stored.Grant.GrantID

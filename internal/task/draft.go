@@ -131,7 +131,7 @@ func (s *Service) resolveTarget(c *Caller, r *aetherv1.CreateTaskRequest, t *sto
 	} else if c.Principal.Kind == acl.MetricsBridge {
 		return to, wireerr.New(wireerr.PermissionDenied, "metrics bridges cannot create tasks")
 	}
-	return to, s.mayIssue(c, r, t)
+	return to, s.targetTokenIdentity(c, r, t)
 }
 
 // tokenIdentity is target_identity, in which workspace::implementation::specifier means an agent.
@@ -148,9 +148,9 @@ func tokenIdentity(r *aetherv1.CreateTaskRequest) string {
 	return identity
 }
 
-// mayIssue denies a token for an identity that the caller does not manage. Otherwise it makes
+// targetTokenIdentity denies a token for an identity that the caller does not manage. Otherwise it makes
 // that identity the task's target.
-func (s *Service) mayIssue(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
+func (s *Service) targetTokenIdentity(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
 	if r.GetTargetIdentity() == "" {
 		return nil
 	}
@@ -221,5 +221,5 @@ func (s *Service) checkOverrides(t *store.Task, overrides map[string]string) *wi
 	return nil
 }
 
-// maxRequestID is the length of a request id, in bytes.
+// maxRequestID is the maximum length of a request id, in bytes.
 const maxRequestID = 128

@@ -203,6 +203,19 @@ func TestLaunchMovesToAnotherOrchestrator(t *testing.T) {
 	})
 }
 
+func TestDeclinedLaunchGoesToAnotherOrchestrator(t *testing.T) {
+	withLaunches(t, func(t *testing.T, l *launches) {
+		first, a := l.assigned()
+		second := l.a.Orchestrator("2")
+		if err := operate(t, first, aetherv1.TaskOperation_OP_TYPE_REJECT, a.GetTaskId()); err != nil {
+			t.Fatal(err)
+		}
+		if next := second.Next(); next.GetAttempt() != 2 {
+			t.Errorf("the second orchestrator got attempt %d", next.GetAttempt())
+		}
+	})
+}
+
 // Each attempt lasts until the start deadline, and the next one prefers another orchestrator. After
 // the last one, the calls that are queued for the identity fail too.
 func TestIdleOrchestratorsExhaustTheAttempts(t *testing.T) {

@@ -127,7 +127,7 @@ func (m *model) step() {
 	case n < 17:
 		m.fault()
 	case n < 20:
-		m.gateways[0].launcher.Trigger(identity, "us::u::1", "w")
+		m.gateways[0].launcher.Trigger(identity, "us::u::1")
 	case n < 30:
 		m.orchestrate()
 	case s == nil:

@@ -130,8 +130,8 @@ type Service struct {
 	cancel context.CancelFunc
 	stops  []func()
 
-	machine  machine.Machine
-	launches atomic.Pointer[Launcher]
+	machine         machine.Machine
+	currentLauncher atomic.Pointer[Launcher]
 	// launchQueued is set from when this gateway queues a launch until it serves that queue.
 	launchQueued atomic.Bool
 
@@ -177,11 +177,11 @@ func New(o Options) *Service {
 	return s
 }
 
-// SetLauncher enables on-demand launch. It is no option, because a launcher needs the service for
+// SetLauncher enables on-demand launch. It is not in [Options], because a launcher needs the service for
 // its own construction.
-func (s *Service) SetLauncher(l Launcher) { s.launches.Store(&l) }
+func (s *Service) SetLauncher(l Launcher) { s.currentLauncher.Store(&l) }
 
-func (s *Service) launcher() Launcher { return *s.launches.Load() }
+func (s *Service) launcher() Launcher { return *s.currentLauncher.Load() }
 
 // Close stops the service and waits for its goroutines. All sessions must have ended.
 func (s *Service) Close() {

@@ -127,7 +127,7 @@ func (s *Service) checkChain(e *entry, u *Use) *wireerr.Error {
 	for depth, g := 0, e; ; depth++ {
 		if why := g.endReason(now); why != "" {
 			if g != e {
-				why += ", from which this one derives"
+				why = "the grant derives from one that has ended: " + why
 			}
 			return errGrantInvalid("%s", why)
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/limits"
 	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/bucket"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
@@ -53,7 +54,7 @@ type Session struct {
 	claimedID          auth.Identity // the parts of identity, from init; a workspace switch does not change it
 	lifetime           lifetime      // the credential and its expiry
 	renewals           renewals
-	switches           tokenBucket // limits workspace switches; one frame uses it at a time
+	switches           bucket.Bucket // limits workspace switches; one frame uses it at a time
 	launch             launchState
 	config             chan *aetherv1.ConfigSnapshot // receives the result of configSnapshot, for the greeting
 	work               work

@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/acl/limits"
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
+	"github.com/aether-gateway/gateway/internal/base/bucket"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -24,35 +25,18 @@ type location struct {
 	generation uint32
 }
 
+// switchRate limits a user's workspace switches, because each may query the limits shared with other
+// gateways.
+var switchRate = bucket.Rate{PerSecond: 50, Burst: 50}
+
 const (
-	// switchBurst and switchRefill limit a user's workspace switches, because each may query the
-	// limits shared with other gateways.
-	switchBurst  = 50
-	switchRefill = 20 * time.Millisecond
+	// switchRetry is the time in which switchRate gains a token.
+	switchRetry = 20 * time.Millisecond
 	// switchTimeout bounds the checks of a switch. The client's later frames wait meanwhile.
 	switchTimeout = 5 * time.Second
 	// switchFrame identifies the frame in an error's details, because it has no request id.
 	switchFrame = "switch_workspace"
 )
-
-// tokenBucket allows a burst of events, and one more after each refill interval. It is not safe for
-// concurrent use. The zero value is full.
-type tokenBucket struct {
-	spent float64
-	at    time.Time
-}
-
-func (p *tokenBucket) allow(now time.Time, burst int, refill time.Duration) bool {
-	if passed := now.Sub(p.at); passed > 0 {
-		p.spent = max(0, p.spent-passed.Seconds()/refill.Seconds())
-	}
-	p.at = now
-	if p.spent+1 > float64(burst) {
-		return false
-	}
-	p.spent++
-	return true
-}
 
 // switchWorkspace moves a user to another workspace, or changes nothing. It blocks the receive
 // loop, so earlier frames use the old workspace and later ones wait for the result. The checks may
@@ -86,8 +70,8 @@ func (s *Session) prepareSwitch(to string) (*limits.PendingMove, *wireerr.Error)
 		return nil, wireerr.New(wireerr.InvalidPrincipal, "only users can switch workspaces")
 	case address.ValidWorkspace(to) != nil:
 		return nil, wireerr.New(wireerr.InvalidArgument, "new_workspace_id: %v", address.ValidWorkspace(to))
-	case !s.switches.allow(s.m.o.Now(), switchBurst, switchRefill):
-		return nil, wireerr.New(wireerr.RateLimited, "too many workspace switches").After(switchRefill)
+	case !s.switches.Take(switchRate, s.m.o.Now()):
+		return nil, wireerr.New(wireerr.RateLimited, "too many workspace switches").After(switchRetry)
 	case !s.mayEnter(to):
 		return nil, errNoMembership(to)
 	case to == s.location.Load().workspace:

@@ -152,7 +152,7 @@ func (c *Change) reject(o *Operation, has Role, why string) error {
 	case t.IsCall() && o.Request.GetTurn() != 0:
 		return c.move(Requeue, why)
 	case has&Manager == 0 && t.Launch != "" && !o.By.is(t.Target):
-		return c.failAttempt(cmp.Or(why, "the orchestrator declined to launch it"))
+		return c.failLaunch(cmp.Or(why, "the orchestrator declined to launch it"))
 	case has&Manager == 0 && t.Mode == store.TaskPool:
 		t.Missed = appendWord(t.Missed, o.By.Identity, maxMissed)
 		return c.move(Requeue, why)

@@ -37,7 +37,7 @@ type Session struct {
 func (n *Node) NewSession(identity string) *Session {
 	a, _ := address.Parse(identity)
 	s := &Session{Node: n, Assignments: make(chan *aetherv1.TaskAssignment, 4096), Revoked: make(chan string, 1)}
-	s.Identity, s.Session, s.Principal = identity, uuid.NewString(), acl.Principal{Kind: acl.Orchestrator}
+	s.Identity, s.Session, s.Principal = identity, uuid.NewString(), acl.Principal{Kind: acl.Orchestrator, Workspaces: acl.All()}
 	if kind, ok := workerKinds[a.Prefix()]; ok {
 		s.Principal, s.Implementation = acl.Principal{Kind: kind, Address: a, Workspace: a.Workspace()}, a.Implementation()
 	}
