@@ -7,8 +7,8 @@ import (
 	"context"
 	"fmt"
 	"os/exec"
-	"path/filepath"
 	"path"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
@@ -46,7 +46,7 @@ func suiteOf(name string) suite {
 			continue
 		}
 		one.folder = s.folder
-		if regexp.MustCompile(s.pattern).MatchString("Benchmark"+top) {
+		if regexp.MustCompile(s.pattern).MatchString("Benchmark" + top) {
 			one.time = s.time
 		}
 	}
