@@ -2,8 +2,10 @@ package e2e
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
@@ -44,6 +46,11 @@ func testRetention(t *testing.T, g *gateway) {
 	}
 	there := connect(t, g, idle, client(0))
 	sender.stored(loses.name, numbered("lost", 1, 5)...)
+	probes := make([]identity, 120)
+	for i := range probes {
+		probes[i] = agent(ws, "probe", fmt.Sprint(i))
+		sender.stored(probes[i].name, "lost")
+	}
 
 	// Send unrelated traffic until retention has removed all earlier messages.
 	payload := strings.Repeat("x", 60_000)
@@ -51,6 +58,15 @@ func testRetention(t *testing.T, g *gateway) {
 		filler.stored("tb::"+ws+"::i", fmt.Sprint(i, payload))
 	}
 	sender.stored(loses.name, "kept")
+	// Retention runs in the background. It has run when the message of a probe is gone.
+	if !slices.ContainsFunc(probes, func(id identity) bool {
+		time.Sleep(250 * time.Millisecond)
+		m, err := connect(t, g, id, client(0)).await(func(m *down) bool { return m.GetMsg() != nil || m.GetGap() != nil })
+		check(t, err)
+		return m.GetGap() != nil
+	}) {
+		t.Fatal("retention has removed nothing")
+	}
 
 	gapless := func(p *peer, text string) {
 		t.Helper()

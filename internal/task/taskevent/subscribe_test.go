@@ -146,6 +146,7 @@ func TestInvalidSubscriptionsAreRejected(t *testing.T) {
 func TestEndedSessionGetsNothing(t *testing.T) {
 	run(t, func(t *testing.T, c *cluster) {
 		k, f := c.subscribe(c.here, &request{AfterSeq: 2}), c.follow(c.here, &followOp{}, "a")
+		k.want(t) // waits for the first read, which Forget would not interrupt
 		c.here.Forget("reader")
 		c.move("a", store.TaskCompleted, "")
 		k.want(t)
