@@ -257,6 +257,9 @@ func TestUnreadResponsesHoldOnlyTheirCallersShare(t *testing.T) {
 	for _, st := range streams {
 		readers.Go(func() {
 			m, err := st.Recv()
+			for m.GetHeartbeat() != nil {
+				m, err = st.Recv()
+			}
 			if m.GetKv() == nil {
 				t.Errorf("got %v, %v", m, err)
 			}
