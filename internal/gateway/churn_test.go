@@ -244,10 +244,16 @@ func TestChurnLeavesNothing(t *testing.T) {
 	for from := warm; from < visitors && !t.Failed(); from += 15_000 {
 		run(from, min(from+15_000, visitors))
 	}
+	limit := heap + heap/4 + 1<<20 // about 400 bytes per visitor
 	heapAfter, goroutinesAfter, seriesAfter := measure()
+	// The gateway buffers the last visitors' writes for about a second. A leak would stay.
+	for i := 0; i < 100 && heapAfter > limit; i++ {
+		time.Sleep(100 * time.Millisecond)
+		heapAfter, goroutinesAfter, seriesAfter = measure()
+	}
 	t.Logf("after %d: %d KiB, %d goroutines, %d series; after %d: %d KiB, %d, %d",
 		warm, heap>>10, goroutines, series, visitors, heapAfter>>10, goroutinesAfter, seriesAfter)
-	if heapAfter > heap+heap/4+(1<<20) { // about 400 bytes per visitor
+	if heapAfter > limit {
 		t.Errorf("the heap grew from %d to %d KiB", heap>>10, heapAfter>>10)
 	}
 	if goroutinesAfter > goroutines+10 {
