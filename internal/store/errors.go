@@ -19,7 +19,7 @@ var (
 	ErrOverride = errors.New("store: invalid membership override")
 	// ErrRevoked rejects a revocation with an unknown kind or without an id.
 	ErrRevoked = errors.New("store: invalid revocation kind")
-	// ErrNotFound reports that the row to change does not exist.
+	// ErrNotFound reports that the row to read or change does not exist.
 	ErrNotFound = errors.New("store: not found")
 	// ErrFull rejects a write that would exceed a limit.
 	ErrFull = errors.New("store: limit reached")

@@ -225,6 +225,7 @@ type Tasks interface {
 	// Task returns a task; ok is false if there is none. Only TaskPayload reads the payload;
 	// all other reads omit it.
 	Task(ctx context.Context, id string) (t Task, ok bool, err error)
+	// TaskPayload returns [ErrNotFound] if retention or a restore has removed the task.
 	TaskPayload(ctx context.Context, id string) ([]byte, error)
 	// TaskByToken returns the task whose current attempt has a token with that hash.
 	TaskByToken(ctx context.Context, hash string) (t Task, ok bool, err error)

@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"errors"
 	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
@@ -134,7 +135,8 @@ func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.
 	}
 	if t.Payload == nil && t.Mode != store.TaskStart { // only a new task still has its payload in memory
 		a.Payload, err = s.o.Store.TaskPayload(ctx, t.ID)
-		if err != nil && !machine.WithOrchestrator(t) { // the launched worker gets it when it connects
+		// An orchestrator can do without it: the launched worker gets it when it connects.
+		if errors.Is(err, store.ErrNotFound) || err != nil && !machine.WithOrchestrator(t) {
 			return nil, err
 		}
 	}

@@ -3,6 +3,7 @@ package task
 import (
 	"cmp"
 	"context"
+	"errors"
 
 	"google.golang.org/protobuf/proto"
 
@@ -47,7 +48,11 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 			if t.Owner == s.actor(c).Owner() && s.roles(c, t) == 0 {
 				continue // a rule hides it
 			}
-			if entry, err = s.entry(ctx, t, room); err != nil {
+			entry, err = s.entry(ctx, t, room)
+			if errors.Is(err, store.ErrNotFound) {
+				continue // it was removed after the listing
+			}
+			if err != nil {
 				return nil, s.storeError(err)
 			}
 			room -= proto.Size(entry)

@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"errors"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -11,12 +12,12 @@ import (
 // createSuccessor creates a new call with the request of an ended one. A call has at most one
 // successor, so a repeated retry returns the same one.
 func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
-	t, ok, err := s.o.Store.Task(ctx, id)
-	if err == nil && !ok {
-		return nil, machine.NoTask()
-	}
+	t, err := s.read(ctx, id)
 	if err == nil {
 		t.Payload, err = s.o.Store.TaskPayload(ctx, id)
+	}
+	if errors.Is(err, store.ErrNotFound) {
+		return nil, machine.NoTask()
 	}
 	if err != nil {
 		return nil, s.storeError(err)

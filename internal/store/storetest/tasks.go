@@ -148,6 +148,9 @@ func createTask(t *testing.T, b *fixture) {
 	if payload, err := b.s.TaskPayload(context.Background(), "a"); err != nil || !slices.Equal(payload, want.Payload) {
 		t.Errorf("payload %v, %v", payload, err)
 	}
+	if payload, err := b.s.TaskPayload(context.Background(), "missing"); !errors.Is(err, store.ErrNotFound) {
+		t.Errorf("the payload of a missing task is %v, %v", payload, err)
+	}
 	want.Payload = nil
 	if diff := cmp.Diff(want, b.task("a")); diff != "" {
 		t.Error(diff)

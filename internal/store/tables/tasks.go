@@ -183,10 +183,14 @@ func (t *Tables) TaskPayload(ctx context.Context, id string) (payload []byte, er
 	if err := checkTexts(id); err != nil {
 		return nil, err
 	}
-	err = t.db.Read(ctx, "read the payload of a task", func(r Reader) error {
-		_, err := one(r, selectPayload, []any{id}, &payload)
+	var found bool
+	err = t.db.Read(ctx, "read the payload of a task", func(r Reader) (err error) {
+		found, err = one(r, selectPayload, []any{id}, &payload)
 		return err
 	})
+	if err == nil && !found {
+		return nil, store.ErrNotFound
+	}
 	return payload, err
 }
 
