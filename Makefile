@@ -52,7 +52,8 @@ test-infra: ## Test against proxies, failover setups and third-party software (i
 sim: ## Run the simulation with random seeds: MINUTES=1; or repeat one: SEED=n RUNS=10; FAULTS=a,b WORKLOADS=a,b
 	@scripts/go.sh test -vet=off -ldflags=-w -count=1 -timeout 0 -v -run '^TestSimulation$$' ./test/sim \
 		$(if $(SEED),-sim.seed=$(SEED) -sim.runs=$(or $(RUNS),10),-sim.minutes=$(or $(MINUTES),1)) -sim.faults='$(FAULTS)' -sim.workloads='$(WORKLOADS)' \
-		| { status=1; while IFS= read -r line; do case "$$line" in '=== '* | *'--- PASS'*) continue ;; ok*) status=0 ;; esac; printf '%s\n' "$$line"; done; exit $$status; }
+		| { status=1; while IFS= read -r line; do case "$$line" in '=== '* | *'--- PASS'*) continue ;; 'latest seeds:'*) seeds=$$line; continue ;; \
+		panic:* | 'fatal error:'*) printf '%s\n' "$$seeds" ;; ok*) status=0 ;; esac; printf '%s\n' "$$line"; done; exit $$status; }
 
 .PHONY: chaos
 chaos: ## Run the chaos test: MINUTES=1.25 SEED=1 GATEWAYS=2 NODES=1 (3; 0: embedded) ONLY=regexp

@@ -1,12 +1,14 @@
 package sim
 
 import (
+	"context"
 	"flag"
 	"fmt"
 	"maps"
 	"math/rand/v2"
 	"os"
 	"runtime"
+	"runtime/pprof"
 	"slices"
 	"strings"
 	"sync"
@@ -58,11 +60,19 @@ func nextSeed() func() (seed uint64, ok bool) {
 
 func TestSimulation(t *testing.T) {
 	testtier.SkipShort(t)
+	t.Setenv("GODEBUG", os.Getenv("GODEBUG")+",tracebacklabels=1") // a panic prints the label with the seed
 	next, all := nextSeed(), &tally{}
 	var workers sync.WaitGroup
-	for range runtime.GOMAXPROCS(0) {
+	// The goroutine of a timer has no label, so each run also prints the seeds that a crash can belong to.
+	var mu sync.Mutex
+	latest := make([]uint64, runtime.GOMAXPROCS(0)) // by worker
+	for i := range latest {
 		workers.Go(func() {
 			for seed, ok := next(); ok && all.get("failed runs") < maxFailures; seed, ok = next() {
+				mu.Lock()
+				latest[i] = seed
+				fmt.Println("latest seeds:", latest)
+				mu.Unlock()
 				all.add("runs", 1)
 				if !t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) { simulate(t, seed, all) }) {
 					all.add("failed runs", 1)
@@ -90,7 +100,7 @@ func simulate(t *testing.T, seed uint64, all *tally) {
 			t.Logf("seed %d: %s; its trace is in %s", seed, r.plan, r.trace.save(seed))
 		}
 	}()
-	synctest.Test(t, r.run)
+	pprof.Do(t.Context(), pprof.Labels("seed", fmt.Sprint(seed)), func(context.Context) { synctest.Test(t, r.run) })
 	passed = !t.Failed()
 }
 

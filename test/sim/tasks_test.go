@@ -101,7 +101,13 @@ func (l *tasks) attempt(p *process, a client.TaskAssigned) {
 		return
 	}
 	l.mu.Lock()
-	t := l.all[slices.IndexFunc(l.all, func(t *plainTask) bool { return t.key == string(a.Payload) })]
+	i := slices.IndexFunc(l.all, func(t *plainTask) bool { return t.key == string(a.Payload) })
+	if i < 0 {
+		l.mu.Unlock()
+		l.violate("a worker gets the creator's payload", "%s got %q for %s", p.Name, a.Payload, a.ID)
+		return
+	}
+	t := l.all[i]
 	l.mu.Unlock()
 	info, err := p.client.ClaimTask(p.Context(), a.ID)
 	p.note("claims %s, attempt %d: error %v", t.key, a.Attempt, err)
