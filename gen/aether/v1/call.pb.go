@@ -197,7 +197,12 @@ type ServeCalls struct {
 	MaxAttempts uint32 `protobuf:"varint,3,opt,name=max_attempts,json=maxAttempts,proto3" json:"max_attempts,omitempty"`
 	// The handlers that still run although their turns have ended; at most 1,024. The worker has
 	// subtracted them from concurrency. They count as load when a pool selects its least busy worker.
-	Lingering     uint32 `protobuf:"varint,4,opt,name=lingering,proto3" json:"lingering,omitempty"`
+	Lingering uint32 `protobuf:"varint,4,opt,name=lingering,proto3" json:"lingering,omitempty"`
+	// The handler is resumable; see application.proto.
+	Resumable bool `protobuf:"varint,140,opt,name=resumable,proto3" json:"resumable,omitempty"`
+	// The default for calls to this worker's address and pool, which the gateway stores. Unspecified
+	// means QUEUE for a resumable handler, and PARALLEL otherwise.
+	WhenBusy      WhenBusy `protobuf:"varint,141,opt,name=when_busy,json=whenBusy,proto3,enum=aether.v1.WhenBusy" json:"when_busy,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -258,6 +263,20 @@ func (x *ServeCalls) GetLingering() uint32 {
 		return x.Lingering
 	}
 	return 0
+}
+
+func (x *ServeCalls) GetResumable() bool {
+	if x != nil {
+		return x.Resumable
+	}
+	return false
+}
+
+func (x *ServeCalls) GetWhenBusy() WhenBusy {
+	if x != nil {
+		return x.WhenBusy
+	}
+	return WhenBusy_WHEN_BUSY_UNSPECIFIED
 }
 
 // ServeCallsResponse confirms a ServeCalls.
@@ -531,7 +550,9 @@ type SubscribeTaskEvents struct {
 	// Omits TEXT and DATA events, which leaves holes in seq.
 	SkipOutput bool `protobuf:"varint,7,opt,name=skip_output,json=skipOutput,proto3" json:"skip_output,omitempty"`
 	// The response has no task.
-	OmitTask      bool `protobuf:"varint,8,opt,name=omit_task,json=omitTask,proto3" json:"omit_task,omitempty"`
+	OmitTask bool `protobuf:"varint,8,opt,name=omit_task,json=omitTask,proto3" json:"omit_task,omitempty"`
+	// As TaskOperation.end_user.
+	EndUser       string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -620,6 +641,13 @@ func (x *SubscribeTaskEvents) GetOmitTask() bool {
 		return x.OmitTask
 	}
 	return false
+}
+
+func (x *SubscribeTaskEvents) GetEndUser() string {
+	if x != nil {
+		return x.EndUser
+	}
+	return ""
 }
 
 // SubscribeTaskEventsResponse confirms a subscription.
@@ -840,12 +868,15 @@ type ConversationQuery struct {
 	Workspace string `protobuf:"bytes,3,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	// Instead of context_id: lists this call and the earlier calls of its conversation. Only the
 	// call's caller and the worker that holds it may do so; for others it is ERR_NOT_FOUND. A call
-	// without a context_id is a conversation by itself.
+	// without a context_id is a conversation by itself. The worker of a resumable call gets the same
+	// entries in every turn, and the call itself without events.
 	TaskId string `protobuf:"bytes,4,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
 	// Calls per page; 0 means 20, and the maximum is 100. A page also ends at about 2 MiB.
 	Limit uint32 `protobuf:"varint,5,opt,name=limit,proto3" json:"limit,omitempty"`
 	// The next_page_token of the previous page.
-	PageToken     string `protobuf:"bytes,6,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	PageToken string `protobuf:"bytes,6,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	// With context_id; as CallRequest.end_user.
+	EndUser       string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -918,6 +949,13 @@ func (x *ConversationQuery) GetLimit() uint32 {
 func (x *ConversationQuery) GetPageToken() string {
 	if x != nil {
 		return x.PageToken
+	}
+	return ""
+}
+
+func (x *ConversationQuery) GetEndUser() string {
+	if x != nil {
+		return x.EndUser
 	}
 	return ""
 }
@@ -1070,14 +1108,16 @@ var File_aether_v1_call_proto protoreflect.FileDescriptor
 
 const file_aether_v1_call_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/task.proto\"\x8e\x01\n" +
+	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/task.proto\"\xe0\x01\n" +
 	"\n" +
 	"ServeCalls\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12 \n" +
 	"\vconcurrency\x18\x02 \x01(\rR\vconcurrency\x12!\n" +
 	"\fmax_attempts\x18\x03 \x01(\rR\vmaxAttempts\x12\x1c\n" +
-	"\tlingering\x18\x04 \x01(\rR\tlingering\"3\n" +
+	"\tlingering\x18\x04 \x01(\rR\tlingering\x12\x1d\n" +
+	"\tresumable\x18\x8c\x01 \x01(\bR\tresumable\x121\n" +
+	"\twhen_busy\x18\x8d\x01 \x01(\x0e2\x13.aether.v1.WhenBusyR\bwhenBusy\"3\n" +
 	"\x12ServeCallsResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\"8\n" +
@@ -1094,7 +1134,7 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\x18AppendTaskEventsResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x19\n" +
-	"\blast_seq\x18\x02 \x01(\x04R\alastSeq\"\xef\x02\n" +
+	"\blast_seq\x18\x02 \x01(\x04R\alastSeq\"\x8b\x03\n" +
 	"\x13SubscribeTaskEvents\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12'\n" +
@@ -1105,7 +1145,8 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\tmax_bytes\x18\x06 \x01(\x04R\bmaxBytes\x12\x1f\n" +
 	"\vskip_output\x18\a \x01(\bR\n" +
 	"skipOutput\x12\x1b\n" +
-	"\tomit_task\x18\b \x01(\bR\bomitTask\"C\n" +
+	"\tomit_task\x18\b \x01(\bR\bomitTask\x12\x1a\n" +
+	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\"C\n" +
 	"\x05Until\x12\x15\n" +
 	"\x11UNTIL_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rUNTIL_WAITING\x10\x01\x12\x10\n" +
@@ -1133,7 +1174,7 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\n" +
 	"END_STORED\x10\x03\x12\r\n" +
 	"\tEND_LIMIT\x10\x04\x12\r\n" +
-	"\tEND_ERROR\x10\x05\"\xbd\x01\n" +
+	"\tEND_ERROR\x10\x05\"\xd9\x01\n" +
 	"\x11ConversationQuery\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1d\n" +
@@ -1143,7 +1184,8 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\atask_id\x18\x04 \x01(\tR\x06taskId\x12\x14\n" +
 	"\x05limit\x18\x05 \x01(\rR\x05limit\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x06 \x01(\tR\tpageToken\"\x95\x01\n" +
+	"page_token\x18\x06 \x01(\tR\tpageToken\x12\x1a\n" +
+	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\"\x95\x01\n" +
 	"\x14ConversationResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x126\n" +
@@ -1185,25 +1227,27 @@ var file_aether_v1_call_proto_goTypes = []any{
 	(*ConversationQuery)(nil),           // 11: aether.v1.ConversationQuery
 	(*ConversationResponse)(nil),        // 12: aether.v1.ConversationResponse
 	(*ConversationEntry)(nil),           // 13: aether.v1.ConversationEntry
-	(*StoredEvent)(nil),                 // 14: aether.v1.StoredEvent
-	(*TaskInfo)(nil),                    // 15: aether.v1.TaskInfo
+	(WhenBusy)(0),                       // 14: aether.v1.WhenBusy
+	(*StoredEvent)(nil),                 // 15: aether.v1.StoredEvent
+	(*TaskInfo)(nil),                    // 16: aether.v1.TaskInfo
 }
 var file_aether_v1_call_proto_depIdxs = []int32{
-	14, // 0: aether.v1.AppendTaskEvents.events:type_name -> aether.v1.StoredEvent
-	0,  // 1: aether.v1.SubscribeTaskEvents.until:type_name -> aether.v1.SubscribeTaskEvents.Until
-	15, // 2: aether.v1.SubscribeTaskEventsResponse.task:type_name -> aether.v1.TaskInfo
-	14, // 3: aether.v1.TaskEventBatch.events:type_name -> aether.v1.StoredEvent
-	1,  // 4: aether.v1.TaskEventBatch.end:type_name -> aether.v1.TaskEventBatch.End
-	14, // 5: aether.v1.TaskEventBatch.status:type_name -> aether.v1.StoredEvent
-	13, // 6: aether.v1.ConversationResponse.entries:type_name -> aether.v1.ConversationEntry
-	15, // 7: aether.v1.ConversationEntry.task:type_name -> aether.v1.TaskInfo
-	14, // 8: aether.v1.ConversationEntry.request:type_name -> aether.v1.StoredEvent
-	14, // 9: aether.v1.ConversationEntry.events:type_name -> aether.v1.StoredEvent
-	10, // [10:10] is the sub-list for method output_type
-	10, // [10:10] is the sub-list for method input_type
-	10, // [10:10] is the sub-list for extension type_name
-	10, // [10:10] is the sub-list for extension extendee
-	0,  // [0:10] is the sub-list for field type_name
+	14, // 0: aether.v1.ServeCalls.when_busy:type_name -> aether.v1.WhenBusy
+	15, // 1: aether.v1.AppendTaskEvents.events:type_name -> aether.v1.StoredEvent
+	0,  // 2: aether.v1.SubscribeTaskEvents.until:type_name -> aether.v1.SubscribeTaskEvents.Until
+	16, // 3: aether.v1.SubscribeTaskEventsResponse.task:type_name -> aether.v1.TaskInfo
+	15, // 4: aether.v1.TaskEventBatch.events:type_name -> aether.v1.StoredEvent
+	1,  // 5: aether.v1.TaskEventBatch.end:type_name -> aether.v1.TaskEventBatch.End
+	15, // 6: aether.v1.TaskEventBatch.status:type_name -> aether.v1.StoredEvent
+	13, // 7: aether.v1.ConversationResponse.entries:type_name -> aether.v1.ConversationEntry
+	16, // 8: aether.v1.ConversationEntry.task:type_name -> aether.v1.TaskInfo
+	15, // 9: aether.v1.ConversationEntry.request:type_name -> aether.v1.StoredEvent
+	15, // 10: aether.v1.ConversationEntry.events:type_name -> aether.v1.StoredEvent
+	11, // [11:11] is the sub-list for method output_type
+	11, // [11:11] is the sub-list for method input_type
+	11, // [11:11] is the sub-list for extension type_name
+	11, // [11:11] is the sub-list for extension extendee
+	0,  // [0:11] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_call_proto_init() }

@@ -501,6 +501,8 @@ type TaskIdentity struct {
 	Workspace      string                 `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
 	Implementation string                 `protobuf:"bytes,2,opt,name=implementation,proto3" json:"implementation,omitempty"`
 	// Empty for a non-unique task, which gets a new id unless it resumes or presents a task token.
+	// It is one worker of the pool. With urn:aether:apps, a credential for every specifier of the agent
+	// of that name covers it too.
 	UniqueSpecifier string `protobuf:"bytes,3,opt,name=unique_specifier,json=uniqueSpecifier,proto3" json:"unique_specifier,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
@@ -821,8 +823,12 @@ type ServiceIdentity struct {
 	Implementation string                 `protobuf:"bytes,1,opt,name=implementation,proto3" json:"implementation,omitempty"`
 	Specifier      string                 `protobuf:"bytes,2,opt,name=specifier,proto3" json:"specifier,omitempty"`
 	NoPoolConsumer bool                   `protobuf:"varint,3,opt,name=no_pool_consumer,json=noPoolConsumer,proto3" json:"no_pool_consumer,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// Extension urn:aether:apps. The session is one replica of the service, with a specifier that the
+	// client has generated. Its calls, keys and conversations belong to sv::implementation. The
+	// credential must cover every specifier.
+	Replica       bool `protobuf:"varint,140,opt,name=replica,proto3" json:"replica,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ServiceIdentity) Reset() {
@@ -872,6 +878,13 @@ func (x *ServiceIdentity) GetSpecifier() string {
 func (x *ServiceIdentity) GetNoPoolConsumer() bool {
 	if x != nil {
 		return x.NoPoolConsumer
+	}
+	return false
+}
+
+func (x *ServiceIdentity) GetReplica() bool {
+	if x != nil {
+		return x.Replica
 	}
 	return false
 }
@@ -952,6 +965,7 @@ func (x *BuildInfo) GetOs() string {
 //	urn:aether:flow   replies outside the acknowledgement window, ordered throttling
 //	urn:aether:tasks  stable worker addresses, idempotent task operations
 //	urn:aether:calls  calls, stored task events, conversations
+//	urn:aether:apps   trees of calls, resumable handlers, questions, lists of conversations
 //	urn:aether:http   flow control and cancellation of HTTP calls
 //	urn:aether:http:server  the client serves HTTP calls
 type ExtensionDeclaration struct {
@@ -2217,11 +2231,12 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"instanceId\"V\n" +
 	"\x0eBridgeIdentity\x12&\n" +
 	"\x0eimplementation\x18\x01 \x01(\tR\x0eimplementation\x12\x1c\n" +
-	"\tspecifier\x18\x02 \x01(\tR\tspecifier\"\x81\x01\n" +
+	"\tspecifier\x18\x02 \x01(\tR\tspecifier\"\x9c\x01\n" +
 	"\x0fServiceIdentity\x12&\n" +
 	"\x0eimplementation\x18\x01 \x01(\tR\x0eimplementation\x12\x1c\n" +
 	"\tspecifier\x18\x02 \x01(\tR\tspecifier\x12(\n" +
-	"\x10no_pool_consumer\x18\x03 \x01(\bR\x0enoPoolConsumer\"h\n" +
+	"\x10no_pool_consumer\x18\x03 \x01(\bR\x0enoPoolConsumer\x12\x19\n" +
+	"\areplica\x18\x8c\x01 \x01(\bR\areplica\"h\n" +
 	"\tBuildInfo\x12\x16\n" +
 	"\x06commit\x18\x01 \x01(\tR\x06commit\x12\x19\n" +
 	"\bbuilt_at\x18\x02 \x01(\tR\abuiltAt\x12\x18\n" +

@@ -195,6 +195,13 @@ type UpstreamMessage struct {
 	//	*UpstreamMessage_SubscribeTaskEvents
 	//	*UpstreamMessage_UnsubscribeTaskEvents
 	//	*UpstreamMessage_ConversationQuery
+	//	*UpstreamMessage_ReadJournal
+	//	*UpstreamMessage_SaveStep
+	//	*UpstreamMessage_VoidOutput
+	//	*UpstreamMessage_ListQuestions
+	//	*UpstreamMessage_ListConversations
+	//	*UpstreamMessage_ConversationOp
+	//	*UpstreamMessage_CallStateOp
 	//	*UpstreamMessage_ProxyHttpControl
 	Payload          isUpstreamMessage_Payload `protobuf_oneof:"payload"`
 	ActiveExtensions []string                  `protobuf:"bytes,32,rep,name=active_extensions,json=activeExtensions,proto3" json:"active_extensions,omitempty"`
@@ -620,6 +627,69 @@ func (x *UpstreamMessage) GetConversationQuery() *ConversationQuery {
 	return nil
 }
 
+func (x *UpstreamMessage) GetReadJournal() *ReadJournal {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_ReadJournal); ok {
+			return x.ReadJournal
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetSaveStep() *SaveStep {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_SaveStep); ok {
+			return x.SaveStep
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetVoidOutput() *VoidOutput {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_VoidOutput); ok {
+			return x.VoidOutput
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetListQuestions() *ListQuestions {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_ListQuestions); ok {
+			return x.ListQuestions
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetListConversations() *ListConversations {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_ListConversations); ok {
+			return x.ListConversations
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetConversationOp() *ConversationOperation {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_ConversationOp); ok {
+			return x.ConversationOp
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetCallStateOp() *CallStateOperation {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_CallStateOp); ok {
+			return x.CallStateOp
+		}
+	}
+	return nil
+}
+
 func (x *UpstreamMessage) GetProxyHttpControl() *ProxyHttpControl {
 	if x != nil {
 		if x, ok := x.Payload.(*UpstreamMessage_ProxyHttpControl); ok {
@@ -817,6 +887,35 @@ type UpstreamMessage_ConversationQuery struct {
 	ConversationQuery *ConversationQuery `protobuf:"bytes,124,opt,name=conversation_query,json=conversationQuery,proto3,oneof"`
 }
 
+type UpstreamMessage_ReadJournal struct {
+	// Extension urn:aether:apps.
+	ReadJournal *ReadJournal `protobuf:"bytes,150,opt,name=read_journal,json=readJournal,proto3,oneof"`
+}
+
+type UpstreamMessage_SaveStep struct {
+	SaveStep *SaveStep `protobuf:"bytes,151,opt,name=save_step,json=saveStep,proto3,oneof"`
+}
+
+type UpstreamMessage_VoidOutput struct {
+	VoidOutput *VoidOutput `protobuf:"bytes,152,opt,name=void_output,json=voidOutput,proto3,oneof"`
+}
+
+type UpstreamMessage_ListQuestions struct {
+	ListQuestions *ListQuestions `protobuf:"bytes,153,opt,name=list_questions,json=listQuestions,proto3,oneof"`
+}
+
+type UpstreamMessage_ListConversations struct {
+	ListConversations *ListConversations `protobuf:"bytes,154,opt,name=list_conversations,json=listConversations,proto3,oneof"`
+}
+
+type UpstreamMessage_ConversationOp struct {
+	ConversationOp *ConversationOperation `protobuf:"bytes,155,opt,name=conversation_op,json=conversationOp,proto3,oneof"`
+}
+
+type UpstreamMessage_CallStateOp struct {
+	CallStateOp *CallStateOperation `protobuf:"bytes,156,opt,name=call_state_op,json=callStateOp,proto3,oneof"`
+}
+
 type UpstreamMessage_ProxyHttpControl struct {
 	// Extension urn:aether:http.
 	ProxyHttpControl *ProxyHttpControl `protobuf:"bytes,140,opt,name=proxy_http_control,json=proxyHttpControl,proto3,oneof"`
@@ -906,6 +1005,20 @@ func (*UpstreamMessage_UnsubscribeTaskEvents) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_ConversationQuery) isUpstreamMessage_Payload() {}
 
+func (*UpstreamMessage_ReadJournal) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_SaveStep) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_VoidOutput) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_ListQuestions) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_ListConversations) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_ConversationOp) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_CallStateOp) isUpstreamMessage_Payload() {}
+
 func (*UpstreamMessage_ProxyHttpControl) isUpstreamMessage_Payload() {}
 
 // DownstreamMessage is a frame from the gateway.
@@ -968,6 +1081,12 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_TaskEventBatch
 	//	*DownstreamMessage_Conversation
 	//	*DownstreamMessage_TurnEnded
+	//	*DownstreamMessage_Journal
+	//	*DownstreamMessage_CallDone
+	//	*DownstreamMessage_ReleaseCall
+	//	*DownstreamMessage_QuestionList
+	//	*DownstreamMessage_ConversationList
+	//	*DownstreamMessage_CallState
 	//	*DownstreamMessage_ProxyHttpControl
 	Payload          isDownstreamMessage_Payload `protobuf_oneof:"payload"`
 	ActiveExtensions []string                    `protobuf:"bytes,38,rep,name=active_extensions,json=activeExtensions,proto3" json:"active_extensions,omitempty"`
@@ -1491,6 +1610,60 @@ func (x *DownstreamMessage) GetTurnEnded() *TurnEnded {
 	return nil
 }
 
+func (x *DownstreamMessage) GetJournal() *CallJournal {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_Journal); ok {
+			return x.Journal
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetCallDone() *CallDone {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_CallDone); ok {
+			return x.CallDone
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetReleaseCall() *ReleaseCall {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_ReleaseCall); ok {
+			return x.ReleaseCall
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetQuestionList() *QuestionList {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_QuestionList); ok {
+			return x.QuestionList
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetConversationList() *ConversationList {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_ConversationList); ok {
+			return x.ConversationList
+		}
+	}
+	return nil
+}
+
+func (x *DownstreamMessage) GetCallState() *CallStateResponse {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_CallState); ok {
+			return x.CallState
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetProxyHttpControl() *ProxyHttpControl {
 	if x != nil {
 		if x, ok := x.Payload.(*DownstreamMessage_ProxyHttpControl); ok {
@@ -1736,6 +1909,31 @@ type DownstreamMessage_TurnEnded struct {
 	TurnEnded *TurnEnded `protobuf:"bytes,125,opt,name=turn_ended,json=turnEnded,proto3,oneof"`
 }
 
+type DownstreamMessage_Journal struct {
+	// Extension urn:aether:apps.
+	Journal *CallJournal `protobuf:"bytes,150,opt,name=journal,proto3,oneof"`
+}
+
+type DownstreamMessage_CallDone struct {
+	CallDone *CallDone `protobuf:"bytes,151,opt,name=call_done,json=callDone,proto3,oneof"`
+}
+
+type DownstreamMessage_ReleaseCall struct {
+	ReleaseCall *ReleaseCall `protobuf:"bytes,152,opt,name=release_call,json=releaseCall,proto3,oneof"`
+}
+
+type DownstreamMessage_QuestionList struct {
+	QuestionList *QuestionList `protobuf:"bytes,153,opt,name=question_list,json=questionList,proto3,oneof"`
+}
+
+type DownstreamMessage_ConversationList struct {
+	ConversationList *ConversationList `protobuf:"bytes,154,opt,name=conversation_list,json=conversationList,proto3,oneof"`
+}
+
+type DownstreamMessage_CallState struct {
+	CallState *CallStateResponse `protobuf:"bytes,156,opt,name=call_state,json=callState,proto3,oneof"`
+}
+
 type DownstreamMessage_ProxyHttpControl struct {
 	// Extension urn:aether:http.
 	ProxyHttpControl *ProxyHttpControl `protobuf:"bytes,140,opt,name=proxy_http_control,json=proxyHttpControl,proto3,oneof"`
@@ -1846,6 +2044,18 @@ func (*DownstreamMessage_TaskEventBatch) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_Conversation) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_TurnEnded) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_Journal) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_CallDone) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_ReleaseCall) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_QuestionList) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_ConversationList) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_CallState) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_ProxyHttpControl) isDownstreamMessage_Payload() {}
 
@@ -2532,7 +2742,7 @@ var File_aether_v1_gateway_proto protoreflect.FileDescriptor
 
 const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x12aether/v1/kv.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xdd\x17\n" +
+	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x12aether/v1/kv.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xb3\x1b\n" +
 	"\x0fUpstreamMessage\x12/\n" +
 	"\x04init\x18\x01 \x01(\v2\x19.aether.v1.InitConnectionH\x00R\x04init\x12,\n" +
 	"\x04send\x18\x02 \x01(\v2\x16.aether.v1.SendMessageH\x00R\x04send\x12G\n" +
@@ -2586,11 +2796,19 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x12append_task_events\x18y \x01(\v2\x1b.aether.v1.AppendTaskEventsH\x00R\x10appendTaskEvents\x12T\n" +
 	"\x15subscribe_task_events\x18z \x01(\v2\x1e.aether.v1.SubscribeTaskEventsH\x00R\x13subscribeTaskEvents\x12Z\n" +
 	"\x17unsubscribe_task_events\x18{ \x01(\v2 .aether.v1.UnsubscribeTaskEventsH\x00R\x15unsubscribeTaskEvents\x12M\n" +
-	"\x12conversation_query\x18| \x01(\v2\x1c.aether.v1.ConversationQueryH\x00R\x11conversationQuery\x12L\n" +
+	"\x12conversation_query\x18| \x01(\v2\x1c.aether.v1.ConversationQueryH\x00R\x11conversationQuery\x12<\n" +
+	"\fread_journal\x18\x96\x01 \x01(\v2\x16.aether.v1.ReadJournalH\x00R\vreadJournal\x123\n" +
+	"\tsave_step\x18\x97\x01 \x01(\v2\x13.aether.v1.SaveStepH\x00R\bsaveStep\x129\n" +
+	"\vvoid_output\x18\x98\x01 \x01(\v2\x15.aether.v1.VoidOutputH\x00R\n" +
+	"voidOutput\x12B\n" +
+	"\x0elist_questions\x18\x99\x01 \x01(\v2\x18.aether.v1.ListQuestionsH\x00R\rlistQuestions\x12N\n" +
+	"\x12list_conversations\x18\x9a\x01 \x01(\v2\x1c.aether.v1.ListConversationsH\x00R\x11listConversations\x12L\n" +
+	"\x0fconversation_op\x18\x9b\x01 \x01(\v2 .aether.v1.ConversationOperationH\x00R\x0econversationOp\x12D\n" +
+	"\rcall_state_op\x18\x9c\x01 \x01(\v2\x1d.aether.v1.CallStateOperationH\x00R\vcallStateOp\x12L\n" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\x95\x1e\n" +
+	"\apayload\"\x8b!\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -2656,7 +2874,14 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x10task_event_batch\x18{ \x01(\v2\x19.aether.v1.TaskEventBatchH\x00R\x0etaskEventBatch\x12E\n" +
 	"\fconversation\x18| \x01(\v2\x1f.aether.v1.ConversationResponseH\x00R\fconversation\x125\n" +
 	"\n" +
-	"turn_ended\x18} \x01(\v2\x14.aether.v1.TurnEndedH\x00R\tturnEnded\x12L\n" +
+	"turn_ended\x18} \x01(\v2\x14.aether.v1.TurnEndedH\x00R\tturnEnded\x123\n" +
+	"\ajournal\x18\x96\x01 \x01(\v2\x16.aether.v1.CallJournalH\x00R\ajournal\x123\n" +
+	"\tcall_done\x18\x97\x01 \x01(\v2\x13.aether.v1.CallDoneH\x00R\bcallDone\x12<\n" +
+	"\frelease_call\x18\x98\x01 \x01(\v2\x16.aether.v1.ReleaseCallH\x00R\vreleaseCall\x12?\n" +
+	"\rquestion_list\x18\x99\x01 \x01(\v2\x17.aether.v1.QuestionListH\x00R\fquestionList\x12K\n" +
+	"\x11conversation_list\x18\x9a\x01 \x01(\v2\x1b.aether.v1.ConversationListH\x00R\x10conversationList\x12>\n" +
+	"\n" +
+	"call_state\x18\x9c\x01 \x01(\v2\x1c.aether.v1.CallStateResponseH\x00R\tcallState\x12L\n" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18& \x03(\tR\x10activeExtensions\x122\n" +
 	"\x05batch\x18n \x03(\v2\x1c.aether.v1.DownstreamMessageR\x05batchB\t\n" +
@@ -2807,50 +3032,63 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*SubscribeTaskEvents)(nil),               // 47: aether.v1.SubscribeTaskEvents
 	(*UnsubscribeTaskEvents)(nil),             // 48: aether.v1.UnsubscribeTaskEvents
 	(*ConversationQuery)(nil),                 // 49: aether.v1.ConversationQuery
-	(*IncomingMessage)(nil),                   // 50: aether.v1.IncomingMessage
-	(*ConfigSnapshot)(nil),                    // 51: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                            // 52: aether.v1.Signal
-	(*ErrorResponse)(nil),                     // 53: aether.v1.ErrorResponse
-	(*KVResponse)(nil),                        // 54: aether.v1.KVResponse
-	(*TaskAssignment)(nil),                    // 55: aether.v1.TaskAssignment
-	(*ConnectionAck)(nil),                     // 56: aether.v1.ConnectionAck
-	(*CheckpointResponse)(nil),                // 57: aether.v1.CheckpointResponse
-	(*AdminResponse)(nil),                     // 58: aether.v1.AdminResponse
-	(*SessionOperationResponse)(nil),          // 59: aether.v1.SessionOperationResponse
-	(*TaskQueryResponse)(nil),                 // 60: aether.v1.TaskQueryResponse
-	(*TaskOperationResponse)(nil),             // 61: aether.v1.TaskOperationResponse
-	(*WorkspaceResponse)(nil),                 // 62: aether.v1.WorkspaceResponse
-	(*AgentResponse)(nil),                     // 63: aether.v1.AgentResponse
-	(*ACLResponse)(nil),                       // 64: aether.v1.ACLResponse
-	(*ProgressUpdate)(nil),                    // 65: aether.v1.ProgressUpdate
-	(*TokenResponse)(nil),                     // 66: aether.v1.TokenResponse
-	(*AuditQueryResponse)(nil),                // 67: aether.v1.AuditQueryResponse
-	(*AuthorityGrantResponse)(nil),            // 68: aether.v1.AuthorityGrantResponse
-	(*CreateTaskResponse)(nil),                // 69: aether.v1.CreateTaskResponse
-	(*ResolveAuthorityResponse)(nil),          // 70: aether.v1.ResolveAuthorityResponse
-	(*ConnectionStatusResponse)(nil),          // 71: aether.v1.ConnectionStatusResponse
-	(*AuthorityGrantRevocation)(nil),          // 72: aether.v1.AuthorityGrantRevocation
-	(*SubmitAuditEventResponse)(nil),          // 73: aether.v1.SubmitAuditEventResponse
-	(*AuthorityRequestOperationResponse)(nil), // 74: aether.v1.AuthorityRequestOperationResponse
-	(*AuthorityRequestEvent)(nil),             // 75: aether.v1.AuthorityRequestEvent
-	(*TaskHibernated)(nil),                    // 76: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperationResponse)(nil), // 77: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 78: aether.v1.TaskEvent
-	(*SendReceipt)(nil),                       // 79: aether.v1.SendReceipt
-	(*HistoryGap)(nil),                        // 80: aether.v1.HistoryGap
-	(*CredentialExpiring)(nil),                // 81: aether.v1.CredentialExpiring
-	(*WorkspaceSwitched)(nil),                 // 82: aether.v1.WorkspaceSwitched
-	(*MessageStatus)(nil),                     // 83: aether.v1.MessageStatus
-	(*Reauthenticated)(nil),                   // 84: aether.v1.Reauthenticated
-	(*DeadLetterNotice)(nil),                  // 85: aether.v1.DeadLetterNotice
-	(*RunningTasks)(nil),                      // 86: aether.v1.RunningTasks
-	(*ServeCallsResponse)(nil),                // 87: aether.v1.ServeCallsResponse
-	(*AppendTaskEventsResponse)(nil),          // 88: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEventsResponse)(nil),       // 89: aether.v1.SubscribeTaskEventsResponse
-	(*TaskEventBatch)(nil),                    // 90: aether.v1.TaskEventBatch
-	(*ConversationResponse)(nil),              // 91: aether.v1.ConversationResponse
-	(*TurnEnded)(nil),                         // 92: aether.v1.TurnEnded
-	(*AuthorizationContext)(nil),              // 93: aether.v1.AuthorizationContext
+	(*ReadJournal)(nil),                       // 50: aether.v1.ReadJournal
+	(*SaveStep)(nil),                          // 51: aether.v1.SaveStep
+	(*VoidOutput)(nil),                        // 52: aether.v1.VoidOutput
+	(*ListQuestions)(nil),                     // 53: aether.v1.ListQuestions
+	(*ListConversations)(nil),                 // 54: aether.v1.ListConversations
+	(*ConversationOperation)(nil),             // 55: aether.v1.ConversationOperation
+	(*CallStateOperation)(nil),                // 56: aether.v1.CallStateOperation
+	(*IncomingMessage)(nil),                   // 57: aether.v1.IncomingMessage
+	(*ConfigSnapshot)(nil),                    // 58: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                            // 59: aether.v1.Signal
+	(*ErrorResponse)(nil),                     // 60: aether.v1.ErrorResponse
+	(*KVResponse)(nil),                        // 61: aether.v1.KVResponse
+	(*TaskAssignment)(nil),                    // 62: aether.v1.TaskAssignment
+	(*ConnectionAck)(nil),                     // 63: aether.v1.ConnectionAck
+	(*CheckpointResponse)(nil),                // 64: aether.v1.CheckpointResponse
+	(*AdminResponse)(nil),                     // 65: aether.v1.AdminResponse
+	(*SessionOperationResponse)(nil),          // 66: aether.v1.SessionOperationResponse
+	(*TaskQueryResponse)(nil),                 // 67: aether.v1.TaskQueryResponse
+	(*TaskOperationResponse)(nil),             // 68: aether.v1.TaskOperationResponse
+	(*WorkspaceResponse)(nil),                 // 69: aether.v1.WorkspaceResponse
+	(*AgentResponse)(nil),                     // 70: aether.v1.AgentResponse
+	(*ACLResponse)(nil),                       // 71: aether.v1.ACLResponse
+	(*ProgressUpdate)(nil),                    // 72: aether.v1.ProgressUpdate
+	(*TokenResponse)(nil),                     // 73: aether.v1.TokenResponse
+	(*AuditQueryResponse)(nil),                // 74: aether.v1.AuditQueryResponse
+	(*AuthorityGrantResponse)(nil),            // 75: aether.v1.AuthorityGrantResponse
+	(*CreateTaskResponse)(nil),                // 76: aether.v1.CreateTaskResponse
+	(*ResolveAuthorityResponse)(nil),          // 77: aether.v1.ResolveAuthorityResponse
+	(*ConnectionStatusResponse)(nil),          // 78: aether.v1.ConnectionStatusResponse
+	(*AuthorityGrantRevocation)(nil),          // 79: aether.v1.AuthorityGrantRevocation
+	(*SubmitAuditEventResponse)(nil),          // 80: aether.v1.SubmitAuditEventResponse
+	(*AuthorityRequestOperationResponse)(nil), // 81: aether.v1.AuthorityRequestOperationResponse
+	(*AuthorityRequestEvent)(nil),             // 82: aether.v1.AuthorityRequestEvent
+	(*TaskHibernated)(nil),                    // 83: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperationResponse)(nil), // 84: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 85: aether.v1.TaskEvent
+	(*SendReceipt)(nil),                       // 86: aether.v1.SendReceipt
+	(*HistoryGap)(nil),                        // 87: aether.v1.HistoryGap
+	(*CredentialExpiring)(nil),                // 88: aether.v1.CredentialExpiring
+	(*WorkspaceSwitched)(nil),                 // 89: aether.v1.WorkspaceSwitched
+	(*MessageStatus)(nil),                     // 90: aether.v1.MessageStatus
+	(*Reauthenticated)(nil),                   // 91: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 92: aether.v1.DeadLetterNotice
+	(*RunningTasks)(nil),                      // 93: aether.v1.RunningTasks
+	(*ServeCallsResponse)(nil),                // 94: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 95: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 96: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 97: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 98: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 99: aether.v1.TurnEnded
+	(*CallJournal)(nil),                       // 100: aether.v1.CallJournal
+	(*CallDone)(nil),                          // 101: aether.v1.CallDone
+	(*ReleaseCall)(nil),                       // 102: aether.v1.ReleaseCall
+	(*QuestionList)(nil),                      // 103: aether.v1.QuestionList
+	(*ConversationList)(nil),                  // 104: aether.v1.ConversationList
+	(*CallStateResponse)(nil),                 // 105: aether.v1.CallStateResponse
+	(*AuthorizationContext)(nil),              // 106: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	15,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -2895,76 +3133,89 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	47,  // 39: aether.v1.UpstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEvents
 	48,  // 40: aether.v1.UpstreamMessage.unsubscribe_task_events:type_name -> aether.v1.UnsubscribeTaskEvents
 	49,  // 41: aether.v1.UpstreamMessage.conversation_query:type_name -> aether.v1.ConversationQuery
-	8,   // 42: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	2,   // 43: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
-	50,  // 44: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
-	51,  // 45: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
-	52,  // 46: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
-	53,  // 47: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
-	54,  // 48: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
-	55,  // 49: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
-	56,  // 50: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
-	57,  // 51: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
-	58,  // 52: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
-	59,  // 53: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
-	60,  // 54: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
-	61,  // 55: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
-	62,  // 56: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
-	63,  // 57: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
-	64,  // 58: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
-	65,  // 59: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
-	30,  // 60: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	29,  // 61: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	66,  // 62: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
-	67,  // 63: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
-	68,  // 64: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
-	69,  // 65: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
-	6,   // 66: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	5,   // 67: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	12,  // 68: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	11,  // 69: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	10,  // 70: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	4,   // 71: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	70,  // 72: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
-	71,  // 73: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
-	72,  // 74: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
-	73,  // 75: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
-	74,  // 76: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
-	75,  // 77: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
-	76,  // 78: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
-	77,  // 79: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
-	78,  // 80: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
-	79,  // 81: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
-	80,  // 82: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
-	42,  // 83: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	81,  // 84: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
-	82,  // 85: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
-	83,  // 86: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
-	84,  // 87: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	85,  // 88: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
-	50,  // 89: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	86,  // 90: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
-	87,  // 91: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
-	88,  // 92: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
-	89,  // 93: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
-	90,  // 94: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
-	91,  // 95: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
-	92,  // 96: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
-	8,   // 97: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	3,   // 98: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	13,  // 99: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
-	93,  // 100: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
-	14,  // 101: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
-	7,   // 102: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
-	0,   // 103: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
-	1,   // 104: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
-	2,   // 105: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	3,   // 106: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	106, // [106:107] is the sub-list for method output_type
-	105, // [105:106] is the sub-list for method input_type
-	105, // [105:105] is the sub-list for extension type_name
-	105, // [105:105] is the sub-list for extension extendee
-	0,   // [0:105] is the sub-list for field type_name
+	50,  // 42: aether.v1.UpstreamMessage.read_journal:type_name -> aether.v1.ReadJournal
+	51,  // 43: aether.v1.UpstreamMessage.save_step:type_name -> aether.v1.SaveStep
+	52,  // 44: aether.v1.UpstreamMessage.void_output:type_name -> aether.v1.VoidOutput
+	53,  // 45: aether.v1.UpstreamMessage.list_questions:type_name -> aether.v1.ListQuestions
+	54,  // 46: aether.v1.UpstreamMessage.list_conversations:type_name -> aether.v1.ListConversations
+	55,  // 47: aether.v1.UpstreamMessage.conversation_op:type_name -> aether.v1.ConversationOperation
+	56,  // 48: aether.v1.UpstreamMessage.call_state_op:type_name -> aether.v1.CallStateOperation
+	8,   // 49: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	2,   // 50: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
+	57,  // 51: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
+	58,  // 52: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
+	59,  // 53: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
+	60,  // 54: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
+	61,  // 55: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
+	62,  // 56: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
+	63,  // 57: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
+	64,  // 58: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
+	65,  // 59: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
+	66,  // 60: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
+	67,  // 61: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
+	68,  // 62: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
+	69,  // 63: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
+	70,  // 64: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
+	71,  // 65: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
+	72,  // 66: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
+	30,  // 67: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	29,  // 68: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	73,  // 69: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
+	74,  // 70: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
+	75,  // 71: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
+	76,  // 72: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
+	6,   // 73: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	5,   // 74: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	12,  // 75: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	11,  // 76: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	10,  // 77: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	4,   // 78: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	77,  // 79: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
+	78,  // 80: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
+	79,  // 81: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
+	80,  // 82: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
+	81,  // 83: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
+	82,  // 84: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
+	83,  // 85: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
+	84,  // 86: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
+	85,  // 87: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
+	86,  // 88: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
+	87,  // 89: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
+	42,  // 90: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	88,  // 91: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
+	89,  // 92: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
+	90,  // 93: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
+	91,  // 94: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
+	92,  // 95: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	57,  // 96: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
+	93,  // 97: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
+	94,  // 98: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	95,  // 99: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	96,  // 100: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	97,  // 101: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	98,  // 102: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	99,  // 103: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	100, // 104: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
+	101, // 105: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
+	102, // 106: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
+	103, // 107: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
+	104, // 108: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
+	105, // 109: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
+	8,   // 110: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	3,   // 111: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	13,  // 112: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	106, // 113: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	14,  // 114: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	7,   // 115: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	0,   // 116: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
+	1,   // 117: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
+	2,   // 118: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	3,   // 119: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	119, // [119:120] is the sub-list for method output_type
+	118, // [118:119] is the sub-list for method input_type
+	118, // [118:118] is the sub-list for extension type_name
+	118, // [118:118] is the sub-list for extension extendee
+	0,   // [0:118] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -2973,6 +3224,7 @@ func file_aether_v1_gateway_proto_init() {
 		return
 	}
 	file_aether_v1_admin_proto_init()
+	file_aether_v1_application_proto_init()
 	file_aether_v1_authority_proto_init()
 	file_aether_v1_call_proto_init()
 	file_aether_v1_connection_proto_init()
@@ -3023,6 +3275,13 @@ func file_aether_v1_gateway_proto_init() {
 		(*UpstreamMessage_SubscribeTaskEvents)(nil),
 		(*UpstreamMessage_UnsubscribeTaskEvents)(nil),
 		(*UpstreamMessage_ConversationQuery)(nil),
+		(*UpstreamMessage_ReadJournal)(nil),
+		(*UpstreamMessage_SaveStep)(nil),
+		(*UpstreamMessage_VoidOutput)(nil),
+		(*UpstreamMessage_ListQuestions)(nil),
+		(*UpstreamMessage_ListConversations)(nil),
+		(*UpstreamMessage_ConversationOp)(nil),
+		(*UpstreamMessage_CallStateOp)(nil),
 		(*UpstreamMessage_ProxyHttpControl)(nil),
 	}
 	file_aether_v1_gateway_proto_msgTypes[1].OneofWrappers = []any{
@@ -3079,6 +3338,12 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_TaskEventBatch)(nil),
 		(*DownstreamMessage_Conversation)(nil),
 		(*DownstreamMessage_TurnEnded)(nil),
+		(*DownstreamMessage_Journal)(nil),
+		(*DownstreamMessage_CallDone)(nil),
+		(*DownstreamMessage_ReleaseCall)(nil),
+		(*DownstreamMessage_QuestionList)(nil),
+		(*DownstreamMessage_ConversationList)(nil),
+		(*DownstreamMessage_CallState)(nil),
 		(*DownstreamMessage_ProxyHttpControl)(nil),
 	}
 	type x struct{}

@@ -17,7 +17,8 @@
 //   - After a reconnect it lists its open tasks with TaskFilter.task_ids, because the
 //     gateway does not store notices for an offline client.
 //
-// Fields from 110 on belong to the extension urn:aether:calls; see call.proto.
+// Fields from 110 on belong to the extension urn:aether:calls; see call.proto. Those from 140 on
+// belong to urn:aether:apps; see application.proto.
 
 package aetherv1
 
@@ -389,6 +390,121 @@ func (WaitReason) EnumDescriptor() ([]byte, []int) {
 	return file_aether_v1_task_proto_rawDescGZIP(), []int{5}
 }
 
+// WhenBusy is what happens to a call while an earlier call of its conversation to the same target is
+// queued or running.
+type WhenBusy int32
+
+const (
+	WhenBusy_WHEN_BUSY_UNSPECIFIED WhenBusy = 0
+	WhenBusy_WHEN_BUSY_PARALLEL    WhenBusy = 1
+	WhenBusy_WHEN_BUSY_QUEUE       WhenBusy = 2
+	// The earlier calls are cancelled, also those that wait.
+	WhenBusy_WHEN_BUSY_INTERRUPT WhenBusy = 3
+	// ERR_CONVERSATION_BUSY.
+	WhenBusy_WHEN_BUSY_REJECT WhenBusy = 4
+)
+
+// Enum value maps for WhenBusy.
+var (
+	WhenBusy_name = map[int32]string{
+		0: "WHEN_BUSY_UNSPECIFIED",
+		1: "WHEN_BUSY_PARALLEL",
+		2: "WHEN_BUSY_QUEUE",
+		3: "WHEN_BUSY_INTERRUPT",
+		4: "WHEN_BUSY_REJECT",
+	}
+	WhenBusy_value = map[string]int32{
+		"WHEN_BUSY_UNSPECIFIED": 0,
+		"WHEN_BUSY_PARALLEL":    1,
+		"WHEN_BUSY_QUEUE":       2,
+		"WHEN_BUSY_INTERRUPT":   3,
+		"WHEN_BUSY_REJECT":      4,
+	}
+)
+
+func (x WhenBusy) Enum() *WhenBusy {
+	p := new(WhenBusy)
+	*p = x
+	return p
+}
+
+func (x WhenBusy) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (WhenBusy) Descriptor() protoreflect.EnumDescriptor {
+	return file_aether_v1_task_proto_enumTypes[6].Descriptor()
+}
+
+func (WhenBusy) Type() protoreflect.EnumType {
+	return &file_aether_v1_task_proto_enumTypes[6]
+}
+
+func (x WhenBusy) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use WhenBusy.Descriptor instead.
+func (WhenBusy) EnumDescriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{6}
+}
+
+// Link is the kind of the child.
+type CallParent_Link int32
+
+const (
+	// The call has the lifetime of one without a parent, and the limits of trees do not apply. If the
+	// sender does not hold the turn, the gateway makes it without a link.
+	CallParent_LINK_UNSPECIFIED CallParent_Link = 0
+	// The gateway cancels the call when its parent ends for good. It rejects the call with
+	// ERR_TURN_ENDED if the sender does not hold the turn, and with ERR_CALL_LIMIT beyond the depth
+	// or the size of a tree.
+	CallParent_LINK_CHILD CallParent_Link = 1
+	// As CHILD, but the call outlives its parent.
+	CallParent_LINK_DETACHED CallParent_Link = 2
+)
+
+// Enum value maps for CallParent_Link.
+var (
+	CallParent_Link_name = map[int32]string{
+		0: "LINK_UNSPECIFIED",
+		1: "LINK_CHILD",
+		2: "LINK_DETACHED",
+	}
+	CallParent_Link_value = map[string]int32{
+		"LINK_UNSPECIFIED": 0,
+		"LINK_CHILD":       1,
+		"LINK_DETACHED":    2,
+	}
+)
+
+func (x CallParent_Link) Enum() *CallParent_Link {
+	p := new(CallParent_Link)
+	*p = x
+	return p
+}
+
+func (x CallParent_Link) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (CallParent_Link) Descriptor() protoreflect.EnumDescriptor {
+	return file_aether_v1_task_proto_enumTypes[7].Descriptor()
+}
+
+func (CallParent_Link) Type() protoreflect.EnumType {
+	return &file_aether_v1_task_proto_enumTypes[7]
+}
+
+func (x CallParent_Link) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use CallParent_Link.Descriptor instead.
+func (CallParent_Link) EnumDescriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{2, 0}
+}
+
 // Kind says who wrote the event and what it means. Readers skip unknown kinds.
 type StoredEvent_Kind int32
 
@@ -404,8 +520,8 @@ const (
 	StoredEvent_KIND_DATA StoredEvent_Kind = 3
 	// By the caller: data answers the worker's question.
 	StoredEvent_KIND_INPUT StoredEvent_Kind = 4
-	// By the gateway: a new attempt began, and all earlier TEXT and DATA events are void. The
-	// output of a call's finished turns follows again, with origin_seq.
+	// By the gateway: all earlier TEXT and DATA events are void, because a new attempt began or
+	// some output was withdrawn. The output that remains valid follows again, with origin_seq.
 	StoredEvent_KIND_RESET StoredEvent_Kind = 5
 )
 
@@ -440,11 +556,11 @@ func (x StoredEvent_Kind) String() string {
 }
 
 func (StoredEvent_Kind) Descriptor() protoreflect.EnumDescriptor {
-	return file_aether_v1_task_proto_enumTypes[6].Descriptor()
+	return file_aether_v1_task_proto_enumTypes[8].Descriptor()
 }
 
 func (StoredEvent_Kind) Type() protoreflect.EnumType {
-	return &file_aether_v1_task_proto_enumTypes[6]
+	return &file_aether_v1_task_proto_enumTypes[8]
 }
 
 func (x StoredEvent_Kind) Number() protoreflect.EnumNumber {
@@ -453,7 +569,7 @@ func (x StoredEvent_Kind) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use StoredEvent_Kind.Descriptor instead.
 func (StoredEvent_Kind) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{3, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{5, 0}
 }
 
 // OpType selects the query.
@@ -490,11 +606,11 @@ func (x TaskQuery_OpType) String() string {
 }
 
 func (TaskQuery_OpType) Descriptor() protoreflect.EnumDescriptor {
-	return file_aether_v1_task_proto_enumTypes[7].Descriptor()
+	return file_aether_v1_task_proto_enumTypes[9].Descriptor()
 }
 
 func (TaskQuery_OpType) Type() protoreflect.EnumType {
-	return &file_aether_v1_task_proto_enumTypes[7]
+	return &file_aether_v1_task_proto_enumTypes[9]
 }
 
 func (x TaskQuery_OpType) Number() protoreflect.EnumNumber {
@@ -503,7 +619,7 @@ func (x TaskQuery_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskQuery_OpType.Descriptor instead.
 func (TaskQuery_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{8, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{10, 0}
 }
 
 // OpType selects the transition.
@@ -561,11 +677,11 @@ func (x TaskOperation_OpType) String() string {
 }
 
 func (TaskOperation_OpType) Descriptor() protoreflect.EnumDescriptor {
-	return file_aether_v1_task_proto_enumTypes[8].Descriptor()
+	return file_aether_v1_task_proto_enumTypes[10].Descriptor()
 }
 
 func (TaskOperation_OpType) Type() protoreflect.EnumType {
-	return &file_aether_v1_task_proto_enumTypes[8]
+	return &file_aether_v1_task_proto_enumTypes[10]
 }
 
 func (x TaskOperation_OpType) Number() protoreflect.EnumNumber {
@@ -574,7 +690,7 @@ func (x TaskOperation_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskOperation_OpType.Descriptor instead.
 func (TaskOperation_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{11, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{13, 0}
 }
 
 // OpType selects the operation.
@@ -611,11 +727,11 @@ func (x TaskSubscriptionOperation_OpType) String() string {
 }
 
 func (TaskSubscriptionOperation_OpType) Descriptor() protoreflect.EnumDescriptor {
-	return file_aether_v1_task_proto_enumTypes[9].Descriptor()
+	return file_aether_v1_task_proto_enumTypes[11].Descriptor()
 }
 
 func (TaskSubscriptionOperation_OpType) Type() protoreflect.EnumType {
-	return &file_aether_v1_task_proto_enumTypes[9]
+	return &file_aether_v1_task_proto_enumTypes[11]
 }
 
 func (x TaskSubscriptionOperation_OpType) Number() protoreflect.EnumNumber {
@@ -624,7 +740,7 @@ func (x TaskSubscriptionOperation_OpType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use TaskSubscriptionOperation_OpType.Descriptor instead.
 func (TaskSubscriptionOperation_OpType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{17, 0}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{19, 0}
 }
 
 // CreateTaskRequest creates a task. The gateway responds if request_id is set.
@@ -849,7 +965,21 @@ func (x *CreateTaskRequest) GetCall() *CallRequest {
 type CallRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// As StoredEvent.media_type. Empty means text, which must be valid UTF-8.
-	MediaType     string `protobuf:"bytes,1,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
+	MediaType string `protobuf:"bytes,1,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
+	// Links the call to the call whose handler makes it.
+	Parent *CallParent `protobuf:"bytes,140,opt,name=parent,proto3" json:"parent,omitempty"`
+	// Fails the call this long after its creation or explicit retry; 0 means never. A child also has
+	// the deadline of its parent, unless it is detached or plain.
+	DeadlineMs int64 `protobuf:"varint,141,opt,name=deadline_ms,json=deadlineMs,proto3" json:"deadline_ms,omitempty"`
+	// Overrides the target's default. PARALLEL does not override another default.
+	WhenBusy WhenBusy `protobuf:"varint,142,opt,name=when_busy,json=whenBusy,proto3,enum=aether.v1.WhenBusy" json:"when_busy,omitempty"`
+	// A call of the same conversation. It and all later calls are cancelled and leave the conversation.
+	Replaces string `protobuf:"bytes,143,opt,name=replaces,proto3" json:"replaces,omitempty"`
+	// The person for whom a service calls; at most 256 bytes. It separates keys, conversations,
+	// questions and fairness, and gives no rights. Only services may set it.
+	EndUser string `protobuf:"bytes,144,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
+	// The W3C trace context. A linked call without one inherits that of its parent.
+	Traceparent   string `protobuf:"bytes,145,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -891,6 +1021,194 @@ func (x *CallRequest) GetMediaType() string {
 	return ""
 }
 
+func (x *CallRequest) GetParent() *CallParent {
+	if x != nil {
+		return x.Parent
+	}
+	return nil
+}
+
+func (x *CallRequest) GetDeadlineMs() int64 {
+	if x != nil {
+		return x.DeadlineMs
+	}
+	return 0
+}
+
+func (x *CallRequest) GetWhenBusy() WhenBusy {
+	if x != nil {
+		return x.WhenBusy
+	}
+	return WhenBusy_WHEN_BUSY_UNSPECIFIED
+}
+
+func (x *CallRequest) GetReplaces() string {
+	if x != nil {
+		return x.Replaces
+	}
+	return ""
+}
+
+func (x *CallRequest) GetEndUser() string {
+	if x != nil {
+		return x.EndUser
+	}
+	return ""
+}
+
+func (x *CallRequest) GetTraceparent() string {
+	if x != nil {
+		return x.Traceparent
+	}
+	return ""
+}
+
+// CallParent names the call whose handler makes a call. The sender must hold that turn.
+type CallParent struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	TaskId string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
+	Turn   uint64                 `protobuf:"varint,2,opt,name=turn,proto3" json:"turn,omitempty"`
+	Link   CallParent_Link        `protobuf:"varint,3,opt,name=link,proto3,enum=aether.v1.CallParent_Link" json:"link,omitempty"`
+	// With CHILD and DETACHED: how many such calls with the same target, payload and media type this
+	// run of the handler has made before. The gateway returns the child that an earlier run made with
+	// the same ordinal, unless an earlier attempt made it and it has failed or was cancelled. The request
+	// then needs no idempotency_key. One that it has identifies the call instead.
+	Ordinal       uint32 `protobuf:"varint,4,opt,name=ordinal,proto3" json:"ordinal,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallParent) Reset() {
+	*x = CallParent{}
+	mi := &file_aether_v1_task_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallParent) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallParent) ProtoMessage() {}
+
+func (x *CallParent) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_task_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallParent.ProtoReflect.Descriptor instead.
+func (*CallParent) Descriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *CallParent) GetTaskId() string {
+	if x != nil {
+		return x.TaskId
+	}
+	return ""
+}
+
+func (x *CallParent) GetTurn() uint64 {
+	if x != nil {
+		return x.Turn
+	}
+	return 0
+}
+
+func (x *CallParent) GetLink() CallParent_Link {
+	if x != nil {
+		return x.Link
+	}
+	return CallParent_LINK_UNSPECIFIED
+}
+
+func (x *CallParent) GetOrdinal() uint32 {
+	if x != nil {
+		return x.Ordinal
+	}
+	return 0
+}
+
+// Question is what a question has beside its text.
+type Question struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// As StoredEvent.media_type; required with data.
+	MediaType string `protobuf:"bytes,1,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
+	// At most 64 KiB.
+	Data []byte `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"`
+	// If set, a reply must be plain text that equals one of these; at most 64, of 256 bytes each.
+	Choices []string `protobuf:"bytes,3,rep,name=choices,proto3" json:"choices,omitempty"`
+	// If set, only these users may reply; at most 64 user ids.
+	Approvers     []string `protobuf:"bytes,4,rep,name=approvers,proto3" json:"approvers,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Question) Reset() {
+	*x = Question{}
+	mi := &file_aether_v1_task_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Question) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Question) ProtoMessage() {}
+
+func (x *Question) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_task_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Question.ProtoReflect.Descriptor instead.
+func (*Question) Descriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *Question) GetMediaType() string {
+	if x != nil {
+		return x.MediaType
+	}
+	return ""
+}
+
+func (x *Question) GetData() []byte {
+	if x != nil {
+		return x.Data
+	}
+	return nil
+}
+
+func (x *Question) GetChoices() []string {
+	if x != nil {
+		return x.Choices
+	}
+	return nil
+}
+
+func (x *Question) GetApprovers() []string {
+	if x != nil {
+		return x.Approvers
+	}
+	return nil
+}
+
 // CallAssignment is what a worker needs to know about a call, beside its payload.
 type CallAssignment struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -901,14 +1219,30 @@ type CallAssignment struct {
 	MediaType string `protobuf:"bytes,3,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
 	// The reply to the call's last question; absent if that has none. The handler works on it instead
 	// of the payload. ConversationQuery with the task_id returns the history.
-	Input         *StoredEvent `protobuf:"bytes,4,opt,name=input,proto3" json:"input,omitempty"`
+	Input *StoredEvent `protobuf:"bytes,4,opt,name=input,proto3" json:"input,omitempty"`
+	// The id of the user at the root of the tree, or empty. It gives no rights.
+	User string `protobuf:"bytes,140,opt,name=user,proto3" json:"user,omitempty"`
+	// The end_user of the root, or of this call if it has its own.
+	EndUser     string `protobuf:"bytes,141,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
+	Traceparent string `protobuf:"bytes,142,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
+	// When the call fails, in Unix ms; 0 means never.
+	DeadlineAtMs int64 `protobuf:"varint,143,opt,name=deadline_at_ms,json=deadlineAtMs,proto3" json:"deadline_at_ms,omitempty"`
+	// The call runs as resumable, and input is absent. It is false for a call that another kind of
+	// handler has begun and that waits for a reply or has one: that call continues as it began.
+	Resumable bool `protobuf:"varint,144,opt,name=resumable,proto3" json:"resumable,omitempty"`
+	// The resumable call has run before, so it may have a journal.
+	Replay bool `protobuf:"varint,145,opt,name=replay,proto3" json:"replay,omitempty"`
+	// The call runs in the slot of a waiting ancestor. The worker accepts it beyond its concurrency.
+	Borrowed bool `protobuf:"varint,146,opt,name=borrowed,proto3" json:"borrowed,omitempty"`
+	// The linked parent, or empty.
+	ParentId      string `protobuf:"bytes,147,opt,name=parent_id,json=parentId,proto3" json:"parent_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallAssignment) Reset() {
 	*x = CallAssignment{}
-	mi := &file_aether_v1_task_proto_msgTypes[2]
+	mi := &file_aether_v1_task_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -920,7 +1254,7 @@ func (x *CallAssignment) String() string {
 func (*CallAssignment) ProtoMessage() {}
 
 func (x *CallAssignment) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[2]
+	mi := &file_aether_v1_task_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -933,7 +1267,7 @@ func (x *CallAssignment) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallAssignment.ProtoReflect.Descriptor instead.
 func (*CallAssignment) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{2}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *CallAssignment) GetCaller() string {
@@ -964,6 +1298,62 @@ func (x *CallAssignment) GetInput() *StoredEvent {
 	return nil
 }
 
+func (x *CallAssignment) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *CallAssignment) GetEndUser() string {
+	if x != nil {
+		return x.EndUser
+	}
+	return ""
+}
+
+func (x *CallAssignment) GetTraceparent() string {
+	if x != nil {
+		return x.Traceparent
+	}
+	return ""
+}
+
+func (x *CallAssignment) GetDeadlineAtMs() int64 {
+	if x != nil {
+		return x.DeadlineAtMs
+	}
+	return 0
+}
+
+func (x *CallAssignment) GetResumable() bool {
+	if x != nil {
+		return x.Resumable
+	}
+	return false
+}
+
+func (x *CallAssignment) GetReplay() bool {
+	if x != nil {
+		return x.Replay
+	}
+	return false
+}
+
+func (x *CallAssignment) GetBorrowed() bool {
+	if x != nil {
+		return x.Borrowed
+	}
+	return false
+}
+
+func (x *CallAssignment) GetParentId() string {
+	if x != nil {
+		return x.ParentId
+	}
+	return ""
+}
+
 // StoredEvent is an event in the stored history of a task. Every task has such a history. A client
 // that writes an event sets only kind, name, media_type and data.
 type StoredEvent struct {
@@ -986,14 +1376,23 @@ type StoredEvent struct {
 	Paused bool `protobuf:"varint,9,opt,name=paused,proto3" json:"paused,omitempty"`
 	// Of a TEXT or DATA event that repeats valid output after a RESET: the seq at which that output
 	// first ended. A reader that shows output between the questions inserts it there.
-	OriginSeq     uint64 `protobuf:"varint,10,opt,name=origin_seq,json=originSeq,proto3" json:"origin_seq,omitempty"`
+	OriginSeq uint64 `protobuf:"varint,10,opt,name=origin_seq,json=originSeq,proto3" json:"origin_seq,omitempty"`
+	// Of a STATUS event with WAITING_INPUT, if the question has more than a text.
+	Question *Question `protobuf:"bytes,140,opt,name=question,proto3" json:"question,omitempty"`
+	// Of an INPUT event: the user id of the user who replied, or the identity of another principal.
+	By string `protobuf:"bytes,141,opt,name=by,proto3" json:"by,omitempty"`
+	// Set by a worker on output that is written in a step, or relayed from the event child_seq of a
+	// child. The worker joins only text with the same step and child_id. Readers do not get these.
+	Step          string `protobuf:"bytes,142,opt,name=step,proto3" json:"step,omitempty"`
+	ChildId       string `protobuf:"bytes,143,opt,name=child_id,json=childId,proto3" json:"child_id,omitempty"`
+	ChildSeq      uint64 `protobuf:"varint,144,opt,name=child_seq,json=childSeq,proto3" json:"child_seq,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *StoredEvent) Reset() {
 	*x = StoredEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[3]
+	mi := &file_aether_v1_task_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1005,7 +1404,7 @@ func (x *StoredEvent) String() string {
 func (*StoredEvent) ProtoMessage() {}
 
 func (x *StoredEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[3]
+	mi := &file_aether_v1_task_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1018,7 +1417,7 @@ func (x *StoredEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredEvent.ProtoReflect.Descriptor instead.
 func (*StoredEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{3}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *StoredEvent) GetSeq() uint64 {
@@ -1091,6 +1490,41 @@ func (x *StoredEvent) GetOriginSeq() uint64 {
 	return 0
 }
 
+func (x *StoredEvent) GetQuestion() *Question {
+	if x != nil {
+		return x.Question
+	}
+	return nil
+}
+
+func (x *StoredEvent) GetBy() string {
+	if x != nil {
+		return x.By
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetStep() string {
+	if x != nil {
+		return x.Step
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetChildId() string {
+	if x != nil {
+		return x.ChildId
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetChildSeq() uint64 {
+	if x != nil {
+		return x.ChildSeq
+	}
+	return 0
+}
+
 // CreateTaskResponse answers a CreateTaskRequest.
 type CreateTaskResponse struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -1111,7 +1545,7 @@ type CreateTaskResponse struct {
 
 func (x *CreateTaskResponse) Reset() {
 	*x = CreateTaskResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[4]
+	mi := &file_aether_v1_task_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1123,7 +1557,7 @@ func (x *CreateTaskResponse) String() string {
 func (*CreateTaskResponse) ProtoMessage() {}
 
 func (x *CreateTaskResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[4]
+	mi := &file_aether_v1_task_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1136,7 +1570,7 @@ func (x *CreateTaskResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CreateTaskResponse.ProtoReflect.Descriptor instead.
 func (*CreateTaskResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{4}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *CreateTaskResponse) GetSuccess() bool {
@@ -1221,7 +1655,7 @@ type RetryPolicy struct {
 
 func (x *RetryPolicy) Reset() {
 	*x = RetryPolicy{}
-	mi := &file_aether_v1_task_proto_msgTypes[5]
+	mi := &file_aether_v1_task_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1233,7 +1667,7 @@ func (x *RetryPolicy) String() string {
 func (*RetryPolicy) ProtoMessage() {}
 
 func (x *RetryPolicy) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[5]
+	mi := &file_aether_v1_task_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1246,7 +1680,7 @@ func (x *RetryPolicy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryPolicy.ProtoReflect.Descriptor instead.
 func (*RetryPolicy) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *RetryPolicy) GetMaxAttempts() int32 {
@@ -1318,7 +1752,7 @@ type TaskCompletionEvent struct {
 
 func (x *TaskCompletionEvent) Reset() {
 	*x = TaskCompletionEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[6]
+	mi := &file_aether_v1_task_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1330,7 +1764,7 @@ func (x *TaskCompletionEvent) String() string {
 func (*TaskCompletionEvent) ProtoMessage() {}
 
 func (x *TaskCompletionEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[6]
+	mi := &file_aether_v1_task_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1343,7 +1777,7 @@ func (x *TaskCompletionEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskCompletionEvent.ProtoReflect.Descriptor instead.
 func (*TaskCompletionEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *TaskCompletionEvent) GetEnabled() bool {
@@ -1406,7 +1840,7 @@ type TaskAssignment struct {
 
 func (x *TaskAssignment) Reset() {
 	*x = TaskAssignment{}
-	mi := &file_aether_v1_task_proto_msgTypes[7]
+	mi := &file_aether_v1_task_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1418,7 +1852,7 @@ func (x *TaskAssignment) String() string {
 func (*TaskAssignment) ProtoMessage() {}
 
 func (x *TaskAssignment) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[7]
+	mi := &file_aether_v1_task_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1431,7 +1865,7 @@ func (x *TaskAssignment) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskAssignment.ProtoReflect.Descriptor instead.
 func (*TaskAssignment) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *TaskAssignment) GetTaskId() string {
@@ -1580,7 +2014,7 @@ type TaskQuery struct {
 
 func (x *TaskQuery) Reset() {
 	*x = TaskQuery{}
-	mi := &file_aether_v1_task_proto_msgTypes[8]
+	mi := &file_aether_v1_task_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1592,7 +2026,7 @@ func (x *TaskQuery) String() string {
 func (*TaskQuery) ProtoMessage() {}
 
 func (x *TaskQuery) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[8]
+	mi := &file_aether_v1_task_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1605,7 +2039,7 @@ func (x *TaskQuery) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQuery.ProtoReflect.Descriptor instead.
 func (*TaskQuery) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *TaskQuery) GetOp() TaskQuery_OpType {
@@ -1674,7 +2108,7 @@ type TaskFilter struct {
 
 func (x *TaskFilter) Reset() {
 	*x = TaskFilter{}
-	mi := &file_aether_v1_task_proto_msgTypes[9]
+	mi := &file_aether_v1_task_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1686,7 +2120,7 @@ func (x *TaskFilter) String() string {
 func (*TaskFilter) ProtoMessage() {}
 
 func (x *TaskFilter) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[9]
+	mi := &file_aether_v1_task_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1699,7 +2133,7 @@ func (x *TaskFilter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskFilter.ProtoReflect.Descriptor instead.
 func (*TaskFilter) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *TaskFilter) GetStatus() TaskStatus {
@@ -1894,7 +2328,7 @@ type TaskQueryResponse struct {
 
 func (x *TaskQueryResponse) Reset() {
 	*x = TaskQueryResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[10]
+	mi := &file_aether_v1_task_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1906,7 +2340,7 @@ func (x *TaskQueryResponse) String() string {
 func (*TaskQueryResponse) ProtoMessage() {}
 
 func (x *TaskQueryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[10]
+	mi := &file_aether_v1_task_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1919,7 +2353,7 @@ func (x *TaskQueryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskQueryResponse.ProtoReflect.Descriptor instead.
 func (*TaskQueryResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *TaskQueryResponse) GetSuccess() bool {
@@ -2016,14 +2450,16 @@ type TaskOperation struct {
 	// With RESUME and an INPUT event: the id of the question that it answers; 0 means the open one.
 	// The gateway rejects it with ERR_STALE_QUESTION if another question is open, and with
 	// ERR_INVALID_ARGUMENT if none is.
-	Question      uint64 `protobuf:"varint,115,opt,name=question,proto3" json:"question,omitempty"`
+	Question uint64 `protobuf:"varint,115,opt,name=question,proto3" json:"question,omitempty"`
+	// As CallRequest.end_user. If set, a call of another end user is ERR_NOT_FOUND.
+	EndUser       string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskOperation) Reset() {
 	*x = TaskOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[11]
+	mi := &file_aether_v1_task_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2035,7 +2471,7 @@ func (x *TaskOperation) String() string {
 func (*TaskOperation) ProtoMessage() {}
 
 func (x *TaskOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[11]
+	mi := &file_aether_v1_task_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2048,7 +2484,7 @@ func (x *TaskOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskOperation.ProtoReflect.Descriptor instead.
 func (*TaskOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *TaskOperation) GetOp() TaskOperation_OpType {
@@ -2156,6 +2592,13 @@ func (x *TaskOperation) GetQuestion() uint64 {
 	return 0
 }
 
+func (x *TaskOperation) GetEndUser() string {
+	if x != nil {
+		return x.EndUser
+	}
+	return ""
+}
+
 // TaskOperationResponse answers a TaskOperation.
 type TaskOperationResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -2170,7 +2613,7 @@ type TaskOperationResponse struct {
 
 func (x *TaskOperationResponse) Reset() {
 	*x = TaskOperationResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[12]
+	mi := &file_aether_v1_task_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2182,7 +2625,7 @@ func (x *TaskOperationResponse) String() string {
 func (*TaskOperationResponse) ProtoMessage() {}
 
 func (x *TaskOperationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[12]
+	mi := &file_aether_v1_task_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2195,7 +2638,7 @@ func (x *TaskOperationResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskOperationResponse.ProtoReflect.Descriptor instead.
 func (*TaskOperationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *TaskOperationResponse) GetSuccess() bool {
@@ -2275,14 +2718,21 @@ type TaskInfo struct {
 	// The latest turn; see TaskAssignment.turn. 0 before the first assignment.
 	Turn uint64 `protobuf:"varint,110,opt,name=turn,proto3" json:"turn,omitempty"`
 	// The task is a call.
-	Call          bool `protobuf:"varint,111,opt,name=call,proto3" json:"call,omitempty"`
+	Call bool `protobuf:"varint,111,opt,name=call,proto3" json:"call,omitempty"`
+	// Why a queued call has not started: its target is unknown, offline, launching or busy, or its
+	// conversation is busy.
+	QueueReason string `protobuf:"bytes,140,opt,name=queue_reason,json=queueReason,proto3" json:"queue_reason,omitempty"`
+	// As in CallAssignment.
+	User          string `protobuf:"bytes,141,opt,name=user,proto3" json:"user,omitempty"`
+	EndUser       string `protobuf:"bytes,142,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
+	DeadlineAtMs  int64  `protobuf:"varint,143,opt,name=deadline_at_ms,json=deadlineAtMs,proto3" json:"deadline_at_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *TaskInfo) Reset() {
 	*x = TaskInfo{}
-	mi := &file_aether_v1_task_proto_msgTypes[13]
+	mi := &file_aether_v1_task_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2294,7 +2744,7 @@ func (x *TaskInfo) String() string {
 func (*TaskInfo) ProtoMessage() {}
 
 func (x *TaskInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[13]
+	mi := &file_aether_v1_task_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2307,7 +2757,7 @@ func (x *TaskInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskInfo.ProtoReflect.Descriptor instead.
 func (*TaskInfo) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{13}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *TaskInfo) GetTaskId() string {
@@ -2562,6 +3012,34 @@ func (x *TaskInfo) GetCall() bool {
 	return false
 }
 
+func (x *TaskInfo) GetQueueReason() string {
+	if x != nil {
+		return x.QueueReason
+	}
+	return ""
+}
+
+func (x *TaskInfo) GetUser() string {
+	if x != nil {
+		return x.User
+	}
+	return ""
+}
+
+func (x *TaskInfo) GetEndUser() string {
+	if x != nil {
+		return x.EndUser
+	}
+	return ""
+}
+
+func (x *TaskInfo) GetDeadlineAtMs() int64 {
+	if x != nil {
+		return x.DeadlineAtMs
+	}
+	return 0
+}
+
 // WaitSpec is what a task waits for, and for how long.
 type WaitSpec struct {
 	state              protoimpl.MessageState `protogen:"open.v1"`
@@ -2575,13 +3053,25 @@ type WaitSpec struct {
 	TimeoutMs           int64                  `protobuf:"varint,7,opt,name=timeout_ms,json=timeoutMs,proto3" json:"timeout_ms,omitempty"`
 	ScheduledWakeUnixMs int64                  `protobuf:"varint,8,opt,name=scheduled_wake_unix_ms,json=scheduledWakeUnixMs,proto3" json:"scheduled_wake_unix_ms,omitempty"`
 	Hibernation         *HibernationDescriptor `protobuf:"bytes,9,opt,name=hibernation,proto3" json:"hibernation,omitempty"`
-	unknownFields       protoimpl.UnknownFields
-	sizeCache           protoimpl.SizeCache
+	// With INPUT. A reply outside its choices is ERR_INVALID_ARGUMENT, and one from a principal outside
+	// its approvers is ERR_PERMISSION_DENIED. The worker must be allowed to send to each approver.
+	Question *Question `protobuf:"bytes,140,opt,name=question,proto3" json:"question,omitempty"`
+	// Marks the wait of a resumable call for its journal; at most 128 bytes. With INPUT it is a
+	// digest of the text and the question, and the call continues without a reply after timeout_ms
+	// (0 means 7 days). With HIBERNATION it names the duration, and the call continues after timeout_ms.
+	// A RESUME without a reply does not end such a wait.
+	Key string `protobuf:"bytes,141,opt,name=key,proto3" json:"key,omitempty"`
+	// With INPUT: the call asks the question child_question of its child. The gateway copies it. The
+	// call continues when that question is closed.
+	ChildId       string `protobuf:"bytes,142,opt,name=child_id,json=childId,proto3" json:"child_id,omitempty"`
+	ChildQuestion uint64 `protobuf:"varint,143,opt,name=child_question,json=childQuestion,proto3" json:"child_question,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *WaitSpec) Reset() {
 	*x = WaitSpec{}
-	mi := &file_aether_v1_task_proto_msgTypes[14]
+	mi := &file_aether_v1_task_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2593,7 +3083,7 @@ func (x *WaitSpec) String() string {
 func (*WaitSpec) ProtoMessage() {}
 
 func (x *WaitSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[14]
+	mi := &file_aether_v1_task_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2606,7 +3096,7 @@ func (x *WaitSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WaitSpec.ProtoReflect.Descriptor instead.
 func (*WaitSpec) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{14}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *WaitSpec) GetReason() WaitReason {
@@ -2672,6 +3162,34 @@ func (x *WaitSpec) GetHibernation() *HibernationDescriptor {
 	return nil
 }
 
+func (x *WaitSpec) GetQuestion() *Question {
+	if x != nil {
+		return x.Question
+	}
+	return nil
+}
+
+func (x *WaitSpec) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *WaitSpec) GetChildId() string {
+	if x != nil {
+		return x.ChildId
+	}
+	return ""
+}
+
+func (x *WaitSpec) GetChildQuestion() uint64 {
+	if x != nil {
+		return x.ChildQuestion
+	}
+	return 0
+}
+
 // HibernationDescriptor is what a task needs to wake up again.
 type HibernationDescriptor struct {
 	state            protoimpl.MessageState `protogen:"open.v1"`
@@ -2685,7 +3203,7 @@ type HibernationDescriptor struct {
 
 func (x *HibernationDescriptor) Reset() {
 	*x = HibernationDescriptor{}
-	mi := &file_aether_v1_task_proto_msgTypes[15]
+	mi := &file_aether_v1_task_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2697,7 +3215,7 @@ func (x *HibernationDescriptor) String() string {
 func (*HibernationDescriptor) ProtoMessage() {}
 
 func (x *HibernationDescriptor) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[15]
+	mi := &file_aether_v1_task_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2710,7 +3228,7 @@ func (x *HibernationDescriptor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HibernationDescriptor.ProtoReflect.Descriptor instead.
 func (*HibernationDescriptor) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{15}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *HibernationDescriptor) GetCheckpointKey() string {
@@ -2752,7 +3270,7 @@ type TaskHibernated struct {
 
 func (x *TaskHibernated) Reset() {
 	*x = TaskHibernated{}
-	mi := &file_aether_v1_task_proto_msgTypes[16]
+	mi := &file_aether_v1_task_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2764,7 +3282,7 @@ func (x *TaskHibernated) String() string {
 func (*TaskHibernated) ProtoMessage() {}
 
 func (x *TaskHibernated) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[16]
+	mi := &file_aether_v1_task_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2777,7 +3295,7 @@ func (x *TaskHibernated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskHibernated.ProtoReflect.Descriptor instead.
 func (*TaskHibernated) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{16}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *TaskHibernated) GetTaskId() string {
@@ -2810,7 +3328,7 @@ type TaskSubscriptionOperation struct {
 
 func (x *TaskSubscriptionOperation) Reset() {
 	*x = TaskSubscriptionOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[17]
+	mi := &file_aether_v1_task_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2822,7 +3340,7 @@ func (x *TaskSubscriptionOperation) String() string {
 func (*TaskSubscriptionOperation) ProtoMessage() {}
 
 func (x *TaskSubscriptionOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[17]
+	mi := &file_aether_v1_task_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2835,7 +3353,7 @@ func (x *TaskSubscriptionOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskSubscriptionOperation.ProtoReflect.Descriptor instead.
 func (*TaskSubscriptionOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{17}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *TaskSubscriptionOperation) GetOp() TaskSubscriptionOperation_OpType {
@@ -2894,7 +3412,7 @@ type TaskSubscriptionOperationResponse struct {
 
 func (x *TaskSubscriptionOperationResponse) Reset() {
 	*x = TaskSubscriptionOperationResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[18]
+	mi := &file_aether_v1_task_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2906,7 +3424,7 @@ func (x *TaskSubscriptionOperationResponse) String() string {
 func (*TaskSubscriptionOperationResponse) ProtoMessage() {}
 
 func (x *TaskSubscriptionOperationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[18]
+	mi := &file_aether_v1_task_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2919,7 +3437,7 @@ func (x *TaskSubscriptionOperationResponse) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use TaskSubscriptionOperationResponse.ProtoReflect.Descriptor instead.
 func (*TaskSubscriptionOperationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{18}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *TaskSubscriptionOperationResponse) GetSuccess() bool {
@@ -2980,7 +3498,7 @@ type TaskEvent struct {
 
 func (x *TaskEvent) Reset() {
 	*x = TaskEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[19]
+	mi := &file_aether_v1_task_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2992,7 +3510,7 @@ func (x *TaskEvent) String() string {
 func (*TaskEvent) ProtoMessage() {}
 
 func (x *TaskEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[19]
+	mi := &file_aether_v1_task_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3005,7 +3523,7 @@ func (x *TaskEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskEvent.ProtoReflect.Descriptor instead.
 func (*TaskEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{19}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *TaskEvent) GetTaskId() string {
@@ -3126,7 +3644,7 @@ type TaskStatusChangedEvent struct {
 
 func (x *TaskStatusChangedEvent) Reset() {
 	*x = TaskStatusChangedEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[20]
+	mi := &file_aether_v1_task_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3138,7 +3656,7 @@ func (x *TaskStatusChangedEvent) String() string {
 func (*TaskStatusChangedEvent) ProtoMessage() {}
 
 func (x *TaskStatusChangedEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[20]
+	mi := &file_aether_v1_task_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3151,7 +3669,7 @@ func (x *TaskStatusChangedEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskStatusChangedEvent.ProtoReflect.Descriptor instead.
 func (*TaskStatusChangedEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{20}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *TaskStatusChangedEvent) GetFromStatus() TaskStatus {
@@ -3189,7 +3707,7 @@ type TaskProgressEvent struct {
 
 func (x *TaskProgressEvent) Reset() {
 	*x = TaskProgressEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[21]
+	mi := &file_aether_v1_task_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3201,7 +3719,7 @@ func (x *TaskProgressEvent) String() string {
 func (*TaskProgressEvent) ProtoMessage() {}
 
 func (x *TaskProgressEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[21]
+	mi := &file_aether_v1_task_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3214,7 +3732,7 @@ func (x *TaskProgressEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskProgressEvent.ProtoReflect.Descriptor instead.
 func (*TaskProgressEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{21}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *TaskProgressEvent) GetState() string {
@@ -3257,7 +3775,7 @@ type TaskChildLifecycleEvent struct {
 
 func (x *TaskChildLifecycleEvent) Reset() {
 	*x = TaskChildLifecycleEvent{}
-	mi := &file_aether_v1_task_proto_msgTypes[22]
+	mi := &file_aether_v1_task_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3269,7 +3787,7 @@ func (x *TaskChildLifecycleEvent) String() string {
 func (*TaskChildLifecycleEvent) ProtoMessage() {}
 
 func (x *TaskChildLifecycleEvent) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[22]
+	mi := &file_aether_v1_task_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3282,7 +3800,7 @@ func (x *TaskChildLifecycleEvent) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskChildLifecycleEvent.ProtoReflect.Descriptor instead.
 func (*TaskChildLifecycleEvent) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{22}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *TaskChildLifecycleEvent) GetChildTaskId() string {
@@ -3316,7 +3834,7 @@ type TaskAuthorityRequestEventRelay struct {
 
 func (x *TaskAuthorityRequestEventRelay) Reset() {
 	*x = TaskAuthorityRequestEventRelay{}
-	mi := &file_aether_v1_task_proto_msgTypes[23]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3328,7 +3846,7 @@ func (x *TaskAuthorityRequestEventRelay) String() string {
 func (*TaskAuthorityRequestEventRelay) ProtoMessage() {}
 
 func (x *TaskAuthorityRequestEventRelay) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[23]
+	mi := &file_aether_v1_task_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3341,7 +3859,7 @@ func (x *TaskAuthorityRequestEventRelay) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskAuthorityRequestEventRelay.ProtoReflect.Descriptor instead.
 func (*TaskAuthorityRequestEventRelay) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{23}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *TaskAuthorityRequestEventRelay) GetEvent() *AuthorityRequestEvent {
@@ -3365,7 +3883,7 @@ type RunningTasks struct {
 
 func (x *RunningTasks) Reset() {
 	*x = RunningTasks{}
-	mi := &file_aether_v1_task_proto_msgTypes[24]
+	mi := &file_aether_v1_task_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3377,7 +3895,7 @@ func (x *RunningTasks) String() string {
 func (*RunningTasks) ProtoMessage() {}
 
 func (x *RunningTasks) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[24]
+	mi := &file_aether_v1_task_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3390,7 +3908,7 @@ func (x *RunningTasks) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RunningTasks.ProtoReflect.Descriptor instead.
 func (*RunningTasks) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{24}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *RunningTasks) GetTurns() map[string]uint64 {
@@ -3411,7 +3929,7 @@ type WorkflowOperation struct {
 
 func (x *WorkflowOperation) Reset() {
 	*x = WorkflowOperation{}
-	mi := &file_aether_v1_task_proto_msgTypes[25]
+	mi := &file_aether_v1_task_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3423,7 +3941,7 @@ func (x *WorkflowOperation) String() string {
 func (*WorkflowOperation) ProtoMessage() {}
 
 func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[25]
+	mi := &file_aether_v1_task_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3436,7 +3954,7 @@ func (x *WorkflowOperation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowOperation.ProtoReflect.Descriptor instead.
 func (*WorkflowOperation) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{25}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *WorkflowOperation) GetRequestId() string {
@@ -3458,7 +3976,7 @@ type WorkflowResponse struct {
 
 func (x *WorkflowResponse) Reset() {
 	*x = WorkflowResponse{}
-	mi := &file_aether_v1_task_proto_msgTypes[26]
+	mi := &file_aether_v1_task_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3470,7 +3988,7 @@ func (x *WorkflowResponse) String() string {
 func (*WorkflowResponse) ProtoMessage() {}
 
 func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_task_proto_msgTypes[26]
+	mi := &file_aether_v1_task_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3483,7 +4001,7 @@ func (x *WorkflowResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowResponse.ProtoReflect.Descriptor instead.
 func (*WorkflowResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_task_proto_rawDescGZIP(), []int{26}
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *WorkflowResponse) GetSuccess() bool {
@@ -3544,17 +4062,49 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\",\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x8d\x02\n" +
 	"\vCallRequest\x12\x1d\n" +
 	"\n" +
-	"media_type\x18\x01 \x01(\tR\tmediaType\"\x94\x01\n" +
+	"media_type\x18\x01 \x01(\tR\tmediaType\x12.\n" +
+	"\x06parent\x18\x8c\x01 \x01(\v2\x15.aether.v1.CallParentR\x06parent\x12 \n" +
+	"\vdeadline_ms\x18\x8d\x01 \x01(\x03R\n" +
+	"deadlineMs\x121\n" +
+	"\twhen_busy\x18\x8e\x01 \x01(\x0e2\x13.aether.v1.WhenBusyR\bwhenBusy\x12\x1b\n" +
+	"\breplaces\x18\x8f\x01 \x01(\tR\breplaces\x12\x1a\n" +
+	"\bend_user\x18\x90\x01 \x01(\tR\aendUser\x12!\n" +
+	"\vtraceparent\x18\x91\x01 \x01(\tR\vtraceparent\"\xc4\x01\n" +
+	"\n" +
+	"CallParent\x12\x17\n" +
+	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x12\n" +
+	"\x04turn\x18\x02 \x01(\x04R\x04turn\x12.\n" +
+	"\x04link\x18\x03 \x01(\x0e2\x1a.aether.v1.CallParent.LinkR\x04link\x12\x18\n" +
+	"\aordinal\x18\x04 \x01(\rR\aordinal\"?\n" +
+	"\x04Link\x12\x14\n" +
+	"\x10LINK_UNSPECIFIED\x10\x00\x12\x0e\n" +
+	"\n" +
+	"LINK_CHILD\x10\x01\x12\x11\n" +
+	"\rLINK_DETACHED\x10\x02\"u\n" +
+	"\bQuestion\x12\x1d\n" +
+	"\n" +
+	"media_type\x18\x01 \x01(\tR\tmediaType\x12\x12\n" +
+	"\x04data\x18\x02 \x01(\fR\x04data\x12\x18\n" +
+	"\achoices\x18\x03 \x03(\tR\achoices\x12\x1c\n" +
+	"\tapprovers\x18\x04 \x03(\tR\tapprovers\"\x82\x03\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
 	"context_id\x18\x02 \x01(\tR\tcontextId\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x03 \x01(\tR\tmediaType\x12,\n" +
-	"\x05input\x18\x04 \x01(\v2\x16.aether.v1.StoredEventR\x05input\"\x99\x03\n" +
+	"\x05input\x18\x04 \x01(\v2\x16.aether.v1.StoredEventR\x05input\x12\x13\n" +
+	"\x04user\x18\x8c\x01 \x01(\tR\x04user\x12\x1a\n" +
+	"\bend_user\x18\x8d\x01 \x01(\tR\aendUser\x12!\n" +
+	"\vtraceparent\x18\x8e\x01 \x01(\tR\vtraceparent\x12%\n" +
+	"\x0edeadline_at_ms\x18\x8f\x01 \x01(\x03R\fdeadlineAtMs\x12\x1d\n" +
+	"\tresumable\x18\x90\x01 \x01(\bR\tresumable\x12\x17\n" +
+	"\x06replay\x18\x91\x01 \x01(\bR\x06replay\x12\x1b\n" +
+	"\bborrowed\x18\x92\x01 \x01(\bR\bborrowed\x12\x1c\n" +
+	"\tparent_id\x18\x93\x01 \x01(\tR\bparentId\"\xab\x04\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -3568,7 +4118,12 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x06paused\x18\t \x01(\bR\x06paused\x12\x1d\n" +
 	"\n" +
 	"origin_seq\x18\n" +
-	" \x01(\x04R\toriginSeq\"k\n" +
+	" \x01(\x04R\toriginSeq\x120\n" +
+	"\bquestion\x18\x8c\x01 \x01(\v2\x13.aether.v1.QuestionR\bquestion\x12\x0f\n" +
+	"\x02by\x18\x8d\x01 \x01(\tR\x02by\x12\x13\n" +
+	"\x04step\x18\x8e\x01 \x01(\tR\x04step\x12\x1a\n" +
+	"\bchild_id\x18\x8f\x01 \x01(\tR\achildId\x12\x1c\n" +
+	"\tchild_seq\x18\x90\x01 \x01(\x04R\bchildSeq\"k\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vKIND_STATUS\x10\x01\x12\r\n" +
@@ -3690,7 +4245,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"totalCount\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\x12&\n" +
-	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xad\x05\n" +
+	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xc9\x05\n" +
 	"\rTaskOperation\x12/\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1f.aether.v1.TaskOperation.OpTypeR\x02op\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -3707,7 +4262,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05final\x18x \x01(\bR\x05final\x12%\n" +
 	"\x0eretry_after_ms\x18\x82\x01 \x01(\x03R\fretryAfterMs\x12\x1b\n" +
 	"\tomit_task\x18r \x01(\bR\bomitTask\x12\x1a\n" +
-	"\bquestion\x18s \x01(\x04R\bquestion\"\xbb\x01\n" +
+	"\bquestion\x18s \x01(\x04R\bquestion\x12\x1a\n" +
+	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\"\xbb\x01\n" +
 	"\x06OpType\x12\x11\n" +
 	"\rOP_TYPE_RETRY\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_CANCEL\x10\x01\x12\x14\n" +
@@ -3724,7 +4280,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\xb2\v\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\xae\f\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -3770,10 +4326,14 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"rootTaskId\x12I\n" +
 	"\x10completion_event\x18\" \x01(\v2\x1e.aether.v1.TaskCompletionEventR\x0fcompletionEvent\x12\x12\n" +
 	"\x04turn\x18n \x01(\x04R\x04turn\x12\x12\n" +
-	"\x04call\x18o \x01(\bR\x04call\x1a;\n" +
+	"\x04call\x18o \x01(\bR\x04call\x12\"\n" +
+	"\fqueue_reason\x18\x8c\x01 \x01(\tR\vqueueReason\x12\x13\n" +
+	"\x04user\x18\x8d\x01 \x01(\tR\x04user\x12\x1a\n" +
+	"\bend_user\x18\x8e\x01 \x01(\tR\aendUser\x12%\n" +
+	"\x0edeadline_at_ms\x18\x8f\x01 \x01(\x03R\fdeadlineAtMs\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xf6\x03\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xff\x04\n" +
 	"\bWaitSpec\x12-\n" +
 	"\x06reason\x18\x01 \x01(\x0e2\x15.aether.v1.WaitReasonR\x06reason\x12-\n" +
 	"\x12expected_principal\x18\x02 \x01(\tR\x11expectedPrincipal\x12D\n" +
@@ -3786,7 +4346,11 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
 	"timeout_ms\x18\a \x01(\x03R\ttimeoutMs\x123\n" +
 	"\x16scheduled_wake_unix_ms\x18\b \x01(\x03R\x13scheduledWakeUnixMs\x12B\n" +
-	"\vhibernation\x18\t \x01(\v2 .aether.v1.HibernationDescriptorR\vhibernation\x1a=\n" +
+	"\vhibernation\x18\t \x01(\v2 .aether.v1.HibernationDescriptorR\vhibernation\x120\n" +
+	"\bquestion\x18\x8c\x01 \x01(\v2\x13.aether.v1.QuestionR\bquestion\x12\x11\n" +
+	"\x03key\x18\x8d\x01 \x01(\tR\x03key\x12\x1a\n" +
+	"\bchild_id\x18\x8e\x01 \x01(\tR\achildId\x12&\n" +
+	"\x0echild_question\x18\x8f\x01 \x01(\x04R\rchildQuestion\x1a=\n" +
 	"\x0fInputMatchEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xc1\x01\n" +
@@ -3904,7 +4468,13 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x11WAIT_REASON_INPUT\x10\x01\x12\x19\n" +
 	"\x15WAIT_REASON_AUTHORITY\x10\x02\x12\x1a\n" +
 	"\x16WAIT_REASON_DEPENDENCY\x10\x03\x12\x1b\n" +
-	"\x17WAIT_REASON_HIBERNATION\x10\x04B:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
+	"\x17WAIT_REASON_HIBERNATION\x10\x04*\x81\x01\n" +
+	"\bWhenBusy\x12\x19\n" +
+	"\x15WHEN_BUSY_UNSPECIFIED\x10\x00\x12\x16\n" +
+	"\x12WHEN_BUSY_PARALLEL\x10\x01\x12\x13\n" +
+	"\x0fWHEN_BUSY_QUEUE\x10\x02\x12\x17\n" +
+	"\x13WHEN_BUSY_INTERRUPT\x10\x03\x12\x14\n" +
+	"\x10WHEN_BUSY_REJECT\x10\x04B:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
 
 var (
 	file_aether_v1_task_proto_rawDescOnce sync.Once
@@ -3918,8 +4488,8 @@ func file_aether_v1_task_proto_rawDescGZIP() []byte {
 	return file_aether_v1_task_proto_rawDescData
 }
 
-var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 10)
-var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
+var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 12)
+var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 37)
 var file_aether_v1_task_proto_goTypes = []any{
 	(TaskAssignmentMode)(0),                   // 0: aether.v1.TaskAssignmentMode
 	(TaskClass)(0),                            // 1: aether.v1.TaskClass
@@ -3927,111 +4497,120 @@ var file_aether_v1_task_proto_goTypes = []any{
 	(TaskStatus)(0),                           // 3: aether.v1.TaskStatus
 	(BackoffStrategy)(0),                      // 4: aether.v1.BackoffStrategy
 	(WaitReason)(0),                           // 5: aether.v1.WaitReason
-	(StoredEvent_Kind)(0),                     // 6: aether.v1.StoredEvent.Kind
-	(TaskQuery_OpType)(0),                     // 7: aether.v1.TaskQuery.OpType
-	(TaskOperation_OpType)(0),                 // 8: aether.v1.TaskOperation.OpType
-	(TaskSubscriptionOperation_OpType)(0),     // 9: aether.v1.TaskSubscriptionOperation.OpType
-	(*CreateTaskRequest)(nil),                 // 10: aether.v1.CreateTaskRequest
-	(*CallRequest)(nil),                       // 11: aether.v1.CallRequest
-	(*CallAssignment)(nil),                    // 12: aether.v1.CallAssignment
-	(*StoredEvent)(nil),                       // 13: aether.v1.StoredEvent
-	(*CreateTaskResponse)(nil),                // 14: aether.v1.CreateTaskResponse
-	(*RetryPolicy)(nil),                       // 15: aether.v1.RetryPolicy
-	(*TaskCompletionEvent)(nil),               // 16: aether.v1.TaskCompletionEvent
-	(*TaskAssignment)(nil),                    // 17: aether.v1.TaskAssignment
-	(*TaskQuery)(nil),                         // 18: aether.v1.TaskQuery
-	(*TaskFilter)(nil),                        // 19: aether.v1.TaskFilter
-	(*TaskQueryResponse)(nil),                 // 20: aether.v1.TaskQueryResponse
-	(*TaskOperation)(nil),                     // 21: aether.v1.TaskOperation
-	(*TaskOperationResponse)(nil),             // 22: aether.v1.TaskOperationResponse
-	(*TaskInfo)(nil),                          // 23: aether.v1.TaskInfo
-	(*WaitSpec)(nil),                          // 24: aether.v1.WaitSpec
-	(*HibernationDescriptor)(nil),             // 25: aether.v1.HibernationDescriptor
-	(*TaskHibernated)(nil),                    // 26: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperation)(nil),         // 27: aether.v1.TaskSubscriptionOperation
-	(*TaskSubscriptionOperationResponse)(nil), // 28: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 29: aether.v1.TaskEvent
-	(*TaskStatusChangedEvent)(nil),            // 30: aether.v1.TaskStatusChangedEvent
-	(*TaskProgressEvent)(nil),                 // 31: aether.v1.TaskProgressEvent
-	(*TaskChildLifecycleEvent)(nil),           // 32: aether.v1.TaskChildLifecycleEvent
-	(*TaskAuthorityRequestEventRelay)(nil),    // 33: aether.v1.TaskAuthorityRequestEventRelay
-	(*RunningTasks)(nil),                      // 34: aether.v1.RunningTasks
-	(*WorkflowOperation)(nil),                 // 35: aether.v1.WorkflowOperation
-	(*WorkflowResponse)(nil),                  // 36: aether.v1.WorkflowResponse
-	nil,                                       // 37: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	nil,                                       // 38: aether.v1.CreateTaskRequest.MetadataEntry
-	nil,                                       // 39: aether.v1.TaskAssignment.MetadataEntry
-	nil,                                       // 40: aether.v1.TaskAssignment.LaunchParamsEntry
-	nil,                                       // 41: aether.v1.TaskInfo.MetadataEntry
-	nil,                                       // 42: aether.v1.WaitSpec.InputMatchEntry
-	nil,                                       // 43: aether.v1.TaskProgressEvent.MetadataEntry
-	nil,                                       // 44: aether.v1.RunningTasks.TurnsEntry
-	(*AuthorizationContext)(nil),              // 45: aether.v1.AuthorizationContext
-	(*PrincipalRef)(nil),                      // 46: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 47: aether.v1.AuthorityRequestEvent
+	(WhenBusy)(0),                             // 6: aether.v1.WhenBusy
+	(CallParent_Link)(0),                      // 7: aether.v1.CallParent.Link
+	(StoredEvent_Kind)(0),                     // 8: aether.v1.StoredEvent.Kind
+	(TaskQuery_OpType)(0),                     // 9: aether.v1.TaskQuery.OpType
+	(TaskOperation_OpType)(0),                 // 10: aether.v1.TaskOperation.OpType
+	(TaskSubscriptionOperation_OpType)(0),     // 11: aether.v1.TaskSubscriptionOperation.OpType
+	(*CreateTaskRequest)(nil),                 // 12: aether.v1.CreateTaskRequest
+	(*CallRequest)(nil),                       // 13: aether.v1.CallRequest
+	(*CallParent)(nil),                        // 14: aether.v1.CallParent
+	(*Question)(nil),                          // 15: aether.v1.Question
+	(*CallAssignment)(nil),                    // 16: aether.v1.CallAssignment
+	(*StoredEvent)(nil),                       // 17: aether.v1.StoredEvent
+	(*CreateTaskResponse)(nil),                // 18: aether.v1.CreateTaskResponse
+	(*RetryPolicy)(nil),                       // 19: aether.v1.RetryPolicy
+	(*TaskCompletionEvent)(nil),               // 20: aether.v1.TaskCompletionEvent
+	(*TaskAssignment)(nil),                    // 21: aether.v1.TaskAssignment
+	(*TaskQuery)(nil),                         // 22: aether.v1.TaskQuery
+	(*TaskFilter)(nil),                        // 23: aether.v1.TaskFilter
+	(*TaskQueryResponse)(nil),                 // 24: aether.v1.TaskQueryResponse
+	(*TaskOperation)(nil),                     // 25: aether.v1.TaskOperation
+	(*TaskOperationResponse)(nil),             // 26: aether.v1.TaskOperationResponse
+	(*TaskInfo)(nil),                          // 27: aether.v1.TaskInfo
+	(*WaitSpec)(nil),                          // 28: aether.v1.WaitSpec
+	(*HibernationDescriptor)(nil),             // 29: aether.v1.HibernationDescriptor
+	(*TaskHibernated)(nil),                    // 30: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperation)(nil),         // 31: aether.v1.TaskSubscriptionOperation
+	(*TaskSubscriptionOperationResponse)(nil), // 32: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 33: aether.v1.TaskEvent
+	(*TaskStatusChangedEvent)(nil),            // 34: aether.v1.TaskStatusChangedEvent
+	(*TaskProgressEvent)(nil),                 // 35: aether.v1.TaskProgressEvent
+	(*TaskChildLifecycleEvent)(nil),           // 36: aether.v1.TaskChildLifecycleEvent
+	(*TaskAuthorityRequestEventRelay)(nil),    // 37: aether.v1.TaskAuthorityRequestEventRelay
+	(*RunningTasks)(nil),                      // 38: aether.v1.RunningTasks
+	(*WorkflowOperation)(nil),                 // 39: aether.v1.WorkflowOperation
+	(*WorkflowResponse)(nil),                  // 40: aether.v1.WorkflowResponse
+	nil,                                       // 41: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	nil,                                       // 42: aether.v1.CreateTaskRequest.MetadataEntry
+	nil,                                       // 43: aether.v1.TaskAssignment.MetadataEntry
+	nil,                                       // 44: aether.v1.TaskAssignment.LaunchParamsEntry
+	nil,                                       // 45: aether.v1.TaskInfo.MetadataEntry
+	nil,                                       // 46: aether.v1.WaitSpec.InputMatchEntry
+	nil,                                       // 47: aether.v1.TaskProgressEvent.MetadataEntry
+	nil,                                       // 48: aether.v1.RunningTasks.TurnsEntry
+	(*AuthorizationContext)(nil),              // 49: aether.v1.AuthorizationContext
+	(*PrincipalRef)(nil),                      // 50: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 51: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
-	37, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	38, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
-	45, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	41, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	42, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
+	49, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
 	1,  // 4: aether.v1.CreateTaskRequest.task_class:type_name -> aether.v1.TaskClass
-	15, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
+	19, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
 	2,  // 6: aether.v1.CreateTaskRequest.priority:type_name -> aether.v1.TaskPriority
-	16, // 7: aether.v1.CreateTaskRequest.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	11, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
-	13, // 9: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
-	6,  // 10: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
-	3,  // 11: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
-	4,  // 12: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
-	3,  // 13: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
-	39, // 14: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
-	40, // 15: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
-	1,  // 16: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
-	3,  // 17: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
-	12, // 18: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
-	7,  // 19: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
-	19, // 20: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
-	3,  // 21: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
-	3,  // 22: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
-	1,  // 23: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
-	1,  // 24: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
-	3,  // 25: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	46, // 26: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
-	2,  // 27: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
-	2,  // 28: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
-	23, // 29: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
-	23, // 30: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
-	8,  // 31: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
-	24, // 32: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
-	13, // 33: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
-	23, // 34: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
-	3,  // 35: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	41, // 36: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
-	1,  // 37: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
-	24, // 38: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
-	2,  // 39: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
-	16, // 40: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	5,  // 41: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	42, // 42: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	25, // 43: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
-	25, // 44: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	9,  // 45: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	30, // 46: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	31, // 47: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	32, // 48: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	33, // 49: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 50: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 51: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	43, // 52: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 53: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	47, // 54: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	44, // 55: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	56, // [56:56] is the sub-list for method output_type
-	56, // [56:56] is the sub-list for method input_type
-	56, // [56:56] is the sub-list for extension type_name
-	56, // [56:56] is the sub-list for extension extendee
-	0,  // [0:56] is the sub-list for field type_name
+	20, // 7: aether.v1.CreateTaskRequest.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	13, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
+	14, // 9: aether.v1.CallRequest.parent:type_name -> aether.v1.CallParent
+	6,  // 10: aether.v1.CallRequest.when_busy:type_name -> aether.v1.WhenBusy
+	7,  // 11: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
+	17, // 12: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
+	8,  // 13: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
+	3,  // 14: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
+	15, // 15: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
+	4,  // 16: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
+	3,  // 17: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
+	43, // 18: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
+	44, // 19: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
+	1,  // 20: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
+	3,  // 21: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
+	16, // 22: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
+	9,  // 23: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
+	23, // 24: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
+	3,  // 25: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
+	3,  // 26: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
+	1,  // 27: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
+	1,  // 28: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
+	3,  // 29: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
+	50, // 30: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	2,  // 31: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
+	2,  // 32: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
+	27, // 33: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
+	27, // 34: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
+	10, // 35: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
+	28, // 36: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
+	17, // 37: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
+	27, // 38: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
+	3,  // 39: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
+	45, // 40: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	1,  // 41: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
+	28, // 42: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
+	2,  // 43: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
+	20, // 44: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	5,  // 45: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
+	46, // 46: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	29, // 47: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	15, // 48: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
+	29, // 49: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 50: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	34, // 51: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	35, // 52: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	36, // 53: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	37, // 54: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 55: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 56: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	47, // 57: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 58: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	51, // 59: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	48, // 60: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	61, // [61:61] is the sub-list for method output_type
+	61, // [61:61] is the sub-list for method input_type
+	61, // [61:61] is the sub-list for extension type_name
+	61, // [61:61] is the sub-list for extension extendee
+	0,  // [0:61] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -4040,7 +4619,7 @@ func file_aether_v1_task_proto_init() {
 		return
 	}
 	file_aether_v1_authority_proto_init()
-	file_aether_v1_task_proto_msgTypes[19].OneofWrappers = []any{
+	file_aether_v1_task_proto_msgTypes[21].OneofWrappers = []any{
 		(*TaskEvent_StatusChanged)(nil),
 		(*TaskEvent_Progress)(nil),
 		(*TaskEvent_ChildLifecycle)(nil),
@@ -4051,8 +4630,8 @@ func file_aether_v1_task_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_task_proto_rawDesc), len(file_aether_v1_task_proto_rawDesc)),
-			NumEnums:      10,
-			NumMessages:   35,
+			NumEnums:      12,
+			NumMessages:   37,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

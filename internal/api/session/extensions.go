@@ -16,9 +16,10 @@ const (
 	extensionFlow  = "urn:aether:flow"
 	extensionTasks = "urn:aether:tasks"
 	extensionCalls = "urn:aether:calls"
+	extensionApps  = "urn:aether:apps"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, httpcall.Extension, httpcall.ServerExtension}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

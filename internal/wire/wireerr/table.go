@@ -38,6 +38,8 @@ const (
 	OutOfRange            Code = "ERR_OUT_OF_RANGE"
 	KeyReused             Code = "ERR_KEY_REUSED"
 	StaleQuestion         Code = "ERR_STALE_QUESTION"
+	ConversationBusy      Code = "ERR_CONVERSATION_BUSY"
+	CallLimit             Code = "ERR_CALL_LIMIT"
 )
 
 // Fault says who has to change something for the request to succeed.
@@ -191,6 +193,14 @@ var table = []Entry{
 	{
 		StaleQuestion, false, false, Client, codes.FailedPrecondition,
 		"The reply names a question that is closed, and the call waits at another one. The gateway stored nothing. Read the call, and show the open question.",
+	},
+	{
+		ConversationBusy, false, false, Client, codes.FailedPrecondition,
+		"An earlier call of the conversation is queued or running, and `when_busy` is `reject`. The gateway stored nothing. Call again when that call has ended.",
+	},
+	{
+		CallLimit, false, false, Policy, codes.ResourceExhausted,
+		"A call has reached the limit of its steps or its state, or a tree that of its depth or size. The gateway stored nothing. The message names the limit.",
 	},
 }
 

@@ -44,20 +44,22 @@ class ConversationEntry(_message.Message):
     def __init__(self, task: _Optional[_Union[_task_pb2.TaskInfo, _Mapping]] = ..., request: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ..., last_seq: _Optional[int] = ..., truncated: bool = ...) -> None: ...
 
 class ConversationQuery(_message.Message):
-    __slots__ = ["context_id", "limit", "page_token", "request_id", "task_id", "workspace"]
+    __slots__ = ["context_id", "end_user", "limit", "page_token", "request_id", "task_id", "workspace"]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
+    END_USER_FIELD_NUMBER: _ClassVar[int]
     LIMIT_FIELD_NUMBER: _ClassVar[int]
     PAGE_TOKEN_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
     context_id: str
+    end_user: str
     limit: int
     page_token: str
     request_id: str
     task_id: str
     workspace: str
-    def __init__(self, request_id: _Optional[str] = ..., context_id: _Optional[str] = ..., workspace: _Optional[str] = ..., task_id: _Optional[str] = ..., limit: _Optional[int] = ..., page_token: _Optional[str] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., context_id: _Optional[str] = ..., workspace: _Optional[str] = ..., task_id: _Optional[str] = ..., limit: _Optional[int] = ..., page_token: _Optional[str] = ..., end_user: _Optional[str] = ...) -> None: ...
 
 class ConversationResponse(_message.Message):
     __slots__ = ["entries", "next_page_token", "request_id"]
@@ -70,16 +72,20 @@ class ConversationResponse(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[ConversationEntry, _Mapping]]] = ..., next_page_token: _Optional[str] = ...) -> None: ...
 
 class ServeCalls(_message.Message):
-    __slots__ = ["concurrency", "lingering", "max_attempts", "request_id"]
+    __slots__ = ["concurrency", "lingering", "max_attempts", "request_id", "resumable", "when_busy"]
     CONCURRENCY_FIELD_NUMBER: _ClassVar[int]
     LINGERING_FIELD_NUMBER: _ClassVar[int]
     MAX_ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    RESUMABLE_FIELD_NUMBER: _ClassVar[int]
+    WHEN_BUSY_FIELD_NUMBER: _ClassVar[int]
     concurrency: int
     lingering: int
     max_attempts: int
     request_id: str
-    def __init__(self, request_id: _Optional[str] = ..., concurrency: _Optional[int] = ..., max_attempts: _Optional[int] = ..., lingering: _Optional[int] = ...) -> None: ...
+    resumable: bool
+    when_busy: _task_pb2.WhenBusy
+    def __init__(self, request_id: _Optional[str] = ..., concurrency: _Optional[int] = ..., max_attempts: _Optional[int] = ..., lingering: _Optional[int] = ..., resumable: bool = ..., when_busy: _Optional[_Union[_task_pb2.WhenBusy, str]] = ...) -> None: ...
 
 class ServeCallsResponse(_message.Message):
     __slots__ = ["request_id"]
@@ -88,10 +94,11 @@ class ServeCallsResponse(_message.Message):
     def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class SubscribeTaskEvents(_message.Message):
-    __slots__ = ["after_seq", "max_bytes", "omit_task", "request_id", "skip_output", "subscription_id", "task_id", "until"]
+    __slots__ = ["after_seq", "end_user", "max_bytes", "omit_task", "request_id", "skip_output", "subscription_id", "task_id", "until"]
     class Until(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     AFTER_SEQ_FIELD_NUMBER: _ClassVar[int]
+    END_USER_FIELD_NUMBER: _ClassVar[int]
     MAX_BYTES_FIELD_NUMBER: _ClassVar[int]
     OMIT_TASK_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
@@ -103,6 +110,7 @@ class SubscribeTaskEvents(_message.Message):
     UNTIL_UNSPECIFIED: SubscribeTaskEvents.Until
     UNTIL_WAITING: SubscribeTaskEvents.Until
     after_seq: int
+    end_user: str
     max_bytes: int
     omit_task: bool
     request_id: str
@@ -110,7 +118,7 @@ class SubscribeTaskEvents(_message.Message):
     subscription_id: str
     task_id: str
     until: SubscribeTaskEvents.Until
-    def __init__(self, request_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., until: _Optional[_Union[SubscribeTaskEvents.Until, str]] = ..., max_bytes: _Optional[int] = ..., skip_output: bool = ..., omit_task: bool = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., until: _Optional[_Union[SubscribeTaskEvents.Until, str]] = ..., max_bytes: _Optional[int] = ..., skip_output: bool = ..., omit_task: bool = ..., end_user: _Optional[str] = ...) -> None: ...
 
 class SubscribeTaskEventsResponse(_message.Message):
     __slots__ = ["last_seq", "request_id", "task"]

@@ -326,14 +326,16 @@ class Reauthenticated(_message.Message):
     def __init__(self, expires_at_ms: _Optional[int] = ...) -> None: ...
 
 class ServiceIdentity(_message.Message):
-    __slots__ = ["implementation", "no_pool_consumer", "specifier"]
+    __slots__ = ["implementation", "no_pool_consumer", "replica", "specifier"]
     IMPLEMENTATION_FIELD_NUMBER: _ClassVar[int]
     NO_POOL_CONSUMER_FIELD_NUMBER: _ClassVar[int]
+    REPLICA_FIELD_NUMBER: _ClassVar[int]
     SPECIFIER_FIELD_NUMBER: _ClassVar[int]
     implementation: str
     no_pool_consumer: bool
+    replica: bool
     specifier: str
-    def __init__(self, implementation: _Optional[str] = ..., specifier: _Optional[str] = ..., no_pool_consumer: bool = ...) -> None: ...
+    def __init__(self, implementation: _Optional[str] = ..., specifier: _Optional[str] = ..., no_pool_consumer: bool = ..., replica: bool = ...) -> None: ...
 
 class Signal(_message.Message):
     __slots__ = ["code", "reason", "reconnect_after_ms", "type"]

@@ -1,4 +1,5 @@
 from aether.proto import admin_pb2 as _admin_pb2
+from aether.proto import application_pb2 as _application_pb2
 from aether.proto import authority_pb2 as _authority_pb2
 from aether.proto import call_pb2 as _call_pb2
 from aether.proto import connection_pb2 as _connection_pb2
@@ -15,7 +16,7 @@ from typing import ClassVar as _ClassVar, Iterable as _Iterable, Mapping as _Map
 DESCRIPTOR: _descriptor.FileDescriptor
 
 class DownstreamMessage(_message.Message):
-    __slots__ = ["acl", "active_extensions", "admin", "agent", "append_task_events", "audit_response", "authority_grant", "authority_grant_revocation", "authority_request_event", "authority_request_response", "batch", "checkpoint", "config", "connection_ack", "connection_status_response", "conversation", "create_task", "credential_expiring", "dead_letter", "error", "gap", "heartbeat", "kv", "message_status", "msg", "progress_update", "proxy_http_body_chunk", "proxy_http_control", "proxy_http_request", "proxy_http_response", "reauthenticated", "receipt", "reply", "resolve_authority_response", "running_tasks", "serve_calls", "session_response", "signal", "submit_audit_event_response", "subscribe_task_events", "task_assignment", "task_event", "task_event_batch", "task_hibernated", "task_op", "task_query", "task_subscription_response", "token", "tunnel_ack", "tunnel_close", "tunnel_data", "turn_ended", "workflow_op", "workflow_response", "workspace", "workspace_switched"]
+    __slots__ = ["acl", "active_extensions", "admin", "agent", "append_task_events", "audit_response", "authority_grant", "authority_grant_revocation", "authority_request_event", "authority_request_response", "batch", "call_done", "call_state", "checkpoint", "config", "connection_ack", "connection_status_response", "conversation", "conversation_list", "create_task", "credential_expiring", "dead_letter", "error", "gap", "heartbeat", "journal", "kv", "message_status", "msg", "progress_update", "proxy_http_body_chunk", "proxy_http_control", "proxy_http_request", "proxy_http_response", "question_list", "reauthenticated", "receipt", "release_call", "reply", "resolve_authority_response", "running_tasks", "serve_calls", "session_response", "signal", "submit_audit_event_response", "subscribe_task_events", "task_assignment", "task_event", "task_event_batch", "task_hibernated", "task_op", "task_query", "task_subscription_response", "token", "tunnel_ack", "tunnel_close", "tunnel_data", "turn_ended", "workflow_op", "workflow_response", "workspace", "workspace_switched"]
     ACL_FIELD_NUMBER: _ClassVar[int]
     ACTIVE_EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
     ADMIN_FIELD_NUMBER: _ClassVar[int]
@@ -27,17 +28,21 @@ class DownstreamMessage(_message.Message):
     AUTHORITY_REQUEST_EVENT_FIELD_NUMBER: _ClassVar[int]
     AUTHORITY_REQUEST_RESPONSE_FIELD_NUMBER: _ClassVar[int]
     BATCH_FIELD_NUMBER: _ClassVar[int]
+    CALL_DONE_FIELD_NUMBER: _ClassVar[int]
+    CALL_STATE_FIELD_NUMBER: _ClassVar[int]
     CHECKPOINT_FIELD_NUMBER: _ClassVar[int]
     CONFIG_FIELD_NUMBER: _ClassVar[int]
     CONNECTION_ACK_FIELD_NUMBER: _ClassVar[int]
     CONNECTION_STATUS_RESPONSE_FIELD_NUMBER: _ClassVar[int]
     CONVERSATION_FIELD_NUMBER: _ClassVar[int]
+    CONVERSATION_LIST_FIELD_NUMBER: _ClassVar[int]
     CREATE_TASK_FIELD_NUMBER: _ClassVar[int]
     CREDENTIAL_EXPIRING_FIELD_NUMBER: _ClassVar[int]
     DEAD_LETTER_FIELD_NUMBER: _ClassVar[int]
     ERROR_FIELD_NUMBER: _ClassVar[int]
     GAP_FIELD_NUMBER: _ClassVar[int]
     HEARTBEAT_FIELD_NUMBER: _ClassVar[int]
+    JOURNAL_FIELD_NUMBER: _ClassVar[int]
     KV_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_STATUS_FIELD_NUMBER: _ClassVar[int]
     MSG_FIELD_NUMBER: _ClassVar[int]
@@ -46,8 +51,10 @@ class DownstreamMessage(_message.Message):
     PROXY_HTTP_CONTROL_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_REQUEST_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    QUESTION_LIST_FIELD_NUMBER: _ClassVar[int]
     REAUTHENTICATED_FIELD_NUMBER: _ClassVar[int]
     RECEIPT_FIELD_NUMBER: _ClassVar[int]
+    RELEASE_CALL_FIELD_NUMBER: _ClassVar[int]
     REPLY_FIELD_NUMBER: _ClassVar[int]
     RESOLVE_AUTHORITY_RESPONSE_FIELD_NUMBER: _ClassVar[int]
     RUNNING_TASKS_FIELD_NUMBER: _ClassVar[int]
@@ -83,17 +90,21 @@ class DownstreamMessage(_message.Message):
     authority_request_event: _authority_pb2.AuthorityRequestEvent
     authority_request_response: _authority_pb2.AuthorityRequestOperationResponse
     batch: _containers.RepeatedCompositeFieldContainer[DownstreamMessage]
+    call_done: _application_pb2.CallDone
+    call_state: _application_pb2.CallStateResponse
     checkpoint: _kv_pb2.CheckpointResponse
     config: _connection_pb2.ConfigSnapshot
     connection_ack: _connection_pb2.ConnectionAck
     connection_status_response: _connection_pb2.ConnectionStatusResponse
     conversation: _call_pb2.ConversationResponse
+    conversation_list: _application_pb2.ConversationList
     create_task: _task_pb2.CreateTaskResponse
     credential_expiring: _connection_pb2.CredentialExpiring
     dead_letter: _messaging_pb2.DeadLetterNotice
     error: _connection_pb2.ErrorResponse
     gap: _messaging_pb2.HistoryGap
     heartbeat: _connection_pb2.Heartbeat
+    journal: _application_pb2.CallJournal
     kv: _kv_pb2.KVResponse
     message_status: _messaging_pb2.MessageStatus
     msg: _messaging_pb2.IncomingMessage
@@ -102,8 +113,10 @@ class DownstreamMessage(_message.Message):
     proxy_http_control: ProxyHttpControl
     proxy_http_request: ProxyHttpRequest
     proxy_http_response: ProxyHttpResponse
+    question_list: _application_pb2.QuestionList
     reauthenticated: _connection_pb2.Reauthenticated
     receipt: _messaging_pb2.SendReceipt
+    release_call: _application_pb2.ReleaseCall
     reply: _messaging_pb2.IncomingMessage
     resolve_authority_response: _authority_pb2.ResolveAuthorityResponse
     running_tasks: _task_pb2.RunningTasks
@@ -128,7 +141,7 @@ class DownstreamMessage(_message.Message):
     workflow_response: _task_pb2.WorkflowResponse
     workspace: _admin_pb2.WorkspaceResponse
     workspace_switched: _connection_pb2.WorkspaceSwitched
-    def __init__(self, msg: _Optional[_Union[_messaging_pb2.IncomingMessage, _Mapping]] = ..., config: _Optional[_Union[_connection_pb2.ConfigSnapshot, _Mapping]] = ..., signal: _Optional[_Union[_connection_pb2.Signal, _Mapping]] = ..., error: _Optional[_Union[_connection_pb2.ErrorResponse, _Mapping]] = ..., kv: _Optional[_Union[_kv_pb2.KVResponse, _Mapping]] = ..., task_assignment: _Optional[_Union[_task_pb2.TaskAssignment, _Mapping]] = ..., connection_ack: _Optional[_Union[_connection_pb2.ConnectionAck, _Mapping]] = ..., checkpoint: _Optional[_Union[_kv_pb2.CheckpointResponse, _Mapping]] = ..., admin: _Optional[_Union[_admin_pb2.AdminResponse, _Mapping]] = ..., session_response: _Optional[_Union[_admin_pb2.SessionOperationResponse, _Mapping]] = ..., task_query: _Optional[_Union[_task_pb2.TaskQueryResponse, _Mapping]] = ..., task_op: _Optional[_Union[_task_pb2.TaskOperationResponse, _Mapping]] = ..., workspace: _Optional[_Union[_admin_pb2.WorkspaceResponse, _Mapping]] = ..., agent: _Optional[_Union[_admin_pb2.AgentResponse, _Mapping]] = ..., acl: _Optional[_Union[_admin_pb2.ACLResponse, _Mapping]] = ..., progress_update: _Optional[_Union[_progress_pb2.ProgressUpdate, _Mapping]] = ..., workflow_response: _Optional[_Union[_task_pb2.WorkflowResponse, _Mapping]] = ..., workflow_op: _Optional[_Union[_task_pb2.WorkflowOperation, _Mapping]] = ..., token: _Optional[_Union[_admin_pb2.TokenResponse, _Mapping]] = ..., audit_response: _Optional[_Union[_admin_pb2.AuditQueryResponse, _Mapping]] = ..., authority_grant: _Optional[_Union[_authority_pb2.AuthorityGrantResponse, _Mapping]] = ..., create_task: _Optional[_Union[_task_pb2.CreateTaskResponse, _Mapping]] = ..., proxy_http_response: _Optional[_Union[ProxyHttpResponse, _Mapping]] = ..., proxy_http_body_chunk: _Optional[_Union[ProxyHttpBodyChunk, _Mapping]] = ..., tunnel_ack: _Optional[_Union[TunnelAck, _Mapping]] = ..., tunnel_close: _Optional[_Union[TunnelClose, _Mapping]] = ..., tunnel_data: _Optional[_Union[TunnelData, _Mapping]] = ..., proxy_http_request: _Optional[_Union[ProxyHttpRequest, _Mapping]] = ..., resolve_authority_response: _Optional[_Union[_authority_pb2.ResolveAuthorityResponse, _Mapping]] = ..., connection_status_response: _Optional[_Union[_connection_pb2.ConnectionStatusResponse, _Mapping]] = ..., authority_grant_revocation: _Optional[_Union[_authority_pb2.AuthorityGrantRevocation, _Mapping]] = ..., submit_audit_event_response: _Optional[_Union[_admin_pb2.SubmitAuditEventResponse, _Mapping]] = ..., authority_request_response: _Optional[_Union[_authority_pb2.AuthorityRequestOperationResponse, _Mapping]] = ..., authority_request_event: _Optional[_Union[_authority_pb2.AuthorityRequestEvent, _Mapping]] = ..., task_hibernated: _Optional[_Union[_task_pb2.TaskHibernated, _Mapping]] = ..., task_subscription_response: _Optional[_Union[_task_pb2.TaskSubscriptionOperationResponse, _Mapping]] = ..., task_event: _Optional[_Union[_task_pb2.TaskEvent, _Mapping]] = ..., receipt: _Optional[_Union[_messaging_pb2.SendReceipt, _Mapping]] = ..., gap: _Optional[_Union[_messaging_pb2.HistoryGap, _Mapping]] = ..., heartbeat: _Optional[_Union[_connection_pb2.Heartbeat, _Mapping]] = ..., credential_expiring: _Optional[_Union[_connection_pb2.CredentialExpiring, _Mapping]] = ..., workspace_switched: _Optional[_Union[_connection_pb2.WorkspaceSwitched, _Mapping]] = ..., message_status: _Optional[_Union[_messaging_pb2.MessageStatus, _Mapping]] = ..., reauthenticated: _Optional[_Union[_connection_pb2.Reauthenticated, _Mapping]] = ..., dead_letter: _Optional[_Union[_messaging_pb2.DeadLetterNotice, _Mapping]] = ..., reply: _Optional[_Union[_messaging_pb2.IncomingMessage, _Mapping]] = ..., running_tasks: _Optional[_Union[_task_pb2.RunningTasks, _Mapping]] = ..., serve_calls: _Optional[_Union[_call_pb2.ServeCallsResponse, _Mapping]] = ..., append_task_events: _Optional[_Union[_call_pb2.AppendTaskEventsResponse, _Mapping]] = ..., subscribe_task_events: _Optional[_Union[_call_pb2.SubscribeTaskEventsResponse, _Mapping]] = ..., task_event_batch: _Optional[_Union[_call_pb2.TaskEventBatch, _Mapping]] = ..., conversation: _Optional[_Union[_call_pb2.ConversationResponse, _Mapping]] = ..., turn_ended: _Optional[_Union[_call_pb2.TurnEnded, _Mapping]] = ..., proxy_http_control: _Optional[_Union[ProxyHttpControl, _Mapping]] = ..., active_extensions: _Optional[_Iterable[str]] = ..., batch: _Optional[_Iterable[_Union[DownstreamMessage, _Mapping]]] = ...) -> None: ...
+    def __init__(self, msg: _Optional[_Union[_messaging_pb2.IncomingMessage, _Mapping]] = ..., config: _Optional[_Union[_connection_pb2.ConfigSnapshot, _Mapping]] = ..., signal: _Optional[_Union[_connection_pb2.Signal, _Mapping]] = ..., error: _Optional[_Union[_connection_pb2.ErrorResponse, _Mapping]] = ..., kv: _Optional[_Union[_kv_pb2.KVResponse, _Mapping]] = ..., task_assignment: _Optional[_Union[_task_pb2.TaskAssignment, _Mapping]] = ..., connection_ack: _Optional[_Union[_connection_pb2.ConnectionAck, _Mapping]] = ..., checkpoint: _Optional[_Union[_kv_pb2.CheckpointResponse, _Mapping]] = ..., admin: _Optional[_Union[_admin_pb2.AdminResponse, _Mapping]] = ..., session_response: _Optional[_Union[_admin_pb2.SessionOperationResponse, _Mapping]] = ..., task_query: _Optional[_Union[_task_pb2.TaskQueryResponse, _Mapping]] = ..., task_op: _Optional[_Union[_task_pb2.TaskOperationResponse, _Mapping]] = ..., workspace: _Optional[_Union[_admin_pb2.WorkspaceResponse, _Mapping]] = ..., agent: _Optional[_Union[_admin_pb2.AgentResponse, _Mapping]] = ..., acl: _Optional[_Union[_admin_pb2.ACLResponse, _Mapping]] = ..., progress_update: _Optional[_Union[_progress_pb2.ProgressUpdate, _Mapping]] = ..., workflow_response: _Optional[_Union[_task_pb2.WorkflowResponse, _Mapping]] = ..., workflow_op: _Optional[_Union[_task_pb2.WorkflowOperation, _Mapping]] = ..., token: _Optional[_Union[_admin_pb2.TokenResponse, _Mapping]] = ..., audit_response: _Optional[_Union[_admin_pb2.AuditQueryResponse, _Mapping]] = ..., authority_grant: _Optional[_Union[_authority_pb2.AuthorityGrantResponse, _Mapping]] = ..., create_task: _Optional[_Union[_task_pb2.CreateTaskResponse, _Mapping]] = ..., proxy_http_response: _Optional[_Union[ProxyHttpResponse, _Mapping]] = ..., proxy_http_body_chunk: _Optional[_Union[ProxyHttpBodyChunk, _Mapping]] = ..., tunnel_ack: _Optional[_Union[TunnelAck, _Mapping]] = ..., tunnel_close: _Optional[_Union[TunnelClose, _Mapping]] = ..., tunnel_data: _Optional[_Union[TunnelData, _Mapping]] = ..., proxy_http_request: _Optional[_Union[ProxyHttpRequest, _Mapping]] = ..., resolve_authority_response: _Optional[_Union[_authority_pb2.ResolveAuthorityResponse, _Mapping]] = ..., connection_status_response: _Optional[_Union[_connection_pb2.ConnectionStatusResponse, _Mapping]] = ..., authority_grant_revocation: _Optional[_Union[_authority_pb2.AuthorityGrantRevocation, _Mapping]] = ..., submit_audit_event_response: _Optional[_Union[_admin_pb2.SubmitAuditEventResponse, _Mapping]] = ..., authority_request_response: _Optional[_Union[_authority_pb2.AuthorityRequestOperationResponse, _Mapping]] = ..., authority_request_event: _Optional[_Union[_authority_pb2.AuthorityRequestEvent, _Mapping]] = ..., task_hibernated: _Optional[_Union[_task_pb2.TaskHibernated, _Mapping]] = ..., task_subscription_response: _Optional[_Union[_task_pb2.TaskSubscriptionOperationResponse, _Mapping]] = ..., task_event: _Optional[_Union[_task_pb2.TaskEvent, _Mapping]] = ..., receipt: _Optional[_Union[_messaging_pb2.SendReceipt, _Mapping]] = ..., gap: _Optional[_Union[_messaging_pb2.HistoryGap, _Mapping]] = ..., heartbeat: _Optional[_Union[_connection_pb2.Heartbeat, _Mapping]] = ..., credential_expiring: _Optional[_Union[_connection_pb2.CredentialExpiring, _Mapping]] = ..., workspace_switched: _Optional[_Union[_connection_pb2.WorkspaceSwitched, _Mapping]] = ..., message_status: _Optional[_Union[_messaging_pb2.MessageStatus, _Mapping]] = ..., reauthenticated: _Optional[_Union[_connection_pb2.Reauthenticated, _Mapping]] = ..., dead_letter: _Optional[_Union[_messaging_pb2.DeadLetterNotice, _Mapping]] = ..., reply: _Optional[_Union[_messaging_pb2.IncomingMessage, _Mapping]] = ..., running_tasks: _Optional[_Union[_task_pb2.RunningTasks, _Mapping]] = ..., serve_calls: _Optional[_Union[_call_pb2.ServeCallsResponse, _Mapping]] = ..., append_task_events: _Optional[_Union[_call_pb2.AppendTaskEventsResponse, _Mapping]] = ..., subscribe_task_events: _Optional[_Union[_call_pb2.SubscribeTaskEventsResponse, _Mapping]] = ..., task_event_batch: _Optional[_Union[_call_pb2.TaskEventBatch, _Mapping]] = ..., conversation: _Optional[_Union[_call_pb2.ConversationResponse, _Mapping]] = ..., turn_ended: _Optional[_Union[_call_pb2.TurnEnded, _Mapping]] = ..., journal: _Optional[_Union[_application_pb2.CallJournal, _Mapping]] = ..., call_done: _Optional[_Union[_application_pb2.CallDone, _Mapping]] = ..., release_call: _Optional[_Union[_application_pb2.ReleaseCall, _Mapping]] = ..., question_list: _Optional[_Union[_application_pb2.QuestionList, _Mapping]] = ..., conversation_list: _Optional[_Union[_application_pb2.ConversationList, _Mapping]] = ..., call_state: _Optional[_Union[_application_pb2.CallStateResponse, _Mapping]] = ..., proxy_http_control: _Optional[_Union[ProxyHttpControl, _Mapping]] = ..., active_extensions: _Optional[_Iterable[str]] = ..., batch: _Optional[_Iterable[_Union[DownstreamMessage, _Mapping]]] = ...) -> None: ...
 
 class ProxyError(_message.Message):
     __slots__ = ["kind", "message", "retry_after_ms"]
@@ -273,7 +286,7 @@ class TunnelOpen(_message.Message):
     def __init__(self, tunnel_id: _Optional[str] = ...) -> None: ...
 
 class UpstreamMessage(_message.Message):
-    __slots__ = ["ack", "acl_op", "active_extensions", "admin_query", "agent_op", "append_task_events", "audit_query", "authority_grant_op", "authority_request_op", "await_replies", "batch", "checkpoint_op", "connection_status_request", "conversation_query", "create_task", "heartbeat", "init", "kv_op", "progress", "proxy_http_body_chunk", "proxy_http_control", "proxy_http_request", "proxy_http_response", "reauthenticate", "resolve_authority_request", "send", "serve_calls", "session_op", "submit_audit_event", "subscribe_task_events", "switch_workspace", "task_op", "task_query", "task_subscription_op", "token_op", "tunnel_ack", "tunnel_close", "tunnel_data", "tunnel_open", "unsubscribe_task_events", "update_filters", "where_is", "workflow_op", "workflow_response", "workspace_op"]
+    __slots__ = ["ack", "acl_op", "active_extensions", "admin_query", "agent_op", "append_task_events", "audit_query", "authority_grant_op", "authority_request_op", "await_replies", "batch", "call_state_op", "checkpoint_op", "connection_status_request", "conversation_op", "conversation_query", "create_task", "heartbeat", "init", "kv_op", "list_conversations", "list_questions", "progress", "proxy_http_body_chunk", "proxy_http_control", "proxy_http_request", "proxy_http_response", "read_journal", "reauthenticate", "resolve_authority_request", "save_step", "send", "serve_calls", "session_op", "submit_audit_event", "subscribe_task_events", "switch_workspace", "task_op", "task_query", "task_subscription_op", "token_op", "tunnel_ack", "tunnel_close", "tunnel_data", "tunnel_open", "unsubscribe_task_events", "update_filters", "void_output", "where_is", "workflow_op", "workflow_response", "workspace_op"]
     ACK_FIELD_NUMBER: _ClassVar[int]
     ACL_OP_FIELD_NUMBER: _ClassVar[int]
     ACTIVE_EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
@@ -285,20 +298,26 @@ class UpstreamMessage(_message.Message):
     AUTHORITY_REQUEST_OP_FIELD_NUMBER: _ClassVar[int]
     AWAIT_REPLIES_FIELD_NUMBER: _ClassVar[int]
     BATCH_FIELD_NUMBER: _ClassVar[int]
+    CALL_STATE_OP_FIELD_NUMBER: _ClassVar[int]
     CHECKPOINT_OP_FIELD_NUMBER: _ClassVar[int]
     CONNECTION_STATUS_REQUEST_FIELD_NUMBER: _ClassVar[int]
+    CONVERSATION_OP_FIELD_NUMBER: _ClassVar[int]
     CONVERSATION_QUERY_FIELD_NUMBER: _ClassVar[int]
     CREATE_TASK_FIELD_NUMBER: _ClassVar[int]
     HEARTBEAT_FIELD_NUMBER: _ClassVar[int]
     INIT_FIELD_NUMBER: _ClassVar[int]
     KV_OP_FIELD_NUMBER: _ClassVar[int]
+    LIST_CONVERSATIONS_FIELD_NUMBER: _ClassVar[int]
+    LIST_QUESTIONS_FIELD_NUMBER: _ClassVar[int]
     PROGRESS_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_BODY_CHUNK_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_CONTROL_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_REQUEST_FIELD_NUMBER: _ClassVar[int]
     PROXY_HTTP_RESPONSE_FIELD_NUMBER: _ClassVar[int]
+    READ_JOURNAL_FIELD_NUMBER: _ClassVar[int]
     REAUTHENTICATE_FIELD_NUMBER: _ClassVar[int]
     RESOLVE_AUTHORITY_REQUEST_FIELD_NUMBER: _ClassVar[int]
+    SAVE_STEP_FIELD_NUMBER: _ClassVar[int]
     SEND_FIELD_NUMBER: _ClassVar[int]
     SERVE_CALLS_FIELD_NUMBER: _ClassVar[int]
     SESSION_OP_FIELD_NUMBER: _ClassVar[int]
@@ -315,6 +334,7 @@ class UpstreamMessage(_message.Message):
     TUNNEL_OPEN_FIELD_NUMBER: _ClassVar[int]
     UNSUBSCRIBE_TASK_EVENTS_FIELD_NUMBER: _ClassVar[int]
     UPDATE_FILTERS_FIELD_NUMBER: _ClassVar[int]
+    VOID_OUTPUT_FIELD_NUMBER: _ClassVar[int]
     WHERE_IS_FIELD_NUMBER: _ClassVar[int]
     WORKFLOW_OP_FIELD_NUMBER: _ClassVar[int]
     WORKFLOW_RESPONSE_FIELD_NUMBER: _ClassVar[int]
@@ -330,20 +350,26 @@ class UpstreamMessage(_message.Message):
     authority_request_op: _authority_pb2.AuthorityRequestOperation
     await_replies: _messaging_pb2.AwaitReplies
     batch: _containers.RepeatedCompositeFieldContainer[UpstreamMessage]
+    call_state_op: _application_pb2.CallStateOperation
     checkpoint_op: _kv_pb2.CheckpointOperation
     connection_status_request: _connection_pb2.ConnectionStatusRequest
+    conversation_op: _application_pb2.ConversationOperation
     conversation_query: _call_pb2.ConversationQuery
     create_task: _task_pb2.CreateTaskRequest
     heartbeat: _connection_pb2.Heartbeat
     init: _connection_pb2.InitConnection
     kv_op: _kv_pb2.KVOperation
+    list_conversations: _application_pb2.ListConversations
+    list_questions: _application_pb2.ListQuestions
     progress: _progress_pb2.ProgressReport
     proxy_http_body_chunk: ProxyHttpBodyChunk
     proxy_http_control: ProxyHttpControl
     proxy_http_request: ProxyHttpRequest
     proxy_http_response: ProxyHttpResponse
+    read_journal: _application_pb2.ReadJournal
     reauthenticate: _connection_pb2.Reauthenticate
     resolve_authority_request: _authority_pb2.ResolveAuthorityRequest
+    save_step: _application_pb2.SaveStep
     send: _messaging_pb2.SendMessage
     serve_calls: _call_pb2.ServeCalls
     session_op: _admin_pb2.SessionOperation
@@ -360,8 +386,9 @@ class UpstreamMessage(_message.Message):
     tunnel_open: TunnelOpen
     unsubscribe_task_events: _call_pb2.UnsubscribeTaskEvents
     update_filters: _connection_pb2.DeliveryOptions
+    void_output: _application_pb2.VoidOutput
     where_is: _messaging_pb2.MessageStatusRequest
     workflow_op: _task_pb2.WorkflowOperation
     workflow_response: _task_pb2.WorkflowResponse
     workspace_op: _admin_pb2.WorkspaceOperation
-    def __init__(self, init: _Optional[_Union[_connection_pb2.InitConnection, _Mapping]] = ..., send: _Optional[_Union[_messaging_pb2.SendMessage, _Mapping]] = ..., switch_workspace: _Optional[_Union[_connection_pb2.SwitchWorkspace, _Mapping]] = ..., kv_op: _Optional[_Union[_kv_pb2.KVOperation, _Mapping]] = ..., create_task: _Optional[_Union[_task_pb2.CreateTaskRequest, _Mapping]] = ..., checkpoint_op: _Optional[_Union[_kv_pb2.CheckpointOperation, _Mapping]] = ..., admin_query: _Optional[_Union[_admin_pb2.AdminQuery, _Mapping]] = ..., session_op: _Optional[_Union[_admin_pb2.SessionOperation, _Mapping]] = ..., task_query: _Optional[_Union[_task_pb2.TaskQuery, _Mapping]] = ..., task_op: _Optional[_Union[_task_pb2.TaskOperation, _Mapping]] = ..., workspace_op: _Optional[_Union[_admin_pb2.WorkspaceOperation, _Mapping]] = ..., agent_op: _Optional[_Union[_admin_pb2.AgentOperation, _Mapping]] = ..., acl_op: _Optional[_Union[_admin_pb2.ACLOperation, _Mapping]] = ..., progress: _Optional[_Union[_progress_pb2.ProgressReport, _Mapping]] = ..., workflow_op: _Optional[_Union[_task_pb2.WorkflowOperation, _Mapping]] = ..., workflow_response: _Optional[_Union[_task_pb2.WorkflowResponse, _Mapping]] = ..., token_op: _Optional[_Union[_admin_pb2.TokenOperation, _Mapping]] = ..., audit_query: _Optional[_Union[_admin_pb2.AuditQuery, _Mapping]] = ..., authority_grant_op: _Optional[_Union[_authority_pb2.AuthorityGrantOperation, _Mapping]] = ..., proxy_http_request: _Optional[_Union[ProxyHttpRequest, _Mapping]] = ..., proxy_http_body_chunk: _Optional[_Union[ProxyHttpBodyChunk, _Mapping]] = ..., tunnel_open: _Optional[_Union[TunnelOpen, _Mapping]] = ..., tunnel_data: _Optional[_Union[TunnelData, _Mapping]] = ..., tunnel_close: _Optional[_Union[TunnelClose, _Mapping]] = ..., proxy_http_response: _Optional[_Union[ProxyHttpResponse, _Mapping]] = ..., tunnel_ack: _Optional[_Union[TunnelAck, _Mapping]] = ..., resolve_authority_request: _Optional[_Union[_authority_pb2.ResolveAuthorityRequest, _Mapping]] = ..., connection_status_request: _Optional[_Union[_connection_pb2.ConnectionStatusRequest, _Mapping]] = ..., submit_audit_event: _Optional[_Union[_admin_pb2.SubmitAuditEventRequest, _Mapping]] = ..., authority_request_op: _Optional[_Union[_authority_pb2.AuthorityRequestOperation, _Mapping]] = ..., task_subscription_op: _Optional[_Union[_task_pb2.TaskSubscriptionOperation, _Mapping]] = ..., ack: _Optional[_Union[_messaging_pb2.DeliveryAck, _Mapping]] = ..., reauthenticate: _Optional[_Union[_connection_pb2.Reauthenticate, _Mapping]] = ..., update_filters: _Optional[_Union[_connection_pb2.DeliveryOptions, _Mapping]] = ..., heartbeat: _Optional[_Union[_connection_pb2.Heartbeat, _Mapping]] = ..., where_is: _Optional[_Union[_messaging_pb2.MessageStatusRequest, _Mapping]] = ..., await_replies: _Optional[_Union[_messaging_pb2.AwaitReplies, _Mapping]] = ..., serve_calls: _Optional[_Union[_call_pb2.ServeCalls, _Mapping]] = ..., append_task_events: _Optional[_Union[_call_pb2.AppendTaskEvents, _Mapping]] = ..., subscribe_task_events: _Optional[_Union[_call_pb2.SubscribeTaskEvents, _Mapping]] = ..., unsubscribe_task_events: _Optional[_Union[_call_pb2.UnsubscribeTaskEvents, _Mapping]] = ..., conversation_query: _Optional[_Union[_call_pb2.ConversationQuery, _Mapping]] = ..., proxy_http_control: _Optional[_Union[ProxyHttpControl, _Mapping]] = ..., active_extensions: _Optional[_Iterable[str]] = ..., batch: _Optional[_Iterable[_Union[UpstreamMessage, _Mapping]]] = ...) -> None: ...
+    def __init__(self, init: _Optional[_Union[_connection_pb2.InitConnection, _Mapping]] = ..., send: _Optional[_Union[_messaging_pb2.SendMessage, _Mapping]] = ..., switch_workspace: _Optional[_Union[_connection_pb2.SwitchWorkspace, _Mapping]] = ..., kv_op: _Optional[_Union[_kv_pb2.KVOperation, _Mapping]] = ..., create_task: _Optional[_Union[_task_pb2.CreateTaskRequest, _Mapping]] = ..., checkpoint_op: _Optional[_Union[_kv_pb2.CheckpointOperation, _Mapping]] = ..., admin_query: _Optional[_Union[_admin_pb2.AdminQuery, _Mapping]] = ..., session_op: _Optional[_Union[_admin_pb2.SessionOperation, _Mapping]] = ..., task_query: _Optional[_Union[_task_pb2.TaskQuery, _Mapping]] = ..., task_op: _Optional[_Union[_task_pb2.TaskOperation, _Mapping]] = ..., workspace_op: _Optional[_Union[_admin_pb2.WorkspaceOperation, _Mapping]] = ..., agent_op: _Optional[_Union[_admin_pb2.AgentOperation, _Mapping]] = ..., acl_op: _Optional[_Union[_admin_pb2.ACLOperation, _Mapping]] = ..., progress: _Optional[_Union[_progress_pb2.ProgressReport, _Mapping]] = ..., workflow_op: _Optional[_Union[_task_pb2.WorkflowOperation, _Mapping]] = ..., workflow_response: _Optional[_Union[_task_pb2.WorkflowResponse, _Mapping]] = ..., token_op: _Optional[_Union[_admin_pb2.TokenOperation, _Mapping]] = ..., audit_query: _Optional[_Union[_admin_pb2.AuditQuery, _Mapping]] = ..., authority_grant_op: _Optional[_Union[_authority_pb2.AuthorityGrantOperation, _Mapping]] = ..., proxy_http_request: _Optional[_Union[ProxyHttpRequest, _Mapping]] = ..., proxy_http_body_chunk: _Optional[_Union[ProxyHttpBodyChunk, _Mapping]] = ..., tunnel_open: _Optional[_Union[TunnelOpen, _Mapping]] = ..., tunnel_data: _Optional[_Union[TunnelData, _Mapping]] = ..., tunnel_close: _Optional[_Union[TunnelClose, _Mapping]] = ..., proxy_http_response: _Optional[_Union[ProxyHttpResponse, _Mapping]] = ..., tunnel_ack: _Optional[_Union[TunnelAck, _Mapping]] = ..., resolve_authority_request: _Optional[_Union[_authority_pb2.ResolveAuthorityRequest, _Mapping]] = ..., connection_status_request: _Optional[_Union[_connection_pb2.ConnectionStatusRequest, _Mapping]] = ..., submit_audit_event: _Optional[_Union[_admin_pb2.SubmitAuditEventRequest, _Mapping]] = ..., authority_request_op: _Optional[_Union[_authority_pb2.AuthorityRequestOperation, _Mapping]] = ..., task_subscription_op: _Optional[_Union[_task_pb2.TaskSubscriptionOperation, _Mapping]] = ..., ack: _Optional[_Union[_messaging_pb2.DeliveryAck, _Mapping]] = ..., reauthenticate: _Optional[_Union[_connection_pb2.Reauthenticate, _Mapping]] = ..., update_filters: _Optional[_Union[_connection_pb2.DeliveryOptions, _Mapping]] = ..., heartbeat: _Optional[_Union[_connection_pb2.Heartbeat, _Mapping]] = ..., where_is: _Optional[_Union[_messaging_pb2.MessageStatusRequest, _Mapping]] = ..., await_replies: _Optional[_Union[_messaging_pb2.AwaitReplies, _Mapping]] = ..., serve_calls: _Optional[_Union[_call_pb2.ServeCalls, _Mapping]] = ..., append_task_events: _Optional[_Union[_call_pb2.AppendTaskEvents, _Mapping]] = ..., subscribe_task_events: _Optional[_Union[_call_pb2.SubscribeTaskEvents, _Mapping]] = ..., unsubscribe_task_events: _Optional[_Union[_call_pb2.UnsubscribeTaskEvents, _Mapping]] = ..., conversation_query: _Optional[_Union[_call_pb2.ConversationQuery, _Mapping]] = ..., read_journal: _Optional[_Union[_application_pb2.ReadJournal, _Mapping]] = ..., save_step: _Optional[_Union[_application_pb2.SaveStep, _Mapping]] = ..., void_output: _Optional[_Union[_application_pb2.VoidOutput, _Mapping]] = ..., list_questions: _Optional[_Union[_application_pb2.ListQuestions, _Mapping]] = ..., list_conversations: _Optional[_Union[_application_pb2.ListConversations, _Mapping]] = ..., conversation_op: _Optional[_Union[_application_pb2.ConversationOperation, _Mapping]] = ..., call_state_op: _Optional[_Union[_application_pb2.CallStateOperation, _Mapping]] = ..., proxy_http_control: _Optional[_Union[ProxyHttpControl, _Mapping]] = ..., active_extensions: _Optional[_Iterable[str]] = ..., batch: _Optional[_Iterable[_Union[UpstreamMessage, _Mapping]]] = ...) -> None: ...

@@ -39,24 +39,74 @@ WAIT_REASON_DEPENDENCY: WaitReason
 WAIT_REASON_HIBERNATION: WaitReason
 WAIT_REASON_INPUT: WaitReason
 WAIT_REASON_UNSPECIFIED: WaitReason
+WHEN_BUSY_INTERRUPT: WhenBusy
+WHEN_BUSY_PARALLEL: WhenBusy
+WHEN_BUSY_QUEUE: WhenBusy
+WHEN_BUSY_REJECT: WhenBusy
+WHEN_BUSY_UNSPECIFIED: WhenBusy
 
 class CallAssignment(_message.Message):
-    __slots__ = ["caller", "context_id", "input", "media_type"]
+    __slots__ = ["borrowed", "caller", "context_id", "deadline_at_ms", "end_user", "input", "media_type", "parent_id", "replay", "resumable", "traceparent", "user"]
+    BORROWED_FIELD_NUMBER: _ClassVar[int]
     CALLER_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
+    DEADLINE_AT_MS_FIELD_NUMBER: _ClassVar[int]
+    END_USER_FIELD_NUMBER: _ClassVar[int]
     INPUT_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
+    PARENT_ID_FIELD_NUMBER: _ClassVar[int]
+    REPLAY_FIELD_NUMBER: _ClassVar[int]
+    RESUMABLE_FIELD_NUMBER: _ClassVar[int]
+    TRACEPARENT_FIELD_NUMBER: _ClassVar[int]
+    USER_FIELD_NUMBER: _ClassVar[int]
+    borrowed: bool
     caller: str
     context_id: str
+    deadline_at_ms: int
+    end_user: str
     input: StoredEvent
     media_type: str
-    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ...) -> None: ...
+    parent_id: str
+    replay: bool
+    resumable: bool
+    traceparent: str
+    user: str
+    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ...) -> None: ...
+
+class CallParent(_message.Message):
+    __slots__ = ["link", "ordinal", "task_id", "turn"]
+    class Link(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+        __slots__ = []
+    LINK_CHILD: CallParent.Link
+    LINK_DETACHED: CallParent.Link
+    LINK_FIELD_NUMBER: _ClassVar[int]
+    LINK_UNSPECIFIED: CallParent.Link
+    ORDINAL_FIELD_NUMBER: _ClassVar[int]
+    TASK_ID_FIELD_NUMBER: _ClassVar[int]
+    TURN_FIELD_NUMBER: _ClassVar[int]
+    link: CallParent.Link
+    ordinal: int
+    task_id: str
+    turn: int
+    def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ..., link: _Optional[_Union[CallParent.Link, str]] = ..., ordinal: _Optional[int] = ...) -> None: ...
 
 class CallRequest(_message.Message):
-    __slots__ = ["media_type"]
+    __slots__ = ["deadline_ms", "end_user", "media_type", "parent", "replaces", "traceparent", "when_busy"]
+    DEADLINE_MS_FIELD_NUMBER: _ClassVar[int]
+    END_USER_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
+    PARENT_FIELD_NUMBER: _ClassVar[int]
+    REPLACES_FIELD_NUMBER: _ClassVar[int]
+    TRACEPARENT_FIELD_NUMBER: _ClassVar[int]
+    WHEN_BUSY_FIELD_NUMBER: _ClassVar[int]
+    deadline_ms: int
+    end_user: str
     media_type: str
-    def __init__(self, media_type: _Optional[str] = ...) -> None: ...
+    parent: CallParent
+    replaces: str
+    traceparent: str
+    when_busy: WhenBusy
+    def __init__(self, media_type: _Optional[str] = ..., parent: _Optional[_Union[CallParent, _Mapping]] = ..., deadline_ms: _Optional[int] = ..., when_busy: _Optional[_Union[WhenBusy, str]] = ..., replaces: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ...) -> None: ...
 
 class CreateTaskRequest(_message.Message):
     __slots__ = ["assignment_mode", "authorization", "call", "completion_event", "context_id", "correlation_id", "idempotency_key", "launch_param_overrides", "metadata", "payload", "priority", "request_id", "retry_policy", "root_task_id", "separate_launch", "target_agent_id", "target_identity", "target_implementation", "task_class", "task_type", "workspace"]
@@ -152,6 +202,18 @@ class HibernationDescriptor(_message.Message):
     wake_event_types: _containers.RepeatedScalarFieldContainer[str]
     def __init__(self, checkpoint_key: _Optional[str] = ..., resume_session_id: _Optional[str] = ..., wake_event_types: _Optional[_Iterable[str]] = ..., escalation_policy: _Optional[str] = ...) -> None: ...
 
+class Question(_message.Message):
+    __slots__ = ["approvers", "choices", "data", "media_type"]
+    APPROVERS_FIELD_NUMBER: _ClassVar[int]
+    CHOICES_FIELD_NUMBER: _ClassVar[int]
+    DATA_FIELD_NUMBER: _ClassVar[int]
+    MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
+    approvers: _containers.RepeatedScalarFieldContainer[str]
+    choices: _containers.RepeatedScalarFieldContainer[str]
+    data: bytes
+    media_type: str
+    def __init__(self, media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., choices: _Optional[_Iterable[str]] = ..., approvers: _Optional[_Iterable[str]] = ...) -> None: ...
+
 class RetryPolicy(_message.Message):
     __slots__ = ["backoff", "honor_retry_after", "initial_delay_ms", "jitter_factor", "max_attempts", "max_delay_ms", "retryable_status_codes", "schedule_ms"]
     BACKOFF_FIELD_NUMBER: _ClassVar[int]
@@ -186,11 +248,14 @@ class RunningTasks(_message.Message):
     def __init__(self, turns: _Optional[_Mapping[str, int]] = ...) -> None: ...
 
 class StoredEvent(_message.Message):
-    __slots__ = ["at_ms", "attempt", "data", "kind", "media_type", "name", "origin_seq", "paused", "seq", "status"]
+    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "kind", "media_type", "name", "origin_seq", "paused", "question", "seq", "status", "step"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
     AT_MS_FIELD_NUMBER: _ClassVar[int]
+    BY_FIELD_NUMBER: _ClassVar[int]
+    CHILD_ID_FIELD_NUMBER: _ClassVar[int]
+    CHILD_SEQ_FIELD_NUMBER: _ClassVar[int]
     DATA_FIELD_NUMBER: _ClassVar[int]
     KIND_DATA: StoredEvent.Kind
     KIND_FIELD_NUMBER: _ClassVar[int]
@@ -203,19 +268,26 @@ class StoredEvent(_message.Message):
     NAME_FIELD_NUMBER: _ClassVar[int]
     ORIGIN_SEQ_FIELD_NUMBER: _ClassVar[int]
     PAUSED_FIELD_NUMBER: _ClassVar[int]
+    QUESTION_FIELD_NUMBER: _ClassVar[int]
     SEQ_FIELD_NUMBER: _ClassVar[int]
     STATUS_FIELD_NUMBER: _ClassVar[int]
+    STEP_FIELD_NUMBER: _ClassVar[int]
     at_ms: int
     attempt: int
+    by: str
+    child_id: str
+    child_seq: int
     data: bytes
     kind: StoredEvent.Kind
     media_type: str
     name: str
     origin_seq: int
     paused: bool
+    question: Question
     seq: int
     status: TaskStatus
-    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ...) -> None: ...
+    step: str
+    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ...) -> None: ...
 
 class TaskAssignment(_message.Message):
     __slots__ = ["assigned_at", "assigned_to", "attempt", "call", "checkpoint_key", "inherited", "launch_params", "metadata", "payload", "profile", "resume_session_id", "specifier", "status", "target_implementation", "task_class", "task_id", "task_type", "turn", "workspace"]
@@ -384,7 +456,7 @@ class TaskHibernated(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., descriptor: _Optional[_Union[HibernationDescriptor, _Mapping]] = ...) -> None: ...
 
 class TaskInfo(_message.Message):
-    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "correlation_id", "created_at", "creator_actor_id", "depends_on", "disconnected_at", "error", "grace_window_ms", "max_attempts", "metadata", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "turn", "wait_spec", "workspace"]
+    __slots__ = ["assigned_to", "attempt", "authority_grant_id", "authority_mode", "call", "completed_at", "completion_event", "context_id", "correlation_id", "created_at", "creator_actor_id", "deadline_at_ms", "depends_on", "disconnected_at", "end_user", "error", "grace_window_ms", "max_attempts", "metadata", "parent_authority_grant_id", "parent_task_id", "paused_at", "priority", "queue_reason", "root_authority_grant_id", "root_subject_id", "root_subject_type", "root_task_id", "started_at", "status", "subject_id", "subject_type", "target_topic", "task_class", "task_id", "task_type", "turn", "user", "wait_spec", "workspace"]
     class MetadataEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -403,8 +475,10 @@ class TaskInfo(_message.Message):
     CORRELATION_ID_FIELD_NUMBER: _ClassVar[int]
     CREATED_AT_FIELD_NUMBER: _ClassVar[int]
     CREATOR_ACTOR_ID_FIELD_NUMBER: _ClassVar[int]
+    DEADLINE_AT_MS_FIELD_NUMBER: _ClassVar[int]
     DEPENDS_ON_FIELD_NUMBER: _ClassVar[int]
     DISCONNECTED_AT_FIELD_NUMBER: _ClassVar[int]
+    END_USER_FIELD_NUMBER: _ClassVar[int]
     ERROR_FIELD_NUMBER: _ClassVar[int]
     GRACE_WINDOW_MS_FIELD_NUMBER: _ClassVar[int]
     MAX_ATTEMPTS_FIELD_NUMBER: _ClassVar[int]
@@ -413,6 +487,7 @@ class TaskInfo(_message.Message):
     PARENT_TASK_ID_FIELD_NUMBER: _ClassVar[int]
     PAUSED_AT_FIELD_NUMBER: _ClassVar[int]
     PRIORITY_FIELD_NUMBER: _ClassVar[int]
+    QUEUE_REASON_FIELD_NUMBER: _ClassVar[int]
     ROOT_AUTHORITY_GRANT_ID_FIELD_NUMBER: _ClassVar[int]
     ROOT_SUBJECT_ID_FIELD_NUMBER: _ClassVar[int]
     ROOT_SUBJECT_TYPE_FIELD_NUMBER: _ClassVar[int]
@@ -426,6 +501,7 @@ class TaskInfo(_message.Message):
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TASK_TYPE_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
+    USER_FIELD_NUMBER: _ClassVar[int]
     WAIT_SPEC_FIELD_NUMBER: _ClassVar[int]
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
     assigned_to: str
@@ -439,8 +515,10 @@ class TaskInfo(_message.Message):
     correlation_id: str
     created_at: int
     creator_actor_id: str
+    deadline_at_ms: int
     depends_on: _containers.RepeatedScalarFieldContainer[str]
     disconnected_at: int
+    end_user: str
     error: str
     grace_window_ms: int
     max_attempts: int
@@ -449,6 +527,7 @@ class TaskInfo(_message.Message):
     parent_task_id: str
     paused_at: int
     priority: TaskPriority
+    queue_reason: str
     root_authority_grant_id: str
     root_subject_id: str
     root_subject_type: str
@@ -462,15 +541,17 @@ class TaskInfo(_message.Message):
     task_id: str
     task_type: str
     turn: int
+    user: str
     wait_spec: WaitSpec
     workspace: str
-    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ...) -> None: ...
 
 class TaskOperation(_message.Message):
-    __slots__ = ["attempt", "events", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]
+    __slots__ = ["attempt", "end_user", "events", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]
     class OpType(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
+    END_USER_FIELD_NUMBER: _ClassVar[int]
     EVENTS_FIELD_NUMBER: _ClassVar[int]
     FINAL_FIELD_NUMBER: _ClassVar[int]
     INTERJECT_FIELD_NUMBER: _ClassVar[int]
@@ -495,6 +576,7 @@ class TaskOperation(_message.Message):
     TURN_FIELD_NUMBER: _ClassVar[int]
     WAIT_SPEC_FIELD_NUMBER: _ClassVar[int]
     attempt: int
+    end_user: str
     events: _containers.RepeatedCompositeFieldContainer[StoredEvent]
     final: bool
     interject: bool
@@ -509,7 +591,7 @@ class TaskOperation(_message.Message):
     task_id: str
     turn: int
     wait_spec: WaitSpec
-    def __init__(self, op: _Optional[_Union[TaskOperation.OpType, str]] = ..., task_id: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., operation_id: _Optional[str] = ..., attempt: _Optional[int] = ..., turn: _Optional[int] = ..., events: _Optional[_Iterable[_Union[StoredEvent, _Mapping]]] = ..., offset: _Optional[int] = ..., interject: bool = ..., final: bool = ..., retry_after_ms: _Optional[int] = ..., omit_task: bool = ..., question: _Optional[int] = ...) -> None: ...
+    def __init__(self, op: _Optional[_Union[TaskOperation.OpType, str]] = ..., task_id: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., operation_id: _Optional[str] = ..., attempt: _Optional[int] = ..., turn: _Optional[int] = ..., events: _Optional[_Iterable[_Union[StoredEvent, _Mapping]]] = ..., offset: _Optional[int] = ..., interject: bool = ..., final: bool = ..., retry_after_ms: _Optional[int] = ..., omit_task: bool = ..., question: _Optional[int] = ..., end_user: _Optional[str] = ...) -> None: ...
 
 class TaskOperationResponse(_message.Message):
     __slots__ = ["error", "message", "request_id", "success", "task"]
@@ -624,7 +706,7 @@ class TaskSubscriptionOperationResponse(_message.Message):
     def __init__(self, success: bool = ..., error: _Optional[str] = ..., client_request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., subscription_id: _Optional[str] = ...) -> None: ...
 
 class WaitSpec(_message.Message):
-    __slots__ = ["authority_request_id", "depends_on", "expected_principal", "hibernation", "input_match", "reason", "scheduled_wake_unix_ms", "timeout_ms", "wake_on_any"]
+    __slots__ = ["authority_request_id", "child_id", "child_question", "depends_on", "expected_principal", "hibernation", "input_match", "key", "question", "reason", "scheduled_wake_unix_ms", "timeout_ms", "wake_on_any"]
     class InputMatchEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -633,24 +715,32 @@ class WaitSpec(_message.Message):
         value: str
         def __init__(self, key: _Optional[str] = ..., value: _Optional[str] = ...) -> None: ...
     AUTHORITY_REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    CHILD_ID_FIELD_NUMBER: _ClassVar[int]
+    CHILD_QUESTION_FIELD_NUMBER: _ClassVar[int]
     DEPENDS_ON_FIELD_NUMBER: _ClassVar[int]
     EXPECTED_PRINCIPAL_FIELD_NUMBER: _ClassVar[int]
     HIBERNATION_FIELD_NUMBER: _ClassVar[int]
     INPUT_MATCH_FIELD_NUMBER: _ClassVar[int]
+    KEY_FIELD_NUMBER: _ClassVar[int]
+    QUESTION_FIELD_NUMBER: _ClassVar[int]
     REASON_FIELD_NUMBER: _ClassVar[int]
     SCHEDULED_WAKE_UNIX_MS_FIELD_NUMBER: _ClassVar[int]
     TIMEOUT_MS_FIELD_NUMBER: _ClassVar[int]
     WAKE_ON_ANY_FIELD_NUMBER: _ClassVar[int]
     authority_request_id: str
+    child_id: str
+    child_question: int
     depends_on: _containers.RepeatedScalarFieldContainer[str]
     expected_principal: str
     hibernation: HibernationDescriptor
     input_match: _containers.ScalarMap[str, str]
+    key: str
+    question: Question
     reason: WaitReason
     scheduled_wake_unix_ms: int
     timeout_ms: int
     wake_on_any: bool
-    def __init__(self, reason: _Optional[_Union[WaitReason, str]] = ..., expected_principal: _Optional[str] = ..., input_match: _Optional[_Mapping[str, str]] = ..., authority_request_id: _Optional[str] = ..., depends_on: _Optional[_Iterable[str]] = ..., wake_on_any: bool = ..., timeout_ms: _Optional[int] = ..., scheduled_wake_unix_ms: _Optional[int] = ..., hibernation: _Optional[_Union[HibernationDescriptor, _Mapping]] = ...) -> None: ...
+    def __init__(self, reason: _Optional[_Union[WaitReason, str]] = ..., expected_principal: _Optional[str] = ..., input_match: _Optional[_Mapping[str, str]] = ..., authority_request_id: _Optional[str] = ..., depends_on: _Optional[_Iterable[str]] = ..., wake_on_any: bool = ..., timeout_ms: _Optional[int] = ..., scheduled_wake_unix_ms: _Optional[int] = ..., hibernation: _Optional[_Union[HibernationDescriptor, _Mapping]] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., key: _Optional[str] = ..., child_id: _Optional[str] = ..., child_question: _Optional[int] = ...) -> None: ...
 
 class WorkflowOperation(_message.Message):
     __slots__ = ["request_id"]
@@ -684,4 +774,7 @@ class BackoffStrategy(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     __slots__ = []
 
 class WaitReason(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+    __slots__ = []
+
+class WhenBusy(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     __slots__ = []

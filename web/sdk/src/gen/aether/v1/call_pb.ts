@@ -49,7 +49,7 @@
 
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
-import type { StoredEvent, TaskInfo } from "./task_pb.js";
+import type { StoredEvent, TaskInfo, WhenBusy } from "./task_pb.js";
 import { file_aether_v1_task } from "./task_pb.js";
 import type { Message } from "@bufbuild/protobuf";
 
@@ -57,7 +57,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/call.proto.
  */
 export const file_aether_v1_call: GenFile = /*@__PURE__*/
-  fileDesc("ChRhZXRoZXIvdjEvY2FsbC5wcm90bxIJYWV0aGVyLnYxIl4KClNlcnZlQ2FsbHMSEgoKcmVxdWVzdF9pZBgBIAEoCRITCgtjb25jdXJyZW5jeRgCIAEoDRIUCgxtYXhfYXR0ZW1wdHMYAyABKA0SEQoJbGluZ2VyaW5nGAQgASgNIigKElNlcnZlQ2FsbHNSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJIioKCVR1cm5FbmRlZBIPCgd0YXNrX2lkGAEgASgJEgwKBHR1cm4YAiABKAQifQoQQXBwZW5kVGFza0V2ZW50cxISCgpyZXF1ZXN0X2lkGAEgASgJEg8KB3Rhc2tfaWQYAiABKAkSDAoEdHVybhgDIAEoBBIOCgZvZmZzZXQYBCABKAQSJgoGZXZlbnRzGAUgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50IkAKGEFwcGVuZFRhc2tFdmVudHNSZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEhAKCGxhc3Rfc2VxGAIgASgEIpsCChNTdWJzY3JpYmVUYXNrRXZlbnRzEhIKCnJlcXVlc3RfaWQYASABKAkSFwoPc3Vic2NyaXB0aW9uX2lkGAIgASgJEg8KB3Rhc2tfaWQYAyABKAkSEQoJYWZ0ZXJfc2VxGAQgASgEEjMKBXVudGlsGAUgASgOMiQuYWV0aGVyLnYxLlN1YnNjcmliZVRhc2tFdmVudHMuVW50aWwSEQoJbWF4X2J5dGVzGAYgASgEEhMKC3NraXBfb3V0cHV0GAcgASgIEhEKCW9taXRfdGFzaxgIIAEoCCJDCgVVbnRpbBIVChFVTlRJTF9VTlNQRUNJRklFRBAAEhEKDVVOVElMX1dBSVRJTkcQARIQCgxVTlRJTF9TVE9SRUQQAiJmChtTdWJzY3JpYmVUYXNrRXZlbnRzUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRIhCgR0YXNrGAIgASgLMhMuYWV0aGVyLnYxLlRhc2tJbmZvEhAKCGxhc3Rfc2VxGAMgASgEIjAKFVVuc3Vic2NyaWJlVGFza0V2ZW50cxIXCg9zdWJzY3JpcHRpb25faWQYASABKAkizgIKDlRhc2tFdmVudEJhdGNoEhcKD3N1YnNjcmlwdGlvbl9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEiYKBmV2ZW50cxgDIAMoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIqCgNlbmQYBCABKA4yHS5hZXRoZXIudjEuVGFza0V2ZW50QmF0Y2guRW5kEiYKBnN0YXR1cxgFIAEoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBISCgplcnJvcl9jb2RlGAYgASgJEhUKDWVycm9yX21lc3NhZ2UYByABKAkiawoDRW5kEhMKD0VORF9VTlNQRUNJRklFRBAAEhAKDEVORF9URVJNSU5BTBABEg8KC0VORF9XQUlUSU5HEAISDgoKRU5EX1NUT1JFRBADEg0KCUVORF9MSU1JVBAEEg0KCUVORF9FUlJPUhAFIoIBChFDb252ZXJzYXRpb25RdWVyeRISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCmNvbnRleHRfaWQYAiABKAkSEQoJd29ya3NwYWNlGAMgASgJEg8KB3Rhc2tfaWQYBCABKAkSDQoFbGltaXQYBSABKA0SEgoKcGFnZV90b2tlbhgGIAEoCSJyChRDb252ZXJzYXRpb25SZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEi0KB2VudHJpZXMYAiADKAsyHC5hZXRoZXIudjEuQ29udmVyc2F0aW9uRW50cnkSFwoPbmV4dF9wYWdlX3Rva2VuGAMgASgJIqwBChFDb252ZXJzYXRpb25FbnRyeRIhCgR0YXNrGAEgASgLMhMuYWV0aGVyLnYxLlRhc2tJbmZvEicKB3JlcXVlc3QYAiABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSJgoGZXZlbnRzGAMgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EhAKCGxhc3Rfc2VxGAQgASgEEhEKCXRydW5jYXRlZBgFIAEoCEI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_task]);
+  fileDesc("ChRhZXRoZXIvdjEvY2FsbC5wcm90bxIJYWV0aGVyLnYxIpsBCgpTZXJ2ZUNhbGxzEhIKCnJlcXVlc3RfaWQYASABKAkSEwoLY29uY3VycmVuY3kYAiABKA0SFAoMbWF4X2F0dGVtcHRzGAMgASgNEhEKCWxpbmdlcmluZxgEIAEoDRISCglyZXN1bWFibGUYjAEgASgIEicKCXdoZW5fYnVzeRiNASABKA4yEy5hZXRoZXIudjEuV2hlbkJ1c3kiKAoSU2VydmVDYWxsc1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkiKgoJVHVybkVuZGVkEg8KB3Rhc2tfaWQYASABKAkSDAoEdHVybhgCIAEoBCJ9ChBBcHBlbmRUYXNrRXZlbnRzEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEg4KBm9mZnNldBgEIAEoBBImCgZldmVudHMYBSADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQiQAoYQXBwZW5kVGFza0V2ZW50c1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkSEAoIbGFzdF9zZXEYAiABKAQirgIKE1N1YnNjcmliZVRhc2tFdmVudHMSEgoKcmVxdWVzdF9pZBgBIAEoCRIXCg9zdWJzY3JpcHRpb25faWQYAiABKAkSDwoHdGFza19pZBgDIAEoCRIRCglhZnRlcl9zZXEYBCABKAQSMwoFdW50aWwYBSABKA4yJC5hZXRoZXIudjEuU3Vic2NyaWJlVGFza0V2ZW50cy5VbnRpbBIRCgltYXhfYnl0ZXMYBiABKAQSEwoLc2tpcF9vdXRwdXQYByABKAgSEQoJb21pdF90YXNrGAggASgIEhEKCGVuZF91c2VyGIwBIAEoCSJDCgVVbnRpbBIVChFVTlRJTF9VTlNQRUNJRklFRBAAEhEKDVVOVElMX1dBSVRJTkcQARIQCgxVTlRJTF9TVE9SRUQQAiJmChtTdWJzY3JpYmVUYXNrRXZlbnRzUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRIhCgR0YXNrGAIgASgLMhMuYWV0aGVyLnYxLlRhc2tJbmZvEhAKCGxhc3Rfc2VxGAMgASgEIjAKFVVuc3Vic2NyaWJlVGFza0V2ZW50cxIXCg9zdWJzY3JpcHRpb25faWQYASABKAkizgIKDlRhc2tFdmVudEJhdGNoEhcKD3N1YnNjcmlwdGlvbl9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEiYKBmV2ZW50cxgDIAMoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIqCgNlbmQYBCABKA4yHS5hZXRoZXIudjEuVGFza0V2ZW50QmF0Y2guRW5kEiYKBnN0YXR1cxgFIAEoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBISCgplcnJvcl9jb2RlGAYgASgJEhUKDWVycm9yX21lc3NhZ2UYByABKAkiawoDRW5kEhMKD0VORF9VTlNQRUNJRklFRBAAEhAKDEVORF9URVJNSU5BTBABEg8KC0VORF9XQUlUSU5HEAISDgoKRU5EX1NUT1JFRBADEg0KCUVORF9MSU1JVBAEEg0KCUVORF9FUlJPUhAFIpUBChFDb252ZXJzYXRpb25RdWVyeRISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCmNvbnRleHRfaWQYAiABKAkSEQoJd29ya3NwYWNlGAMgASgJEg8KB3Rhc2tfaWQYBCABKAkSDQoFbGltaXQYBSABKA0SEgoKcGFnZV90b2tlbhgGIAEoCRIRCghlbmRfdXNlchiMASABKAkicgoUQ29udmVyc2F0aW9uUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRItCgdlbnRyaWVzGAIgAygLMhwuYWV0aGVyLnYxLkNvbnZlcnNhdGlvbkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgDIAEoCSKsAQoRQ29udmVyc2F0aW9uRW50cnkSIQoEdGFzaxgBIAEoCzITLmFldGhlci52MS5UYXNrSW5mbxInCgdyZXF1ZXN0GAIgASgLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EiYKBmV2ZW50cxgDIAMoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIQCghsYXN0X3NlcRgEIAEoBBIRCgl0cnVuY2F0ZWQYBSABKAhCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_task]);
 
 /**
  * ServeCalls sets how many calls the gateway assigns to this session at once. The gateway assigns
@@ -93,6 +93,21 @@ export type ServeCalls = Message<"aether.v1.ServeCalls"> & {
    * @generated from field: uint32 lingering = 4;
    */
   lingering: number;
+
+  /**
+   * The handler is resumable; see application.proto.
+   *
+   * @generated from field: bool resumable = 140;
+   */
+  resumable: boolean;
+
+  /**
+   * The default for calls to this worker's address and pool, which the gateway stores. Unspecified
+   * means QUEUE for a resumable handler, and PARALLEL otherwise.
+   *
+   * @generated from field: aether.v1.WhenBusy when_busy = 141;
+   */
+  whenBusy: WhenBusy;
 };
 
 /**
@@ -296,6 +311,13 @@ export type SubscribeTaskEvents = Message<"aether.v1.SubscribeTaskEvents"> & {
    * @generated from field: bool omit_task = 8;
    */
   omitTask: boolean;
+
+  /**
+   * As TaskOperation.end_user.
+   *
+   * @generated from field: string end_user = 140;
+   */
+  endUser: string;
 };
 
 /**
@@ -534,7 +556,8 @@ export type ConversationQuery = Message<"aether.v1.ConversationQuery"> & {
   /**
    * Instead of context_id: lists this call and the earlier calls of its conversation. Only the
    * call's caller and the worker that holds it may do so; for others it is ERR_NOT_FOUND. A call
-   * without a context_id is a conversation by itself.
+   * without a context_id is a conversation by itself. The worker of a resumable call gets the same
+   * entries in every turn, and the call itself without events.
    *
    * @generated from field: string task_id = 4;
    */
@@ -553,6 +576,13 @@ export type ConversationQuery = Message<"aether.v1.ConversationQuery"> & {
    * @generated from field: string page_token = 6;
    */
   pageToken: string;
+
+  /**
+   * With context_id; as CallRequest.end_user.
+   *
+   * @generated from field: string end_user = 140;
+   */
+  endUser: string;
 };
 
 /**

@@ -15,7 +15,8 @@
 //   - After a reconnect it lists its open tasks with TaskFilter.task_ids, because the
 //     gateway does not store notices for an offline client.
 //
-// Fields from 110 on belong to the extension urn:aether:calls; see call.proto.
+// Fields from 110 on belong to the extension urn:aether:calls; see call.proto. Those from 140 on
+// belong to urn:aether:apps; see application.proto.
 
 import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
 import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
@@ -27,7 +28,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/task.proto.
  */
 export const file_aether_v1_task: GenFile = /*@__PURE__*/
-  fileDesc("ChRhZXRoZXIvdjEvdGFzay5wcm90bxIJYWV0aGVyLnYxIvoGChFDcmVhdGVUYXNrUmVxdWVzdBIRCgl0YXNrX3R5cGUYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEjYKD2Fzc2lnbm1lbnRfbW9kZRgDIAEoDjIdLmFldGhlci52MS5UYXNrQXNzaWdubWVudE1vZGUSFwoPdGFyZ2V0X2FnZW50X2lkGAQgASgJElYKFmxhdW5jaF9wYXJhbV9vdmVycmlkZXMYBSADKAsyNi5hZXRoZXIudjEuQ3JlYXRlVGFza1JlcXVlc3QuTGF1bmNoUGFyYW1PdmVycmlkZXNFbnRyeRI8CghtZXRhZGF0YRgGIAMoCzIqLmFldGhlci52MS5DcmVhdGVUYXNrUmVxdWVzdC5NZXRhZGF0YUVudHJ5Eg8KB3BheWxvYWQYByABKAwSHQoVdGFyZ2V0X2ltcGxlbWVudGF0aW9uGAggASgJEjYKDWF1dGhvcml6YXRpb24YCSABKAsyHy5hZXRoZXIudjEuQXV0aG9yaXphdGlvbkNvbnRleHQSEgoKcmVxdWVzdF9pZBgKIAEoCRIXCg90YXJnZXRfaWRlbnRpdHkYCyABKAkSKAoKdGFza19jbGFzcxgMIAEoDjIULmFldGhlci52MS5UYXNrQ2xhc3MSEgoKY29udGV4dF9pZBgNIAEoCRIsCgxyZXRyeV9wb2xpY3kYDiABKAsyFi5hZXRoZXIudjEuUmV0cnlQb2xpY3kSKQoIcHJpb3JpdHkYDyABKA4yFy5hZXRoZXIudjEuVGFza1ByaW9yaXR5EhcKD2lkZW1wb3RlbmN5X2tleRgQIAEoCRIWCg5jb3JyZWxhdGlvbl9pZBgRIAEoCRIUCgxyb290X3Rhc2tfaWQYEiABKAkSOAoQY29tcGxldGlvbl9ldmVudBgTIAEoCzIeLmFldGhlci52MS5UYXNrQ29tcGxldGlvbkV2ZW50EhcKD3NlcGFyYXRlX2xhdW5jaBhkIAEoCBIkCgRjYWxsGG4gASgLMhYuYWV0aGVyLnYxLkNhbGxSZXF1ZXN0GjsKGUxhdW5jaFBhcmFtT3ZlcnJpZGVzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ARovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiIQoLQ2FsbFJlcXVlc3QSEgoKbWVkaWFfdHlwZRgBIAEoCSJvCg5DYWxsQXNzaWdubWVudBIOCgZjYWxsZXIYASABKAkSEgoKY29udGV4dF9pZBgCIAEoCRISCgptZWRpYV90eXBlGAMgASgJEiUKBWlucHV0GAQgASgLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50Is0CCgtTdG9yZWRFdmVudBILCgNzZXEYASABKAQSDwoHYXR0ZW1wdBgCIAEoBRIpCgRraW5kGAMgASgOMhsuYWV0aGVyLnYxLlN0b3JlZEV2ZW50LktpbmQSDAoEbmFtZRgEIAEoCRISCgptZWRpYV90eXBlGAUgASgJEgwKBGRhdGEYBiABKAwSDQoFYXRfbXMYByABKAMSJQoGc3RhdHVzGAggASgOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSDgoGcGF1c2VkGAkgASgIEhIKCm9yaWdpbl9zZXEYCiABKAQiawoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASDwoLS0lORF9TVEFUVVMQARINCglLSU5EX1RFWFQQAhINCglLSU5EX0RBVEEQAxIOCgpLSU5EX0lOUFVUEAQSDgoKS0lORF9SRVNFVBAFIsoBChJDcmVhdGVUYXNrUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBIPCgd0YXNrX2lkGAIgASgJEg4KBnN0YXR1cxgDIAEoCRISCgplcnJvcl9jb2RlGAQgASgJEhUKDWVycm9yX21lc3NhZ2UYBSABKAkSEgoKcmVxdWVzdF9pZBgGIAEoCRITCgthc3NpZ25lZF90bxgHIAEoCRISCgp0YXNrX3Rva2VuGAggASgJEhoKEmF1dGhvcml0eV9ncmFudF9pZBgJIAEoCSLnAQoLUmV0cnlQb2xpY3kSFAoMbWF4X2F0dGVtcHRzGAEgASgFEisKB2JhY2tvZmYYAiABKA4yGi5hZXRoZXIudjEuQmFja29mZlN0cmF0ZWd5EhgKEGluaXRpYWxfZGVsYXlfbXMYAyABKAMSFAoMbWF4X2RlbGF5X21zGAQgASgDEhUKDWppdHRlcl9mYWN0b3IYBSABKAESEwoLc2NoZWR1bGVfbXMYBiADKAMSHgoWcmV0cnlhYmxlX3N0YXR1c19jb2RlcxgHIAMoBRIZChFob25vcl9yZXRyeV9hZnRlchgIIAEoCCJmChNUYXNrQ29tcGxldGlvbkV2ZW50Eg8KB2VuYWJsZWQYASABKAgSEgoKZXZlbnRfbmFtZRgCIAEoCRIqCgtvbl9zdGF0dXNlcxgDIAMoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzIokFCg5UYXNrQXNzaWdubWVudBIPCgd0YXNrX2lkGAEgASgJEhEKCXRhc2tfdHlwZRgCIAEoCRITCgthc3NpZ25lZF90bxgDIAEoCRI5CghtZXRhZGF0YRgEIAMoCzInLmFldGhlci52MS5UYXNrQXNzaWdubWVudC5NZXRhZGF0YUVudHJ5EhMKC2Fzc2lnbmVkX2F0GAUgASgDEg8KB3Byb2ZpbGUYBiABKAkSQgoNbGF1bmNoX3BhcmFtcxgHIAMoCzIrLmFldGhlci52MS5UYXNrQXNzaWdubWVudC5MYXVuY2hQYXJhbXNFbnRyeRIdChV0YXJnZXRfaW1wbGVtZW50YXRpb24YCCABKAkSEQoJd29ya3NwYWNlGAkgASgJEhEKCXNwZWNpZmllchgKIAEoCRIPCgdwYXlsb2FkGAsgASgMEigKCnRhc2tfY2xhc3MYDCABKA4yFC5hZXRoZXIudjEuVGFza0NsYXNzEhYKDmNoZWNrcG9pbnRfa2V5GA0gASgJEhkKEXJlc3VtZV9zZXNzaW9uX2lkGA4gASgJEg8KB2F0dGVtcHQYZCABKAUSEQoJaW5oZXJpdGVkGGUgASgIEiUKBnN0YXR1cxhmIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEgwKBHR1cm4YbiABKAQSJwoEY2FsbBhvIAEoCzIZLmFldGhlci52MS5DYWxsQXNzaWdubWVudBovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEaMwoRTGF1bmNoUGFyYW1zRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASKtAQoJVGFza1F1ZXJ5EicKAm9wGAEgASgOMhsuYWV0aGVyLnYxLlRhc2tRdWVyeS5PcFR5cGUSDwoHdGFza19pZBgCIAEoCRIlCgZmaWx0ZXIYAyABKAsyFS5hZXRoZXIudjEuVGFza0ZpbHRlchISCgpyZXF1ZXN0X2lkGAQgASgJIisKBk9wVHlwZRIQCgxPUF9UWVBFX0xJU1QQABIPCgtPUF9UWVBFX0dFVBABIv4FCgpUYXNrRmlsdGVyEiUKBnN0YXR1cxgBIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEhEKCXdvcmtzcGFjZRgCIAEoCRIRCgl0YXNrX3R5cGUYAyABKAkSDQoFbGltaXQYBCABKAUSDgoGb2Zmc2V0GAUgASgFEicKCHN0YXR1c2VzGAYgAygOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSFAoMc3ViamVjdF90eXBlGAcgASgJEhIKCnN1YmplY3RfaWQYCCABKAkSFgoOYXV0aG9yaXR5X21vZGUYCSABKAkSGgoSYXV0aG9yaXR5X2dyYW50X2lkGAogASgJEh8KF3Jvb3RfYXV0aG9yaXR5X2dyYW50X2lkGAsgASgJEhYKDnBhcmVudF90YXNrX2lkGAwgASgJEigKCnRhc2tfY2xhc3MYDSABKA4yFC5hZXRoZXIudjEuVGFza0NsYXNzEjIKFGV4Y2x1ZGVfdGFza19jbGFzc2VzGA4gAygOMhQuYWV0aGVyLnYxLlRhc2tDbGFzcxISCgpjb250ZXh0X2lkGA8gASgJEi8KEGV4Y2x1ZGVfc3RhdHVzZXMYECADKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIuCg1jcmVhdG9yX2FjdG9yGBEgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhImCh5zdGF0dXNfdGltZXN0YW1wX2FmdGVyX3VuaXhfbXMYEiABKAMSEgoKcGFnZV90b2tlbhgTIAEoCRIbChNpbmNsdWRlX2Rlc2NlbmRhbnRzGBQgASgIEikKCHByaW9yaXR5GBUgASgOMhcuYWV0aGVyLnYxLlRhc2tQcmlvcml0eRItCgxtaW5fcHJpb3JpdHkYFiABKA4yFy5hZXRoZXIudjEuVGFza1ByaW9yaXR5EhYKDmNvcnJlbGF0aW9uX2lkGBcgASgJEhQKDHJvb3RfdGFza19pZBgYIAEoCRIQCgh0YXNrX2lkcxhkIAMoCSK8AQoRVGFza1F1ZXJ5UmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBINCgVlcnJvchgCIAEoCRIhCgR0YXNrGAMgASgLMhMuYWV0aGVyLnYxLlRhc2tJbmZvEiIKBXRhc2tzGAQgAygLMhMuYWV0aGVyLnYxLlRhc2tJbmZvEhMKC3RvdGFsX2NvdW50GAUgASgFEhIKCnJlcXVlc3RfaWQYBiABKAkSFwoPbmV4dF9wYWdlX3Rva2VuGAcgASgJIqQECg1UYXNrT3BlcmF0aW9uEisKAm9wGAEgASgOMh8uYWV0aGVyLnYxLlRhc2tPcGVyYXRpb24uT3BUeXBlEg8KB3Rhc2tfaWQYAiABKAkSDgoGcmVhc29uGAMgASgJEhIKCnJlcXVlc3RfaWQYBCABKAkSJgoJd2FpdF9zcGVjGAUgASgLMhMuYWV0aGVyLnYxLldhaXRTcGVjEhQKDG9wZXJhdGlvbl9pZBhkIAEoCRIPCgdhdHRlbXB0GGUgASgFEgwKBHR1cm4YbiABKAQSJgoGZXZlbnRzGG8gAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50Eg4KBm9mZnNldBhwIAEoBBIRCglpbnRlcmplY3QYcSABKAgSDQoFZmluYWwYeCABKAgSFwoOcmV0cnlfYWZ0ZXJfbXMYggEgASgDEhEKCW9taXRfdGFzaxhyIAEoCBIQCghxdWVzdGlvbhhzIAEoBCK7AQoGT3BUeXBlEhEKDU9QX1RZUEVfUkVUUlkQABISCg5PUF9UWVBFX0NBTkNFTBABEhQKEE9QX1RZUEVfQ09NUExFVEUQAhIQCgxPUF9UWVBFX0ZBSUwQAxIRCg1PUF9UWVBFX1BBVVNFEAQSFAoQT1BfVFlQRV9XQUlUX0ZPUhAFEhIKDk9QX1RZUEVfUkVTVU1FEAYSEgoOT1BfVFlQRV9SRUpFQ1QQBxIRCg1PUF9UWVBFX0NMQUlNEAgifwoVVGFza09wZXJhdGlvblJlc3BvbnNlEg8KB3N1Y2Nlc3MYASABKAgSDwoHbWVzc2FnZRgCIAEoCRINCgVlcnJvchgDIAEoCRIhCgR0YXNrGAQgASgLMhMuYWV0aGVyLnYxLlRhc2tJbmZvEhIKCnJlcXVlc3RfaWQYBSABKAki4wcKCFRhc2tJbmZvEg8KB3Rhc2tfaWQYASABKAkSEQoJdGFza190eXBlGAIgASgJEiUKBnN0YXR1cxgDIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEhEKCXdvcmtzcGFjZRgEIAEoCRIUCgx0YXJnZXRfdG9waWMYBSABKAkSEwoLYXNzaWduZWRfdG8YBiABKAkSEgoKY3JlYXRlZF9hdBgHIAEoAxISCgpzdGFydGVkX2F0GAggASgDEhQKDGNvbXBsZXRlZF9hdBgJIAEoAxIPCgdhdHRlbXB0GAogASgFEhQKDG1heF9hdHRlbXB0cxgLIAEoBRINCgVlcnJvchgMIAEoCRIzCghtZXRhZGF0YRgNIAMoCzIhLmFldGhlci52MS5UYXNrSW5mby5NZXRhZGF0YUVudHJ5EhYKDmF1dGhvcml0eV9tb2RlGA4gASgJEhQKDHN1YmplY3RfdHlwZRgPIAEoCRISCgpzdWJqZWN0X2lkGBAgASgJEhkKEXJvb3Rfc3ViamVjdF90eXBlGBEgASgJEhcKD3Jvb3Rfc3ViamVjdF9pZBgSIAEoCRIaChJhdXRob3JpdHlfZ3JhbnRfaWQYEyABKAkSHwoXcm9vdF9hdXRob3JpdHlfZ3JhbnRfaWQYFCABKAkSIQoZcGFyZW50X2F1dGhvcml0eV9ncmFudF9pZBgVIAEoCRIYChBjcmVhdG9yX2FjdG9yX2lkGBYgASgJEhYKDnBhcmVudF90YXNrX2lkGBcgASgJEigKCnRhc2tfY2xhc3MYGCABKA4yFC5hZXRoZXIudjEuVGFza0NsYXNzEhcKD2Rpc2Nvbm5lY3RlZF9hdBgZIAEoAxIXCg9ncmFjZV93aW5kb3dfbXMYGiABKAMSJgoJd2FpdF9zcGVjGBsgASgLMhMuYWV0aGVyLnYxLldhaXRTcGVjEhIKCmRlcGVuZHNfb24YHCADKAkSEgoKY29udGV4dF9pZBgdIAEoCRIRCglwYXVzZWRfYXQYHiABKAMSKQoIcHJpb3JpdHkYHyABKA4yFy5hZXRoZXIudjEuVGFza1ByaW9yaXR5EhYKDmNvcnJlbGF0aW9uX2lkGCAgASgJEhQKDHJvb3RfdGFza19pZBghIAEoCRI4ChBjb21wbGV0aW9uX2V2ZW50GCIgASgLMh4uYWV0aGVyLnYxLlRhc2tDb21wbGV0aW9uRXZlbnQSDAoEdHVybhhuIAEoBBIMCgRjYWxsGG8gASgIGi8KDU1ldGFkYXRhRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASLsAgoIV2FpdFNwZWMSJQoGcmVhc29uGAEgASgOMhUuYWV0aGVyLnYxLldhaXRSZWFzb24SGgoSZXhwZWN0ZWRfcHJpbmNpcGFsGAIgASgJEjgKC2lucHV0X21hdGNoGAMgAygLMiMuYWV0aGVyLnYxLldhaXRTcGVjLklucHV0TWF0Y2hFbnRyeRIcChRhdXRob3JpdHlfcmVxdWVzdF9pZBgEIAEoCRISCgpkZXBlbmRzX29uGAUgAygJEhMKC3dha2Vfb25fYW55GAYgASgIEhIKCnRpbWVvdXRfbXMYByABKAMSHgoWc2NoZWR1bGVkX3dha2VfdW5peF9tcxgIIAEoAxI1CgtoaWJlcm5hdGlvbhgJIAEoCzIgLmFldGhlci52MS5IaWJlcm5hdGlvbkRlc2NyaXB0b3IaMQoPSW5wdXRNYXRjaEVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEifwoVSGliZXJuYXRpb25EZXNjcmlwdG9yEhYKDmNoZWNrcG9pbnRfa2V5GAEgASgJEhkKEXJlc3VtZV9zZXNzaW9uX2lkGAIgASgJEhgKEHdha2VfZXZlbnRfdHlwZXMYAyADKAkSGQoRZXNjYWxhdGlvbl9wb2xpY3kYBCABKAkiVwoOVGFza0hpYmVybmF0ZWQSDwoHdGFza19pZBgBIAEoCRI0CgpkZXNjcmlwdG9yGAIgASgLMiAuYWV0aGVyLnYxLkhpYmVybmF0aW9uRGVzY3JpcHRvciKgAgoZVGFza1N1YnNjcmlwdGlvbk9wZXJhdGlvbhI3CgJvcBgBIAEoDjIrLmFldGhlci52MS5UYXNrU3Vic2NyaXB0aW9uT3BlcmF0aW9uLk9wVHlwZRIPCgd0YXNrX2lkGAIgASgJEhEKCXJlY3Vyc2l2ZRgDIAEoCBIZChFjbGllbnRfcmVxdWVzdF9pZBgEIAEoCRIfChdzdGFydF90aW1lc3RhbXBfdW5peF9tcxgFIAEoAxIXCg9zdWJzY3JpcHRpb25faWQYBiABKAkiUQoGT3BUeXBlEhcKE09QX1RZUEVfVU5TUEVDSUZJRUQQABIVChFPUF9UWVBFX1NVQlNDUklCRRABEhcKE09QX1RZUEVfVU5TVUJTQ1JJQkUQAiKIAQohVGFza1N1YnNjcmlwdGlvbk9wZXJhdGlvblJlc3BvbnNlEg8KB3N1Y2Nlc3MYASABKAgSDQoFZXJyb3IYAiABKAkSGQoRY2xpZW50X3JlcXVlc3RfaWQYAyABKAkSDwoHdGFza19pZBgEIAEoCRIXCg9zdWJzY3JpcHRpb25faWQYBSABKAki+wIKCVRhc2tFdmVudBIPCgd0YXNrX2lkGAEgASgJEhoKEmVtaXR0ZWRfYXRfdW5peF9tcxgCIAEoAxIRCgl3b3Jrc3BhY2UYAyABKAkSFgoOcGFyZW50X3Rhc2tfaWQYBCABKAkSFwoPc3Vic2NyaXB0aW9uX2lkGAUgASgJEjsKDnN0YXR1c19jaGFuZ2VkGAogASgLMiEuYWV0aGVyLnYxLlRhc2tTdGF0dXNDaGFuZ2VkRXZlbnRIABIwCghwcm9ncmVzcxgLIAEoCzIcLmFldGhlci52MS5UYXNrUHJvZ3Jlc3NFdmVudEgAEj0KD2NoaWxkX2xpZmVjeWNsZRgMIAEoCzIiLmFldGhlci52MS5UYXNrQ2hpbGRMaWZlY3ljbGVFdmVudEgAEkYKEWF1dGhvcml0eV9yZXF1ZXN0GA0gASgLMikuYWV0aGVyLnYxLlRhc2tBdXRob3JpdHlSZXF1ZXN0RXZlbnRSZWxheUgAQgcKBWV2ZW50In4KFlRhc2tTdGF0dXNDaGFuZ2VkRXZlbnQSKgoLZnJvbV9zdGF0dXMYASABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIoCgl0b19zdGF0dXMYAiABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIOCgZyZWFzb24YAyABKAkitAEKEVRhc2tQcm9ncmVzc0V2ZW50Eg0KBXN0YXRlGAEgASgJEhAKCHByb2dyZXNzGAIgASgBEg8KB21lc3NhZ2UYAyABKAkSPAoIbWV0YWRhdGEYBCADKAsyKi5hZXRoZXIudjEuVGFza1Byb2dyZXNzRXZlbnQuTWV0YWRhdGFFbnRyeRovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEicAoXVGFza0NoaWxkTGlmZWN5Y2xlRXZlbnQSFQoNY2hpbGRfdGFza19pZBgBIAEoCRIrCgxjaGlsZF9zdGF0dXMYAiABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIRCglsaWZlY3ljbGUYAyABKAkiUQoeVGFza0F1dGhvcml0eVJlcXVlc3RFdmVudFJlbGF5Ei8KBWV2ZW50GAEgASgLMiAuYWV0aGVyLnYxLkF1dGhvcml0eVJlcXVlc3RFdmVudCJvCgxSdW5uaW5nVGFza3MSMQoFdHVybnMYASADKAsyIi5hZXRoZXIudjEuUnVubmluZ1Rhc2tzLlR1cm5zRW50cnkaLAoKVHVybnNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAQ6AjgBIicKEVdvcmtmbG93T3BlcmF0aW9uEhIKCnJlcXVlc3RfaWQYBiABKAkiRgoQV29ya2Zsb3dSZXNwb25zZRIPCgdzdWNjZXNzGAEgASgIEg0KBWVycm9yGAIgASgJEhIKCnJlcXVlc3RfaWQYBiABKAkqfAoSVGFza0Fzc2lnbm1lbnRNb2RlEiQKIFRBU0tfQVNTSUdOTUVOVF9NT0RFX1NFTEZfQVNTSUdOEAASIQodVEFTS19BU1NJR05NRU5UX01PREVfVEFSR0VURUQQARIdChlUQVNLX0FTU0lHTk1FTlRfTU9ERV9QT09MEAIqdAoJVGFza0NsYXNzEhoKFlRBU0tfQ0xBU1NfVU5TUEVDSUZJRUQQABIaChZUQVNLX0NMQVNTX0lOVEVSQUNUSVZFEAESGQoVVEFTS19DTEFTU19CQUNLR1JPVU5EEAISFAoQVEFTS19DTEFTU19CQVRDSBADKqkBCgxUYXNrUHJpb3JpdHkSHQoZVEFTS19QUklPUklUWV9VTlNQRUNJRklFRBAAEhYKElRBU0tfUFJJT1JJVFlfWExPVxAKEhUKEVRBU0tfUFJJT1JJVFlfTE9XEBQSGAoUVEFTS19QUklPUklUWV9OT1JNQUwQHhIWChJUQVNLX1BSSU9SSVRZX0hJR0gQKBIZChVUQVNLX1BSSU9SSVRZX1BSRUVNUFQQMirEAgoKVGFza1N0YXR1cxIbChdUQVNLX1NUQVRVU19VTlNQRUNJRklFRBAAEhYKElRBU0tfU1RBVFVTX1FVRVVFRBABEhcKE1RBU0tfU1RBVFVTX1JVTk5JTkcQAhIZChVUQVNLX1NUQVRVU19DT01QTEVURUQQAxIWChJUQVNLX1NUQVRVU19GQUlMRUQQBBIZChVUQVNLX1NUQVRVU19DQU5DRUxMRUQQBRIdChlUQVNLX1NUQVRVU19XQUlUSU5HX0lOUFVUEAYSIQodVEFTS19TVEFUVVNfV0FJVElOR19BVVRIT1JJVFkQBxIiCh5UQVNLX1NUQVRVU19XQUlUSU5HX0RFUEVOREVOQ1kQCBIaChZUQVNLX1NUQVRVU19ISUJFUk5BVEVEEAkSGAoUVEFTS19TVEFUVVNfUkVKRUNURUQQCiqZAQoPQmFja29mZlN0cmF0ZWd5EiAKHEJBQ0tPRkZfU1RSQVRFR1lfVU5TUEVDSUZJRUQQABIaChZCQUNLT0ZGX1NUUkFURUdZX0ZJWEVEEAESIAocQkFDS09GRl9TVFJBVEVHWV9FWFBPTkVOVElBTBACEiYKIkJBQ0tPRkZfU1RSQVRFR1lfRVhQTElDSVRfU0NIRURVTEUQAyqUAQoKV2FpdFJlYXNvbhIbChdXQUlUX1JFQVNPTl9VTlNQRUNJRklFRBAAEhUKEVdBSVRfUkVBU09OX0lOUFVUEAESGQoVV0FJVF9SRUFTT05fQVVUSE9SSVRZEAISGgoWV0FJVF9SRUFTT05fREVQRU5ERU5DWRADEhsKF1dBSVRfUkVBU09OX0hJQkVSTkFUSU9OEARCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_authority]);
+  fileDesc("ChRhZXRoZXIvdjEvdGFzay5wcm90bxIJYWV0aGVyLnYxIvoGChFDcmVhdGVUYXNrUmVxdWVzdBIRCgl0YXNrX3R5cGUYASABKAkSEQoJd29ya3NwYWNlGAIgASgJEjYKD2Fzc2lnbm1lbnRfbW9kZRgDIAEoDjIdLmFldGhlci52MS5UYXNrQXNzaWdubWVudE1vZGUSFwoPdGFyZ2V0X2FnZW50X2lkGAQgASgJElYKFmxhdW5jaF9wYXJhbV9vdmVycmlkZXMYBSADKAsyNi5hZXRoZXIudjEuQ3JlYXRlVGFza1JlcXVlc3QuTGF1bmNoUGFyYW1PdmVycmlkZXNFbnRyeRI8CghtZXRhZGF0YRgGIAMoCzIqLmFldGhlci52MS5DcmVhdGVUYXNrUmVxdWVzdC5NZXRhZGF0YUVudHJ5Eg8KB3BheWxvYWQYByABKAwSHQoVdGFyZ2V0X2ltcGxlbWVudGF0aW9uGAggASgJEjYKDWF1dGhvcml6YXRpb24YCSABKAsyHy5hZXRoZXIudjEuQXV0aG9yaXphdGlvbkNvbnRleHQSEgoKcmVxdWVzdF9pZBgKIAEoCRIXCg90YXJnZXRfaWRlbnRpdHkYCyABKAkSKAoKdGFza19jbGFzcxgMIAEoDjIULmFldGhlci52MS5UYXNrQ2xhc3MSEgoKY29udGV4dF9pZBgNIAEoCRIsCgxyZXRyeV9wb2xpY3kYDiABKAsyFi5hZXRoZXIudjEuUmV0cnlQb2xpY3kSKQoIcHJpb3JpdHkYDyABKA4yFy5hZXRoZXIudjEuVGFza1ByaW9yaXR5EhcKD2lkZW1wb3RlbmN5X2tleRgQIAEoCRIWCg5jb3JyZWxhdGlvbl9pZBgRIAEoCRIUCgxyb290X3Rhc2tfaWQYEiABKAkSOAoQY29tcGxldGlvbl9ldmVudBgTIAEoCzIeLmFldGhlci52MS5UYXNrQ29tcGxldGlvbkV2ZW50EhcKD3NlcGFyYXRlX2xhdW5jaBhkIAEoCBIkCgRjYWxsGG4gASgLMhYuYWV0aGVyLnYxLkNhbGxSZXF1ZXN0GjsKGUxhdW5jaFBhcmFtT3ZlcnJpZGVzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ARovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEixAEKC0NhbGxSZXF1ZXN0EhIKCm1lZGlhX3R5cGUYASABKAkSJgoGcGFyZW50GIwBIAEoCzIVLmFldGhlci52MS5DYWxsUGFyZW50EhQKC2RlYWRsaW5lX21zGI0BIAEoAxInCgl3aGVuX2J1c3kYjgEgASgOMhMuYWV0aGVyLnYxLldoZW5CdXN5EhEKCHJlcGxhY2VzGI8BIAEoCRIRCghlbmRfdXNlchiQASABKAkSFAoLdHJhY2VwYXJlbnQYkQEgASgJIqcBCgpDYWxsUGFyZW50Eg8KB3Rhc2tfaWQYASABKAkSDAoEdHVybhgCIAEoBBIoCgRsaW5rGAMgASgOMhouYWV0aGVyLnYxLkNhbGxQYXJlbnQuTGluaxIPCgdvcmRpbmFsGAQgASgNIj8KBExpbmsSFAoQTElOS19VTlNQRUNJRklFRBAAEg4KCkxJTktfQ0hJTEQQARIRCg1MSU5LX0RFVEFDSEVEEAIiUAoIUXVlc3Rpb24SEgoKbWVkaWFfdHlwZRgBIAEoCRIMCgRkYXRhGAIgASgMEg8KB2Nob2ljZXMYAyADKAkSEQoJYXBwcm92ZXJzGAQgAygJIowCCg5DYWxsQXNzaWdubWVudBIOCgZjYWxsZXIYASABKAkSEgoKY29udGV4dF9pZBgCIAEoCRISCgptZWRpYV90eXBlGAMgASgJEiUKBWlucHV0GAQgASgLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50Eg0KBHVzZXIYjAEgASgJEhEKCGVuZF91c2VyGI0BIAEoCRIUCgt0cmFjZXBhcmVudBiOASABKAkSFwoOZGVhZGxpbmVfYXRfbXMYjwEgASgDEhIKCXJlc3VtYWJsZRiQASABKAgSDwoGcmVwbGF5GJEBIAEoCBIRCghib3Jyb3dlZBiSASABKAgSEgoJcGFyZW50X2lkGJMBIAEoCSK4AwoLU3RvcmVkRXZlbnQSCwoDc2VxGAEgASgEEg8KB2F0dGVtcHQYAiABKAUSKQoEa2luZBgDIAEoDjIbLmFldGhlci52MS5TdG9yZWRFdmVudC5LaW5kEgwKBG5hbWUYBCABKAkSEgoKbWVkaWFfdHlwZRgFIAEoCRIMCgRkYXRhGAYgASgMEg0KBWF0X21zGAcgASgDEiUKBnN0YXR1cxgIIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEg4KBnBhdXNlZBgJIAEoCBISCgpvcmlnaW5fc2VxGAogASgEEiYKCHF1ZXN0aW9uGIwBIAEoCzITLmFldGhlci52MS5RdWVzdGlvbhILCgJieRiNASABKAkSDQoEc3RlcBiOASABKAkSEQoIY2hpbGRfaWQYjwEgASgJEhIKCWNoaWxkX3NlcRiQASABKAQiawoES2luZBIUChBLSU5EX1VOU1BFQ0lGSUVEEAASDwoLS0lORF9TVEFUVVMQARINCglLSU5EX1RFWFQQAhINCglLSU5EX0RBVEEQAxIOCgpLSU5EX0lOUFVUEAQSDgoKS0lORF9SRVNFVBAFIsoBChJDcmVhdGVUYXNrUmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBIPCgd0YXNrX2lkGAIgASgJEg4KBnN0YXR1cxgDIAEoCRISCgplcnJvcl9jb2RlGAQgASgJEhUKDWVycm9yX21lc3NhZ2UYBSABKAkSEgoKcmVxdWVzdF9pZBgGIAEoCRITCgthc3NpZ25lZF90bxgHIAEoCRISCgp0YXNrX3Rva2VuGAggASgJEhoKEmF1dGhvcml0eV9ncmFudF9pZBgJIAEoCSLnAQoLUmV0cnlQb2xpY3kSFAoMbWF4X2F0dGVtcHRzGAEgASgFEisKB2JhY2tvZmYYAiABKA4yGi5hZXRoZXIudjEuQmFja29mZlN0cmF0ZWd5EhgKEGluaXRpYWxfZGVsYXlfbXMYAyABKAMSFAoMbWF4X2RlbGF5X21zGAQgASgDEhUKDWppdHRlcl9mYWN0b3IYBSABKAESEwoLc2NoZWR1bGVfbXMYBiADKAMSHgoWcmV0cnlhYmxlX3N0YXR1c19jb2RlcxgHIAMoBRIZChFob25vcl9yZXRyeV9hZnRlchgIIAEoCCJmChNUYXNrQ29tcGxldGlvbkV2ZW50Eg8KB2VuYWJsZWQYASABKAgSEgoKZXZlbnRfbmFtZRgCIAEoCRIqCgtvbl9zdGF0dXNlcxgDIAMoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzIokFCg5UYXNrQXNzaWdubWVudBIPCgd0YXNrX2lkGAEgASgJEhEKCXRhc2tfdHlwZRgCIAEoCRITCgthc3NpZ25lZF90bxgDIAEoCRI5CghtZXRhZGF0YRgEIAMoCzInLmFldGhlci52MS5UYXNrQXNzaWdubWVudC5NZXRhZGF0YUVudHJ5EhMKC2Fzc2lnbmVkX2F0GAUgASgDEg8KB3Byb2ZpbGUYBiABKAkSQgoNbGF1bmNoX3BhcmFtcxgHIAMoCzIrLmFldGhlci52MS5UYXNrQXNzaWdubWVudC5MYXVuY2hQYXJhbXNFbnRyeRIdChV0YXJnZXRfaW1wbGVtZW50YXRpb24YCCABKAkSEQoJd29ya3NwYWNlGAkgASgJEhEKCXNwZWNpZmllchgKIAEoCRIPCgdwYXlsb2FkGAsgASgMEigKCnRhc2tfY2xhc3MYDCABKA4yFC5hZXRoZXIudjEuVGFza0NsYXNzEhYKDmNoZWNrcG9pbnRfa2V5GA0gASgJEhkKEXJlc3VtZV9zZXNzaW9uX2lkGA4gASgJEg8KB2F0dGVtcHQYZCABKAUSEQoJaW5oZXJpdGVkGGUgASgIEiUKBnN0YXR1cxhmIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEgwKBHR1cm4YbiABKAQSJwoEY2FsbBhvIAEoCzIZLmFldGhlci52MS5DYWxsQXNzaWdubWVudBovCg1NZXRhZGF0YUVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEaMwoRTGF1bmNoUGFyYW1zRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASKtAQoJVGFza1F1ZXJ5EicKAm9wGAEgASgOMhsuYWV0aGVyLnYxLlRhc2tRdWVyeS5PcFR5cGUSDwoHdGFza19pZBgCIAEoCRIlCgZmaWx0ZXIYAyABKAsyFS5hZXRoZXIudjEuVGFza0ZpbHRlchISCgpyZXF1ZXN0X2lkGAQgASgJIisKBk9wVHlwZRIQCgxPUF9UWVBFX0xJU1QQABIPCgtPUF9UWVBFX0dFVBABIv4FCgpUYXNrRmlsdGVyEiUKBnN0YXR1cxgBIAEoDjIVLmFldGhlci52MS5UYXNrU3RhdHVzEhEKCXdvcmtzcGFjZRgCIAEoCRIRCgl0YXNrX3R5cGUYAyABKAkSDQoFbGltaXQYBCABKAUSDgoGb2Zmc2V0GAUgASgFEicKCHN0YXR1c2VzGAYgAygOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSFAoMc3ViamVjdF90eXBlGAcgASgJEhIKCnN1YmplY3RfaWQYCCABKAkSFgoOYXV0aG9yaXR5X21vZGUYCSABKAkSGgoSYXV0aG9yaXR5X2dyYW50X2lkGAogASgJEh8KF3Jvb3RfYXV0aG9yaXR5X2dyYW50X2lkGAsgASgJEhYKDnBhcmVudF90YXNrX2lkGAwgASgJEigKCnRhc2tfY2xhc3MYDSABKA4yFC5hZXRoZXIudjEuVGFza0NsYXNzEjIKFGV4Y2x1ZGVfdGFza19jbGFzc2VzGA4gAygOMhQuYWV0aGVyLnYxLlRhc2tDbGFzcxISCgpjb250ZXh0X2lkGA8gASgJEi8KEGV4Y2x1ZGVfc3RhdHVzZXMYECADKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIuCg1jcmVhdG9yX2FjdG9yGBEgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZhImCh5zdGF0dXNfdGltZXN0YW1wX2FmdGVyX3VuaXhfbXMYEiABKAMSEgoKcGFnZV90b2tlbhgTIAEoCRIbChNpbmNsdWRlX2Rlc2NlbmRhbnRzGBQgASgIEikKCHByaW9yaXR5GBUgASgOMhcuYWV0aGVyLnYxLlRhc2tQcmlvcml0eRItCgxtaW5fcHJpb3JpdHkYFiABKA4yFy5hZXRoZXIudjEuVGFza1ByaW9yaXR5EhYKDmNvcnJlbGF0aW9uX2lkGBcgASgJEhQKDHJvb3RfdGFza19pZBgYIAEoCRIQCgh0YXNrX2lkcxhkIAMoCSK8AQoRVGFza1F1ZXJ5UmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBINCgVlcnJvchgCIAEoCRIhCgR0YXNrGAMgASgLMhMuYWV0aGVyLnYxLlRhc2tJbmZvEiIKBXRhc2tzGAQgAygLMhMuYWV0aGVyLnYxLlRhc2tJbmZvEhMKC3RvdGFsX2NvdW50GAUgASgFEhIKCnJlcXVlc3RfaWQYBiABKAkSFwoPbmV4dF9wYWdlX3Rva2VuGAcgASgJIrcECg1UYXNrT3BlcmF0aW9uEisKAm9wGAEgASgOMh8uYWV0aGVyLnYxLlRhc2tPcGVyYXRpb24uT3BUeXBlEg8KB3Rhc2tfaWQYAiABKAkSDgoGcmVhc29uGAMgASgJEhIKCnJlcXVlc3RfaWQYBCABKAkSJgoJd2FpdF9zcGVjGAUgASgLMhMuYWV0aGVyLnYxLldhaXRTcGVjEhQKDG9wZXJhdGlvbl9pZBhkIAEoCRIPCgdhdHRlbXB0GGUgASgFEgwKBHR1cm4YbiABKAQSJgoGZXZlbnRzGG8gAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50Eg4KBm9mZnNldBhwIAEoBBIRCglpbnRlcmplY3QYcSABKAgSDQoFZmluYWwYeCABKAgSFwoOcmV0cnlfYWZ0ZXJfbXMYggEgASgDEhEKCW9taXRfdGFzaxhyIAEoCBIQCghxdWVzdGlvbhhzIAEoBBIRCghlbmRfdXNlchiMASABKAkiuwEKBk9wVHlwZRIRCg1PUF9UWVBFX1JFVFJZEAASEgoOT1BfVFlQRV9DQU5DRUwQARIUChBPUF9UWVBFX0NPTVBMRVRFEAISEAoMT1BfVFlQRV9GQUlMEAMSEQoNT1BfVFlQRV9QQVVTRRAEEhQKEE9QX1RZUEVfV0FJVF9GT1IQBRISCg5PUF9UWVBFX1JFU1VNRRAGEhIKDk9QX1RZUEVfUkVKRUNUEAcSEQoNT1BfVFlQRV9DTEFJTRAIIn8KFVRhc2tPcGVyYXRpb25SZXNwb25zZRIPCgdzdWNjZXNzGAEgASgIEg8KB21lc3NhZ2UYAiABKAkSDQoFZXJyb3IYAyABKAkSIQoEdGFzaxgEIAEoCzITLmFldGhlci52MS5UYXNrSW5mbxISCgpyZXF1ZXN0X2lkGAUgASgJIrUICghUYXNrSW5mbxIPCgd0YXNrX2lkGAEgASgJEhEKCXRhc2tfdHlwZRgCIAEoCRIlCgZzdGF0dXMYAyABKA4yFS5hZXRoZXIudjEuVGFza1N0YXR1cxIRCgl3b3Jrc3BhY2UYBCABKAkSFAoMdGFyZ2V0X3RvcGljGAUgASgJEhMKC2Fzc2lnbmVkX3RvGAYgASgJEhIKCmNyZWF0ZWRfYXQYByABKAMSEgoKc3RhcnRlZF9hdBgIIAEoAxIUCgxjb21wbGV0ZWRfYXQYCSABKAMSDwoHYXR0ZW1wdBgKIAEoBRIUCgxtYXhfYXR0ZW1wdHMYCyABKAUSDQoFZXJyb3IYDCABKAkSMwoIbWV0YWRhdGEYDSADKAsyIS5hZXRoZXIudjEuVGFza0luZm8uTWV0YWRhdGFFbnRyeRIWCg5hdXRob3JpdHlfbW9kZRgOIAEoCRIUCgxzdWJqZWN0X3R5cGUYDyABKAkSEgoKc3ViamVjdF9pZBgQIAEoCRIZChFyb290X3N1YmplY3RfdHlwZRgRIAEoCRIXCg9yb290X3N1YmplY3RfaWQYEiABKAkSGgoSYXV0aG9yaXR5X2dyYW50X2lkGBMgASgJEh8KF3Jvb3RfYXV0aG9yaXR5X2dyYW50X2lkGBQgASgJEiEKGXBhcmVudF9hdXRob3JpdHlfZ3JhbnRfaWQYFSABKAkSGAoQY3JlYXRvcl9hY3Rvcl9pZBgWIAEoCRIWCg5wYXJlbnRfdGFza19pZBgXIAEoCRIoCgp0YXNrX2NsYXNzGBggASgOMhQuYWV0aGVyLnYxLlRhc2tDbGFzcxIXCg9kaXNjb25uZWN0ZWRfYXQYGSABKAMSFwoPZ3JhY2Vfd2luZG93X21zGBogASgDEiYKCXdhaXRfc3BlYxgbIAEoCzITLmFldGhlci52MS5XYWl0U3BlYxISCgpkZXBlbmRzX29uGBwgAygJEhIKCmNvbnRleHRfaWQYHSABKAkSEQoJcGF1c2VkX2F0GB4gASgDEikKCHByaW9yaXR5GB8gASgOMhcuYWV0aGVyLnYxLlRhc2tQcmlvcml0eRIWCg5jb3JyZWxhdGlvbl9pZBggIAEoCRIUCgxyb290X3Rhc2tfaWQYISABKAkSOAoQY29tcGxldGlvbl9ldmVudBgiIAEoCzIeLmFldGhlci52MS5UYXNrQ29tcGxldGlvbkV2ZW50EgwKBHR1cm4YbiABKAQSDAoEY2FsbBhvIAEoCBIVCgxxdWV1ZV9yZWFzb24YjAEgASgJEg0KBHVzZXIYjQEgASgJEhEKCGVuZF91c2VyGI4BIAEoCRIXCg5kZWFkbGluZV9hdF9tcxiPASABKAMaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIs4DCghXYWl0U3BlYxIlCgZyZWFzb24YASABKA4yFS5hZXRoZXIudjEuV2FpdFJlYXNvbhIaChJleHBlY3RlZF9wcmluY2lwYWwYAiABKAkSOAoLaW5wdXRfbWF0Y2gYAyADKAsyIy5hZXRoZXIudjEuV2FpdFNwZWMuSW5wdXRNYXRjaEVudHJ5EhwKFGF1dGhvcml0eV9yZXF1ZXN0X2lkGAQgASgJEhIKCmRlcGVuZHNfb24YBSADKAkSEwoLd2FrZV9vbl9hbnkYBiABKAgSEgoKdGltZW91dF9tcxgHIAEoAxIeChZzY2hlZHVsZWRfd2FrZV91bml4X21zGAggASgDEjUKC2hpYmVybmF0aW9uGAkgASgLMiAuYWV0aGVyLnYxLkhpYmVybmF0aW9uRGVzY3JpcHRvchImCghxdWVzdGlvbhiMASABKAsyEy5hZXRoZXIudjEuUXVlc3Rpb24SDAoDa2V5GI0BIAEoCRIRCghjaGlsZF9pZBiOASABKAkSFwoOY2hpbGRfcXVlc3Rpb24YjwEgASgEGjEKD0lucHV0TWF0Y2hFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIn8KFUhpYmVybmF0aW9uRGVzY3JpcHRvchIWCg5jaGVja3BvaW50X2tleRgBIAEoCRIZChFyZXN1bWVfc2Vzc2lvbl9pZBgCIAEoCRIYChB3YWtlX2V2ZW50X3R5cGVzGAMgAygJEhkKEWVzY2FsYXRpb25fcG9saWN5GAQgASgJIlcKDlRhc2tIaWJlcm5hdGVkEg8KB3Rhc2tfaWQYASABKAkSNAoKZGVzY3JpcHRvchgCIAEoCzIgLmFldGhlci52MS5IaWJlcm5hdGlvbkRlc2NyaXB0b3IioAIKGVRhc2tTdWJzY3JpcHRpb25PcGVyYXRpb24SNwoCb3AYASABKA4yKy5hZXRoZXIudjEuVGFza1N1YnNjcmlwdGlvbk9wZXJhdGlvbi5PcFR5cGUSDwoHdGFza19pZBgCIAEoCRIRCglyZWN1cnNpdmUYAyABKAgSGQoRY2xpZW50X3JlcXVlc3RfaWQYBCABKAkSHwoXc3RhcnRfdGltZXN0YW1wX3VuaXhfbXMYBSABKAMSFwoPc3Vic2NyaXB0aW9uX2lkGAYgASgJIlEKBk9wVHlwZRIXChNPUF9UWVBFX1VOU1BFQ0lGSUVEEAASFQoRT1BfVFlQRV9TVUJTQ1JJQkUQARIXChNPUF9UWVBFX1VOU1VCU0NSSUJFEAIiiAEKIVRhc2tTdWJzY3JpcHRpb25PcGVyYXRpb25SZXNwb25zZRIPCgdzdWNjZXNzGAEgASgIEg0KBWVycm9yGAIgASgJEhkKEWNsaWVudF9yZXF1ZXN0X2lkGAMgASgJEg8KB3Rhc2tfaWQYBCABKAkSFwoPc3Vic2NyaXB0aW9uX2lkGAUgASgJIvsCCglUYXNrRXZlbnQSDwoHdGFza19pZBgBIAEoCRIaChJlbWl0dGVkX2F0X3VuaXhfbXMYAiABKAMSEQoJd29ya3NwYWNlGAMgASgJEhYKDnBhcmVudF90YXNrX2lkGAQgASgJEhcKD3N1YnNjcmlwdGlvbl9pZBgFIAEoCRI7Cg5zdGF0dXNfY2hhbmdlZBgKIAEoCzIhLmFldGhlci52MS5UYXNrU3RhdHVzQ2hhbmdlZEV2ZW50SAASMAoIcHJvZ3Jlc3MYCyABKAsyHC5hZXRoZXIudjEuVGFza1Byb2dyZXNzRXZlbnRIABI9Cg9jaGlsZF9saWZlY3ljbGUYDCABKAsyIi5hZXRoZXIudjEuVGFza0NoaWxkTGlmZWN5Y2xlRXZlbnRIABJGChFhdXRob3JpdHlfcmVxdWVzdBgNIAEoCzIpLmFldGhlci52MS5UYXNrQXV0aG9yaXR5UmVxdWVzdEV2ZW50UmVsYXlIAEIHCgVldmVudCJ+ChZUYXNrU3RhdHVzQ2hhbmdlZEV2ZW50EioKC2Zyb21fc3RhdHVzGAEgASgOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSKAoJdG9fc3RhdHVzGAIgASgOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSDgoGcmVhc29uGAMgASgJIrQBChFUYXNrUHJvZ3Jlc3NFdmVudBINCgVzdGF0ZRgBIAEoCRIQCghwcm9ncmVzcxgCIAEoARIPCgdtZXNzYWdlGAMgASgJEjwKCG1ldGFkYXRhGAQgAygLMiouYWV0aGVyLnYxLlRhc2tQcm9ncmVzc0V2ZW50Lk1ldGFkYXRhRW50cnkaLwoNTWV0YWRhdGFFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBInAKF1Rhc2tDaGlsZExpZmVjeWNsZUV2ZW50EhUKDWNoaWxkX3Rhc2tfaWQYASABKAkSKwoMY2hpbGRfc3RhdHVzGAIgASgOMhUuYWV0aGVyLnYxLlRhc2tTdGF0dXMSEQoJbGlmZWN5Y2xlGAMgASgJIlEKHlRhc2tBdXRob3JpdHlSZXF1ZXN0RXZlbnRSZWxheRIvCgVldmVudBgBIAEoCzIgLmFldGhlci52MS5BdXRob3JpdHlSZXF1ZXN0RXZlbnQibwoMUnVubmluZ1Rhc2tzEjEKBXR1cm5zGAEgAygLMiIuYWV0aGVyLnYxLlJ1bm5pbmdUYXNrcy5UdXJuc0VudHJ5GiwKClR1cm5zRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgEOgI4ASInChFXb3JrZmxvd09wZXJhdGlvbhISCgpyZXF1ZXN0X2lkGAYgASgJIkYKEFdvcmtmbG93UmVzcG9uc2USDwoHc3VjY2VzcxgBIAEoCBINCgVlcnJvchgCIAEoCRISCgpyZXF1ZXN0X2lkGAYgASgJKnwKElRhc2tBc3NpZ25tZW50TW9kZRIkCiBUQVNLX0FTU0lHTk1FTlRfTU9ERV9TRUxGX0FTU0lHThAAEiEKHVRBU0tfQVNTSUdOTUVOVF9NT0RFX1RBUkdFVEVEEAESHQoZVEFTS19BU1NJR05NRU5UX01PREVfUE9PTBACKnQKCVRhc2tDbGFzcxIaChZUQVNLX0NMQVNTX1VOU1BFQ0lGSUVEEAASGgoWVEFTS19DTEFTU19JTlRFUkFDVElWRRABEhkKFVRBU0tfQ0xBU1NfQkFDS0dST1VORBACEhQKEFRBU0tfQ0xBU1NfQkFUQ0gQAyqpAQoMVGFza1ByaW9yaXR5Eh0KGVRBU0tfUFJJT1JJVFlfVU5TUEVDSUZJRUQQABIWChJUQVNLX1BSSU9SSVRZX1hMT1cQChIVChFUQVNLX1BSSU9SSVRZX0xPVxAUEhgKFFRBU0tfUFJJT1JJVFlfTk9STUFMEB4SFgoSVEFTS19QUklPUklUWV9ISUdIECgSGQoVVEFTS19QUklPUklUWV9QUkVFTVBUEDIqxAIKClRhc2tTdGF0dXMSGwoXVEFTS19TVEFUVVNfVU5TUEVDSUZJRUQQABIWChJUQVNLX1NUQVRVU19RVUVVRUQQARIXChNUQVNLX1NUQVRVU19SVU5OSU5HEAISGQoVVEFTS19TVEFUVVNfQ09NUExFVEVEEAMSFgoSVEFTS19TVEFUVVNfRkFJTEVEEAQSGQoVVEFTS19TVEFUVVNfQ0FOQ0VMTEVEEAUSHQoZVEFTS19TVEFUVVNfV0FJVElOR19JTlBVVBAGEiEKHVRBU0tfU1RBVFVTX1dBSVRJTkdfQVVUSE9SSVRZEAcSIgoeVEFTS19TVEFUVVNfV0FJVElOR19ERVBFTkRFTkNZEAgSGgoWVEFTS19TVEFUVVNfSElCRVJOQVRFRBAJEhgKFFRBU0tfU1RBVFVTX1JFSkVDVEVEEAoqmQEKD0JhY2tvZmZTdHJhdGVneRIgChxCQUNLT0ZGX1NUUkFURUdZX1VOU1BFQ0lGSUVEEAASGgoWQkFDS09GRl9TVFJBVEVHWV9GSVhFRBABEiAKHEJBQ0tPRkZfU1RSQVRFR1lfRVhQT05FTlRJQUwQAhImCiJCQUNLT0ZGX1NUUkFURUdZX0VYUExJQ0lUX1NDSEVEVUxFEAMqlAEKCldhaXRSZWFzb24SGwoXV0FJVF9SRUFTT05fVU5TUEVDSUZJRUQQABIVChFXQUlUX1JFQVNPTl9JTlBVVBABEhkKFVdBSVRfUkVBU09OX0FVVEhPUklUWRACEhoKFldBSVRfUkVBU09OX0RFUEVOREVOQ1kQAxIbChdXQUlUX1JFQVNPTl9ISUJFUk5BVElPThAEKoEBCghXaGVuQnVzeRIZChVXSEVOX0JVU1lfVU5TUEVDSUZJRUQQABIWChJXSEVOX0JVU1lfUEFSQUxMRUwQARITCg9XSEVOX0JVU1lfUVVFVUUQAhIXChNXSEVOX0JVU1lfSU5URVJSVVBUEAMSFAoQV0hFTl9CVVNZX1JFSkVDVBAEQjpaOGdpdGh1Yi5jb20vYWV0aGVyLWdhdGV3YXkvZ2F0ZXdheS9nZW4vYWV0aGVyL3YxO2FldGhlcnYxYgZwcm90bzM", [file_aether_v1_authority]);
 
 /**
  * CreateTaskRequest creates a task. The gateway responds if request_id is set.
@@ -180,6 +181,50 @@ export type CallRequest = Message<"aether.v1.CallRequest"> & {
    * @generated from field: string media_type = 1;
    */
   mediaType: string;
+
+  /**
+   * Links the call to the call whose handler makes it.
+   *
+   * @generated from field: aether.v1.CallParent parent = 140;
+   */
+  parent?: CallParent | undefined;
+
+  /**
+   * Fails the call this long after its creation or explicit retry; 0 means never. A child also has
+   * the deadline of its parent, unless it is detached or plain.
+   *
+   * @generated from field: int64 deadline_ms = 141;
+   */
+  deadlineMs: bigint;
+
+  /**
+   * Overrides the target's default. PARALLEL does not override another default.
+   *
+   * @generated from field: aether.v1.WhenBusy when_busy = 142;
+   */
+  whenBusy: WhenBusy;
+
+  /**
+   * A call of the same conversation. It and all later calls are cancelled and leave the conversation.
+   *
+   * @generated from field: string replaces = 143;
+   */
+  replaces: string;
+
+  /**
+   * The person for whom a service calls; at most 256 bytes. It separates keys, conversations,
+   * questions and fairness, and gives no rights. Only services may set it.
+   *
+   * @generated from field: string end_user = 144;
+   */
+  endUser: string;
+
+  /**
+   * The W3C trace context. A linked call without one inherits that of its parent.
+   *
+   * @generated from field: string traceparent = 145;
+   */
+  traceparent: string;
 };
 
 /**
@@ -188,6 +233,124 @@ export type CallRequest = Message<"aether.v1.CallRequest"> & {
  */
 export const CallRequestSchema: GenMessage<CallRequest> = /*@__PURE__*/
   messageDesc(file_aether_v1_task, 1);
+
+/**
+ * CallParent names the call whose handler makes a call. The sender must hold that turn.
+ *
+ * @generated from message aether.v1.CallParent
+ */
+export type CallParent = Message<"aether.v1.CallParent"> & {
+  /**
+   * @generated from field: string task_id = 1;
+   */
+  taskId: string;
+
+  /**
+   * @generated from field: uint64 turn = 2;
+   */
+  turn: bigint;
+
+  /**
+   * @generated from field: aether.v1.CallParent.Link link = 3;
+   */
+  link: CallParent_Link;
+
+  /**
+   * With CHILD and DETACHED: how many such calls with the same target, payload and media type this
+   * run of the handler has made before. The gateway returns the child that an earlier run made with
+   * the same ordinal, unless an earlier attempt made it and it has failed or was cancelled. The request
+   * then needs no idempotency_key. One that it has identifies the call instead.
+   *
+   * @generated from field: uint32 ordinal = 4;
+   */
+  ordinal: number;
+};
+
+/**
+ * Describes the message aether.v1.CallParent.
+ * Use `create(CallParentSchema)` to create a new message.
+ */
+export const CallParentSchema: GenMessage<CallParent> = /*@__PURE__*/
+  messageDesc(file_aether_v1_task, 2);
+
+/**
+ * Link is the kind of the child.
+ *
+ * @generated from enum aether.v1.CallParent.Link
+ */
+export enum CallParent_Link {
+  /**
+   * The call has the lifetime of one without a parent, and the limits of trees do not apply. If the
+   * sender does not hold the turn, the gateway makes it without a link.
+   *
+   * @generated from enum value: LINK_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * The gateway cancels the call when its parent ends for good. It rejects the call with
+   * ERR_TURN_ENDED if the sender does not hold the turn, and with ERR_CALL_LIMIT beyond the depth
+   * or the size of a tree.
+   *
+   * @generated from enum value: LINK_CHILD = 1;
+   */
+  CHILD = 1,
+
+  /**
+   * As CHILD, but the call outlives its parent.
+   *
+   * @generated from enum value: LINK_DETACHED = 2;
+   */
+  DETACHED = 2,
+}
+
+/**
+ * Describes the enum aether.v1.CallParent.Link.
+ */
+export const CallParent_LinkSchema: GenEnum<CallParent_Link> = /*@__PURE__*/
+  enumDesc(file_aether_v1_task, 2, 0);
+
+/**
+ * Question is what a question has beside its text.
+ *
+ * @generated from message aether.v1.Question
+ */
+export type Question = Message<"aether.v1.Question"> & {
+  /**
+   * As StoredEvent.media_type; required with data.
+   *
+   * @generated from field: string media_type = 1;
+   */
+  mediaType: string;
+
+  /**
+   * At most 64 KiB.
+   *
+   * @generated from field: bytes data = 2;
+   */
+  data: Uint8Array;
+
+  /**
+   * If set, a reply must be plain text that equals one of these; at most 64, of 256 bytes each.
+   *
+   * @generated from field: repeated string choices = 3;
+   */
+  choices: string[];
+
+  /**
+   * If set, only these users may reply; at most 64 user ids.
+   *
+   * @generated from field: repeated string approvers = 4;
+   */
+  approvers: string[];
+};
+
+/**
+ * Describes the message aether.v1.Question.
+ * Use `create(QuestionSchema)` to create a new message.
+ */
+export const QuestionSchema: GenMessage<Question> = /*@__PURE__*/
+  messageDesc(file_aether_v1_task, 3);
 
 /**
  * CallAssignment is what a worker needs to know about a call, beside its payload.
@@ -221,6 +384,61 @@ export type CallAssignment = Message<"aether.v1.CallAssignment"> & {
    * @generated from field: aether.v1.StoredEvent input = 4;
    */
   input?: StoredEvent | undefined;
+
+  /**
+   * The id of the user at the root of the tree, or empty. It gives no rights.
+   *
+   * @generated from field: string user = 140;
+   */
+  user: string;
+
+  /**
+   * The end_user of the root, or of this call if it has its own.
+   *
+   * @generated from field: string end_user = 141;
+   */
+  endUser: string;
+
+  /**
+   * @generated from field: string traceparent = 142;
+   */
+  traceparent: string;
+
+  /**
+   * When the call fails, in Unix ms; 0 means never.
+   *
+   * @generated from field: int64 deadline_at_ms = 143;
+   */
+  deadlineAtMs: bigint;
+
+  /**
+   * The call runs as resumable, and input is absent. It is false for a call that another kind of
+   * handler has begun and that waits for a reply or has one: that call continues as it began.
+   *
+   * @generated from field: bool resumable = 144;
+   */
+  resumable: boolean;
+
+  /**
+   * The resumable call has run before, so it may have a journal.
+   *
+   * @generated from field: bool replay = 145;
+   */
+  replay: boolean;
+
+  /**
+   * The call runs in the slot of a waiting ancestor. The worker accepts it beyond its concurrency.
+   *
+   * @generated from field: bool borrowed = 146;
+   */
+  borrowed: boolean;
+
+  /**
+   * The linked parent, or empty.
+   *
+   * @generated from field: string parent_id = 147;
+   */
+  parentId: string;
 };
 
 /**
@@ -228,7 +446,7 @@ export type CallAssignment = Message<"aether.v1.CallAssignment"> & {
  * Use `create(CallAssignmentSchema)` to create a new message.
  */
 export const CallAssignmentSchema: GenMessage<CallAssignment> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 2);
+  messageDesc(file_aether_v1_task, 4);
 
 /**
  * StoredEvent is an event in the stored history of a task. Every task has such a history. A client
@@ -301,6 +519,38 @@ export type StoredEvent = Message<"aether.v1.StoredEvent"> & {
    * @generated from field: uint64 origin_seq = 10;
    */
   originSeq: bigint;
+
+  /**
+   * Of a STATUS event with WAITING_INPUT, if the question has more than a text.
+   *
+   * @generated from field: aether.v1.Question question = 140;
+   */
+  question?: Question | undefined;
+
+  /**
+   * Of an INPUT event: the user id of the user who replied, or the identity of another principal.
+   *
+   * @generated from field: string by = 141;
+   */
+  by: string;
+
+  /**
+   * Set by a worker on output that is written in a step, or relayed from the event child_seq of a
+   * child. The worker joins only text with the same step and child_id. Readers do not get these.
+   *
+   * @generated from field: string step = 142;
+   */
+  step: string;
+
+  /**
+   * @generated from field: string child_id = 143;
+   */
+  childId: string;
+
+  /**
+   * @generated from field: uint64 child_seq = 144;
+   */
+  childSeq: bigint;
 };
 
 /**
@@ -308,7 +558,7 @@ export type StoredEvent = Message<"aether.v1.StoredEvent"> & {
  * Use `create(StoredEventSchema)` to create a new message.
  */
 export const StoredEventSchema: GenMessage<StoredEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 3);
+  messageDesc(file_aether_v1_task, 5);
 
 /**
  * Kind says who wrote the event and what it means. Readers skip unknown kinds.
@@ -352,8 +602,8 @@ export enum StoredEvent_Kind {
   INPUT = 4,
 
   /**
-   * By the gateway: a new attempt began, and all earlier TEXT and DATA events are void. The
-   * output of a call's finished turns follows again, with origin_seq.
+   * By the gateway: all earlier TEXT and DATA events are void, because a new attempt began or
+   * some output was withdrawn. The output that remains valid follows again, with origin_seq.
    *
    * @generated from enum value: KIND_RESET = 5;
    */
@@ -364,7 +614,7 @@ export enum StoredEvent_Kind {
  * Describes the enum aether.v1.StoredEvent.Kind.
  */
 export const StoredEvent_KindSchema: GenEnum<StoredEvent_Kind> = /*@__PURE__*/
-  enumDesc(file_aether_v1_task, 3, 0);
+  enumDesc(file_aether_v1_task, 5, 0);
 
 /**
  * CreateTaskResponse answers a CreateTaskRequest.
@@ -427,7 +677,7 @@ export type CreateTaskResponse = Message<"aether.v1.CreateTaskResponse"> & {
  * Use `create(CreateTaskResponseSchema)` to create a new message.
  */
 export const CreateTaskResponseSchema: GenMessage<CreateTaskResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 4);
+  messageDesc(file_aether_v1_task, 6);
 
 /**
  * RetryPolicy controls the retries of a failed task.
@@ -485,7 +735,7 @@ export type RetryPolicy = Message<"aether.v1.RetryPolicy"> & {
  * Use `create(RetryPolicySchema)` to create a new message.
  */
 export const RetryPolicySchema: GenMessage<RetryPolicy> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 5);
+  messageDesc(file_aether_v1_task, 7);
 
 /**
  * TaskCompletionEvent asks for an event to event::{workspace} when the task ends.
@@ -516,7 +766,7 @@ export type TaskCompletionEvent = Message<"aether.v1.TaskCompletionEvent"> & {
  * Use `create(TaskCompletionEventSchema)` to create a new message.
  */
 export const TaskCompletionEventSchema: GenMessage<TaskCompletionEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 6);
+  messageDesc(file_aether_v1_task, 8);
 
 /**
  * TaskAssignment assigns a task to a worker, or to an orchestrator that must launch one.
@@ -642,7 +892,7 @@ export type TaskAssignment = Message<"aether.v1.TaskAssignment"> & {
  * Use `create(TaskAssignmentSchema)` to create a new message.
  */
 export const TaskAssignmentSchema: GenMessage<TaskAssignment> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 7);
+  messageDesc(file_aether_v1_task, 9);
 
 /**
  * TaskQuery reads one task or lists some.
@@ -676,7 +926,7 @@ export type TaskQuery = Message<"aether.v1.TaskQuery"> & {
  * Use `create(TaskQuerySchema)` to create a new message.
  */
 export const TaskQuerySchema: GenMessage<TaskQuery> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 8);
+  messageDesc(file_aether_v1_task, 10);
 
 /**
  * OpType selects the query.
@@ -702,7 +952,7 @@ export enum TaskQuery_OpType {
  * Describes the enum aether.v1.TaskQuery.OpType.
  */
 export const TaskQuery_OpTypeSchema: GenEnum<TaskQuery_OpType> = /*@__PURE__*/
-  enumDesc(file_aether_v1_task, 8, 0);
+  enumDesc(file_aether_v1_task, 10, 0);
 
 /**
  * TaskFilter narrows a list; unset fields match all.
@@ -848,7 +1098,7 @@ export type TaskFilter = Message<"aether.v1.TaskFilter"> & {
  * Use `create(TaskFilterSchema)` to create a new message.
  */
 export const TaskFilterSchema: GenMessage<TaskFilter> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 9);
+  messageDesc(file_aether_v1_task, 11);
 
 /**
  * TaskQueryResponse answers a TaskQuery.
@@ -899,7 +1149,7 @@ export type TaskQueryResponse = Message<"aether.v1.TaskQueryResponse"> & {
  * Use `create(TaskQueryResponseSchema)` to create a new message.
  */
 export const TaskQueryResponseSchema: GenMessage<TaskQueryResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 10);
+  messageDesc(file_aether_v1_task, 12);
 
 /**
  * TaskOperation moves a task through its life cycle.
@@ -1021,6 +1271,13 @@ export type TaskOperation = Message<"aether.v1.TaskOperation"> & {
    * @generated from field: uint64 question = 115;
    */
   question: bigint;
+
+  /**
+   * As CallRequest.end_user. If set, a call of another end user is ERR_NOT_FOUND.
+   *
+   * @generated from field: string end_user = 140;
+   */
+  endUser: string;
 };
 
 /**
@@ -1028,7 +1285,7 @@ export type TaskOperation = Message<"aether.v1.TaskOperation"> & {
  * Use `create(TaskOperationSchema)` to create a new message.
  */
 export const TaskOperationSchema: GenMessage<TaskOperation> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 11);
+  messageDesc(file_aether_v1_task, 13);
 
 /**
  * OpType selects the transition.
@@ -1089,7 +1346,7 @@ export enum TaskOperation_OpType {
  * Describes the enum aether.v1.TaskOperation.OpType.
  */
 export const TaskOperation_OpTypeSchema: GenEnum<TaskOperation_OpType> = /*@__PURE__*/
-  enumDesc(file_aether_v1_task, 11, 0);
+  enumDesc(file_aether_v1_task, 13, 0);
 
 /**
  * TaskOperationResponse answers a TaskOperation.
@@ -1128,7 +1385,7 @@ export type TaskOperationResponse = Message<"aether.v1.TaskOperationResponse"> &
  * Use `create(TaskOperationResponseSchema)` to create a new message.
  */
 export const TaskOperationResponseSchema: GenMessage<TaskOperationResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 12);
+  messageDesc(file_aether_v1_task, 14);
 
 /**
  * TaskInfo is a task as it is shown; tokens and secrets are redacted.
@@ -1323,6 +1580,31 @@ export type TaskInfo = Message<"aether.v1.TaskInfo"> & {
    * @generated from field: bool call = 111;
    */
   call: boolean;
+
+  /**
+   * Why a queued call has not started: its target is unknown, offline, launching or busy, or its
+   * conversation is busy.
+   *
+   * @generated from field: string queue_reason = 140;
+   */
+  queueReason: string;
+
+  /**
+   * As in CallAssignment.
+   *
+   * @generated from field: string user = 141;
+   */
+  user: string;
+
+  /**
+   * @generated from field: string end_user = 142;
+   */
+  endUser: string;
+
+  /**
+   * @generated from field: int64 deadline_at_ms = 143;
+   */
+  deadlineAtMs: bigint;
 };
 
 /**
@@ -1330,7 +1612,7 @@ export type TaskInfo = Message<"aether.v1.TaskInfo"> & {
  * Use `create(TaskInfoSchema)` to create a new message.
  */
 export const TaskInfoSchema: GenMessage<TaskInfo> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 13);
+  messageDesc(file_aether_v1_task, 15);
 
 /**
  * WaitSpec is what a task waits for, and for how long.
@@ -1384,6 +1666,37 @@ export type WaitSpec = Message<"aether.v1.WaitSpec"> & {
    * @generated from field: aether.v1.HibernationDescriptor hibernation = 9;
    */
   hibernation?: HibernationDescriptor | undefined;
+
+  /**
+   * With INPUT. A reply outside its choices is ERR_INVALID_ARGUMENT, and one from a principal outside
+   * its approvers is ERR_PERMISSION_DENIED. The worker must be allowed to send to each approver.
+   *
+   * @generated from field: aether.v1.Question question = 140;
+   */
+  question?: Question | undefined;
+
+  /**
+   * Marks the wait of a resumable call for its journal; at most 128 bytes. With INPUT it is a
+   * digest of the text and the question, and the call continues without a reply after timeout_ms
+   * (0 means 7 days). With HIBERNATION it names the duration, and the call continues after timeout_ms.
+   * A RESUME without a reply does not end such a wait.
+   *
+   * @generated from field: string key = 141;
+   */
+  key: string;
+
+  /**
+   * With INPUT: the call asks the question child_question of its child. The gateway copies it. The
+   * call continues when that question is closed.
+   *
+   * @generated from field: string child_id = 142;
+   */
+  childId: string;
+
+  /**
+   * @generated from field: uint64 child_question = 143;
+   */
+  childQuestion: bigint;
 };
 
 /**
@@ -1391,7 +1704,7 @@ export type WaitSpec = Message<"aether.v1.WaitSpec"> & {
  * Use `create(WaitSpecSchema)` to create a new message.
  */
 export const WaitSpecSchema: GenMessage<WaitSpec> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 14);
+  messageDesc(file_aether_v1_task, 16);
 
 /**
  * HibernationDescriptor is what a task needs to wake up again.
@@ -1425,7 +1738,7 @@ export type HibernationDescriptor = Message<"aether.v1.HibernationDescriptor"> &
  * Use `create(HibernationDescriptorSchema)` to create a new message.
  */
 export const HibernationDescriptorSchema: GenMessage<HibernationDescriptor> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 15);
+  messageDesc(file_aether_v1_task, 17);
 
 /**
  * TaskHibernated notifies a worker that its task is hibernated.
@@ -1449,7 +1762,7 @@ export type TaskHibernated = Message<"aether.v1.TaskHibernated"> & {
  * Use `create(TaskHibernatedSchema)` to create a new message.
  */
 export const TaskHibernatedSchema: GenMessage<TaskHibernated> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 16);
+  messageDesc(file_aether_v1_task, 18);
 
 /**
  * TaskSubscriptionOperation starts or ends a subscription to the events of a task.
@@ -1495,7 +1808,7 @@ export type TaskSubscriptionOperation = Message<"aether.v1.TaskSubscriptionOpera
  * Use `create(TaskSubscriptionOperationSchema)` to create a new message.
  */
 export const TaskSubscriptionOperationSchema: GenMessage<TaskSubscriptionOperation> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 17);
+  messageDesc(file_aether_v1_task, 19);
 
 /**
  * OpType selects the operation.
@@ -1523,7 +1836,7 @@ export enum TaskSubscriptionOperation_OpType {
  * Describes the enum aether.v1.TaskSubscriptionOperation.OpType.
  */
 export const TaskSubscriptionOperation_OpTypeSchema: GenEnum<TaskSubscriptionOperation_OpType> = /*@__PURE__*/
-  enumDesc(file_aether_v1_task, 17, 0);
+  enumDesc(file_aether_v1_task, 19, 0);
 
 /**
  * TaskSubscriptionOperationResponse answers a TaskSubscriptionOperation.
@@ -1562,7 +1875,7 @@ export type TaskSubscriptionOperationResponse = Message<"aether.v1.TaskSubscript
  * Use `create(TaskSubscriptionOperationResponseSchema)` to create a new message.
  */
 export const TaskSubscriptionOperationResponseSchema: GenMessage<TaskSubscriptionOperationResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 18);
+  messageDesc(file_aether_v1_task, 20);
 
 /**
  * TaskEvent is one event of a subscription.
@@ -1632,7 +1945,7 @@ export type TaskEvent = Message<"aether.v1.TaskEvent"> & {
  * Use `create(TaskEventSchema)` to create a new message.
  */
 export const TaskEventSchema: GenMessage<TaskEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 19);
+  messageDesc(file_aether_v1_task, 21);
 
 /**
  * TaskStatusChangedEvent is a transition.
@@ -1661,7 +1974,7 @@ export type TaskStatusChangedEvent = Message<"aether.v1.TaskStatusChangedEvent">
  * Use `create(TaskStatusChangedEventSchema)` to create a new message.
  */
 export const TaskStatusChangedEventSchema: GenMessage<TaskStatusChangedEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 20);
+  messageDesc(file_aether_v1_task, 22);
 
 /**
  * TaskProgressEvent is a progress report on the task.
@@ -1697,7 +2010,7 @@ export type TaskProgressEvent = Message<"aether.v1.TaskProgressEvent"> & {
  * Use `create(TaskProgressEventSchema)` to create a new message.
  */
 export const TaskProgressEventSchema: GenMessage<TaskProgressEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 21);
+  messageDesc(file_aether_v1_task, 23);
 
 /**
  * TaskChildLifecycleEvent is a change of a child.
@@ -1726,7 +2039,7 @@ export type TaskChildLifecycleEvent = Message<"aether.v1.TaskChildLifecycleEvent
  * Use `create(TaskChildLifecycleEventSchema)` to create a new message.
  */
 export const TaskChildLifecycleEventSchema: GenMessage<TaskChildLifecycleEvent> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 22);
+  messageDesc(file_aether_v1_task, 24);
 
 /**
  * TaskAuthorityRequestEventRelay passes on an event about an authority request of the task.
@@ -1745,7 +2058,7 @@ export type TaskAuthorityRequestEventRelay = Message<"aether.v1.TaskAuthorityReq
  * Use `create(TaskAuthorityRequestEventRelaySchema)` to create a new message.
  */
 export const TaskAuthorityRequestEventRelaySchema: GenMessage<TaskAuthorityRequestEventRelay> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 23);
+  messageDesc(file_aether_v1_task, 25);
 
 /**
  * RunningTasks lists tasks that have been running at this worker without a change for about 30 s.
@@ -1769,7 +2082,7 @@ export type RunningTasks = Message<"aether.v1.RunningTasks"> & {
  * Use `create(RunningTasksSchema)` to create a new message.
  */
 export const RunningTasksSchema: GenMessage<RunningTasks> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 24);
+  messageDesc(file_aether_v1_task, 26);
 
 /**
  * WorkflowOperation is not supported: the gateway rejects it with ERR_NOT_IMPLEMENTED and a failed
@@ -1789,7 +2102,7 @@ export type WorkflowOperation = Message<"aether.v1.WorkflowOperation"> & {
  * Use `create(WorkflowOperationSchema)` to create a new message.
  */
 export const WorkflowOperationSchema: GenMessage<WorkflowOperation> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 25);
+  messageDesc(file_aether_v1_task, 27);
 
 /**
  * WorkflowResponse rejects a WorkflowOperation. Its other fields are not defined.
@@ -1818,7 +2131,7 @@ export type WorkflowResponse = Message<"aether.v1.WorkflowResponse"> & {
  * Use `create(WorkflowResponseSchema)` to create a new message.
  */
 export const WorkflowResponseSchema: GenMessage<WorkflowResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_task, 26);
+  messageDesc(file_aether_v1_task, 28);
 
 /**
  * TaskAssignmentMode says how a worker is found.
@@ -2074,4 +2387,47 @@ export enum WaitReason {
  */
 export const WaitReasonSchema: GenEnum<WaitReason> = /*@__PURE__*/
   enumDesc(file_aether_v1_task, 5);
+
+/**
+ * WhenBusy is what happens to a call while an earlier call of its conversation to the same target is
+ * queued or running.
+ *
+ * @generated from enum aether.v1.WhenBusy
+ */
+export enum WhenBusy {
+  /**
+   * @generated from enum value: WHEN_BUSY_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * @generated from enum value: WHEN_BUSY_PARALLEL = 1;
+   */
+  PARALLEL = 1,
+
+  /**
+   * @generated from enum value: WHEN_BUSY_QUEUE = 2;
+   */
+  QUEUE = 2,
+
+  /**
+   * The earlier calls are cancelled, also those that wait.
+   *
+   * @generated from enum value: WHEN_BUSY_INTERRUPT = 3;
+   */
+  INTERRUPT = 3,
+
+  /**
+   * ERR_CONVERSATION_BUSY.
+   *
+   * @generated from enum value: WHEN_BUSY_REJECT = 4;
+   */
+  REJECT = 4,
+}
+
+/**
+ * Describes the enum aether.v1.WhenBusy.
+ */
+export const WhenBusySchema: GenEnum<WhenBusy> = /*@__PURE__*/
+  enumDesc(file_aether_v1_task, 6);
 
