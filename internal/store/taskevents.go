@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"encoding/json"
 	"time"
 )
 
@@ -36,6 +37,7 @@ type TaskEvent struct {
 	Name, MediaType string
 	Data            []byte
 	At              time.Time
+	Detail          EventDetail
 
 	// The remaining fields are running totals, so the last event is all that a
 	// writer needs to know.
@@ -48,9 +50,43 @@ type TaskEvent struct {
 	Bytes, Counted int64
 }
 
+// EventDetail has the fields that few events need. It is stored as JSON.
+type EventDetail struct {
+	// Step is the step that wrote the output. Child and ChildSeq name the event that it relays.
+	Step     string `json:"step,omitempty"`
+	Child    string `json:"child,omitempty"`
+	ChildSeq int64  `json:"child_seq,omitempty"`
+	// Origin is the seq at which repeated output first ended.
+	Origin int64 `json:"origin,omitempty"`
+	// By is the principal that gave an input.
+	By string `json:"by,omitempty"`
+	// Wait is the [Task.Wait] of a status, if readers or the journal need it.
+	Wait string `json:"wait,omitempty"`
+}
+
+// Encode returns the stored form, which is empty for the zero value.
+func (d EventDetail) Encode() string {
+	if d == (EventDetail{}) {
+		return ""
+	}
+	b, _ := json.Marshal(d) // strings and integers always encode
+	return string(b)
+}
+
+// DecodeEventDetail parses the result of [EventDetail.Encode].
+func DecodeEventDetail(text string) (EventDetail, error) {
+	if text == "" {
+		return EventDetail{}, nil
+	}
+	var d EventDetail
+	err := json.Unmarshal([]byte(text), &d)
+	return d, err
+}
+
 // Size returns what an event adds to [TaskEvent.Bytes].
 func (e *TaskEvent) Size() int64 {
-	return int64(TaskEventOverhead + len(e.Name) + len(e.MediaType) + len(e.Data))
+	d := &e.Detail
+	return int64(TaskEventOverhead + len(e.Name) + len(e.MediaType) + len(e.Data) + len(d.Step) + len(d.Child) + len(d.By) + len(d.Wait))
 }
 
 // Repeated returns output as a new attempt repeats it. No worker writes that, so it has no turn, and

@@ -57,6 +57,30 @@ type TaskGrant struct {
 	GrantID, RootGrantID, ParentGrantID string
 }
 
+// TaskLink is the kind of a checked link between a call and its parent.
+type TaskLink string
+
+// The links.
+const (
+	// LinkPlain carries the user and the trace context. The call has a lifetime of its own.
+	LinkPlain TaskLink = "plain"
+	// LinkChild ends the call with its parent.
+	LinkChild TaskLink = "child"
+	// LinkDetached is a child that outlives its parent.
+	LinkDetached TaskLink = "detached"
+)
+
+// Replay is the state of a call whose handler can run again from its first line.
+type Replay struct {
+	// Resumable reports that the latest turn runs in such a handler. Required reports that one has
+	// begun the call, so that no other may take it.
+	Resumable, Required bool
+	// Steps counts the stored steps, and Losses the workers that were lost since the last of them.
+	Steps, Losses int32
+	// Repeated is the size of the output that was repeated without counting against the call's limit.
+	Repeated int64
+}
+
 // Task is a stored task.
 type Task struct {
 	// CreateTask sets these fields, and they never change.
@@ -72,8 +96,14 @@ type Task struct {
 	IdempotencyKey  string
 	Class, Priority int32
 	// Owner is set only for a call. It is the creator, without the window of a
-	// user, and it scopes the call's conversation and idempotency key.
+	// user, and it scopes the call's idempotency key.
 	Owner string
+	// TreeID is the root of a call's tree. It follows only checked links, so it is the call's own id
+	// unless Link is set. RootCaller is the Owner of that root. ConversationOwner scopes the call's
+	// conversation. All three are empty for other tasks.
+	TreeID, RootCaller, ConversationOwner string
+	// Link is set if the gateway has checked that the creator held ParentID.
+	Link  TaskLink
 	Grant TaskGrant
 	// Spec holds the remaining fields of the request, as a JSON object of package task.
 	Spec      string
@@ -114,6 +144,7 @@ type Task struct {
 	// Missed lists the workers or orchestrators that rejected or failed the task, separated by
 	// spaces. The next assignment avoids them.
 	Missed string
+	Replay Replay
 	// ChangedAt is the time of the last transition. DueAt is the deadline at which a sweep
 	// handles the task.
 	ChangedAt, StartedAt, EndedAt, DisconnectedAt, PausedAt, DueAt time.Time
@@ -124,6 +155,9 @@ type Task struct {
 	// sets them in every task that it returns, and an update derives its events from them.
 	StoredStatus  string
 	StoredAttempt int32
+	// StatusWait becomes [EventDetail.Wait] of the status event that the next write adds. It has no
+	// column.
+	StatusWait string
 
 	// BeatTasks changes HeartbeatAt.
 	HeartbeatAt time.Time

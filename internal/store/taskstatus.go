@@ -39,12 +39,16 @@ func (t *Task) TransitionEvents() []TaskEvent {
 }
 
 // MarkStored records that the task's history includes its status and its attempt.
-func (t *Task) MarkStored() { t.StoredStatus, t.StoredAttempt = t.Status(), t.Attempt }
+func (t *Task) MarkStored() {
+	t.StoredStatus, t.StoredAttempt, t.StatusWait = t.Status(), t.Attempt, ""
+}
 
 // event returns an event that the store writes. Its name does not count as content.
 func (t *Task) event(kind TaskEventKind, name, reason string) TaskEvent {
-	return TaskEvent{
-		TaskID: t.ID, Attempt: t.Attempt, Kind: kind, Name: name, Data: []byte(reason), At: t.ChangedAt,
-		Bytes: int64(TaskEventOverhead + len(reason)),
+	e := TaskEvent{TaskID: t.ID, Attempt: t.Attempt, Kind: kind, Name: name, Data: []byte(reason), At: t.ChangedAt}
+	if kind == EventStatus && t.State != TaskQueued {
+		e.Detail.Wait = t.StatusWait
 	}
+	e.Bytes = e.Size() - int64(len(name))
+	return e
 }

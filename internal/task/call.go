@@ -82,6 +82,7 @@ func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "max_attempts must be 0 to %d", machine.MaxAttempts)
 	}
 	w.callAttempts.Store(int32(r.GetMaxAttempts()))
+	w.resumable.Store(r.GetResumable())
 	s.workers.mu.Lock()
 	defer s.workers.mu.Unlock()
 	w.lanes[laneCalls].lingering = int(r.GetLingering())

@@ -19,11 +19,14 @@ type Caller struct {
 	Implementation string
 	// Worker is nil if the session cannot hold tasks.
 	Worker *Worker
+	// Apps, Replica and EndUser are those of [machine.Actor].
+	Apps, Replica bool
+	EndUser       string
 }
 
 // actor returns a caller as the state machine knows it.
 func (s *Service) actor(c *Caller) machine.Actor {
-	a := machine.Actor{Principal: &c.Principal, Implementation: c.Implementation}
+	a := machine.Actor{Principal: &c.Principal, Implementation: c.Implementation, Apps: c.Apps, Replica: c.Replica, EndUser: c.EndUser}
 	a.Identity, a.Session, a.Gateway = c.Identity, c.Session, s.o.Presence.Self().ID
 	if c.Worker != nil {
 		a.Instance = c.Worker.Instance

@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"math/rand/v2"
@@ -221,6 +222,9 @@ func (s *Service) initialise(t *store.Task) error {
 	}
 	if t.RootID == "" {
 		t.RootID = t.ID
+	}
+	if t.IsCall() {
+		t.TreeID, t.RootCaller, t.ConversationOwner = cmp.Or(t.TreeID, t.ID), cmp.Or(t.RootCaller, t.Owner), cmp.Or(t.ConversationOwner, t.Owner)
 	}
 	t.MaxAttempts, t.Attempt = max(t.MaxAttempts, 1), max(t.Attempt, 1)
 	t.NotifiedRev = 1 // the response notifies the creator of the first revision

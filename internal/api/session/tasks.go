@@ -103,6 +103,7 @@ func (s *Session) deliverTask(m *aetherv1.DownstreamMessage) bool {
 func (s *Session) taskCaller() *task.Caller {
 	return &task.Caller{
 		Identity: s.identity, Session: s.id, Principal: s.principal, Implementation: s.claimedID.Implementation, Worker: s.worker,
+		Apps: s.negotiated(extensionApps),
 	}
 }
 

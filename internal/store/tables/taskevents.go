@@ -6,16 +6,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/google/uuid"
+
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 const (
-	eventColumns = `task_id, seq, attempt, kind, name, media_type, data, at, turn, written, bytes, counted`
+	eventColumns = `task_id, seq, attempt, kind, name, media_type, data, at, turn, written, bytes, counted, detail`
 	insertEvent  = `insert into task_events (` + eventColumns + `) `
 	unlessTaken  = ` on conflict do nothing returning task_id`
 	eventArrays  = `unnest($1::text[], $2::bigint[], $3::bigint[], $4::text[], $5::text[], $6::text[],
-		$7::bytea[], $8::bigint[], $9::bigint[], $10::bigint[], $11::bigint[], $12::bigint[])`
+		$7::bytea[], $8::bigint[], $9::bigint[], $10::bigint[], $11::bigint[], $12::bigint[], $13::text[])`
 
 	lastEvent       = `select ` + eventColumns + ` from task_events where task_id = $1 order by seq desc limit 1`
 	lastEventOfKind = `select ` + eventColumns + ` from task_events where task_id = $1 and kind = $2 order by seq desc limit 1`
@@ -30,14 +31,14 @@ const (
 )
 
 var insertEvents = &Bulk{
-	Row:  insertEvent + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)` + unlessTaken,
+	Row:  insertEvent + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)` + unlessTaken,
 	Rows: insertEvent + `select * from ` + eventArrays + unlessTaken,
 }
 
 // insertSuccessors is insertEvents for events whose predecessor is stored. A writer's cached seq is
 // too high after a restore of the database, and a reader cannot pass a hole.
 var insertSuccessors = &Bulk{
-	Row: insertEvent + `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12
+	Row: insertEvent + `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13
 		where exists (select 1 from task_events where task_id = $1 and seq = $2 - 1)` + unlessTaken,
 	Rows: insertEvent + `select * from ` + eventArrays + ` as e (` + eventColumns + `)
 		where (select true from task_events p where p.task_id = e.task_id and p.seq = e.seq - 1)` + unlessTaken,
@@ -58,9 +59,12 @@ var selectEvents = &Bulk{
 
 // scanEvent reads eventColumns, which follow the columns for before.
 func scanEvent(scan Scan, before ...any) (e store.TaskEvent, err error) {
-	var kind string
+	var kind, detail string
 	var at int64
-	err = scan(append(before, &e.TaskID, &e.Seq, &e.Attempt, &kind, &e.Name, &e.MediaType, &e.Data, &at, &e.Turn, &e.Written, &e.Bytes, &e.Counted)...)
+	err = scan(append(before, &e.TaskID, &e.Seq, &e.Attempt, &kind, &e.Name, &e.MediaType, &e.Data, &at, &e.Turn, &e.Written, &e.Bytes, &e.Counted, &detail)...)
+	if err == nil {
+		e.Detail, err = store.DecodeEventDetail(detail)
+	}
 	e.Kind, e.At = store.TaskEventKind(kind), timeOf(at)
 	return e, err
 }
@@ -84,12 +88,12 @@ func checkEvents(events []store.TaskEvent) error {
 // eventArgs returns the arguments of eventArrays.
 func eventArgs(events []store.TaskEvent) []any {
 	n := len(events)
-	var texts [4][]string
+	var texts [5][]string
 	var numbers [7][]int64
 	data := make([][]byte, n)
 	for i := range events {
 		e := &events[i]
-		for k, v := range [...]string{e.TaskID, string(e.Kind), e.Name, e.MediaType} {
+		for k, v := range [...]string{e.TaskID, string(e.Kind), e.Name, e.MediaType, e.Detail.Encode()} {
 			texts[k] = append(slices.Grow(texts[k], n-i), v)
 		}
 		for k, v := range [...]int64{e.Seq, int64(e.Attempt), millis(e.At), e.Turn, e.Written, e.Bytes, e.Counted} {
@@ -100,7 +104,7 @@ func eventArgs(events []store.TaskEvent) []any {
 			data[i] = []byte{}
 		}
 	}
-	return []any{texts[0], numbers[0], numbers[1], texts[1], texts[2], texts[3], data, numbers[2], numbers[3], numbers[4], numbers[5], numbers[6]}
+	return []any{texts[0], numbers[0], numbers[1], texts[1], texts[2], texts[3], data, numbers[2], numbers[3], numbers[4], numbers[5], numbers[6], texts[4]}
 }
 
 // insert stores the events whose seq is free, and returns their tasks.
@@ -179,7 +183,7 @@ func (t *Tables) UpdateTaskWithEvents(ctx context.Context, task store.Task, even
 
 // update stores a locked task and the events of its transition.
 func update(w Writer, task *store.Task, events []store.TaskEvent, writeID string) error {
-	change := Step{updateTasks, 1, nil, []any{Records{updateArgs(task, writeID)}}}
+	change := Step{updateTasks, 1, nil, []any{Records{argsOf(updateColumns, task, writeID)}}}
 	return w.Pipeline(append([]Step{change}, appendSteps(events, writeID, nil)...)...)
 }
 

@@ -331,7 +331,7 @@ func (t *Tables) CountTasks(ctx context.Context, f store.TaskFilter, most int) (
 	return int(n), err
 }
 
-const (
+var (
 	dueTasks      = selectTasks + `where due_at > 0 and due_at <= $1 order by due_at limit $2`
 	inTargetQueue = `state = 'queued' and due_at = 0 and mode = 'targeted'`
 	inPoolQueue   = `state = 'queued' and due_at = 0 and mode = 'pool'`

@@ -13,24 +13,17 @@ import (
 
 var _ store.Tasks = (*Tables)(nil)
 
-const (
-	// fixedColumns are set at creation, and mutableColumns by every update.
-	fixedColumns = `id, task_type, workspace, creator, target, implementation, mode,
-		parent_id, root_id, context_id, correlation_id, idempotency_key, class, priority, max_attempts,
-		authority_mode, subject_type, subject_id, root_subject_type, root_subject_id, grant_id, root_grant_id, parent_grant_id,
-		spec, created_at, owner`
-	mutableColumns = `state, attempt, assigned_to, holder, holder_session, holder_gateway, launch, token_hash, profile, reason,
-		wait, resume_to, missed,
-		changed_at, started_at, ended_at, disconnected_at, paused_at, due_at, holder_instance, operations, turn, rev, told, write_id`
-
-	// Lists are read without the payloads, which may be large.
-	selectTasks   = `select ` + fixedColumns + `, ` + mutableColumns + `, heartbeat_at from tasks `
-	selectPayload = `select payload from tasks where id = $1`
+var (
+	selectTasks   = `select ` + listed(readColumns, "%[1]s", 0) + ` from tasks `
 	selectTask    = selectTasks + `where id = $1`
 	selectByToken = selectTasks + `where token_hash = $1 and token_hash <> ''`
 	selectByKey   = selectTasks + `where (case when owner = '' then creator else owner end) = $1 and workspace = $2
 		and idempotency_key = $3 and idempotency_key <> ''`
 	selectLaunch = selectTasks + `where launch = $1 and launch <> '' and ended_at = 0`
+)
+
+const (
+	selectPayload = `select payload from tasks where id = $1`
 
 	insertWait    = `insert into task_waits (task, awaited) values ($1, $2) on conflict do nothing`
 	deleteWaits   = `delete from task_waits where task = $1`
@@ -63,28 +56,6 @@ var beatTasks = &Bulk{
 		where t.id = u.id and t.heartbeat_at < u.at`,
 }
 
-// readTasks reads rows of selectTasks.
-func readTasks(r Reader, query string, args ...any) (all []store.Task, err error) {
-	err = r.Query(query, args, func(scan Scan) error {
-		var t store.Task
-		var mode, state, resume, writeID string
-		var created, changed, started, ended, lost, paused, due, beat int64
-		err := scan(&t.ID, &t.Type, &t.Workspace, &t.Creator, &t.Target, &t.Implementation, &mode,
-			&t.ParentID, &t.RootID, &t.ContextID, &t.CorrelationID, &t.IdempotencyKey, &t.Class, &t.Priority, &t.MaxAttempts,
-			&t.Grant.Mode, &t.Grant.SubjectType, &t.Grant.SubjectID, &t.Grant.RootSubjectType, &t.Grant.RootSubjectID,
-			&t.Grant.GrantID, &t.Grant.RootGrantID, &t.Grant.ParentGrantID, &t.Spec, &created, &t.Owner,
-			&state, &t.Attempt, &t.AssignedTo, &t.Holder, &t.HolderSession, &t.HolderGateway, &t.Launch, &t.TokenHash, &t.Profile, &t.Reason, &t.Wait, &resume, &t.Missed,
-			&changed, &started, &ended, &lost, &paused, &due, &t.HolderInstance, &t.Operations, &t.Turn, &t.Rev, &t.NotifiedRev, &writeID, &beat)
-		t.Mode, t.State, t.ResumeTo = store.TaskMode(mode), store.TaskState(state), store.TaskState(resume)
-		t.CreatedAt, t.ChangedAt, t.StartedAt, t.EndedAt = timeOf(created), timeOf(changed), timeOf(started), timeOf(ended)
-		t.DisconnectedAt, t.PausedAt, t.DueAt, t.HeartbeatAt = timeOf(lost), timeOf(paused), timeOf(due), timeOf(beat)
-		t.MarkStored()
-		all = append(all, t)
-		return err
-	})
-	return all, err
-}
-
 // readTask returns the first row of a query of selectTasks.
 func readTask(r Reader, query string, args ...any) (t store.Task, ok bool, err error) {
 	all, err := readTasks(r, query, args...)
@@ -102,42 +73,6 @@ var (
 	}
 )
 
-func checkTask(t *store.Task) error {
-	if t.MaxAttempts < 1 || t.Attempt < 0 || !slices.Contains(taskModes, t.Mode) || !slices.Contains(taskStates, t.State) {
-		return store.ErrRange
-	}
-	g := &t.Grant
-	return checkTexts(t.ID, t.Type, t.Workspace, t.Creator, t.Target, t.Implementation, t.ParentID, t.RootID, t.ContextID,
-		t.CorrelationID, t.IdempotencyKey, g.Mode, g.SubjectType, g.SubjectID, g.RootSubjectType, g.RootSubjectID, g.GrantID,
-		g.RootGrantID, g.ParentGrantID, t.Spec, t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway,
-		t.Launch, t.TokenHash, t.Profile, t.Reason, t.Wait, t.Missed, t.HolderInstance, t.Operations, t.Owner)
-}
-
-// rounded returns a task with its times truncated to milliseconds, as they are stored.
-func rounded(t store.Task) store.Task {
-	for _, at := range []*time.Time{
-		&t.CreatedAt, &t.ChangedAt, &t.StartedAt, &t.EndedAt, &t.DisconnectedAt, &t.PausedAt, &t.DueAt, &t.HeartbeatAt,
-	} {
-		*at = timeOf(millis(*at))
-	}
-	return t
-}
-
-// mutableArgs returns the arguments of mutableColumns, without rev, told and write_id.
-func mutableArgs(t *store.Task) []any {
-	return []any{
-		string(t.State), t.Attempt, t.AssignedTo, t.Holder, t.HolderSession, t.HolderGateway, t.Launch, t.TokenHash, t.Profile,
-		t.Reason, t.Wait, string(t.ResumeTo), t.Missed,
-		millis(t.ChangedAt), millis(t.StartedAt), millis(t.EndedAt), millis(t.DisconnectedAt), millis(t.PausedAt), millis(t.DueAt),
-		t.HolderInstance, t.Operations, t.Turn,
-	}
-}
-
-// updateArgs are the arguments of updateTasks.
-func updateArgs(t *store.Task, writeID string) []any {
-	return slices.Concat([]any{t.ID, t.Rev}, mutableArgs(t), []any{t.NotifiedRev, writeID, t.MaxAttempts})
-}
-
 // asCreated is a new task as it is stored.
 func asCreated(task store.Task) store.Task {
 	task.Attempt, task.Rev, task.NotifiedRev, task.HeartbeatAt = max(task.Attempt, 1), 1, max(min(task.NotifiedRev, 1), 0), time.Time{}
@@ -145,17 +80,6 @@ func asCreated(task store.Task) store.Task {
 		task.Payload = []byte{}
 	}
 	return task
-}
-
-// insertArgs are the arguments of insertTasks.
-func insertArgs(task *store.Task, writeID string) []any {
-	g := &task.Grant
-	return slices.Concat([]any{
-		task.ID, task.Type, task.Workspace, task.Creator, task.Target, task.Implementation, string(task.Mode),
-		task.ParentID, task.RootID, task.ContextID, task.CorrelationID, task.IdempotencyKey, task.Class, task.Priority, task.MaxAttempts,
-		g.Mode, g.SubjectType, g.SubjectID, g.RootSubjectType, g.RootSubjectID, g.GrantID, g.RootGrantID, g.ParentGrantID,
-		task.Spec, millis(task.CreatedAt), task.Owner,
-	}, mutableArgs(task), []any{task.Rev, task.NotifiedRev, writeID, task.Payload})
 }
 
 // ExistingTask implements [store.Usage].

@@ -5,35 +5,24 @@ import (
 	"context"
 	"slices"
 
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/google/uuid"
+
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 // Every write of a task stores a random write_id in its row. The later statements of the pipeline
 // add events only to the tasks that have it, so the events need no round trip of their own.
 
-const (
-	insertTaskInto = `insert into tasks (` + fixedColumns + `, ` + mutableColumns + `, payload, heartbeat_at) `
+var (
+	insertTaskInto = `insert into tasks (` + listed(taskColumns, "%[1]s", 0) + `, heartbeat_at) `
 
-	updateTaskRow = `update tasks set state = $3, attempt = $4, assigned_to = $5, holder = $6, holder_session = $7, holder_gateway = $8,
-			launch = $9, token_hash = $10, profile = $11, reason = $12, wait = $13, resume_to = $14, missed = $15,
-			changed_at = $16, started_at = $17, ended_at = $18, disconnected_at = $19, paused_at = $20, due_at = $21,
-			holder_instance = $22, operations = $23, turn = $24, rev = $2 + 1, told = $25, write_id = $26, max_attempts = $27
-		where id = $1 and rev = $2`
-	updateTaskRows = `update tasks t set state = u.state, attempt = u.attempt, assigned_to = u.assigned_to, holder = u.holder,
-			holder_session = u.holder_session, holder_gateway = u.holder_gateway, launch = u.launch, token_hash = u.token_hash,
-			profile = u.profile, reason = u.reason, wait = u.wait, resume_to = u.resume_to, missed = u.missed,
-			changed_at = u.changed_at, started_at = u.started_at, ended_at = u.ended_at, disconnected_at = u.disconnected_at,
-			paused_at = u.paused_at, due_at = u.due_at, holder_instance = u.holder_instance, operations = u.operations,
-			turn = u.turn, rev = u.rev + 1, told = u.told, write_id = u.write_id, max_attempts = u.max_attempts
+	updateTaskRow  = `update tasks set ` + listed(updateColumns[2:], "%[1]s = $%[2]d", 3) + `, rev = $2 + 1 where id = $1 and rev = $2`
+	updateTaskRows = `update tasks t set ` + listed(updateColumns[2:], "%[1]s = u.%[1]s", 0) + `, rev = u.rev + 1
 		from unnest($1::task_update[]) as u where t.id = u.id and t.rev = u.rev`
 )
 
 var insertTasks = &Bulk{
-	Row: insertTaskInto + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20,
-			$21, $22, $23, $24, $25, $26, $27, $28, $29, $30, $31, $32, $33, $34, $35, $36, $37, $38, $39, $40,
-			$41, $42, $43, $44, $45, $46, $47, $48, $49, $50, $51, $52, 0)
-		on conflict do nothing returning id`,
+	Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing returning id`,
 	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert[]) on conflict do nothing returning id`,
 }
 
@@ -48,34 +37,34 @@ var updateLaunches = &Bulk{
 }
 
 var insertFirstEvents = &Bulk{
-	Row: insertEvent + `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12
-		where (select write_id from tasks where id = $1) = $13`,
+	Row: insertEvent + `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13
+		where (select write_id from tasks where id = $1) = $14`,
 	Rows: insertEvent + `select * from ` + eventArrays + ` as e (task_id)
-		where (select write_id from tasks where id = e.task_id) = $13`,
+		where (select write_id from tasks where id = e.task_id) = $14`,
 }
 
 // appendEvents adds one event to the end of each task's history, and returns the stored events. The
 // schema charges the earlier events to the workspace once 1 KiB of them is uncounted.
 var appendEvents = &Bulk{
 	Row: insertEvent + `select task_id, seq + 1, $2, $3, $4, '', $5, $6, turn, written, bytes + $7,
-			case when bytes - counted < 1024 then counted else bytes end
-		from task_events where task_id = $1 and (select write_id from tasks where id = $1) = $8 order by seq desc limit 1
+			case when bytes - counted < 1024 then counted else bytes end, $8
+		from task_events where task_id = $1 and (select write_id from tasks where id = $1) = $9 order by seq desc limit 1
 		returning ` + eventColumns,
 	// A function call for each row would cost as much as the update. So the function gets only the events
 	// that need a charge, or that lose their seq to a concurrent append.
 	Rows: `with pending as (
-			select * from unnest($1::text[], $2::bigint[], $3::text[], $4::text[], $5::bytea[], $6::bigint[], $7::bigint[])
-				as e (id, attempt, kind, name, data, at, size)
-			where (select write_id from tasks where id = e.id) = $8
+			select * from unnest($1::text[], $2::bigint[], $3::text[], $4::text[], $5::bytea[], $6::bigint[], $7::bigint[], $8::text[])
+				as e (id, attempt, kind, name, data, at, size, detail)
+			where (select write_id from tasks where id = e.id) = $9
 		), added as (
-			` + insertEvent + `select p.id, e.seq + 1, p.attempt, p.kind, p.name, '', p.data, p.at, e.turn, e.written, e.bytes + p.size, e.counted
+			` + insertEvent + `select p.id, e.seq + 1, p.attempt, p.kind, p.name, '', p.data, p.at, e.turn, e.written, e.bytes + p.size, e.counted, p.detail
 			from pending p, lateral (select * from task_events where task_id = p.id order by seq desc limit 1) as e
 			where e.bytes - e.counted < 1024
 			on conflict do nothing returning ` + eventColumns + `
 		)
 		select * from added union all
 		select e.* from (select * from pending where id not in (select task_id from added) offset 0) as p,
-			append_task_event(p.id, p.attempt, p.kind, p.name, p.data, p.at, p.size) as e`,
+			append_task_event(p.id, p.attempt, p.kind, p.name, p.data, p.at, p.size, p.detail) as e`,
 }
 
 var selectWritten = &Bulk{
@@ -96,12 +85,12 @@ func (ws taskWrites) steps(ids []string, writeID string) []Step {
 		switch t := &w.Task; {
 		case w.Create:
 			w.Events = t.FirstEvents()
-			inserts, first = append(inserts, insertArgs(t, writeID)), append(first, w.Events...)
+			inserts, first = append(inserts, argsOf(taskColumns, t, writeID)), append(first, w.Events...)
 			continue
 		case isActiveLaunch(t):
-			launches = append(launches, updateArgs(t, writeID))
+			launches = append(launches, argsOf(updateColumns, t, writeID))
 		default:
-			updates = append(updates, updateArgs(t, writeID))
+			updates = append(updates, argsOf(updateColumns, t, writeID))
 		}
 		transitions = append(transitions, w.Task.TransitionEvents()...)
 	}
@@ -119,16 +108,17 @@ func isActiveLaunch(t *store.Task) bool { return t.Launch != "" && t.EndedAt.IsZ
 // event of a task, so the resets have their own. row, which may be nil, gets the stored events.
 func appendSteps(events []store.TaskEvent, writeID string, row func(Scan) error) (steps []Step) {
 	for _, kind := range []store.TaskEventKind{store.EventReset, store.EventStatus} {
-		var ids, kinds, names []string
+		var ids, kinds, names, details []string
 		var attempts, times, sizes []int64
 		var data [][]byte
 		for _, e := range events {
 			if e.Kind == kind {
 				ids, kinds, names, data = append(ids, e.TaskID), append(kinds, string(kind)), append(names, e.Name), append(data, e.Data)
 				attempts, times, sizes = append(attempts, int64(e.Attempt)), append(times, millis(e.At)), append(sizes, e.Bytes)
+				details = append(details, e.Detail.Encode())
 			}
 		}
-		steps = append(steps, Step{appendEvents, len(ids), row, []any{ids, attempts, kinds, names, data, times, sizes, writeID}})
+		steps = append(steps, Step{appendEvents, len(ids), row, []any{ids, attempts, kinds, names, data, times, sizes, details, writeID}})
 	}
 	return steps
 }

@@ -17,6 +17,11 @@ type Actor struct {
 	Principal *acl.Principal
 	// Implementation is the principal's implementation, or empty.
 	Implementation string
+	// Apps reports that the session has negotiated urn:aether:apps. Replica reports that it is one
+	// replica of a service.
+	Apps, Replica bool
+	// EndUser is the person for whom a service makes the request, or empty.
+	EndUser string
 }
 
 // Role is a set of relations between an actor and a task.

@@ -42,7 +42,7 @@ var exemptTables = map[string]string{
 }
 
 // countedTables are those whose counts the usage tests of package storetest check.
-var countedTables = []string{"tasks", "task_events", "kv", "cards", "grants"}
+var countedTables = []string{"tasks", "task_events", "call_steps", "kv", "cards", "grants"}
 
 // unguardedWrites has the bound of each write of the store that [guarded] does not override.
 var unguardedWrites = map[string]string{

@@ -1,0 +1,205 @@
+package tables
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// taskRow is a task with the columns that only the store uses.
+type taskRow struct {
+	*store.Task
+	writeID string
+}
+
+// taskColumn maps a column to a field: a pointer to a text, an integer, a bool, a time or bytes.
+type taskColumn struct {
+	name    string
+	mutable bool
+	field   func(*taskRow) any
+}
+
+const (
+	fixed   = false
+	mutable = true
+)
+
+// taskColumns are in the order of the PostgreSQL type task_insert. A migration appends a new column to that
+// type, and a mutable one also to task_update.
+var taskColumns = []taskColumn{
+	{"id", fixed, func(t *taskRow) any { return &t.ID }},
+	{"task_type", fixed, func(t *taskRow) any { return &t.Type }},
+	{"workspace", fixed, func(t *taskRow) any { return &t.Workspace }},
+	{"creator", fixed, func(t *taskRow) any { return &t.Creator }},
+	{"target", fixed, func(t *taskRow) any { return &t.Target }},
+	{"implementation", fixed, func(t *taskRow) any { return &t.Implementation }},
+	{"mode", fixed, func(t *taskRow) any { return (*string)(&t.Mode) }},
+	{"parent_id", fixed, func(t *taskRow) any { return &t.ParentID }},
+	{"root_id", fixed, func(t *taskRow) any { return &t.RootID }},
+	{"context_id", fixed, func(t *taskRow) any { return &t.ContextID }},
+	{"correlation_id", fixed, func(t *taskRow) any { return &t.CorrelationID }},
+	{"idempotency_key", fixed, func(t *taskRow) any { return &t.IdempotencyKey }},
+	{"class", fixed, func(t *taskRow) any { return &t.Class }},
+	{"priority", fixed, func(t *taskRow) any { return &t.Priority }},
+	{"max_attempts", mutable, func(t *taskRow) any { return &t.MaxAttempts }},
+	{"authority_mode", fixed, func(t *taskRow) any { return &t.Grant.Mode }},
+	{"subject_type", fixed, func(t *taskRow) any { return &t.Grant.SubjectType }},
+	{"subject_id", fixed, func(t *taskRow) any { return &t.Grant.SubjectID }},
+	{"root_subject_type", fixed, func(t *taskRow) any { return &t.Grant.RootSubjectType }},
+	{"root_subject_id", fixed, func(t *taskRow) any { return &t.Grant.RootSubjectID }},
+	{"grant_id", fixed, func(t *taskRow) any { return &t.Grant.GrantID }},
+	{"root_grant_id", fixed, func(t *taskRow) any { return &t.Grant.RootGrantID }},
+	{"parent_grant_id", fixed, func(t *taskRow) any { return &t.Grant.ParentGrantID }},
+	{"spec", fixed, func(t *taskRow) any { return &t.Spec }},
+	{"created_at", fixed, func(t *taskRow) any { return &t.CreatedAt }},
+	{"owner", fixed, func(t *taskRow) any { return &t.Owner }},
+	{"state", mutable, func(t *taskRow) any { return (*string)(&t.State) }},
+	{"attempt", mutable, func(t *taskRow) any { return &t.Attempt }},
+	{"assigned_to", mutable, func(t *taskRow) any { return &t.AssignedTo }},
+	{"holder", mutable, func(t *taskRow) any { return &t.Holder }},
+	{"holder_session", mutable, func(t *taskRow) any { return &t.HolderSession }},
+	{"holder_gateway", mutable, func(t *taskRow) any { return &t.HolderGateway }},
+	{"launch", mutable, func(t *taskRow) any { return &t.Launch }},
+	{"token_hash", mutable, func(t *taskRow) any { return &t.TokenHash }},
+	{"profile", mutable, func(t *taskRow) any { return &t.Profile }},
+	{"reason", mutable, func(t *taskRow) any { return &t.Reason }},
+	{"wait", mutable, func(t *taskRow) any { return &t.Wait }},
+	{"resume_to", mutable, func(t *taskRow) any { return (*string)(&t.ResumeTo) }},
+	{"missed", mutable, func(t *taskRow) any { return &t.Missed }},
+	{"changed_at", mutable, func(t *taskRow) any { return &t.ChangedAt }},
+	{"started_at", mutable, func(t *taskRow) any { return &t.StartedAt }},
+	{"ended_at", mutable, func(t *taskRow) any { return &t.EndedAt }},
+	{"disconnected_at", mutable, func(t *taskRow) any { return &t.DisconnectedAt }},
+	{"paused_at", mutable, func(t *taskRow) any { return &t.PausedAt }},
+	{"due_at", mutable, func(t *taskRow) any { return &t.DueAt }},
+	{"holder_instance", mutable, func(t *taskRow) any { return &t.HolderInstance }},
+	{"operations", mutable, func(t *taskRow) any { return &t.Operations }},
+	{"turn", mutable, func(t *taskRow) any { return &t.Turn }},
+	{"rev", fixed, func(t *taskRow) any { return &t.Rev }}, // an update raises it
+	{"told", mutable, func(t *taskRow) any { return &t.NotifiedRev }},
+	{"write_id", mutable, func(t *taskRow) any { return &t.writeID }},
+	{"payload", fixed, func(t *taskRow) any { return &t.Payload }},
+	{"tree_id", fixed, func(t *taskRow) any { return &t.TreeID }},
+	{"link", fixed, func(t *taskRow) any { return (*string)(&t.Link) }},
+	{"root_caller", fixed, func(t *taskRow) any { return &t.RootCaller }},
+	{"conversation_owner", fixed, func(t *taskRow) any { return &t.ConversationOwner }},
+	{"resumable", mutable, func(t *taskRow) any { return &t.Replay.Resumable }},
+	{"needs_resumable", mutable, func(t *taskRow) any { return &t.Replay.Required }},
+	{"steps", mutable, func(t *taskRow) any { return &t.Replay.Steps }},
+	{"losses", mutable, func(t *taskRow) any { return &t.Replay.Losses }},
+	{"repeated_bytes", mutable, func(t *taskRow) any { return &t.Replay.Repeated }},
+}
+
+// readColumns omit the payload, which may be large.
+var readColumns = append(
+	columnsWhere(func(c taskColumn) bool { return c.name != "payload" }),
+	taskColumn{"heartbeat_at", fixed, func(t *taskRow) any { return &t.HeartbeatAt }},
+)
+
+// updateColumns are in the order of the type task_update: id, rev and the mutable columns, of which
+// max_attempts follows write_id.
+var updateColumns = func() []taskColumn {
+	all := columnsWhere(func(c taskColumn) bool { return c.mutable })
+	after := slices.IndexFunc(all, func(c taskColumn) bool { return c.name == "write_id" }) + 1
+	key := columnsWhere(func(c taskColumn) bool { return c.name == "id" || c.name == "rev" })
+	return slices.Concat(key, all[1:after], all[:1], all[after:])
+}()
+
+func columnsWhere(keep func(taskColumn) bool) []taskColumn {
+	return slices.DeleteFunc(slices.Clone(taskColumns), func(c taskColumn) bool { return !keep(c) })
+}
+
+// listed joins a format for each column. %[1]s is its name, and %[2]d its number, counted from first.
+func listed(columns []taskColumn, format string, first int) string {
+	items := make([]string, len(columns))
+	for i, c := range columns {
+		items[i] = fmt.Sprintf(format, c.name, first+i)
+	}
+	return strings.Join(items, ", ")
+}
+
+// argsOf returns the values of a task's columns.
+func argsOf(columns []taskColumn, task *store.Task, writeID string) []any {
+	row, args := &taskRow{task, writeID}, make([]any, len(columns))
+	for i, c := range columns {
+		switch v := c.field(row).(type) {
+		case *string:
+			args[i] = *v
+		case *int32:
+			args[i] = *v
+		case *int64:
+			args[i] = *v
+		case *[]byte:
+			args[i] = *v
+		case *time.Time:
+			args[i] = millis(*v)
+		case *bool:
+			args[i] = flag(*v)
+		}
+	}
+	return args
+}
+
+// flag returns a bool as the integer that both engines store.
+func flag(set bool) int64 {
+	if set {
+		return 1
+	}
+	return 0
+}
+
+// readTasks reads rows of selectTasks.
+func readTasks(r Reader, query string, args ...any) (all []store.Task, err error) {
+	row, numbers, targets := &taskRow{Task: &store.Task{}}, make([]int64, len(readColumns)), make([]any, len(readColumns))
+	for i, c := range readColumns {
+		switch targets[i] = c.field(row); targets[i].(type) {
+		case *time.Time, *bool:
+			targets[i] = &numbers[i]
+		}
+	}
+	err = r.Query(query, args, func(scan Scan) error {
+		err := scan(targets...)
+		for i, c := range readColumns {
+			switch v := c.field(row).(type) {
+			case *time.Time:
+				*v = timeOf(numbers[i])
+			case *bool:
+				*v = numbers[i] != 0
+			}
+		}
+		row.MarkStored()
+		all = append(all, *row.Task)
+		return err
+	})
+	return all, err
+}
+
+// checkTask rejects a task that the engines cannot store.
+func checkTask(t *store.Task) error {
+	if t.MaxAttempts < 1 || t.Attempt < 0 || !slices.Contains(taskModes, t.Mode) || !slices.Contains(taskStates, t.State) {
+		return store.ErrRange
+	}
+	row := &taskRow{Task: t}
+	for _, c := range taskColumns {
+		if text, ok := c.field(row).(*string); ok {
+			if err := checkTexts(*text); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// rounded returns a task with its times truncated to milliseconds, as they are stored.
+func rounded(t store.Task) store.Task {
+	row := &taskRow{Task: &t}
+	for _, c := range readColumns {
+		if at, ok := c.field(row).(*time.Time); ok {
+			*at = timeOf(millis(*at))
+		}
+	}
+	return t
+}
