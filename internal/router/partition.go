@@ -75,9 +75,11 @@ type partition struct {
 	lagMoved          time.Time // when that last changed
 
 	// soundAt is the tail's position when live delivery was last allowed. unread are sequence numbers
-	// of confirmed messages that the tail has yet to read, one per entry, oldest first.
-	soundAt int64
-	unread  []uint64
+	// of confirmed messages that the tail has yet to read, one per entry, oldest first. soundSeq is the
+	// last one that was confirmed while live delivery was allowed.
+	soundAt  int64
+	unread   []uint64
+	soundSeq uint64
 	// rewinds are the positions that the partition was moved back to, one per loss of the log.
 	rewinds []int64
 

@@ -332,6 +332,109 @@ func TestLossOfUnreadEntriesIsReported(t *testing.T) {
 	}, unreadableWhile(&behind))
 }
 
+// The sender's gateway misses the reset after the first loss. Only it knows of the messages that the
+// second loss takes, and the stored reset does not account for them.
+func TestLossThatFollowsAnUnseenResetIsReported(t *testing.T) {
+	t.Parallel()
+	for _, senderRewound := range []bool{false, true} {
+		t.Run(fmt.Sprint("rewound=", senderRewound), func(t *testing.T) {
+			var receiverBehind, senderBehind atomic.Bool
+			inVirtualTime(t, func(t *testing.T, w *world) {
+				other := &world{t: t, log: w.log, store: w.store}
+				other.start(defaultPolicy, unreadableWhile(&senderBehind))
+				a, c := other.agent("a", client(0)), w.agent("c", client(0))
+				a.stores(bystander, series("old", 30)...)
+				time.Sleep(10 * time.Second)
+				// rewindsAndStops lets a gateway find the first loss, and read nothing after that.
+				rewindsAndStops := func(s *session, behind *atomic.Bool) {
+					behind.Store(false)
+					s.send(bystander, "probe", "")
+					for len(s.reportedGaps()) == 0 {
+						time.Sleep(time.Millisecond)
+					}
+					behind.Store(true)
+				}
+				senderBehind.Store(true)
+				w.log.Lose(0, 0)
+				if rewindsAndStops(c, &receiverBehind); senderRewound {
+					rewindsAndStops(a, &senderBehind)
+				}
+				time.Sleep(10 * time.Second)
+
+				a.stores(c.name, "lost")
+				w.log.Lose(0, 0)
+				time.Sleep(10 * time.Second)
+				receiverBehind.Store(false)
+				time.Sleep(30 * time.Second)
+				before := len(c.reportedGaps())
+				senderBehind.Store(false)
+				if time.Sleep(30 * time.Second); len(c.reportedGaps()) == before {
+					t.Error("the second loss was not reported")
+				}
+			}, unreadableWhile(&receiverBehind))
+		})
+	}
+}
+
+// The receiver's gateway has reported the first loss. The store takes one reset for both losses.
+func TestResetLongAfterARewindIsReportedAgain(t *testing.T) {
+	var behind atomic.Bool
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		other := &world{t: t, log: w.log, store: w.store}
+		other.start(defaultPolicy)
+		a, c := other.agent("a", client(0)), w.agent("c", client(0))
+		a.stores(c.name, "old")
+		c.consumes("old")
+		w.store.SetFault(storetest.Unavailable)
+		w.log.Lose(0, 0)
+		a.send(bystander, "probe", "")
+		for len(c.reportedGaps()) == 0 {
+			time.Sleep(time.Millisecond)
+		}
+		behind.Store(true)
+		time.Sleep(30 * time.Second)
+
+		a.stores(c.name, "lost")
+		w.log.Lose(0, 0)
+		a.send(bystander, "probe", "")
+		time.Sleep(30 * time.Second)
+		w.store.SetFault(nil)
+		time.Sleep(10 * time.Second)
+		before := len(c.reportedGaps())
+		behind.Store(false)
+		if time.Sleep(30 * time.Second); len(c.reportedGaps()) == before {
+			t.Error("the second loss was not reported")
+		}
+	}, unreadableWhile(&behind))
+}
+
+// Each further reset would repeat the messages that were acknowledged since the loss.
+func TestGatewaysShareTheResetOfOneLoss(t *testing.T) {
+	var down, behind atomic.Bool
+	inVirtualTime(t, func(t *testing.T, w *world) {
+		late := &world{t: t, log: w.log, store: w.store}
+		late.start(defaultPolicy, unreadableWhile(&behind))
+		a, c := w.agent("a", client(0)), late.agent("c", client(0))
+		c.stores(bystander, series("old", 30)...)
+		time.Sleep(10 * time.Second)
+		down.Store(true)
+		behind.Store(true)
+		w.log.Lose(0, 0)
+		time.Sleep(10 * time.Second)
+		down.Store(false)
+		c.stores(bystander, "new")
+		time.Sleep(30 * time.Second)
+		a.gotGap(a.name) // an unread notice would absorb a second one
+		behind.Store(false)
+		time.Sleep(30 * time.Second)
+		for _, s := range []*session{a, c} {
+			if gaps := s.reportedGaps(); len(gaps) != 1 {
+				t.Errorf("%s got the gaps %v, want one", s.name, gaps)
+			}
+		}
+	}, unreadableWhile(&down))
+}
+
 func TestLostRetryDelaysNoLaterOne(t *testing.T) {
 	onBothKinds(t, func(t *testing.T, w *world, to string) {
 		a, c := w.agent("a", client(0)), w.consumer(to, "c", durable)

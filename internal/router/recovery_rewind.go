@@ -43,6 +43,9 @@ func (p *partition) expectRead(items []pending) {
 	for _, it := range slices.Backward(items) {
 		if it.sender != nil && it.seq > p.tailSeq {
 			p.unread = append(p.unread[:min(len(p.unread), maxUnread-1)], it.seq)
+			if p.liveAllowed {
+				p.soundSeq = it.seq
+			}
 			return
 		}
 	}
@@ -153,7 +156,9 @@ func (p *partition) rewind(ctx context.Context, changed uint64) error {
 	p.cache.Truncate(same)
 	p.offline.Clear()
 	p.moveBack(at)
-	p.startAt, p.soundAt, p.unread = min(p.startAt, at), min(p.soundAt, at), nil
+	p.startAt, p.soundAt = min(p.startAt, at), min(p.soundAt, at)
+	// An entry that was confirmed while the tail was down may have gone with a later loss.
+	p.unread = slices.DeleteFunc(p.unread, func(seq uint64) bool { return seq <= p.soundSeq })
 	p.tailAt, p.liveAllowed, p.openingBarrier, p.lagSince = at, false, 0, time.Time{}
 	if p.usage != nil {
 		p.usage.Rewind(at)

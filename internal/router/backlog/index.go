@@ -68,6 +68,7 @@ type Index struct {
 	after, tail int64
 	bytes       int
 	checksum    int64           // of the entry that ends at tail; 0 if it is unknown
+	readAt      time.Time       // of that entry
 	reopened    bool            // the next entry is the first of a connection
 	mark        store.IndexMark // the stored mark that was verified last
 	reader      int64           // see [store.Witness]; it changes with rewinds
@@ -76,6 +77,9 @@ type Index struct {
 	rewound   bool
 	rewoundTo int64
 	lost      []*batch // the batches at the time of that change
+	// rewoundAt is the time of the last rewind. Only a reset that begins after coveredAfter accounts
+	// for its loss; an earlier one may belong to an earlier loss.
+	rewoundAt, coveredAfter time.Time
 }
 
 // New returns an index. The caller passes it every entry of the tail, and calls [Index.Run].
@@ -89,6 +93,7 @@ func (x *Index) Append(e streams.Entry, c *Contents) {
 	defer c.reset()
 	x.mu.Lock()
 	defer x.mu.Unlock()
+	x.readAt = x.o.Now()
 	if x.reopened && len(x.batches) == 0 {
 		x.after, x.tail = before(e.Offset), before(e.Offset)
 	}
@@ -145,9 +150,16 @@ func (x *Index) Rewind(to int64, reread bool) {
 		}
 		x.batches, x.bytes, x.after, x.tail, x.checksum, x.reopened = nil, 0, to, to, 0, true
 	}
+	// The loss has happened by now. If it has ended the log that the mark was verified in, it
+	// followed the tail's last entry at once, and every gateway finds the same loss.
+	x.rewoundAt = x.o.Now()
+	lostAt := x.rewoundAt
 	if x.rewound {
 		to = min(to, x.rewoundTo)
+	} else if reread {
+		lostAt = x.readAt
 	}
+	x.coveredAfter = lostAt.Add(clockSkew + resetDelay)
 	x.rewound, x.rewoundTo = true, to
 	x.void()
 	x.signal()

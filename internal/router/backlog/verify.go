@@ -16,6 +16,8 @@ const (
 	// may differ from theirs.
 	clockSkew  = 2 * time.Second
 	brokerSkew = time.Minute
+	// resetDelay is the time after a rewind within which a reset counts as that of the same loss.
+	resetDelay = time.Second
 )
 
 // verified is a stored mark that matches the log as of a number of rewinds.
@@ -53,6 +55,7 @@ func (x *Index) verify(ctx context.Context) (verified, error) {
 	for {
 		x.mu.Lock()
 		known, rewound, rewoundTo, rewinds := x.mark, x.rewound, x.rewoundTo, x.rewinds.Load()
+		coveredAfter := x.coveredAfter
 		x.mu.Unlock()
 		mark, err := x.o.Store.IndexMark(ctx, x.o.Partition)
 		at := verified{mark, rewinds}
@@ -65,8 +68,10 @@ func (x *Index) verify(ctx context.Context) (verified, error) {
 		case mark.Resetting:
 			x.resetAgain = x.resetAgain || mark.Generation == known.Generation
 			err = x.o.Store.ResetIndex(ctx, mark, x.o.Owns, x.o.LowerPool)
-		case rewound && known.Generation != 0 && (!reset || valid > rewoundTo):
-			err = x.beginReset(ctx, mark, x.validInRestored(known, mark, rewoundTo))
+		case rewound && known.Generation != 0 && (!reset || valid > rewoundTo || !resetAt(mark).After(coveredAfter)):
+			if err = x.beginReset(ctx, mark, x.validInRestored(known, mark, rewoundTo)); err == nil {
+				x.cover(rewinds)
+			}
 		case mark == known:
 			matches = true
 		default:
@@ -85,6 +90,18 @@ func (x *Index) verify(ctx context.Context) (verified, error) {
 		if matches {
 			return x.adopt(at)
 		}
+	}
+}
+
+// resetAt returns the time at which the reset of a mark began.
+func resetAt(mark store.IndexMark) time.Time { return time.UnixMilli(mark.Gap.AtMS) }
+
+// cover records that this gateway has begun a reset after a number of rewinds.
+func (x *Index) cover(rewinds int64) {
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if x.rewinds.Load() == rewinds {
+		x.coveredAfter = time.Time{}
 	}
 }
 
@@ -118,8 +135,9 @@ func (x *Index) adopt(at verified) (verified, error) {
 	x.mu.Lock()
 	known := x.mark
 	valid, reset := resetSince(known, at.mark)
-	// A rewind of the tail accounts for one reset. Another one may be a second loss.
-	reported := x.rewound && valid >= x.rewoundTo && at.mark.Generation <= known.Generation+1
+	// A rewind of the tail accounts for one reset. Another one, or a late one, may stand for a second loss.
+	reported := x.rewound && valid >= x.rewoundTo && at.mark.Generation <= known.Generation+1 &&
+		resetAt(at.mark).Before(x.rewoundAt.Add(resetDelay))
 	if reset && !reported && x.rewinds.Load() == at.rewinds {
 		x.void()
 		at.rewinds++
