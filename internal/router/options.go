@@ -60,7 +60,7 @@ type Options struct {
 	RetentionBytes int64
 	// Tracked bounds tracked sends.
 	Tracked outcome.Limits
-	// PublishTimeout bounds a send's wait in a queue, and then for its confirmation; default 5 s.
+	// PublishTimeout bounds a send's wait in a queue and for its confirmation together; default 5 s.
 	PublishTimeout time.Duration
 	// ByteQuota bounds a workspace's bytes in the log, and AddressQuota its addresses in the store.
 	// 0 means no limit.

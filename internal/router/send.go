@@ -32,6 +32,7 @@ type pending struct {
 	requestID   string
 	messageID   string
 	seq         uint64
+	dueMS       int64         // see [draft]
 	span        *tracing.Span // may be nil
 	stored      func()        // called once it is stored; may be nil
 	to          func([]byte)  // receives the receipt; nil: the sender's mailbox
@@ -161,7 +162,7 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	err := p.writer.Append(p.scratch, pending{
 		live: to != nil, noConsumers: d.noConsumers, unattended: d.unattended,
 		sender: s, key: key, id: d.id, byClient: d.byClient, silent: d.silent || tracked, tracked: tracked,
-		requestID: d.requestID, messageID: e.MessageID, seq: e.Seq, span: d.span, to: d.to,
+		requestID: d.requestID, messageID: e.MessageID, seq: e.Seq, dueMS: d.dueMS, span: d.span, to: d.to,
 	})
 	if err != nil {
 		if tracked {

@@ -21,7 +21,8 @@ import (
 // [partition.nextPrecondition] is asked when a send arrives, and whenever it reaches the head of
 // its queue. To add a precondition, return it there. Then call [partition.satisfy] when it may
 // hold, or [partition.failWaiting] when it never will. A whole queue fails after the publish
-// timeout. A send that fails here is certainly not stored.
+// timeout. A send that fails here is certainly not stored. One that leaves its queue has the rest of
+// that timeout for its confirmation.
 
 // Bounds on queued sends. A send beyond them fails with a retryable error. One larger send is
 // accepted if its sender has none queued.
@@ -60,6 +61,8 @@ type draft struct {
 	poolLookups             uint64
 	noConsumers, unattended bool
 	order                   sendOrder
+	// dueMS is the time at which a send fails if it has been queued, and otherwise 0.
+	dueMS int64
 }
 
 // size estimates the memory of a queued send.
@@ -83,19 +86,16 @@ type queueKey struct {
 // no empty queue.
 type sendQueue struct {
 	key       queueKey
-	sends     []queuedSend
+	sends     []draft
 	blockedBy *precondition // of the first send
-}
-
-type queuedSend struct {
-	draft
-	since time.Time
 }
 
 // sendQueues are the queues of a partition. Its lock guards them.
 type sendQueues struct {
 	byKey map[queueKey]*sendQueue
 	bytes int
+	// lastDueMS is the latest dueMS of the sends that have left a queue; 0 once that has passed.
+	lastDueMS int64
 }
 
 // submit accepts a send or queues it. The lock is held.
@@ -166,7 +166,8 @@ func (p *partition) enqueue(q *sendQueue, d *draft) *wireerr.Error {
 	s.queuedBytes.Add(int64(size))
 	p.queues.bytes += size
 	s.unanswered.Add(1)
-	queued := queuedSend{*d, p.r.now()}
+	queued := *d
+	queued.dueMS = p.r.now().Add(p.r.opts.PublishTimeout).UnixMilli()
 	queued.envelope.Payload = slices.Clone(d.envelope.Payload) // the caller reuses its buffer
 	q.sends = append(q.sends, queued)
 	return nil
@@ -191,8 +192,8 @@ func (q *sendQueue) leave() {
 // pop removes the first send of a queue. The caller calls [Sender.finishSend] after it has accepted
 // or failed the send.
 func (p *partition) pop(q *sendQueue) draft {
-	d := q.sends[0].draft
-	q.sends[0] = queuedSend{}
+	d := q.sends[0]
+	q.sends[0] = draft{}
 	q.sends = q.sends[1:]
 	size := d.size()
 	q.key.sender.queuedSends.Add(-1)
@@ -215,11 +216,12 @@ func (p *partition) satisfy(pre *precondition) {
 func (p *partition) advance(q *sendQueue) {
 	s := q.key.sender
 	for len(q.sends) > 0 {
-		if pre := p.nextPrecondition(s, &q.sends[0].draft); pre != nil {
+		if pre := p.nextPrecondition(s, &q.sends[0]); pre != nil {
 			q.wait(pre)
 			return
 		}
 		d := p.pop(q)
+		p.queues.lastDueMS = max(p.queues.lastDueMS, d.dueMS)
 		err := p.accept(s, &d)
 		if err != nil {
 			s.failQueued(&d, err)
@@ -284,14 +286,22 @@ func (p *partition) failFollowers(items []pending) {
 	}
 }
 
-// failOverdue fails the queues whose first send has waited for the publish timeout.
+// failOverdue fails the sends that were queued a publish timeout ago, in their queue or in the writer.
 func (p *partition) failOverdue(now time.Time) {
+	nowMS := now.UnixMilli()
 	p.mu.Lock()
-	defer p.mu.Unlock()
 	for _, q := range p.queues.byKey {
-		if now.Sub(q.sends[0].since) >= p.r.opts.PublishTimeout {
+		if q.sends[0].dueMS <= nowMS {
 			p.failQueue(q, errNotStored())
 		}
+	}
+	inWriter := p.queues.lastDueMS != 0
+	if p.queues.lastDueMS <= nowMS {
+		p.queues.lastDueMS = 0
+	}
+	p.mu.Unlock()
+	if inWriter {
+		p.writer.Expire(func(it *pending) bool { return it.dueMS != 0 && it.dueMS <= nowMS })
 	}
 }
 

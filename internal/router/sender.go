@@ -88,6 +88,9 @@ func (s *Sender) liveEligible(p *partition) (liveAfter uint64, ok bool) {
 	return part.liveAfter, true
 }
 
+// Unanswered reports whether a send waits for its answer.
+func (s *Sender) Unanswered() bool { return s.unanswered.Load() > 0 }
+
 // Settled returns a channel that is closed when every send is answered. The session must have
 // stopped sending.
 func (s *Sender) Settled() <-chan struct{} {

@@ -83,23 +83,26 @@ func (w *Writer[T]) report(items []T, outcome Outcome) {
 	}
 }
 
-// runJanitor calls sweep whenever the timer fires. One timer serves all timeouts.
+// runJanitor calls Expire whenever the timer fires. One timer serves all timeouts.
 func (w *Writer[T]) runJanitor() {
 	defer w.janitor.Stop()
 	for {
 		select {
 		case <-w.janitor.C():
-			w.sweep()
+			w.Expire(nil)
 		case <-w.stop:
 			return
 		}
 	}
 }
 
-// sweep fails the items that have timed out (delivery rule P4). All items of an unconfirmed entry
-// become Unknown, and the entry stays to be resent. Pending items become NotStored and are dropped.
-// Later items fail too if they follow a failed one.
-func (w *Writer[T]) sweep() {
+// Expire fails the items that have timed out (delivery rule P4), and those that early selects. Items
+// of an unconfirmed entry become Unknown, and the entry stays to be resent. Pending items become
+// NotStored and are dropped. Later items fail too if they follow a failed one.
+//
+// The writer calls Expire itself, so only a caller with earlier deadlines needs it. early may be nil.
+// It runs under the writer's lock and must not call the writer. Settled must not call Expire.
+func (w *Writer[T]) Expire(early func(*T) bool) {
 	w.settling.Lock()
 	defer w.settling.Unlock()
 
@@ -108,6 +111,13 @@ func (w *Writer[T]) sweep() {
 	overdue := func(t time.Time) bool { return now.Sub(t) >= w.o.Timeout }
 	failed := newFailures(w.o.Follows, w.o.FollowsKey)
 	all := func(*T) bool { return true }
+	fails := func(item *T) bool {
+		if early == nil || !early(item) {
+			return failed.followed(item)
+		}
+		failed.add([]T{*item})
+		return true
+	}
 
 	var unknown, notStored []T
 	for _, b := range w.unconfirmed {
@@ -115,7 +125,7 @@ func (w *Writer[T]) sweep() {
 			// The broker has not confirmed the entry: it hangs, or the link is dead.
 			s.drop()
 		}
-		choose := failed.followed
+		choose := fails
 		if overdue(b.since) && !b.timedOut {
 			b.timedOut = true
 			choose = all
@@ -130,9 +140,9 @@ func (w *Writer[T]) sweep() {
 		w.pending = append(w.pending[:0], w.pending[1:]...)
 		w.recycle(b)
 	}
-	if !failed.none() {
+	if early != nil || !failed.none() {
 		w.dropPending(func(item *T) bool {
-			if !failed.followed(item) {
+			if !fails(item) {
 				return false
 			}
 			notStored = append(notStored, *item)

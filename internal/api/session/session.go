@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -29,8 +30,8 @@ import (
 
 // Session is one connected principal. Three goroutines serve its stream:
 //
-//   - The stream's own goroutine ([Session.run]) restarts the pump, waits for the end and runs the
-//     teardown. If the cause has a timeout, another goroutine runs the teardown.
+//   - The stream's own goroutine ([Session.run]) restarts the pump, waits for the end and starts the
+//     teardown, which may outlast the stream.
 //   - The receive loop ([Session.receive]) handles the client's frames.
 //   - The pump ([Session.pump]) writes frames. An idle session has none.
 //
@@ -128,8 +129,7 @@ type cause struct {
 	last []byte
 	// lost reports that the client disappeared.
 	lost bool
-	// timeout, if not 0, bounds how long the stream stays open. The rest of the teardown then
-	// continues in the background.
+	// timeout, if not 0, replaces unreadTimeout.
 	timeout time.Duration
 }
 
@@ -171,22 +171,49 @@ func (s *Session) run() error {
 	s.m.wg.Go(func() { s.guard(s.receive) })
 	s.checkExpiry()
 	s.supervisePump()
-	if s.why.timeout == 0 {
+	if s.why.lost {
 		s.tearDown(s.why)
+		return s.why.err
+	}
+	var timeout <-chan time.Time
+	if limit := s.streamTimeout(); limit != 0 {
+		timeout = time.After(limit)
+	}
+	done := make(chan struct{})
+	s.m.wg.Go(func() {
+		defer close(done)
+		s.guard(func() { s.tearDown(s.why) })
 		// A successor does not wait for the last frame, but the stream does.
 		if s.why.last != nil {
 			s.awaitFlush(false)
 		}
-		return s.why.err
-	}
-	s.m.wg.Go(func() { s.guard(func() { s.tearDown(s.why) }) })
-	timeout := time.NewTimer(s.why.timeout)
-	defer timeout.Stop()
+	})
 	select {
-	case <-s.tornDown:
-	case <-timeout.C:
+	case <-done:
+	case <-timeout:
 	}
 	return s.why.err
+}
+
+// A send gets its answer or a broken stream in less than 6 s, however slow the teardown is. The
+// router answers it within 5.25 s.
+const (
+	// unreadTimeout serves the sends that arrive after the session's end, which nothing reads.
+	unreadTimeout = 5500 * time.Millisecond
+	// unansweredTimeout serves the sends in flight, if the teardown does not wait for their answers.
+	unansweredTimeout = 500 * time.Millisecond
+)
+
+// streamTimeout returns how long the stream of an ended session may stay open, or 0 for no limit.
+// The rest of the teardown then continues in the background.
+func (s *Session) streamTimeout() time.Duration {
+	switch {
+	case s.why.closed:
+		return 0
+	case !s.why.receipts && s.sender.Unanswered():
+		return unansweredTimeout
+	}
+	return cmp.Or(s.why.timeout, unreadTimeout)
 }
 
 // supervisePump starts the pump, and starts it again whenever it has parked and the mailbox has

@@ -3,11 +3,13 @@ package limits
 import (
 	"fmt"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
 	"google.golang.org/grpc/codes"
 
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
@@ -55,6 +57,64 @@ func TestSendFailsWithinSixSecondsOfAnOutage(t *testing.T) {
 			})
 		})
 	}
+}
+
+// The send first waits for a round trip through the log, and then for its confirmation.
+func TestSendThatWaitsTwiceFailsWithinSixSeconds(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		p, m := connect(t, w, w.Gateways[0], window(0)), message(agent("1").Address(), "text")
+		m.MessageId = "id"
+		w.Log.Stall(true)
+		sent, answer, behind := now(t), p.post(m), p.post(message(m.GetTargetTopic(), "behind"))
+		time.Sleep(4 * time.Second)
+		w.Log.HoldConfirms(true)
+		w.Log.Stall(false)
+		sent.within(answerLimit-time.Millisecond, "the answers", func() bool { return answer() != nil && behind() != nil })
+		for _, frame := range []*down{answer(), behind()} {
+			if frame.GetError().GetCode() != "ERR_PUBLISH_FAILED" {
+				t.Errorf("the answer is %v, want an unknown outcome", frame)
+			}
+		}
+	})
+}
+
+// A session that has ended reads no sends, and its teardown waits for the broker and the database.
+func TestStoppingGatewayLeavesNoSendWaitingForSixSeconds(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		g, to := w.Gateways[0], agent("1").Address()
+		p := slowToEnd(t, w)
+		time.Sleep(100 * time.Millisecond)
+		var stopping sync.WaitGroup
+		defer stopping.Wait()
+		stopping.Go(func() { _ = g.Stop() }) // it cannot commit
+		time.Sleep(10 * time.Millisecond)
+		sent := now(t)
+		p.post(message(to, "unread"))
+		sent.within(answerLimit-time.Millisecond, "the stream ends", p.endedWith(codes.Unavailable))
+	})
+}
+
+func TestKickLeavesNoSendWaitingForSixSeconds(t *testing.T) {
+	inWorld(t, 1, func(t *testing.T, w *world.World) {
+		operator, p := w.Operator(w.Gateways[0]), slowToEnd(t, w)
+		sent := now(t)
+		time.Sleep(4800 * time.Millisecond)
+		var kicking sync.WaitGroup
+		defer kicking.Wait()
+		kicking.Go(func() { _, _ = operator.KickSession(t.Context(), &adminv1.KickSessionRequest{Target: p.address}) }) // its audit record fails
+		sent.within(answerLimit-time.Millisecond, "the stream ends", p.end.has(1))
+	})
+}
+
+// slowToEnd returns a session whose teardown is slow: it has just sent itself a message, and the
+// broker and the database hang.
+func slowToEnd(t *testing.T, w *world.World) *peer {
+	p := connect(t, w, w.Gateways[0], agent("slow"))
+	p.store(p.address, "stored")
+	w.Gateways[0].FailStore(world.StoreHangs)
+	w.Log.Stall(true)
+	p.post(message(p.address, "live"))
+	return p
 }
 
 // The longest outage lets each backoff reach its maximum.
