@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 // Type is the type of a credential.
@@ -109,6 +110,7 @@ func (c *Credential) uncovered(id *Identity) string {
 		spec      = "not for this specifier"
 		instance  = "not for this instance id"
 		user      = "not for this user"
+		replica   = "a replica needs a credential for every specifier (*)"
 	)
 	switch id.Kind {
 	case acl.Agent:
@@ -123,13 +125,21 @@ func (c *Credential) uncovered(id *Identity) string {
 			return spec
 		}
 	case acl.UniqueTask, acl.Task:
+		want := KindTask
+		if id.Kind == acl.Task && (address.IsReplicaID(id.Specifier) || id.Specifier == "" && id.Replica && c.Kind == KindAgent) {
+			want = KindAgent
+		}
 		switch {
-		case c.Kind != KindTask:
+		case c.Kind != want:
 			return kind
 		case !c.scope.Covers(id.Workspace):
 			return workspace
 		case c.Impl != id.Implementation:
 			return impl
+		case want == KindAgent:
+			if !matchesEvery(c.Spec) {
+				return replica
+			}
 		case id.Kind == acl.Task && c.Spec != "" && c.Spec != "*":
 			return "for a unique task only"
 		case id.Kind == acl.UniqueTask && c.Spec == "":
@@ -161,6 +171,8 @@ func (c *Credential) uncovered(id *Identity) string {
 			return kind
 		case c.Impl != id.Implementation:
 			return impl
+		case id.Replica && !matchesEvery(c.Spec):
+			return replica
 		case !matchSpec(c.Spec, id.Specifier):
 			return spec
 		}

@@ -34,6 +34,9 @@ func matchSpec(pattern, spec string) bool {
 	return p == len(pattern)
 }
 
+// matchesEvery reports whether a pattern matches every specifier.
+func matchesEvery(pattern string) bool { return pattern != "" && strings.Trim(pattern, "*") == "" }
+
 // checkPattern rejects a pattern that is not a valid specifier once each `*` is replaced by a letter.
 func checkPattern(pattern string) error {
 	if len(pattern) > address.MaxSegmentBytes {

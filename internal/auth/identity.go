@@ -21,6 +21,9 @@ type Identity struct {
 	Specifier string
 	UserID    string
 	Window    string
+	// Replica marks a service as one replica, which needs a credential for every specifier. For a
+	// non-unique task without an id, it also admits a credential for every specifier of the agent.
+	Replica bool
 }
 
 // String returns the identity string, such as ag::{workspace}::{implementation}::{specifier},

@@ -188,5 +188,9 @@ func (f form) fits(p *subject.Pattern) bool {
 
 // Matches reports whether the rule applies to a principal, an action and a target.
 func (r *Rule) Matches(principal string, action acl.Action, target string) bool {
-	return r.action == action && r.principal.Match(principal) && r.address.Match(target)
+	return r.action == action && matches(r.principal, principal) && matches(r.address, target)
+}
+
+func matches(p *subject.Pattern, name string) bool {
+	return p.Match(name) || isReplica(strings.Split(name, "::")) && p.Match("ag"+strings.TrimPrefix(name, "ta"))
 }

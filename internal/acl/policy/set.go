@@ -63,7 +63,25 @@ func (s *Set) Effect(p *acl.Principal, action acl.Action, a address.Address) acl
 	if m == 0 {
 		return acl.Deny
 	}
-	return root.find(target[:n], identity[:m], 0).effect()
+	return root.match(target[:n], identity[:m]).effect()
+}
+
+// isReplica reports whether the segments of a name are those of an agent's replica. Rules match it
+// both as a task and as an agent, so an agent cannot escape its rules by connecting as a replica.
+func isReplica(name []string) bool {
+	return len(name) == maxSegments && name[0] == "ta" && address.IsReplicaID(name[3])
+}
+
+// match returns the effects of the rules that match a target and an identity under any of their names.
+func (n *node) match(target, identity []string) effects {
+	found := n.find(target, identity, 0)
+	if isReplica(target) {
+		found |= n.match([]string{"ag", target[1], target[2], target[3]}, identity)
+	}
+	if isReplica(identity) {
+		found |= n.match(target, []string{"ag", identity[1], identity[2], identity[3]})
+	}
+	return found
 }
 
 // maxSegments is the maximum number of segments in an address or identity.
@@ -88,7 +106,7 @@ func (s *Set) EffectOn(principal string, action acl.Action, target string) acl.E
 	if root == nil {
 		return acl.NoEffect
 	}
-	return root.find(strings.Split(target, "::"), strings.Split(principal, "::"), 0).effect()
+	return root.match(strings.Split(target, "::"), strings.Split(principal, "::")).effect()
 }
 
 // effects is a set of effects.

@@ -222,6 +222,17 @@ func TestWildcardsInNames(t *testing.T) {
 	}
 }
 
+func TestAReplicaMatchesAsATaskAndAsAnAgent(t *testing.T) {
+	t.Parallel()
+	const replica = "ta::w::p::" + address.ReplicaMark + "00000000-0000-8000-8000-000000000000"
+	for _, principal := range []string{"ag::w::p::*", "ta::w::p::*"} {
+		s := setOf(t, []policytest.Rule{{Effect: "deny", Principal: principal, Action: "kv:read", Address: "global::*", Grammar: "subtree"}})
+		if s.EffectOn(replica, acl.ActionKVRead, "global::p::k") != acl.Deny || len(s.Matching(replica, acl.ActionKVRead, "global::p::k")) != 1 {
+			t.Errorf("the rule for %s does not match", principal)
+		}
+	}
+}
+
 func TestExplain(t *testing.T) {
 	t.Parallel()
 	s := setOf(t, []policytest.Rule{

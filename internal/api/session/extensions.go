@@ -28,6 +28,11 @@ func (s *Session) negotiated(uri string) bool {
 	})
 }
 
+// declares reports whether an init frame declares an extension.
+func declares(init *aetherv1.InitConnection, uri string) bool {
+	return slices.ContainsFunc(init.GetExtensions(), func(d *aetherv1.ExtensionDeclaration) bool { return d.GetUri() == uri })
+}
+
 // negotiate returns the gateway's response to each extension that a client declares.
 func negotiate(declared []*aetherv1.ExtensionDeclaration) ([]*aetherv1.NegotiatedExtension, error) {
 	// The ConnectionAck repeats the declarations, and must fit the client's limit on a message.

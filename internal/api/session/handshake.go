@@ -125,11 +125,11 @@ func claimedIdentity(init *aetherv1.InitConnection) (auth.Identity, error) {
 	case *aetherv1.InitConnection_Agent:
 		return auth.Identity{Kind: acl.Agent, Workspace: id.Agent.GetWorkspace(), Implementation: id.Agent.GetImplementation(), Specifier: id.Agent.GetSpecifier()}, nil
 	case *aetherv1.InitConnection_Task:
-		kind := acl.UniqueTask
-		if id.Task.GetUniqueSpecifier() == "" {
-			kind = acl.Task
+		task := auth.Identity{Kind: acl.UniqueTask, Workspace: id.Task.GetWorkspace(), Implementation: id.Task.GetImplementation(), Specifier: id.Task.GetUniqueSpecifier()}
+		if task.Specifier == "" {
+			task.Kind, task.Replica = acl.Task, declares(init, extensionApps)
 		}
-		return auth.Identity{Kind: kind, Workspace: id.Task.GetWorkspace(), Implementation: id.Task.GetImplementation(), Specifier: id.Task.GetUniqueSpecifier()}, nil
+		return task, nil
 	case *aetherv1.InitConnection_User:
 		return auth.Identity{Kind: acl.User, UserID: id.User.GetUserId(), Window: id.User.GetWindowId(), Workspace: init.GetWorkspace()}, nil
 	case *aetherv1.InitConnection_Orchestrator:
@@ -141,7 +141,10 @@ func claimedIdentity(init *aetherv1.InitConnection) (auth.Identity, error) {
 	case *aetherv1.InitConnection_Bridge:
 		return auth.Identity{Kind: acl.Bridge, Implementation: id.Bridge.GetImplementation(), Specifier: id.Bridge.GetSpecifier()}, nil
 	case *aetherv1.InitConnection_Service:
-		return auth.Identity{Kind: acl.Service, Implementation: id.Service.GetImplementation(), Specifier: id.Service.GetSpecifier()}, nil
+		if id.Service.GetReplica() && !declares(init, extensionApps) {
+			return auth.Identity{}, status.Errorf(codes.InvalidArgument, "a replica of a service needs the extension %s", extensionApps)
+		}
+		return auth.Identity{Kind: acl.Service, Implementation: id.Service.GetImplementation(), Specifier: id.Service.GetSpecifier(), Replica: id.Service.GetReplica()}, nil
 	}
 	return auth.Identity{}, status.Error(codes.InvalidArgument, "init names no identity")
 }
@@ -208,7 +211,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 	}
 	resume := resumeID(init)
 	if id.Kind == acl.Task && id.Specifier == "" {
-		if id, err = m.assignTaskID(ctx, s, id, init, credential.Run.Specifier); err != nil {
+		if id, err = m.assignTaskID(ctx, s, id, init, credential); err != nil {
 			return nil, err
 		}
 	}

@@ -19,15 +19,21 @@ import (
 // A resume secret has minSecret to maxSecret bytes.
 const minSecret, maxSecret = 26, 128
 
-// assignTaskID gives a non-unique task its id. own is the id in its task token, if it has one.
-func (m *Manager) assignTaskID(ctx context.Context, s *Session, id auth.Identity, init *aetherv1.InitConnection, own string) (auth.Identity, error) {
+// assignTaskID gives a non-unique task its id, which is that in its task token if it has one.
+func (m *Manager) assignTaskID(ctx context.Context, s *Session, id auth.Identity, init *aetherv1.InitConnection, credential *auth.Credential) (auth.Identity, error) {
 	var err error
-	id.Specifier = own
-	if own == "" {
-		id.Specifier, s.launch.resumeSecret, err = m.taskID(ctx, id, init, s.negotiated(extensionTasks))
+	id.Specifier = credential.Run.Specifier
+	if id.Specifier == "" {
+		mark := ""
+		if credential.Kind == auth.KindAgent {
+			mark = address.ReplicaMark
+		}
+		id.Specifier, s.launch.resumeSecret, err = m.taskID(ctx, id, mark, init, s.negotiated(extensionTasks))
 		if err != nil {
 			return id, err
 		}
+	} else if _, err := credential.Bind(id); err != nil { // a task token is no credential of the agent
+		return id, auth.Status(err).Err()
 	}
 	a, err := address.Task(id.Workspace, id.Implementation, id.Specifier)
 	if err != nil {
@@ -38,26 +44,28 @@ func (m *Manager) assignTaskID(ctx context.Context, s *Session, id auth.Identity
 }
 
 // taskID returns the id that a resume secret proves, or that of the resumed session, or a new one.
-// A new id has a secret if the client negotiated the tasks extension.
-func (m *Manager) taskID(ctx context.Context, id auth.Identity, init *aetherv1.InitConnection, negotiated bool) (specifier, secret string, err error) {
+// A new id has a secret if the client negotiated the tasks extension. The id starts with mark, which
+// is empty or [address.ReplicaMark].
+func (m *Manager) taskID(ctx context.Context, id auth.Identity, mark string, init *aetherv1.InitConnection, negotiated bool) (specifier, secret string, err error) {
 	if secret := init.GetResumeSecret(); negotiated && secret != "" {
 		if len(secret) < minSecret || len(secret) > maxSecret {
 			return "", "", status.Error(codes.InvalidArgument, "resume_secret was not issued by a gateway")
 		}
-		return idOfSecret(id, secret), secret, nil
+		return mark + idOfSecret(id, secret), secret, nil
 	}
-	if specifier, err = m.resumedTaskID(ctx, id, resumeID(init)); specifier != "" || err != nil {
+	specifier, err = m.resumedTaskID(ctx, id, resumeID(init))
+	if err != nil || specifier != "" && address.IsReplicaID(specifier) == (mark != "") {
 		return specifier, "", err
 	}
 	if negotiated {
 		secret = rand.Text()
-		return idOfSecret(id, secret), secret, nil
+		return mark + idOfSecret(id, secret), secret, nil
 	}
 	u, err := uuid.NewV7()
 	if err != nil {
 		return "", "", status.Error(codes.Internal, "cannot generate an id")
 	}
-	return u.String(), "", nil
+	return mark + u.String(), "", nil
 }
 
 // idOfSecret derives a task's id from its resume secret with a one-way function.
