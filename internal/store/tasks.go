@@ -95,8 +95,8 @@ type Task struct {
 	// IdempotencyKey is unique per creator and workspace, unless it is empty.
 	IdempotencyKey  string
 	Class, Priority int32
-	// Owner is set only for a call. It is the creator, without the window of a
-	// user, and it scopes the call's idempotency key.
+	// Owner is set only for a call. It is the creator, or the user, pool or service whose calls the
+	// creator shares; package machine lists the forms. It scopes the call's idempotency key.
 	Owner string
 	// TreeID is the root of a call's tree. It follows only checked links, so it is the call's own id
 	// unless Link is set. RootCaller is the Owner of that root. ConversationOwner scopes the call's
@@ -163,6 +163,9 @@ type Task struct {
 	HeartbeatAt time.Time
 }
 
+// EndUserMark precedes the end user in a [Task.Owner].
+const EndUserMark = "#"
+
 // IsCall reports whether the task is a call.
 func (t *Task) IsCall() bool { return t.Owner != "" }
 
@@ -174,6 +177,9 @@ type TaskFilter struct {
 	// subjects, each a type and an id.
 	SeenBy   []string
 	Subjects [][2]string
+	// SharedBy adds the calls of these creators that belong to SharedOwner or to one of its end users.
+	SharedBy    []string `json:",omitempty"`
+	SharedOwner string   `json:",omitempty"`
 	// Around matches the tasks whose creator, worker or target is this identity. Like Creator,
 	// it may end in "::".
 	Around string
@@ -207,6 +213,8 @@ type TaskFilter struct {
 	GrantID        string
 	RootGrantID    string
 	Owner          string
+	// ConversationOwner is that of [Task].
+	ConversationOwner string `json:",omitempty"`
 	// Calls matches only calls, and NoCalls only other tasks.
 	Calls, NoCalls bool
 	// Launches matches the tasks that have Launch set, and LaunchOf those in which it is one of

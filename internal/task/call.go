@@ -24,7 +24,7 @@ func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 	if p := to.Prefix(); p != address.PrefixAgent && p != address.PrefixUniqueTask && p != address.PrefixTaskBroadcast {
 		return wireerr.New(wireerr.InvalidArgument, "a call goes to an agent, a unique task or a pool")
 	}
-	t.Owner = s.actor(c).Owner()
+	s.actor(c).Own(t, nil)
 	return taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: r.GetCall().GetMediaType(), Data: r.GetPayload()}, s.o.Router.MaxPayload())
 }
 
@@ -35,6 +35,7 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 		return s.storeError(err)
 	}
 	if !first.IsCall() || first.Target != t.Target || first.Implementation != t.Implementation || first.ContextID != t.ContextID ||
+		t.ContextID != "" && first.RootCaller != t.RootCaller ||
 		machine.SpecOf(first).MediaType != machine.SpecOf(t).MediaType || !bytes.Equal(payload, t.Payload) {
 		return wireerr.New(wireerr.KeyReused, "the idempotency key was used with another target, payload or conversation")
 	}

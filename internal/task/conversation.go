@@ -77,7 +77,8 @@ func (s *Service) conversationOf(ctx context.Context, c *Caller, q *aetherv1.Con
 		return f, nil, wireerr.New(wireerr.InvalidArgument, "context_id has %d bytes; the limit is %d", len(q.GetContextId()), machine.MaxText)
 	case q.GetTaskId() == "":
 		workspace, err := s.workspace(c, q.GetWorkspace(), address.Address{})
-		return store.TaskFilter{Owner: s.actor(c).Owner(), Workspaces: []string{workspace}, ContextID: q.GetContextId()}, nil, err
+		a := s.actor(c)
+		return store.TaskFilter{Owner: a.Owner(), ConversationOwner: a.ConversationOwner(), Workspaces: []string{workspace}, ContextID: q.GetContextId()}, nil, err
 	}
 	t, err := s.visible(ctx, c, q.GetTaskId())
 	if err != nil {
@@ -90,7 +91,7 @@ func (s *Service) conversationOf(ctx context.Context, c *Caller, q *aetherv1.Con
 	if t.ContextID == "" {
 		return store.TaskFilter{IDs: []string{t.ID}}, t, nil
 	}
-	return store.TaskFilter{Owner: t.Owner, Workspaces: []string{t.Workspace}, ContextID: t.ContextID}, t, nil
+	return store.TaskFilter{Owner: t.Owner, ConversationOwner: t.ConversationOwner, Workspaces: []string{t.Workspace}, ContextID: t.ContextID}, t, nil
 }
 
 // entry folds a call into about room bytes. The request is never cut.

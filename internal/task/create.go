@@ -105,7 +105,7 @@ func (s *Service) recordStart(c *Caller, t *store.Task, to address.Address) {
 
 // sameRequest reports whether two tasks have the same idempotency key.
 func sameRequest(a, b *store.Task) bool {
-	return a.IdempotencyKey != "" && a.IdempotencyKey == b.IdempotencyKey && a.Creator == b.Creator
+	return a.IdempotencyKey != "" && a.IdempotencyKey == b.IdempotencyKey && cmp.Or(a.Owner, a.Creator) == cmp.Or(b.Owner, b.Creator)
 }
 
 // statusOf returns CreateTaskResponse.status for a new task.

@@ -58,8 +58,7 @@ func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, r
 	if err != nil {
 		return err
 	}
-	actor := s.actor(c)
-	f.SeenBy, f.Subjects = []string{actor.Owner()}, actor.Subjects()
+	s.actor(c).Restrict(&f)
 	switch kind := c.Principal.Kind; {
 	case kind.WorkspaceScoped():
 		if c.Principal.Workspace == "" || len(f.Workspaces) > 0 && f.Workspaces[0] != c.Principal.Workspace {

@@ -27,6 +27,7 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 	}
 	next, created, err := s.Create(ctx, store.Task{
 		Type: t.Type, Workspace: t.Workspace, Creator: t.Creator, Owner: t.Owner, Target: t.Target, Implementation: t.Implementation, Mode: t.Mode,
+		RootCaller: t.RootCaller, ConversationOwner: t.ConversationOwner,
 		ParentID: t.ParentID, RootID: t.RootID, ContextID: t.ContextID, CorrelationID: t.CorrelationID, IdempotencyKey: "retry of " + id,
 		Class: t.Class, Priority: t.Priority, Spec: t.Spec, Payload: t.Payload, MaxAttempts: t.MaxAttempts,
 	})

@@ -23,7 +23,7 @@ func (s *frameHandler) callOp(r callRequest) {
 	if !s.admitTask(r, id, size) {
 		return
 	}
-	c := s.taskCaller()
+	c := s.taskCaller(r)
 	respond := func(answer *aetherv1.DownstreamMessage, err *wireerr.Error) {
 		switch {
 		case s.hasEnded():

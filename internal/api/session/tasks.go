@@ -99,11 +99,12 @@ func (s *Session) deliverTask(m *aetherv1.DownstreamMessage) bool {
 	return true
 }
 
-// taskCaller returns a snapshot of the session for the task service. The caller holds handling.
-func (s *Session) taskCaller() *task.Caller {
+// taskCaller returns a snapshot of the session for a request to the task service. The caller holds
+// handling.
+func (s *Session) taskCaller(request proto.Message) *task.Caller {
 	return &task.Caller{
 		Identity: s.identity, Session: s.id, Principal: s.principal, Implementation: s.claimedID.Implementation, Worker: s.worker,
-		Apps: s.negotiated(extensionApps),
+		Apps: s.negotiated(extensionApps), Replica: s.kind == acl.Service && s.claimedID.Replica, EndUser: endUserOf(request),
 	}
 }
 
@@ -118,7 +119,7 @@ func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bo
 	case needsCalls(m) && (!s.negotiated(extensionCalls) || !s.negotiated(extensionTasks)):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extensions %s and %s", extensionCalls, extensionTasks)
 	default:
-		err = s.sender.Spend(s.principal.Workspace, messageCost(m), size)
+		err = cmp.Or(s.sender.Spend(s.principal.Workspace, messageCost(m), size), s.checkEndUser(endUserOf(m)))
 	}
 	if err != nil {
 		s.reject(requestID, err)
@@ -132,7 +133,7 @@ func (s *frameHandler) taskOp(m proto.Message, requestID string) {
 	if !s.admitTask(m, requestID, size) {
 		return
 	}
-	c := s.taskCaller()
+	c := s.taskCaller(m)
 	do := func(ctx context.Context) {
 		answer := s.doTask(ctx, c, m)
 		if answer != nil && !s.hasEnded() {

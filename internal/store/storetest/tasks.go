@@ -434,7 +434,10 @@ func tasksOfOthers(t *testing.T, b *fixture) {
 	mine.Creator, given.Creator, behalf.Creator, foreign.Creator = "us::u::1", "x", "x", "us::u2::1"
 	given.AssignedTo, foreign.Target = "us::u::2", "us::u3::1"
 	behalf.Grant.SubjectType, behalf.Grant.SubjectID = "user", "u"
-	b.createTask(mine, given, behalf, foreign)
+	shared, ofEndUser, own := task(4, "shared"), task(5, "end user"), task(6, "own")
+	shared.Creator, ofEndUser.Creator, own.Creator = "sv::wéb::a", "sv::wéb::b", "sv::wéb::c"
+	shared.Owner, ofEndUser.Owner, own.Owner = "sv::wéb", "sv::wéb#ann", own.Creator
+	b.createTask(mine, given, behalf, foreign, shared, ofEndUser, own)
 	for _, x := range []struct {
 		name string
 		f    store.TaskFilter
@@ -444,6 +447,7 @@ func tasksOfOthers(t *testing.T, b *fixture) {
 		{"all windows", store.TaskFilter{SeenBy: []string{"us::u::"}}, []string{"given", "mine"}},
 		{"and as a subject", store.TaskFilter{SeenBy: []string{"us::u::"}, Subjects: [][2]string{{"user", "u"}}}, []string{"behalf", "given", "mine"}},
 		{"a subject only", store.TaskFilter{Subjects: [][2]string{{"user", "u"}, {"user", "z"}}}, []string{"behalf"}},
+		{"shared calls", store.TaskFilter{SharedBy: []string{"sv::wéb::"}, SharedOwner: "sv::wéb"}, []string{"end user", "shared"}},
 		{"no match", store.TaskFilter{SeenBy: []string{"us::"}, Type: "none"}, nil},
 		{"around its creator", store.TaskFilter{Around: "us::u::1"}, []string{"mine"}},
 		{"around all windows", store.TaskFilter{Around: "us::u3::"}, []string{"foreign"}},

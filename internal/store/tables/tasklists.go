@@ -78,13 +78,17 @@ func (q *taskQuery) identity(column, who string) string {
 	return column + " = " + q.arg(who)
 }
 
-// seen adds the conditions of SeenBy and Subjects.
+// seen adds the conditions of SeenBy, SharedBy and Subjects.
 func (q *taskQuery) seen(f *store.TaskFilter) {
 	var any []string
 	for _, who := range f.SeenBy {
 		for _, column := range []string{"creator", "assigned_to"} {
 			any = append(any, q.identity(column, who))
 		}
+	}
+	for _, who := range f.SharedBy { // the creator selects an index
+		endUsers := "cast(" + q.arg(f.SharedOwner+store.EndUserMark) + " as text)"
+		any = append(any, q.identity("creator", who)+" and (owner = "+q.arg(f.SharedOwner)+" or substr(owner, 1, length("+endUsers+")) = "+endUsers+")")
 	}
 	for _, s := range f.Subjects {
 		any = append(any, "subject_type = "+q.arg(s[0])+" and subject_id = "+q.arg(s[1]))
@@ -125,6 +129,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	for _, column := range [...][2]string{ // a fixed order lets equal filters share a prepared statement
 		{"task_type", f.Type},
 		{"owner", f.Owner},
+		{"conversation_owner", f.ConversationOwner},
 		{"target", f.Target},
 		{"assigned_to", f.AssignedTo},
 		{"holder", f.Holder},

@@ -37,19 +37,10 @@ const (
 	Manager
 )
 
-// Owner returns the actor's [store.Task.Owner]. All windows of a user have the same one, which is
-// the prefix of their identities.
-func (a Actor) Owner() string {
-	if a.Principal.Kind == acl.User {
-		return "us::" + a.Principal.Address.UserID() + "::"
-	}
-	return a.Identity
-}
-
 // is reports whether an identity is the actor, or another window of the same user.
 func (a Actor) is(identity string) bool {
 	if a.Principal.Kind == acl.User {
-		return strings.HasPrefix(identity, a.Owner())
+		return strings.HasPrefix(identity, a.self())
 	}
 	return identity != "" && identity == a.Identity
 }
@@ -67,11 +58,15 @@ func (a Actor) Subjects() [][2]string {
 }
 
 // Roles returns an actor's roles in a task. A task is invisible to an actor without a role. A rule
-// that denies task:manage removes all roles, and one that allows it adds Manager.
+// that denies task:manage removes all roles, and one that allows it adds Manager. An actor that
+// names an end user has roles only in that end user's calls.
 func (m *Machine) Roles(a Actor, t *store.Task) Role {
+	if a.EndUser != "" && a.EndUser != EndUserOf(t) {
+		return 0
+	}
 	var r Role
 	if acl.CoversWorkspace(a.Principal, t.Workspace) {
-		if a.is(t.Creator) {
+		if a.is(t.Creator) || a.owns(t) {
 			r |= Creator
 		}
 		if a.is(t.AssignedTo) || a.is(t.Holder) && !t.State.Over() {

@@ -1,0 +1,106 @@
+package machine
+
+import (
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// An owner is a name that may be followed by an end user or by the caller at the root of a tree:
+//
+//	us::USER::              all windows of a user
+//	tb::WORKSPACE::IMPL     the workers of a pool
+//	sv::IMPL                the replicas of a service
+//	IDENTITY                any other principal
+//	NAME#END_USER           one of the people behind a service
+//	NAME ROOT_CALLER        only of a conversation: one that a handler has made
+//
+// No name contains '#' or a space, so different owners have different strings. They are stored, so
+// the forms must never change.
+const rootCallerMark = " "
+
+// self returns the actor's identity. For a user it is the prefix of all windows.
+func (a Actor) self() string {
+	if a.Principal.Kind == acl.User {
+		return "us::" + a.Principal.Address.UserID() + "::"
+	}
+	return a.Identity
+}
+
+// group returns the name of the pool or the service whose calls the actor shares, or "".
+func (a Actor) group() string {
+	switch kind := a.Principal.Kind; {
+	case !a.Apps:
+	case kind == acl.Agent, kind == acl.UniqueTask, kind == acl.Task:
+		return "tb::" + a.Principal.Workspace + "::" + a.Implementation
+	case kind == acl.Service && a.Replica:
+		return "sv::" + a.Implementation
+	}
+	return ""
+}
+
+// Owner returns the [store.Task.Owner] of a call that the actor makes without a link.
+func (a Actor) Owner() string {
+	name := a.self()
+	if a.Apps && (a.Principal.Kind == acl.Task || a.Replica) {
+		name = a.group()
+	}
+	if a.EndUser != "" {
+		return name + store.EndUserMark + a.EndUser
+	}
+	return name
+}
+
+// ConversationOwner returns the [store.Task.ConversationOwner] of a call that the actor makes
+// without a link. A pool's workers do not share such conversations, because no root caller keeps
+// their users apart.
+func (a Actor) ConversationOwner() string {
+	if a.Principal.Kind == acl.Task {
+		return a.Identity
+	}
+	return a.Owner()
+}
+
+// Own sets the owners of a new call of the actor. parent is nil unless t.Link is set.
+func (a Actor) Own(t, parent *store.Task) {
+	t.Owner, t.ConversationOwner = a.Owner(), a.ConversationOwner()
+	if parent == nil {
+		t.RootCaller = t.Owner
+		return
+	}
+	t.RootCaller = parent.RootCaller
+	if a.Principal.Kind == acl.Service {
+		return // it has claimed a call without serving it, so it has no handler
+	}
+	if pool := a.group(); pool != "" && parent.Mode == store.TaskPool {
+		t.Owner = pool // another worker may run the parent's next turn
+	}
+	// An identity's plain call stays in the conversation that the identity can read by its context id.
+	if t.Owner != a.self() || t.Link != store.LinkPlain {
+		t.ConversationOwner = t.Owner + rootCallerMark + t.RootCaller
+	}
+}
+
+// EndUserOf returns the end user for whom a service has made a call, or "".
+func EndUserOf(t *store.Task) string {
+	_, endUser, _ := strings.Cut(t.Owner, store.EndUserMark)
+	return endUser
+}
+
+// owns reports whether a call belongs to the actor's pool or service.
+func (a Actor) owns(t *store.Task) bool {
+	name, _, _ := strings.Cut(t.Owner, store.EndUserMark)
+	return a.Apps && name != "" && name == a.group()
+}
+
+// Restrict limits a filter to the tasks in which the actor has a role without a rule.
+func (a Actor) Restrict(f *store.TaskFilter) {
+	f.SeenBy, f.Subjects, f.SharedOwner = []string{a.self()}, a.Subjects(), a.group()
+	switch pool, isPool := strings.CutPrefix(f.SharedOwner, "tb"); {
+	case isPool:
+		f.SharedBy = []string{"ag" + pool + "::", "tu" + pool + "::", "ta" + pool + "::"}
+	case f.SharedOwner != "":
+		f.SharedBy = []string{f.SharedOwner + "::"}
+	}
+}
