@@ -11,84 +11,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
-// CallOption changes a call.
-type CallOption func(*aetherv1.CreateTaskRequest)
-
-// InConversation adds the call to the caller's conversation with that id. The
-// handler can then read the earlier calls with [Call.History].
-func InConversation(contextID string) CallOption {
-	return func(r *aetherv1.CreateTaskRequest) { r.ContextId = contextID }
-}
-
-// WithCallKey sets an idempotency key. A repeated call returns the first call's
-// answer. A different call with the same key fails with CodeKeyReused.
-func WithCallKey(key string) CallOption {
-	return func(r *aetherv1.CreateTaskRequest) { r.IdempotencyKey = key }
-}
-
-// WithCallAttempts sets the maximum number of attempts, 1 to 100. The default is
-// that of the agent, usually 1.
-func WithCallAttempts(n int) CallOption {
-	return func(r *aetherv1.CreateTaskRequest) {
-		r.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: int32(min(max(n, -1), maxAttempts+1))}
-	}
-}
-
-// WithCallData sends data of a media type instead of text.
-func WithCallData(mediaType string, data []byte) CallOption {
-	return func(r *aetherv1.CreateTaskRequest) { r.Call.MediaType, r.Payload = mediaType, data }
-}
-
-// WithCallMetadata passes metadata to the handler.
-func WithCallMetadata(metadata map[string]string) CallOption {
-	return func(r *aetherv1.CreateTaskRequest) { r.Metadata = metadata }
-}
-
-const maxAttempts = 100
-
-// Call asks an agent (ag), a unique task (tu) or a pool (tb), and returns when the
-// gateway has stored the call. The call waits for an offline target, and launches it
-// if its implementation is registered. The end of ctx does not cancel a stored call;
-// [Answer.Cancel] does.
-//
-// Call waits for a connection and retries idempotently until ctx ends.
-func (c *Client) Call(ctx context.Context, to, text string, opts ...CallOption) (*Answer, error) {
-	r := &aetherv1.CreateTaskRequest{Payload: []byte(text), Call: &aetherv1.CallRequest{}}
-	for _, opt := range opts {
-		opt(r)
-	}
-	if e := cmp.Or(
-		checkText("the address", to, maxAddress), c.checkContent(r.GetCall().GetMediaType(), r.GetPayload()), checkMap("the metadata", r.GetMetadata()),
-		checkText("the context id", r.GetContextId(), maxTaskText), checkText("the key", r.GetIdempotencyKey(), maxTaskText),
-	); e != nil {
-		return nil, e
-	}
-	switch part := strings.Split(to, "::"); {
-	case len(part) == 3 && part[0] == "tb":
-		r.AssignmentMode, r.Workspace, r.TargetImplementation = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, part[1], part[2]
-	case len(part) == 4 && (part[0] == "ag" || part[0] == "tu"):
-		r.AssignmentMode, r.Workspace, r.TargetAgentId = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_TARGETED, part[1], to
-	default:
-		return nil, refused(CodeInvalidArgument, "a call goes to an address such as ag::workspace::implementation::specifier or tb::workspace::implementation, not %q", to)
-	}
-	r.IdempotencyKey = cmp.Or(r.GetIdempotencyKey(), newMessageID()) // rising keys are cheaper to index
-	frame, err := c.persist(ctx, query{
-		frame: func(id string) *aetherv1.UpstreamMessage {
-			r.RequestId = id
-			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_CreateTask{CreateTask: r}}
-		},
-		rejection: func(f *aetherv1.DownstreamMessage) *Error {
-			answer := f.GetCreateTask()
-			return rejectionOf(answer.GetSuccess(), answer.GetErrorCode()+": "+answer.GetErrorMessage())
-		},
-		idempotent: always, extension: extensionCalls,
-	})
-	if err != nil {
-		return nil, err
-	}
-	return &Answer{ID: frame.GetCreateTask().GetTaskId(), c: c}, nil
-}
-
 // AttachOption changes where [Client.Attach] begins.
 type AttachOption func(*Answer)
 
@@ -99,12 +21,20 @@ func AfterEvent(seq uint64) AttachOption { return func(a *Answer) { a.seq, a.aft
 
 // Attach returns the answer of an earlier call, from its first event. It works in any
 // process and at any gateway, until the task expires. CodeNotFound: the call does not
-// exist or belongs to another principal.
+// exist or belongs to another principal or end user.
 func (c *Client) Attach(ctx context.Context, id string, opts ...AttachOption) (*Answer, error) {
-	if _, err := c.Task(ctx, id); err != nil {
+	endUser, e := endUserOf(ctx)
+	if e != nil {
+		return nil, e
+	}
+	info, err := c.Task(ctx, id)
+	if err != nil {
 		return nil, err
 	}
-	a := &Answer{ID: id, c: c}
+	if endUser != "" && info.EndUser != endUser {
+		return nil, &Error{Code: CodeNotFound, Message: "the end user has no such call"}
+	}
+	a := &Answer{ID: id, c: c, endUser: endUser}
 	for _, opt := range opts {
 		opt(a)
 	}
@@ -119,6 +49,8 @@ type Answer struct {
 	ID string
 
 	c        *Client
+	endUser  string
+	child    *child // nil unless [Call.Call] or [Call.Relay] made the call
 	after    uint64 // the seq of AfterEvent
 	seq      uint64 // of the last event that was yielded
 	status   TaskStatus
@@ -140,11 +72,18 @@ func (a *Answer) Task(ctx context.Context) (*TaskInfo, error) { return a.c.Task(
 //
 // Unless the call completes, the last pair has an error: CodeCallFailed or
 // CodeCallCancelled with the reason as its Message, CodeNeedsInput with the question,
-// or the error that stopped the reading.
+// or the error that stopped the reading. In a resumable handler, the question of a child
+// goes to the caller instead, and the error has CodeReleased.
 func (a *Answer) Events(ctx context.Context) iter.Seq2[AnswerEvent, error] {
 	return func(yield func(AnswerEvent, error) bool) {
 		stopped := false
-		last, err := a.c.readEvents(ctx, a.ID, a.seq, func(e AnswerEvent) bool {
+		read := a.readEvents
+		if a.child != nil {
+			read = func(ctx context.Context, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
+				return a.child.read(ctx, a, after, yield)
+			}
+		}
+		last, err := read(ctx, a.seq, func(e AnswerEvent) bool {
 			a.note(&e)
 			stopped = !yield(e, nil)
 			return !stopped
@@ -153,9 +92,7 @@ func (a *Answer) Events(ctx context.Context) iter.Seq2[AnswerEvent, error] {
 			return
 		}
 		if err == nil {
-			status := newEvent(last)
-			a.noteQuestion(&status) // AfterEvent may have skipped it
-			err = outcomeError(status)
+			err = a.outcome(last)
 		}
 		if err != nil {
 			yield(AnswerEvent{}, err)
@@ -178,17 +115,34 @@ func (a *Answer) noteQuestion(e *AnswerEvent) {
 	}
 }
 
-// outcomeError is the error of a call's last status; nil if it completed.
-func outcomeError(last AnswerEvent) error {
+// outcome is the error of a call's last status; nil if it completed.
+func (a *Answer) outcome(status *aetherv1.StoredEvent) error {
+	last := newEvent(status)
+	a.noteQuestion(&last) // AfterEvent may have skipped it
 	switch last.Status {
 	case TaskCompleted:
 		return nil
 	case TaskCancelled:
-		return &Error{Code: CodeCallCancelled, Message: cmp.Or(last.Reason, "the call was cancelled")}
+		return a.endedWith(CodeCallCancelled, cmp.Or(last.Reason, "the call was cancelled"))
 	case TaskFailed, TaskRejected:
-		return &Error{Code: CodeCallFailed, Message: last.Reason}
+		return a.endedWith(CodeCallFailed, last.Reason)
 	}
-	return &Error{Code: CodeNeedsInput, Message: last.Reason}
+	e := &Error{Code: CodeNeedsInput, Message: last.Reason}
+	if last.Question != 0 {
+		e.Question = newQuestion(a, status)
+	}
+	return e
+}
+
+// endedWith is the error of a call that did not complete. That of a child names the child.
+func (a *Answer) endedWith(code Code, reason string) *Error {
+	if a.child == nil {
+		return &Error{Code: code, Message: reason}
+	}
+	return &Error{
+		Code: code, Message: "child " + a.ID + " at " + a.child.to + ": " + reason,
+		Details: map[string]string{"call": a.ID, "to": a.child.to},
+	}
 }
 
 // Text reads the remaining events and returns the whole valid main output.
@@ -212,7 +166,7 @@ func (a *Answer) Reply(ctx context.Context, text string) error {
 func (a *Answer) ReplyData(ctx context.Context, mediaType string, data []byte) error {
 	question := a.Question()
 	if question == 0 && a.after > 0 {
-		_, err := a.c.readEvents(ctx, a.ID, a.after-1, func(e AnswerEvent) bool {
+		_, err := a.readEvents(ctx, a.after-1, func(e AnswerEvent) bool {
 			question = e.Question
 			return false
 		})
@@ -244,7 +198,7 @@ func (a *Answer) reply(ctx context.Context, question uint64, mediaType string, d
 		return e
 	}
 	return a.c.operateCall(ctx, false, &aetherv1.TaskOperation{
-		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: a.ID, Question: question,
+		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: a.ID, Question: question, EndUser: a.endUser,
 		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: mediaType, Data: data}},
 	})
 }
@@ -252,9 +206,12 @@ func (a *Answer) reply(ctx context.Context, question uint64, mediaType string, d
 // Cancel cancels the call and the context of its handler. The output so far stays
 // readable. Cancelling a call that has ended has no effect.
 func (a *Answer) Cancel(ctx context.Context) error {
-	err := a.c.operateCall(ctx, false, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: a.ID})
+	err := a.c.operateCall(ctx, false, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: a.ID, EndUser: a.endUser})
 	if CodeOf(err) == CodeInvalidArgument { // only an ended task cannot be cancelled
-		return nil
+		err = nil
+	}
+	if err == nil && a.child != nil {
+		a.child.settled.Store(true)
 	}
 	return err
 }
@@ -270,7 +227,7 @@ func (c *Client) operateCall(ctx context.Context, patient bool, op *aetherv1.Tas
 		rejection: func(f *aetherv1.DownstreamMessage) *Error {
 			return rejectionOf(f.GetTaskOp().GetSuccess(), f.GetTaskOp().GetError())
 		},
-		idempotent: always, patient: patient, extension: extensionCalls,
+		idempotent: always, patient: patient, extension: callExtension(op.GetEndUser() != ""),
 	})
 	return err
 }

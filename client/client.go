@@ -224,7 +224,7 @@ func (c *Client) SendFrame(ctx context.Context, frame *aetherv1.UpstreamMessage)
 //
 // If ctx ends first, the error has CodeGaveUp, pending sends fail, and Close cancels
 // the handlers' contexts without waiting for them. Message handlers then cost no
-// attempt, and running calls fail; reporting that to the gateway takes up to one more
+// attempt, and running calls fail unless they are resumable; reporting that to the gateway takes up to one more
 // second. Close may be called repeatedly and concurrently. It waits for handlers, so a
 // handler must call it in a new goroutine.
 func (c *Client) Close(ctx context.Context) error {

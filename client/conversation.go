@@ -24,12 +24,14 @@ type ChatMessage struct {
 	CallID string
 	Role   Role
 	Text   string
-	// Question reports that Text is a question from [Call.NeedsInput].
+	// Question reports that Text is a question from [Call.Ask] or [Call.NeedsInput].
 	Question bool
 	// Parts are the data events and named outputs, or the caller's data.
 	Parts []AnswerEvent
 	// QuestionID is the id of a question, for [Answer.ReplyTo].
 	QuestionID uint64
+	// Status is that of the message's call.
+	Status TaskStatus
 }
 
 // CallRecord is one call of a conversation.
@@ -60,19 +62,21 @@ const maxHistory = 100
 // of a user share their conversations. next is the token of the following page, or ""
 // after the last.
 func (c *Client) Conversation(ctx context.Context, f ConversationFilter) (calls []CallRecord, next string, err error) {
+	endUser, e := endUserOf(ctx)
 	if e := cmp.Or(
-		checkText("ContextID", f.ContextID, maxTaskText), checkText("Workspace", f.Workspace, maxAddress), checkText("Page", f.Page, maxTaskText),
+		e, checkText("ContextID", f.ContextID, maxTaskText), checkText("Workspace", f.Workspace, maxAddress), checkText("Page", f.Page, maxTaskText),
 	); e != nil {
 		return nil, "", e
 	}
 	return c.conversation(ctx, &aetherv1.ConversationQuery{
-		ContextId: f.ContextID, Workspace: f.Workspace, Limit: uint32(min(max(f.Limit, 0), maxHistory)), PageToken: f.Page,
+		ContextId: f.ContextID, Workspace: f.Workspace, Limit: uint32(min(max(f.Limit, 0), maxHistory)), PageToken: f.Page, EndUser: endUser,
 	})
 }
 
 // History returns the messages before the one that the handler is answering, oldest
 // first. They come from the conversation's last 100 calls, and include this call's
-// earlier turns.
+// earlier turns. A resumable handler gets the same messages in every run, and none of
+// its own call.
 func (call *Call) History(ctx context.Context) ([]ChatMessage, error) {
 	var calls []CallRecord
 	for page := ""; len(calls) < maxHistory; {
@@ -97,6 +101,43 @@ func (call *Call) History(ctx context.Context) ([]ChatMessage, error) {
 	return history[:current], nil
 }
 
+// FinishedHistory is [Call.History] as a strict model accepts it: the roles alternate. It leaves
+// out the earlier calls that failed, are unfinished or gave no output, and a reply after which its
+// call wrote nothing. It joins adjacent messages of one role, such as output and a question.
+func (call *Call) FinishedHistory(ctx context.Context) ([]ChatMessage, error) {
+	history, err := call.History(ctx)
+	return finished(history, call.ID), err
+}
+
+func finished(history []ChatMessage, current string) (kept []ChatMessage) {
+	isOutput := func(m ChatMessage) bool { return m.Role == RoleAgent && !m.Question }
+	for len(history) > 0 {
+		n := 1
+		for n < len(history) && history[n].CallID == history[0].CallID {
+			n++
+		}
+		messages := history[:n]
+		history = history[n:]
+		if messages[0].CallID != current && (messages[0].Status != TaskCompleted || !slices.ContainsFunc(messages, isOutput)) {
+			continue
+		}
+		for len(messages) > 0 && messages[len(messages)-1].Role == RoleCaller {
+			messages = messages[:len(messages)-1]
+		}
+		for _, m := range messages {
+			if n := len(kept); n > 0 && kept[n-1].Role == m.Role {
+				before := kept[n-1]
+				if before.Text != "" && m.Text != "" {
+					before.Text += "\n\n"
+				}
+				m.Text, m.Parts, kept = before.Text+m.Text, slices.Concat(before.Parts, m.Parts), kept[:n-1]
+			}
+			kept = append(kept, m)
+		}
+	}
+	return kept
+}
+
 func (c *Client) conversation(ctx context.Context, q *aetherv1.ConversationQuery) (calls []CallRecord, next string, err error) {
 	frame, err := c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
@@ -104,7 +145,7 @@ func (c *Client) conversation(ctx context.Context, q *aetherv1.ConversationQuery
 			q.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ConversationQuery{ConversationQuery: q}}
 		},
-		idempotent: always, extension: extensionCalls,
+		idempotent: always, extension: callExtension(q.GetEndUser() != ""),
 	})
 	for _, entry := range frame.GetConversation().GetEntries() {
 		calls = append(calls, newCallRecord(entry))
@@ -115,7 +156,7 @@ func (c *Client) conversation(ctx context.Context, q *aetherv1.ConversationQuery
 func newCallRecord(entry *aetherv1.ConversationEntry) CallRecord {
 	r := CallRecord{Task: newTask(entry.GetTask()), Truncated: entry.GetTruncated()}
 	for _, w := range append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...) {
-		e, m := newEvent(w), ChatMessage{CallID: r.Task.ID, Role: RoleAgent}
+		e, m := newEvent(w), ChatMessage{CallID: r.Task.ID, Role: RoleAgent, Status: r.Task.Status}
 		switch n := len(r.Messages); {
 		case e.Kind == EventInput:
 			m.Role, m.Text = RoleCaller, textOf(e.MediaType, e.Data)

@@ -44,6 +44,9 @@
 // [Client.Call] asks an agent, which answers in the handler of [Client.Serve]. The gateway
 // streams and stores the answer; [Client.Attach] reads it again from any process.
 //
+// A handler calls other agents with [Call.Call]. With [ServeResumable] it survives crashes and
+// deploys: [RunStep] stores results, and [Call.Ask] and [Call.Sleep] wait without a worker.
+//
 // # Staying connected
 //
 // The client detects an unresponsive gateway and reconnects with exponential backoff

@@ -41,9 +41,11 @@ const (
 	CodeKeyReused        Code = "ERR_KEY_REUSED"
 	CodeStaleQuestion    Code = "ERR_STALE_QUESTION"
 	CodeOutOfRange       Code = "ERR_OUT_OF_RANGE"
+	CodeConversationBusy Code = "ERR_CONVERSATION_BUSY"
+	CodeCallLimit        Code = "ERR_CALL_LIMIT"
+	CodeNotImplemented   Code = "ERR_NOT_IMPLEMENTED"
 
-	codeKV             Code = "KV_ERROR"
-	codeNotImplemented Code = "ERR_NOT_IMPLEMENTED"
+	codeKV Code = "KV_ERROR"
 
 	// CodeDuplicateIdentity: another session holds this identity.
 	CodeDuplicateIdentity Code = "CLIENT_DUPLICATE_IDENTITY"
@@ -70,8 +72,16 @@ const (
 	// the reason.
 	CodeCallFailed    Code = "CLIENT_CALL_FAILED"
 	CodeCallCancelled Code = "CLIENT_CALL_CANCELLED"
-	// CodeNeedsInput: a call waits for [Answer.Reply]. Message is the question.
+	// CodeNeedsInput: a call waits for [Answer.Reply]. Message is the question's text.
 	CodeNeedsInput Code = "CLIENT_NEEDS_INPUT"
+	// CodeStepFailed: the function of [RunStep] failed, in this run or an earlier one.
+	// Message is the text of its error, and the detail "step" is the step's name.
+	CodeStepFailed Code = "CLIENT_STEP_FAILED"
+	// CodeQuestionExpired: [Call.Ask] got no reply in time.
+	CodeQuestionExpired Code = "CLIENT_QUESTION_EXPIRED"
+	// CodeReleased: a resumable call has released its worker, and continues in a later run
+	// of the handler. The handler should return; its result is ignored.
+	CodeReleased Code = "CLIENT_RELEASED"
 )
 
 // ErrClosed is in the chain of errors of calls on a closed client.
@@ -94,6 +104,9 @@ type Error struct {
 	MessageID string
 	// To is the address of the failed send.
 	To string
+	// Question is the open question of an error with CodeNeedsInput. It is nil if the call
+	// was paused.
+	Question *Question
 
 	notStored  bool // a send: surely not stored
 	idempotent bool // a send: a retry with the same id is deduplicated
@@ -191,8 +204,8 @@ func fromStatus(err error) *Error {
 	case codes.Unimplemented, codes.NotFound:
 		e.Retryable, e.terminal = false, true
 		e.Message = "no gateway at this address: " + s.Message()
-		if text, ok := strings.CutPrefix(s.Message(), string(codeNotImplemented)+": "); ok {
-			e.Code, e.Message = codeNotImplemented, text
+		if text, ok := strings.CutPrefix(s.Message(), string(CodeNotImplemented)+": "); ok {
+			e.Code, e.Message = CodeNotImplemented, text
 		}
 	case codes.Aborted: // superseded by a session that resumed this one (delivery rule L5)
 		e.Code, e.Retryable, e.terminal = CodeDisconnected, false, true

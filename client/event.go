@@ -22,8 +22,8 @@ const (
 	EventStatus EventKind = "status"
 	// EventInput is the caller's reply to a question.
 	EventInput EventKind = "input"
-	// EventReset begins a new attempt. Discard the earlier output. The output of the
-	// finished turns follows again.
+	// EventReset voids the earlier output, for example at a new attempt. Discard it. The
+	// output that remains valid follows again.
 	EventReset EventKind = "reset"
 )
 
@@ -38,7 +38,7 @@ type AnswerEvent struct {
 	Text string
 	// Name is the output that the event belongs to; empty for the main output.
 	Name, MediaType string
-	// Data is the content of a text, data or input event.
+	// Data is the content of a text, data or input event, or the data of a question.
 	Data []byte
 	// Status and Reason are set for a status event. Reason is the error or the question.
 	Status TaskStatus
@@ -49,18 +49,24 @@ type AnswerEvent struct {
 	// OriginSeq is set for output that follows a reset again. It is the Seq at which that
 	// output first ended.
 	OriginSeq uint64
+	// Choices are the replies that a question accepts; empty means any.
+	Choices []string
+	// By is who replied, for an input event: a user id, or the identity of another principal.
+	By string
 }
 
 func newEvent(w *aetherv1.StoredEvent) AnswerEvent {
 	e := AnswerEvent{
 		Seq: w.GetSeq(), Attempt: int(w.GetAttempt()), Kind: EventKind(strings.ToLower(strings.TrimPrefix(w.GetKind().String(), "KIND_"))),
 		Name: w.GetName(), MediaType: w.GetMediaType(), Data: w.GetData(), Time: time.UnixMilli(w.GetAtMs()), OriginSeq: w.GetOriginSeq(),
+		By: w.GetBy(),
 	}
 	switch {
 	case e.Kind == EventStatus:
 		e.Status, e.Reason, e.Data = statusOf(w.GetStatus()), string(e.Data), nil
 		if (e.Status == TaskWaitingInput || w.GetStatus() == aetherv1.TaskStatus_TASK_STATUS_WAITING_AUTHORITY) && !w.GetPaused() {
-			e.Question = e.Seq
+			q := w.GetQuestion()
+			e.Question, e.MediaType, e.Data, e.Choices = e.Seq, q.GetMediaType(), q.GetData(), q.GetChoices()
 		}
 	case e.Kind == EventText && e.Name == "":
 		e.Text = string(e.Data)

@@ -91,11 +91,11 @@ func (l *link) unsubscribe(id string) {
 	}})
 }
 
-// readEvents yields the events of a task after a seq, and returns the status with which
-// the task ended or waits. Both results are nil if yield stopped it.
-func (c *Client) readEvents(ctx context.Context, task string, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
+// readEvents yields the events of the call after a seq, and returns the status with which
+// the call ended or waits. Both results are nil if yield stopped it.
+func (a *Answer) readEvents(ctx context.Context, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
 	for stopped := false; !stopped; {
-		end, err := c.subscribe(ctx, task, after, func(e *aetherv1.StoredEvent) bool {
+		end, err := a.subscribe(ctx, after, func(e *aetherv1.StoredEvent) bool {
 			if e.GetSeq() > after { // a retried subscription repeats events
 				after, stopped = e.GetSeq(), !yield(newEvent(e))
 			}
@@ -115,7 +115,8 @@ func (c *Client) readEvents(ctx context.Context, task string, after uint64, yiel
 
 // subscribe reads one subscription and returns its last batch. That is nil if the
 // session ended or yield stopped it.
-func (c *Client) subscribe(ctx context.Context, task string, after uint64, yield func(*aetherv1.StoredEvent) bool) (end *aetherv1.TaskEventBatch, err error) {
+func (a *Answer) subscribe(ctx context.Context, after uint64, yield func(*aetherv1.StoredEvent) bool) (end *aetherv1.TaskEventBatch, err error) {
+	c := a.c
 	id := feedPrefix + strconv.FormatUint(c.requestSeq.Add(1), 36)
 	f := c.feeds.open(id)
 	var l *link
@@ -127,11 +128,11 @@ func (c *Client) subscribe(ctx context.Context, task string, after uint64, yield
 	_, err = c.persist(ctx, query{
 		frame: func(request string) *aetherv1.UpstreamMessage {
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: &aetherv1.SubscribeTaskEvents{
-				RequestId: request, SubscriptionId: id, TaskId: task, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
-				MaxBytes: feedBytes, OmitTask: true,
+				RequestId: request, SubscriptionId: id, TaskId: a.ID, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
+				MaxBytes: feedBytes, OmitTask: true, EndUser: a.endUser,
 			}}}
 		},
-		trying: func(on *link) { l = on }, idempotent: always, patient: true, extension: extensionCalls,
+		trying: func(on *link) { l = on }, idempotent: always, patient: true, extension: callExtension(a.endUser != ""),
 	})
 	for err == nil {
 		select {

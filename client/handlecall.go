@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
@@ -17,11 +18,14 @@ import (
 // CallHandler answers a call. Returning nil completes the call, and an error or a panic
 // fails the attempt. The caller sees the error's text. [RetryAfter] sets the delay before
 // the next attempt, and [Drop] prevents it. To ask a question, return the error of
-// [Call.NeedsInput].
+// [Call.NeedsInput], or use [Call.Ask] in a resumable handler.
 //
 // ctx ends when the call is cancelled, when this worker loses it, or when its output
 // is rejected. [context.Cause] gives the reason. A handler that runs on still counts
 // against [ServeConcurrency].
+//
+// ctx also ends when a resumable call releases its worker, with CodeReleased as the cause.
+// The release takes effect when the handler has returned, and its result is ignored.
 type CallHandler func(ctx context.Context, call *Call) error
 
 // Call is a call as its handler sees it. It is an [io.Writer] for the answer's text.
@@ -45,14 +49,39 @@ type Call struct {
 	Text      string
 	Data      []byte
 	MediaType string
+	// User is the id of the user at the root of the call's tree. EndUser is the person for
+	// whom a service made the root; see [WithEndUser]. Either may be empty, and neither gives
+	// any rights.
+	User, EndUser string
+	// ParentID is the call whose handler made this one, or "".
+	ParentID string
+	// Traceparent is the W3C trace context, or "".
+	Traceparent string
+	// Deadline is when the gateway fails the call; zero means never.
+	Deadline time.Time
+	// StepKey is set in the Call that [RunStep] passes to its function. It is the same in every
+	// run and attempt of that step, for use as an idempotency key in other systems.
+	StepKey string
 
-	c   *Client
-	out *output
+	c    *Client
+	out  *output
+	turn *callTurn
+	step *stepOutput // nil outside a step
 }
 
-func newCall(c *Client, a *aetherv1.TaskAssignment) *Call {
+// handlerKey finds the call of a client's handler, or of its step, in a context.
+type handlerKey struct{ c *Client }
+
+func (c *Client) handlerCall(ctx context.Context) *Call {
+	call, _ := ctx.Value(handlerKey{c}).(*Call)
+	return call
+}
+
+func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 	info := a.GetCall()
 	call := &Call{
+		User: info.GetUser(), EndUser: info.GetEndUser(), ParentID: info.GetParentId(), Traceparent: info.GetTraceparent(),
+		Deadline: timeOfMS(info.GetDeadlineAtMs()), turn: t,
 		ID: a.GetTaskId(), Caller: info.GetCaller(), ContextID: info.GetContextId(), Attempt: int(a.GetAttempt()), Metadata: a.GetMetadata(),
 		Data: a.GetPayload(), MediaType: info.GetMediaType(), c: c, out: newOutput(c, a.GetTaskId(), a.GetTurn()),
 	}
@@ -65,20 +94,20 @@ func newCall(c *Client, a *aetherv1.TaskAssignment) *Call {
 
 // Write appends UTF-8 text to the main output. A character may be split across
 // writes. CodeInvalidArgument: p is not valid UTF-8, and nothing was written.
-func (call *Call) Write(p []byte) (int, error) { return call.out.text("", p) }
+func (call *Call) Write(p []byte) (int, error) { return call.out.text(call.step, "", p) }
 
 // WriteString is [Call.Write] for a string.
-func (call *Call) WriteString(s string) (int, error) { return call.out.text("", []byte(s)) }
+func (call *Call) WriteString(s string) (int, error) { return call.out.text(call.step, "", []byte(s)) }
 
 // Output returns a writer for a further text output, such as "reasoning".
-func (call *Call) Output(name string) io.Writer { return namedOutput{call.out, name} }
+func (call *Call) Output(name string) io.Writer { return namedOutput{call, name} }
 
 type namedOutput struct {
-	out  *output
+	call *Call
 	name string
 }
 
-func (w namedOutput) Write(p []byte) (int, error) { return w.out.text(w.name, p) }
+func (w namedOutput) Write(p []byte) (int, error) { return w.call.out.text(w.call.step, w.name, p) }
 
 // WriteData adds a whole part to the output with that name, which may be empty. A URL
 // has the media type text/uri-list. WriteData copies data.
@@ -92,13 +121,19 @@ func (call *Call) WriteData(name, mediaType string, data []byte) error {
 	case strings.EqualFold(strings.TrimSpace(essence), "application/json") && !json.Valid(data):
 		return refused(CodeInvalidArgument, "the data is not valid JSON")
 	}
-	return call.out.data(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, Name: name, MediaType: mediaType, Data: slices.Clone(data)})
+	return call.out.whole(call.step, &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, Name: name, MediaType: mediaType, Data: slices.Clone(data)})
 }
 
 // NeedsInput returns the error with which a handler asks the caller a question. After
 // the reply, a handler runs again, possibly in another process, and that costs no
-// attempt. The gateway truncates the question to 16 KiB.
-func (call *Call) NeedsInput(question string) error { return needsInput(question) }
+// attempt. The gateway truncates the question to 16 KiB. A resumable handler uses
+// [Call.Ask] instead.
+func (call *Call) NeedsInput(question string) error {
+	if call.turn.replay != nil {
+		return refused(CodeInvalidArgument, "a resumable handler asks with Call.Ask, not with NeedsInput")
+	}
+	return needsInput(question)
+}
 
 // needsInput differs from CodeNeedsInput, so that a handler does not pass on the
 // question of a call that it made itself.
@@ -130,6 +165,20 @@ type callTurn struct {
 	// returned. done is closed when the gateway has the outcome.
 	started       atomic.Bool
 	handled, done chan struct{}
+
+	borrowed bool    // it runs in the slot of a waiting ancestor
+	replay   *replay // nil unless the call is resumable
+	children children
+}
+
+func newCallTurn(c *Client, s *callServer, a *aetherv1.TaskAssignment) *callTurn {
+	t := &callTurn{server: s, handled: make(chan struct{}), done: make(chan struct{}), borrowed: a.GetCall().GetBorrowed()}
+	t.ctx, t.end = context.WithCancelCause(c.ctx)
+	t.call = newCall(c, t, a)
+	if a.GetCall().GetResumable() {
+		t.replay = newReplay(t.call.out, a.GetCall().GetReplay())
+	}
+	return t
 }
 
 func errTurnEnded() *Error {
@@ -163,7 +212,13 @@ func (t *callTurn) run(s *callServer) *aetherv1.TaskOperation {
 			cancel(rejected)
 		}
 	}()
-	op := t.handle(ctx, s)
+	var op *aetherv1.TaskOperation
+	released := false
+	if t.replay != nil {
+		op, released = t.resume(ctx, s)
+	} else {
+		op = t.handle(ctx, s)
+	}
 	var closed error = refused(CodeTurnEnded, "the handler has returned")
 	if ctx.Err() != nil { // the handler may have returned before the AfterFunc above has run
 		closed = writeError(context.Cause(ctx))
@@ -175,7 +230,7 @@ func (t *callTurn) run(s *callServer) *aetherv1.TaskOperation {
 	switch {
 	case rejected != nil:
 		op = insteadOf(op, rejected)
-	case incomplete != nil && (op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE || op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR):
+	case incomplete != nil && !released && (op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE || op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR):
 		op = insteadOf(op, incomplete)
 	}
 	op.Events, op.Offset = rest, out.offset
@@ -231,7 +286,12 @@ func (t *callTurn) handle(ctx context.Context, s *callServer) *aetherv1.TaskOper
 			}
 			outcome <- op
 		}()
-		op = s.outcomeOf(s.handler(ctx, t.call))
+		ctx := context.WithValue(ctx, handlerKey{t.call.c}, t.call)
+		err := s.handler(ctx, t.call)
+		if err == nil {
+			err = t.children.finishRelays(ctx)
+		}
+		op = s.outcomeOf(err)
 	}()
 	return <-outcome
 }

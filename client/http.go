@@ -54,7 +54,7 @@ func (t *HTTPTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	switch {
 	case err != nil:
 	case !l.supports(httpcall.Extension):
-		err = refused(codeNotImplemented, "the gateway has no HTTP proxy")
+		err = refused(CodeNotImplemented, "the gateway has no HTTP proxy")
 	case req.Response != nil && req.Response.Request != nil && req.Response.Request.URL.Host != req.URL.Host:
 		// The target would get a request that is meant for another server.
 		err = refused(CodeInvalidArgument, "%s redirected to another host", t.target)

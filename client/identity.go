@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -32,11 +33,19 @@ type Identity struct {
 	impl      string // implementation, or the user's id
 	spec      string // specifier, window or instance
 	profiles  string // NUL-separated, so that an Identity stays comparable
+	replica   bool   // of a service; Connect generates the specifier
 }
 
 // Agent is the agent `ag::workspace::implementation::specifier`.
 func Agent(workspace, implementation, specifier string) Identity {
 	return Identity{kind: kindAgent, workspace: workspace, impl: implementation, spec: specifier}
+}
+
+// AgentReplica is one replica of an agent: a worker of the pool `tb::workspace::implementation`,
+// the same as [Task]. The replicas share the calls that they make. A credential for the pool's
+// workers or for every specifier of the agent covers it.
+func AgentReplica(workspace, implementation string) Identity {
+	return Task(workspace, implementation)
 }
 
 // UniqueTask is the named task `tu::workspace::implementation::specifier`.
@@ -85,14 +94,25 @@ func Service(implementation, specifier string) Identity {
 	return Identity{kind: kindService, impl: implementation, spec: specifier}
 }
 
+// ServiceReplica is one replica of a service. The replicas share their calls, keys and
+// conversations. Each client generates its specifier; see [Client.Address]. The credential
+// must cover every specifier.
+func ServiceReplica(implementation string) Identity {
+	return Identity{kind: kindService, impl: implementation, replica: true}
+}
+
 // Bridge is the bridge `br::implementation::specifier`.
 func Bridge(implementation, specifier string) Identity {
 	return Identity{kind: kindBridge, impl: implementation, spec: specifier}
 }
 
 // Address returns the identity's address, or "" if it has none. Workflow engines,
-// metrics bridges and orchestrators have none, and a [Task] gets one when it connects.
+// metrics bridges and orchestrators have none, and a [Task] or a replica gets one when it
+// connects.
 func (id Identity) Address() string {
+	if id.replica && id.spec == "" {
+		return ""
+	}
 	switch id.kind {
 	case kindAgent:
 		return "ag::" + id.workspace + "::" + id.impl + "::" + id.spec
@@ -121,6 +141,8 @@ func (id Identity) String() string {
 		return "metrics::" + id.spec
 	case kindOrchestrator:
 		return "orc::" + id.impl + "::" + id.spec
+	case kindService:
+		return cmp.Or(id.Address(), "sv::"+id.impl)
 	}
 	return id.Address()
 }
@@ -193,7 +215,7 @@ func (id Identity) claim(init *aetherv1.InitConnection) {
 		}}
 	case kindService:
 		init.Identity = &aetherv1.InitConnection_Service{
-			Service: &aetherv1.ServiceIdentity{Implementation: id.impl, Specifier: id.spec},
+			Service: &aetherv1.ServiceIdentity{Implementation: id.impl, Specifier: id.spec, Replica: id.replica},
 		}
 	case kindBridge:
 		init.Identity = &aetherv1.InitConnection_Bridge{

@@ -13,6 +13,7 @@ const (
 	extensionFlow  = "urn:aether:flow"
 	extensionTasks = "urn:aether:tasks"
 	extensionCalls = "urn:aether:calls"
+	extensionApps  = "urn:aether:apps"
 )
 
 // init is the first frame of a stream.
@@ -21,7 +22,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 		Credentials: credential, ResumeSessionId: resume, Workspace: c.startIn(),
 		ClientSdk: "aether-go", ClientVersion: c.opts.Name, ClientBuildInfo: buildInfo(),
 		ClientInstance: c.instance, Card: c.opts.Card,
-		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}},
+		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}},
 		Delivery: &aetherv1.DeliveryOptions{
 			AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, MaxUnacked: uint32(c.opts.MaxUnacked), Echo: c.opts.Echo, Batch: true,
 			Filters: c.filters.proto(), Prefetch: c.recv.firstPrefetch(), Durable: c.opts.Durable,
@@ -31,6 +32,20 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 	c.opts.Identity.claim(init)
 	c.announceTasks(init)
 	return init
+}
+
+func unsupported(extension string) *Error {
+	e := refused(CodeNotImplemented, "the gateway does not support %s", extension)
+	e.terminal = true
+	return e
+}
+
+// callExtension is the extension that a request about calls needs.
+func callExtension(usesApps bool) string {
+	if usesApps {
+		return extensionApps
+	}
+	return extensionCalls
 }
 
 // supports reports whether the gateway accepted an extension for this session.

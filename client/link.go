@@ -123,6 +123,9 @@ func (l *link) handshake(ctx context.Context, init *aetherv1.InitConnection) err
 			if !l.session.Extended && len(init.GetDelivery().GetFilters()) > 0 {
 				return noFilters() // it would ignore the filters
 			}
+			if l.c.opts.Identity.replica && !l.supports(extensionApps) {
+				return unsupported(extensionApps) // the replicas would not share their calls
+			}
 			l.began = time.Now()
 			return nil
 		default:
@@ -276,6 +279,18 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.answer(f.SubscribeTaskEvents.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_Conversation:
 		l.answer(f.Conversation.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_Journal:
+		l.answer(f.Journal.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_CallDone:
+		l.answer(f.CallDone.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_QuestionList:
+		l.answer(f.QuestionList.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_ConversationList:
+		l.answer(f.ConversationList.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_CallState:
+		l.answer(f.CallState.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_ReleaseCall:
+		c.serving.releaseCall(f.ReleaseCall)
 	case *aetherv1.DownstreamMessage_ProxyHttpBodyChunk:
 		l.http.Chunk(f.ProxyHttpBodyChunk, l.codec.spliced)
 		l.codec.spliced.Free()

@@ -12,6 +12,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/google/uuid"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
@@ -218,6 +219,9 @@ func (o *Options) fill() error {
 		if err := checkAddr(addr, len(o.DialOptions) > 0); err != nil {
 			errs = append(errs, err)
 		}
+	}
+	if o.Identity.replica {
+		o.Identity.spec = uuid.NewString()
 	}
 	if err := o.Identity.check(); err != nil {
 		errs = append(errs, err)

@@ -1,7 +1,9 @@
 package client
 
 import (
+	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -29,65 +31,117 @@ type output struct {
 	// wake signals new events, or a new session that must check the turn. urgent ends
 	// the coalescing early. Both have capacity 1.
 	wake, urgent chan struct{}
-	offset       uint64 // the number of stored events; only the sender uses it
+	offset       uint64 // the number of stored events; the sender writes it under the lock
 
 	mu       sync.Mutex
-	room     sync.Cond
+	room     sync.Cond // the buffer has room, events are stored, or an error is set
 	events   []*aetherv1.StoredEvent
 	buffered int
-	partial  map[string][]byte // by output: the first bytes of an incomplete character
-	check    bool              // the next request is sent even if it is empty
-	err      error             // of every further write
-	dropped  bool              // a write has returned err
+	added    uint64                             // the number of events of the turn
+	partial  map[textStream][]byte              // the first bytes of an incomplete character
+	stored   map[string]*aetherv1.WrittenOutput // by name: what a replay still has to skip
+	unsent   error                              // why no further event will be appended
+	check    bool                               // the next request is sent even if it is empty
+	err      error                              // of every further write
+	dropped  bool                               // a write outside a step has returned err
+}
+
+// textStream is an output as one step writes it. The step is nil outside steps.
+type textStream struct {
+	step *stepOutput
+	name string
+}
+
+// stepOutput is a running step as a writer. The output's lock guards it.
+type stepOutput struct {
+	name         string
+	wrote, ended bool
+	dropped      error // a write has returned it
 }
 
 func newOutput(c *Client, task string, turn uint64) *output {
-	o := &output{c: c, task: task, turn: turn, wake: make(chan struct{}, 1), urgent: make(chan struct{}, 1), partial: map[string][]byte{}}
+	o := &output{c: c, task: task, turn: turn, wake: make(chan struct{}, 1), urgent: make(chan struct{}, 1), partial: map[textStream][]byte{}}
 	o.room.L = &o.mu
 	return o
 }
 
 // awaitRoom blocks while the buffer is full. The lock is held.
-func (o *output) awaitRoom() error {
+func (o *output) awaitRoom(step *stepOutput) error {
 	for o.err == nil && o.buffered >= maxBuffered {
 		signalOnce(o.urgent)
 		o.room.Wait()
 	}
-	o.dropped = o.err != nil
+	switch {
+	case step == nil:
+		o.dropped = o.err != nil
+	case step.ended:
+		return refused(CodeInvalidArgument, "the step %q has returned", step.name)
+	default:
+		step.dropped = o.err
+	}
 	return o.err
 }
 
 // text appends to an output. It writes nothing if p is not valid UTF-8, but holds back
 // an incomplete last character.
-func (o *output) text(name string, p []byte) (int, error) {
+func (o *output) text(step *stepOutput, name string, p []byte) (int, error) {
 	if e := checkText("the output's name", name, maxTaskText); e != nil {
 		return 0, e
 	}
 	limit := max(o.c.payloadLimit(), utf8.UTFMax)
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if err := o.awaitRoom(); err != nil {
+	if err := o.awaitRoom(step); err != nil {
 		return 0, err
 	}
-	text, rest := splitIncomplete(slices.Concat(o.partial[name], p))
+	stream := textStream{step, name}
+	text, rest := splitIncomplete(slices.Concat(o.partial[stream], p))
 	if !utf8.Valid(text) {
 		return 0, refused(CodeInvalidArgument, "the text is not valid UTF-8")
 	}
-	if delete(o.partial, name); len(rest) > 0 {
-		o.partial[name] = rest
+	if delete(o.partial, stream); len(rest) > 0 {
+		o.partial[stream] = rest
+	}
+	if stored := o.stored[name]; stored != nil && step == nil {
+		n := min(stored.TextBytes, uint64(len(text)))
+		stored.TextBytes, text = stored.TextBytes-n, text[n:]
+		for len(text) > 0 && !utf8.RuneStart(text[0]) { // this run's text differs from the stored one
+			text = text[1:]
+		}
 	}
 	for len(text) > 0 {
 		piece, _ := splitIncomplete(text[:min(len(text), limit)])
 		text = text[len(piece):]
-		if n := len(o.events); n > 0 && o.events[n-1].GetKind() == aetherv1.StoredEvent_KIND_TEXT &&
-			o.events[n-1].GetName() == name && len(o.events[n-1].GetData())+len(piece) <= limit {
-			o.events[n-1].Data = append(o.events[n-1].Data, piece...)
-			o.buffered += len(piece)
-		} else {
-			o.add(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_TEXT, Name: name, Data: slices.Clip(piece)})
+		if o.join(step.writes(), "", name, piece, limit) == nil {
+			o.add(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_TEXT, Name: name, Data: slices.Clip(piece), Step: step.writes()})
 		}
 	}
 	return len(p), nil
+}
+
+// writes records that a step has output, and returns its name; "" outside a step.
+func (s *stepOutput) writes() string {
+	if s == nil {
+		return ""
+	}
+	s.wrote = true
+	return s.name
+}
+
+// join appends text to the last buffered event and returns that. It returns nil if the event has
+// another origin or no room. The lock is held.
+func (o *output) join(step, child, name string, text []byte, limit int) *aetherv1.StoredEvent {
+	if len(o.events) == 0 {
+		return nil
+	}
+	last := o.events[len(o.events)-1]
+	if last.GetKind() != aetherv1.StoredEvent_KIND_TEXT || last.GetName() != name || last.GetStep() != step || last.GetChildId() != child ||
+		len(last.GetData())+len(text) > limit {
+		return nil
+	}
+	last.Data = append(last.Data, text...)
+	o.buffered += len(text)
+	return last
 }
 
 // splitIncomplete cuts off the start of a character at the end of b.
@@ -103,12 +157,89 @@ func splitIncomplete(b []byte) (whole, rest []byte) {
 	return b, nil
 }
 
-func (o *output) data(e *aetherv1.StoredEvent) error {
+// whole buffers a DATA event of the handler.
+func (o *output) whole(step *stepOutput, e *aetherv1.StoredEvent) error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	err := o.awaitRoom()
+	if err := o.awaitRoom(step); err != nil {
+		return err
+	}
+	if stored := o.stored[e.GetName()]; stored.GetParts() > 0 && step == nil {
+		stored.Parts--
+		return nil
+	}
+	e.Step = step.writes()
+	o.add(e)
+	return nil
+}
+
+// relay buffers an event of a child.
+func (o *output) relay(e *aetherv1.StoredEvent) error {
+	limit := o.c.payloadLimit()
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if err := o.awaitRoom(nil); err != nil {
+		return err
+	}
+	if e.GetKind() == aetherv1.StoredEvent_KIND_TEXT {
+		if last := o.join("", e.GetChildId(), e.GetName(), e.GetData(), limit); last != nil {
+			last.ChildSeq = e.GetChildSeq()
+			return nil
+		}
+	}
+	o.add(e)
+	return nil
+}
+
+// skip makes the writes outside steps omit the output that earlier runs have stored.
+func (o *output) skip(written []*aetherv1.WrittenOutput) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.stored = make(map[string]*aetherv1.WrittenOutput, len(written))
+	for _, w := range written {
+		o.stored[w.GetName()] = w
+	}
+}
+
+// endStep rejects the further writes of a step, after which its fields do not change. It reports
+// whether the step's text ends inside a character.
+func (o *output) endStep(step *stepOutput) (split bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	step.ended = true
+	before := len(o.partial)
+	maps.DeleteFunc(o.partial, func(s textStream, _ []byte) bool { return s.step == step })
+	return len(o.partial) < before
+}
+
+// flush waits until the gateway has stored the output so far.
+func (o *output) flush() error {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	for want := o.added; o.offset < want; o.room.Wait() {
+		if o.unsent != nil {
+			return o.unsent
+		}
+		signalOnce(o.urgent)
+	}
+	return nil
+}
+
+// void withdraws the output of a step or of a child. If that fails, the output would be wrong, so
+// the attempt fails.
+func (o *output) void(ctx context.Context, step, child string) error {
+	err := o.flush()
 	if err == nil {
-		o.add(e)
+		_, err = o.c.appRequest(ctx, true, func(id string) *aetherv1.UpstreamMessage {
+			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_VoidOutput{VoidOutput: &aetherv1.VoidOutput{
+				RequestId: id, TaskId: o.task, Turn: o.turn, Step: step, ChildId: child,
+			}}}
+		})
+	}
+	if err != nil {
+		o.mu.Lock()
+		defer o.mu.Unlock()
+		o.err, o.dropped = cmp.Or(o.err, err), true
 	}
 	return err
 }
@@ -116,6 +247,7 @@ func (o *output) data(e *aetherv1.StoredEvent) error {
 // add buffers an event. The lock is held.
 func (o *output) add(e *aetherv1.StoredEvent) {
 	o.events = append(o.events, e)
+	o.added++
 	o.buffered += eventCost + len(e.GetData())
 	signalOnce(o.wake)
 }
@@ -165,7 +297,13 @@ func (o *output) take() (events []*aetherv1.StoredEvent, due, more bool) {
 
 // send appends the output until finish is closed, and returns the events that are
 // left for the turn's last operation.
-func (o *output) send(ctx context.Context, finish <-chan struct{}) ([]*aetherv1.StoredEvent, error) {
+func (o *output) send(ctx context.Context, finish <-chan struct{}) (_ []*aetherv1.StoredEvent, err error) {
+	defer func() {
+		o.mu.Lock()
+		defer o.mu.Unlock()
+		o.unsent = cmp.Or(err, o.err)
+		o.room.Broadcast()
+	}()
 	pace := time.NewTimer(0)
 	defer pace.Stop()
 	for more := false; ; {
@@ -214,6 +352,12 @@ func (o *output) append(ctx context.Context, events []*aetherv1.StoredEvent) err
 		},
 		idempotent: always, patient: true, extension: extensionCalls,
 	})
+	if err != nil {
+		return err
+	}
+	o.mu.Lock()
+	defer o.mu.Unlock()
 	o.offset += uint64(len(events))
-	return err
+	o.room.Broadcast()
+	return nil
 }

@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"iter"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -54,13 +55,13 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 			return nil, abandoned(last, e)
 		}
 		if q.extension != "" && !l.supports(q.extension) {
-			return nil, refused(codeNotImplemented, "the gateway does not support %s", q.extension)
+			return nil, unsupported(q.extension)
 		}
 		if q.trying != nil {
 			q.trying(l)
 		}
 		send := l.sendFrame
-		if q.extension == extensionCalls { // the gateway runs these concurrently, so they need no order
+		if q.extension == extensionCalls || q.extension == extensionApps { // the gateway runs these concurrently, so they need no order
 			send = l.postFrame
 		}
 		answer, e := l.call(ctx, send, q.frame, q.failed)
@@ -83,6 +84,32 @@ func (c *Client) persist(ctx context.Context, q query) (*aetherv1.DownstreamMess
 		}
 		if last == nil || last.Code != CodeUnknownOutcome {
 			last = e
+		}
+	}
+}
+
+// appRequest makes an idempotent request of the extension urn:aether:apps. patient is as in [query].
+func (c *Client) appRequest(ctx context.Context, patient bool, frame func(id string) *aetherv1.UpstreamMessage) (*aetherv1.DownstreamMessage, error) {
+	return c.persist(ctx, query{frame: frame, idempotent: always, patient: patient, extension: extensionApps})
+}
+
+// paged yields the items of a list that fetch returns page by page. An error is the last pair.
+func paged[T any](fetch func(page string) (items []T, next string, err error)) iter.Seq2[T, error] {
+	return func(yield func(T, error) bool) {
+		for page := ""; ; {
+			items, next, err := fetch(page)
+			if err != nil {
+				yield(*new(T), err)
+				return
+			}
+			for _, item := range items {
+				if !yield(item, nil) {
+					return
+				}
+			}
+			if page = next; page == "" {
+				return
+			}
 		}
 	}
 }

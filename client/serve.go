@@ -22,6 +22,15 @@ func ServeConcurrency(n int) ServeOption { return func(s *callServer) { s.concur
 // 1 to 100. The default is 1. Allow more only if the handler is safe to repeat.
 func ServeAttempts(n int) ServeOption { return func(s *callServer) { s.attempts = n } }
 
+// ServeResumable declares that the handler's side effects are in steps; see [RunStep]. After a
+// question, a sleep, a deploy or a crash, any replica runs the handler again from its first
+// line. Stored steps then return at once, and stored output is not repeated.
+func ServeResumable() ServeOption { return func(s *callServer) { s.resumable = true } }
+
+// ServeWhenBusy sets the default for the calls of one conversation. Without it, that is
+// BusyQueue for a resumable handler and BusyParallel otherwise.
+func ServeWhenBusy(w WhenBusy) ServeOption { return func(s *callServer) { s.whenBusy = w.proto() } }
+
 const (
 	defaultCallConcurrency, maxCallConcurrency = 16, 1024
 	// reportFor is how long Serve waits for the gateway to take the last outcomes.
@@ -30,8 +39,15 @@ const (
 	workerStopped = "the worker stopped"
 )
 
+// serveMode is what the gateway stores about a handler.
+type serveMode struct {
+	resumable bool
+	whenBusy  aetherv1.WhenBusy
+}
+
 // callServer is one call of [Client.Serve].
 type callServer struct {
+	serveMode
 	handler               CallHandler
 	concurrency, attempts int
 	ctx                   context.Context // the parent of the handlers' contexts
@@ -39,6 +55,8 @@ type callServer struct {
 	// busy are the turns that have a slot; the lock of serving guards it. A cancelled
 	// handler keeps its slot until it returns.
 	busy map[*callTurn]bool
+	// borrowed is how many of them run in the slot of an ancestor, beyond the concurrency.
+	borrowed int
 }
 
 // serving is a client's part as a worker for calls.
@@ -47,6 +65,7 @@ type serving struct {
 
 	mu     sync.Mutex
 	server *callServer          // nil: the client takes no calls
+	mode   serveMode            // of the last server, so that its stop changes no default
 	turns  map[*callTurn]bool   // all that have not finished
 	latest map[string]*callTurn // of them, by task id
 }
@@ -61,6 +80,9 @@ func newServing() *serving {
 // [Client.Close] stops it gracefully: running handlers finish first. The end of ctx
 // cancels the handlers' contexts, and Serve waits until they return. In both cases it
 // returns nil. Otherwise it returns the error that prevents serving or ended the client.
+//
+// A resumable handler is released instead: by Close when no step runs, and by the end of ctx
+// at once. Another worker continues its call, which costs no attempt.
 func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOption) error {
 	s := &callServer{handler: handler, concurrency: defaultCallConcurrency, attempts: 1, stopped: make(chan struct{})}
 	for _, opt := range opts {
@@ -69,6 +91,8 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 	switch {
 	case handler == nil:
 		return refused(CodeInvalidArgument, "the handler is nil")
+	case s.whenBusy < 0:
+		return checkWhenBusy(s.whenBusy)
 	case s.concurrency < 1 || s.concurrency > maxCallConcurrency:
 		return refused(CodeInvalidArgument, "the concurrency must be 1 to %d", maxCallConcurrency)
 	case s.attempts < 1 || s.attempts > maxAttempts:
@@ -125,7 +149,7 @@ func (sv *serving) start(c *Client, s *callServer) *Error {
 	case sv.server != nil:
 		return refused(CodeInvalidArgument, "Serve is already running")
 	}
-	sv.server = s
+	sv.server, sv.mode = s, s.serveMode
 	return nil
 }
 
@@ -146,6 +170,11 @@ func (c *Client) stopServing(s *callServer) []*callTurn {
 // drainCalls stops taking calls. The channel is closed when the running ones have ended.
 func (c *Client) drainCalls() <-chan struct{} {
 	turns, drained := c.stopServing(nil), make(chan struct{})
+	for _, t := range turns {
+		if t.replay != nil {
+			t.replay.stop()
+		}
+	}
 	go func() {
 		defer close(drained)
 		for _, t := range turns {
@@ -155,8 +184,8 @@ func (c *Client) drainCalls() <-chan struct{} {
 	return drained
 }
 
-// abandonCalls fails the calls whose handlers still run, so that their callers do not
-// wait for the grace window. It waits up to handOverTimeout for all outcomes.
+// abandonCalls fails the calls whose handlers still run, or returns them if they are resumable,
+// so that their callers do not wait for the grace window. It waits up to handOverTimeout for all outcomes.
 func (c *Client) abandonCalls() {
 	l, err := c.connected()
 	if err != nil {
@@ -169,6 +198,9 @@ func (c *Client) abandonCalls() {
 		all.Go(func() {
 			if t.started.Load() && !isClosed(t.handled) {
 				op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: t.call.ID, Turn: t.call.out.turn, Reason: workerStopped}
+				if t.replay != nil {
+					op.Op = aetherv1.TaskOperation_OP_TYPE_REJECT
+				}
 				_ = c.operateCall(ctx, true, op) // the grace window ends the call otherwise
 				return
 			}
@@ -199,20 +231,27 @@ func (c *Client) announceCalls(ctx context.Context) error {
 			r.RequestId = id
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ServeCalls{ServeCalls: r}}
 		},
-		idempotent: always, patient: true, extension: extensionCalls,
+		idempotent: always, patient: true, extension: c.serving.extension(),
 	})
 	return err
+}
+
+// extension is the one that the handler's options need.
+func (sv *serving) extension() string {
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	return callExtension(sv.mode != serveMode{})
 }
 
 func (sv *serving) capacity() *aetherv1.ServeCalls {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
-	s := sv.server
-	if s == nil {
-		return &aetherv1.ServeCalls{}
+	r := &aetherv1.ServeCalls{Resumable: sv.mode.resumable, WhenBusy: sv.mode.whenBusy}
+	if s := sv.server; s != nil {
+		n := min(s.lingering(), s.concurrency)
+		r.Concurrency, r.Lingering, r.MaxAttempts = uint32(s.concurrency-n), uint32(n), uint32(s.attempts)
 	}
-	n := s.lingering()
-	return &aetherv1.ServeCalls{Concurrency: uint32(s.concurrency - n), Lingering: uint32(n), MaxAttempts: uint32(s.attempts)}
+	return r
 }
 
 // lingering counts the handlers that still run, although the gateway has freed their slots.
@@ -254,8 +293,7 @@ func (c *Client) callAssigned(a *aetherv1.TaskAssignment) {
 		}
 		old.end(errTurnEnded())
 	}
-	t := &callTurn{call: newCall(c, a), server: sv.server, handled: make(chan struct{}), done: make(chan struct{})}
-	t.ctx, t.end = context.WithCancelCause(c.ctx)
+	t := newCallTurn(c, sv.server, a)
 	sv.turns[t], sv.latest[t.call.ID] = true, t
 	go func() {
 		defer sv.finished(t)
@@ -284,6 +322,16 @@ func (sv *serving) turnEnded(e *aetherv1.TurnEnded) {
 	defer sv.mu.Unlock()
 	if t := sv.latest[e.GetTaskId()]; t != nil && t.call.out.turn <= e.GetTurn() {
 		t.end(errTurnEnded())
+	}
+}
+
+// releaseCall asks a handler that waits for its children to release its slot.
+func (sv *serving) releaseCall(r *aetherv1.ReleaseCall) {
+	sv.mu.Lock()
+	t := sv.latest[r.GetTaskId()]
+	sv.mu.Unlock()
+	if t != nil && t.replay != nil && t.call.out.turn == r.GetTurn() {
+		t.replay.yieldSlot()
 	}
 }
 
@@ -320,10 +368,13 @@ func (sv *serving) acquire(t *callTurn) bool {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
 	s := t.server
-	if s == nil || s != sv.server || s.ctx.Err() != nil {
+	if s == nil || s != sv.server || s.ctx.Err() != nil || t.replay != nil && !s.resumable {
 		return false
 	}
-	if len(s.busy) < s.concurrency {
+	if t.borrowed {
+		s.borrowed++
+	}
+	if t.borrowed || len(s.busy)-s.borrowed < s.concurrency {
 		s.busy[t] = true
 		return true
 	}
@@ -338,5 +389,7 @@ func (sv *serving) acquire(t *callTurn) bool {
 func (sv *serving) release(t *callTurn) {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
-	delete(t.server.busy, t)
+	if delete(t.server.busy, t); t.borrowed {
+		t.server.borrowed--
+	}
 }

@@ -82,6 +82,12 @@ type TaskInfo struct {
 	Metadata map[string]string
 	// The timestamps have a precision of one second; zero means not yet.
 	Created, Started, Ended time.Time
+	// QueueReason is why a queued call has not started: its target is unknown, offline,
+	// launching or busy, or its conversation is busy.
+	QueueReason string
+	// ParentID, User, EndUser and Deadline are those of a [Call].
+	ParentID, User, EndUser string
+	Deadline                time.Time
 }
 
 // TaskAssigned is the notice that the gateway assigned a task to this client, which
@@ -119,6 +125,7 @@ func newTask(i *aetherv1.TaskInfo) *TaskInfo {
 		Status:  TaskStatus(strings.ToLower(strings.TrimPrefix(i.GetStatus().String(), "TASK_STATUS_"))),
 		Attempt: int(i.GetAttempt()), MaxAttempts: int(i.GetMaxAttempts()), Reason: i.GetError(), Metadata: i.GetMetadata(),
 		Created: timeOf(i.GetCreatedAt()), Started: timeOf(i.GetStartedAt()), Ended: timeOf(i.GetCompletedAt()),
+		QueueReason: i.GetQueueReason(), ParentID: i.GetParentTaskId(), User: i.GetUser(), EndUser: i.GetEndUser(), Deadline: timeOfMS(i.GetDeadlineAtMs()),
 	}
 }
 
@@ -127,6 +134,13 @@ func timeOf(seconds int64) time.Time {
 		return time.Time{}
 	}
 	return time.Unix(seconds, 0)
+}
+
+func timeOfMS(ms int64) time.Time {
+	if ms == 0 {
+		return time.Time{}
+	}
+	return time.UnixMilli(ms)
 }
 
 // taskError reads the error of an answer, which begins with its code.
