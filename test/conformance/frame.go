@@ -18,7 +18,8 @@ type Frame struct {
 	// Reason is the message of the error, or why a task or message failed.
 	Reason string `json:"reason,omitempty"`
 
-	// The options of "connect". Addrs are gRPC addresses, and URLs those of gRPC-Web.
+	// The options of "connect". Addrs are gRPC addresses, and URLs those of gRPC-Web. The
+	// identities ag::workspace::implementation and sv::implementation are replicas.
 	Identity    string   `json:"identity,omitempty"`
 	Workspace   string   `json:"workspace,omitempty"`
 	Addrs       []string `json:"addrs,omitempty"`
@@ -70,4 +71,36 @@ type Frame struct {
 	Data    string `json:"data,omitempty"`
 	// Units makes "write" pass the first Units code units of Text, one per write.
 	Units int `json:"units,omitempty"`
+
+	// Resumable and WhenBusy are options of "serve". WhenBusy and the next three are options of "call".
+	// EndUser also applies to "attach", "questions" and the commands about conversations.
+	Resumable  bool   `json:"resumable,omitempty"`
+	WhenBusy   string `json:"whenBusy,omitempty"`
+	Replaces   string `json:"replaces,omitempty"`
+	DeadlineMs int    `json:"deadlineMs,omitempty"`
+	EndUser    string `json:"endUser,omitempty"`
+	// Finished makes "history" leave out the calls that did not complete.
+	Finished bool `json:"finished,omitempty"`
+	// QueueReason is in the result of "getTask".
+	QueueReason string `json:"queueReason,omitempty"`
+
+	// Scripted makes the handler of "serve" run each request as a script, which is a JSON list of
+	// frames. The handler emits the event "run" (Task, Attempt, Parent, User, EndUser), and then
+	// performs each frame's Op. An error ends it.
+	//
+	//	write     writes Text.
+	//	hold      emits "hold" (Handle, Task, Text), and waits for "finish" as the handler of a message does.
+	//	step      runs the step Name, which emits "effect" (Task, Name, the step key as Key), performs
+	//	          Script and returns Text. The handler writes the result.
+	//	ask       asks Text with the JSON in Data, the choices in Texts, and Approvers. It writes the reply.
+	//	sleep     sleeps for DelayMs.
+	//	call      calls To with Text and the options of the command "call". It writes the child's text.
+	//	          Kind is empty for a child, "relay" for a relayed child whose text is read but not
+	//	          written, "detached" for a detached child that is not read, and "plain" for the client's call.
+	//	remember  appends Text to the value of Key in the call's state, and writes the new value.
+	Scripted  bool     `json:"scripted,omitempty"`
+	Script    []Frame  `json:"script,omitempty"`
+	Approvers []string `json:"approvers,omitempty"`
+	Parent    string   `json:"parent,omitempty"`
+	User      string   `json:"user,omitempty"`
 }

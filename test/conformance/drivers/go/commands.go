@@ -1,9 +1,12 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"log"
+	"strings"
+	"time"
 
 	"github.com/aether-gateway/gateway/client"
 )
@@ -11,6 +14,9 @@ import (
 func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 	if r, ok := p.runs.Load(f.Handle); ok {
 		return r.(*handlerRun).execute(ctx, f)
+	}
+	if f.EndUser != "" {
+		ctx = client.WithEndUser(ctx, f.EndUser)
 	}
 	switch f.Op {
 	case "connect":
@@ -53,18 +59,21 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 		return frame{}, p.Report(ctx, client.Progress{TaskID: f.Task, State: f.Status, Summary: f.Text, Completion: f.Completion})
 
 	case "serve":
+		handler, opts := p.onCall, []client.ServeOption{client.ServeConcurrency(f.Concurrency), client.ServeWhenBusy(client.WhenBusy(f.WhenBusy))}
+		if f.Scripted {
+			handler = p.onScript
+		}
+		if f.Resumable {
+			opts = append(opts, client.ServeResumable())
+		}
 		go func() {
-			if err := p.Serve(ctx, p.onCall, client.ServeConcurrency(f.Concurrency)); err != nil {
+			if err := p.Serve(ctx, handler, opts...); err != nil {
 				log.Print(err)
 			}
 		}()
 		return frame{}, nil
 	case "call":
-		opts := []client.CallOption{client.InConversation(f.Context), client.WithCallKey(f.Key)}
-		if f.Attempt > 0 {
-			opts = append(opts, client.WithCallAttempts(f.Attempt))
-		}
-		return p.keep(p.Call(ctx, f.To, f.Text, opts...))
+		return p.keep(p.Call(ctx, f.To, f.Text, callOptions(f)...))
 	case "attach":
 		return p.keep(p.Attach(ctx, f.Task, client.AfterEvent(uint64(f.Number))))
 	case "read":
@@ -77,14 +86,61 @@ func (p *peer) execute(ctx context.Context, f frame) (frame, error) {
 	case "cancelCall":
 		return frame{}, p.answer(f).Cancel(ctx)
 	case "conversation":
-		calls, _, err := p.Conversation(ctx, client.ConversationFilter{ContextID: f.Context})
+		calls, _, err := p.Conversation(ctx, client.ConversationFilter{ContextID: f.Context, Workspace: f.Workspace})
 		var messages []client.ChatMessage
 		for _, call := range calls {
 			messages = append(messages, call.Messages...)
 		}
 		return transcript(messages, err)
+	case "conversations":
+		return p.conversations(ctx, f)
+	case "renameConversation":
+		return frame{}, p.RenameConversation(ctx, f.Workspace, f.Context, f.Text)
+	case "deleteConversation":
+		return frame{}, p.DeleteConversation(ctx, f.Workspace, f.Context)
+	case "questions":
+		return p.questions(ctx, f)
 	}
 	return p.executeState(ctx, f)
+}
+
+func callOptions(f frame) []client.CallOption {
+	opts := []client.CallOption{
+		client.InConversation(f.Context), client.WithCallKey(f.Key), client.WithWhenBusy(client.WhenBusy(f.WhenBusy)), client.Replacing(f.Replaces),
+	}
+	if f.Attempt > 0 {
+		opts = append(opts, client.WithCallAttempts(f.Attempt))
+	}
+	if f.DeadlineMs > 0 {
+		opts = append(opts, client.WithCallDeadline(time.Duration(f.DeadlineMs)*time.Millisecond))
+	}
+	return opts
+}
+
+// conversations lists each as context|title|target|question.
+func (p *peer) conversations(ctx context.Context, f frame) (result frame, _ error) {
+	for c, err := range p.Conversations(ctx, f.Workspace) {
+		if err != nil {
+			return frame{}, err
+		}
+		question := cmp.Or(c.Question, &client.Question{})
+		result.Texts = append(result.Texts, strings.Join([]string{c.ContextID, c.Title, c.Target, question.Text}, "|"))
+	}
+	return result, nil
+}
+
+// questions lists each as text|data|choices, and replies to it if the command has a text.
+func (p *peer) questions(ctx context.Context, f frame) (result frame, _ error) {
+	for q, err := range p.Questions(ctx, "") {
+		if err == nil && f.Text != "" {
+			err = q.Reply(ctx, f.Text)
+		}
+		if err != nil {
+			return frame{}, err
+		}
+		result.Texts = append(result.Texts, fmt.Sprintf("%s|%s|%s", q.Text, q.Data, strings.Join(q.Choices, ",")))
+	}
+	return result, nil
 }
 
 func (p *peer) executeState(ctx context.Context, f frame) (result frame, err error) {
@@ -137,6 +193,9 @@ func (r *handlerRun) execute(ctx context.Context, f frame) (_ frame, err error) 
 	case "writeJSON":
 		err = r.call.WriteData(f.Name, "application/json", []byte(f.Data))
 	case "history":
+		if f.Finished {
+			return transcript(r.call.FinishedHistory(ctx))
+		}
 		return transcript(r.call.History(ctx))
 	default:
 		err = fmt.Errorf("unknown command %q", f.Op)
@@ -193,7 +252,7 @@ func taskResult(info *client.TaskInfo, err error) (frame, error) {
 	if err != nil {
 		return frame{}, err
 	}
-	return frame{Status: string(info.Status), Attempt: info.Attempt, Reason: info.Reason}, nil
+	return frame{Status: string(info.Status), Attempt: info.Attempt, Reason: info.Reason, QueueReason: info.QueueReason}, nil
 }
 
 func (p *peer) keep(a *client.Answer, err error) (frame, error) {

@@ -35,7 +35,11 @@ func (p *peer) connect(ctx context.Context, f frame) (frame, error) {
 	}
 	switch part := strings.Split(f.Identity, "::"); part[0] {
 	case "ag":
-		opts.Identity = client.Agent(part[1], part[2], part[3])
+		if opts.Identity = client.AgentReplica(part[1], part[2]); len(part) > 3 {
+			opts.Identity = client.Agent(part[1], part[2], part[3])
+		}
+	case "sv":
+		opts.Identity = client.ServiceReplica(part[1])
 	case "ta":
 		opts.Identity = client.Task(part[1], part[2])
 	case "us":
