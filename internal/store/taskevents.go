@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"time"
@@ -58,8 +59,9 @@ type EventDetail struct {
 	ChildSeq int64  `json:"child_seq,omitempty"`
 	// Origin is the seq at which repeated output first ended.
 	Origin int64 `json:"origin,omitempty"`
-	// By is the principal that gave an input.
-	By string `json:"by,omitempty"`
+	// By is the principal that gave an input, and Operation the digest of its operation id.
+	By        string `json:"by,omitempty"`
+	Operation string `json:"operation,omitempty"`
 	// Wait is the [Task.Wait] of a status, if readers or the journal need it.
 	Wait string `json:"wait,omitempty"`
 }
@@ -86,19 +88,27 @@ func DecodeEventDetail(text string) (EventDetail, error) {
 // Size returns what an event adds to [TaskEvent.Bytes].
 func (e *TaskEvent) Size() int64 {
 	d := &e.Detail
-	return int64(TaskEventOverhead + len(e.Name) + len(e.MediaType) + len(e.Data) + len(d.Step) + len(d.Child) + len(d.By) + len(d.Wait))
+	return int64(TaskEventOverhead + len(e.Name) + len(e.MediaType) + len(e.Data) + len(d.Step) + len(d.Child) + len(d.Wait))
 }
 
-// Repeated returns output as a new attempt repeats it. No worker writes that, so it has no turn, and
-// Written holds its origin.
+// Repeated returns output as it follows a reset again, without a number.
 func (e *TaskEvent) Repeated() TaskEvent {
-	return TaskEvent{Kind: e.Kind, Name: e.Name, MediaType: e.MediaType, Data: e.Data, At: e.At, Written: e.Seq}
+	r := TaskEvent{Kind: e.Kind, Name: e.Name, MediaType: e.MediaType, Data: e.Data, At: e.At, Detail: e.Detail}
+	r.Detail.Origin = cmp.Or(e.Origin(), e.Seq)
+	return r
 }
 
-// Origin returns the seq at which repeated output first ended; 0 for other events.
+// Follow numbers an event that no worker has written as the successor of another.
+func (e *TaskEvent) Follow(last *TaskEvent) {
+	e.TaskID, e.Seq, e.Attempt, e.Turn, e.Written = last.TaskID, last.Seq+1, last.Attempt, last.Turn, last.Written
+	e.Bytes, e.Counted = last.Bytes+e.Size(), last.Counted
+}
+
+// Origin returns the seq at which repeated output first ended; 0 for other events. Format 2 stored it in
+// Written, with no turn.
 func (e *TaskEvent) Origin() int64 {
-	if e.Turn != 0 || e.Kind != EventText && e.Kind != EventData {
-		return 0
+	if e.Detail.Origin != 0 || e.Turn != 0 || e.Kind != EventText && e.Kind != EventData {
+		return e.Detail.Origin
 	}
 	return e.Written
 }

@@ -221,6 +221,8 @@ type TaskFilter struct {
 	// these identities.
 	Launches bool
 	LaunchOf []string `json:",omitempty"`
+	// Awaits matches the tasks that have this dependency; see [Tasks.WaitTask].
+	Awaits string `json:",omitempty"`
 	// Active matches the tasks that have not ended.
 	Active                      bool
 	CreatedBefore, CreatedAfter time.Time
@@ -259,6 +261,7 @@ type TaskBeat struct {
 // Tasks stores tasks. Its methods are safe to retry.
 type Tasks interface {
 	TaskEvents
+	CallSteps
 
 	// CreateTask stores a new task with revision 1. It stores nothing and returns the existing
 	// task, with created false, in two cases: the creator or owner has used the idempotency key

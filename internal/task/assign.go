@@ -82,7 +82,7 @@ func (s *Service) assign(ctx context.Context, r reservation) (delivered bool) {
 
 // assignInput returns the input that gives a queued task to the worker.
 func (w *Worker) assignInput() machine.AssignWorker {
-	return machine.AssignWorker{To: w.holder(), CallAttempts: w.callAttempts.Load()}
+	return machine.AssignWorker{To: w.holder(), CallAttempts: w.callAttempts.Load(), Resumable: w.resumable.Load()}
 }
 
 // deliverOrRequeue sends a new assignment, or else returns the task to its queue. token is empty

@@ -59,7 +59,8 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 		return nil, nil
 	}
 	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: machine.SpecOf(t).MediaType}
-	if t.Turn == 1 {
+	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
+	if t.Turn == 1 || a.GetResumable() {
 		return a, nil
 	}
 	reply, err := s.events.Reply(ctx, t.ID)

@@ -22,8 +22,11 @@ type update struct {
 	// events returns the events to store in the same transaction; it may be nil. It gets the task
 	// as it was before the input.
 	events func(*store.Task) ([]store.TaskEvent, error)
-	// cached is a recent revision that saves a read, or nil.
-	cached *store.Task
+	// step is stored in the same transaction; it may be nil.
+	step *store.CallStep
+	// cached is a recent revision that saves a read, or nil. current rules out its use.
+	cached  *store.Task
+	current bool
 }
 
 // always is an [update.input] that does not depend on the task.
@@ -41,7 +44,7 @@ func (s *Service) Change(ctx context.Context, id string, in machine.Input) (stor
 // input takes this path. Only the bulk writes of heartbeats and of notified revisions bypass it.
 func (s *Service) update(ctx context.Context, id string, u update) (store.Task, error) {
 	for try := range maxRaces {
-		before, cached := u.cached, try == 0 && u.cached != nil
+		before, cached := u.cached, try == 0 && u.cached != nil && !u.current
 		if !cached {
 			t, err := s.read(ctx, id)
 			if err != nil {
@@ -58,7 +61,7 @@ func (s *Service) update(ctx context.Context, id string, u update) (store.Task, 
 		case err != nil:
 			return *before, err
 		}
-		w, err := s.write(ctx, c, events)
+		w, err := s.write(ctx, c, events, u.step)
 		if err != nil {
 			return *before, err
 		}
@@ -114,20 +117,24 @@ func (s *Service) step(t *store.Task, in machine.Input) error {
 }
 
 // write stores a change, unless the task has a later revision.
-func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent) (*store.TaskWrite, error) {
+func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent, step *store.CallStep) (*store.TaskWrite, error) {
 	if c.RestartsCall() {
 		if w, err := s.restart(ctx, c, events); w != nil || err != nil {
 			return w, err
 		}
 	}
 	c.Task.NotifiedRev = s.notifiedRev(c)
+	if step != nil {
+		stored, done, err := s.o.Store.UpdateTaskWithStep(ctx, c.Task, events, *step)
+		return &store.TaskWrite{Task: stored, Done: done}, err
+	}
 	if len(events) > 0 {
 		stored, done, err := s.o.Store.UpdateTaskWithEvents(ctx, c.Task, events)
 		return &store.TaskWrite{Task: stored, Done: done}, err
 	}
 	w, err := s.save(ctx, c.Task, false)
 	if errors.Is(err, store.ErrActive) && c.Relaunches() && c.CancelRelaunch() == nil {
-		return s.write(ctx, c, nil)
+		return s.write(ctx, c, nil, nil)
 	}
 	return w, err
 }
@@ -152,6 +159,9 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 		s.recordEnd(before, after)
 		s.emitCompletion(after)
 		s.open.drop(after.Workspace)
+		s.noteEnded(after.ID)
+	}
+	if effects.Has(machine.WakeDependents) {
 		s.noteEnded(after.ID)
 	}
 	if effects.Has(machine.LaunchFailed) {

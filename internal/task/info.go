@@ -61,7 +61,8 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 		}
 	}
 	if w := machine.DecodeWait(t.Wait); w != nil {
-		info.WaitSpec, info.DependsOn = w.Wire(), w.DependsOn
+		info.WaitSpec = w.Wire()
+		info.DependsOn = info.GetWaitSpec().GetDependsOn()
 	}
 	return info
 }

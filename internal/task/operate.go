@@ -26,7 +26,8 @@ func (s *Service) Operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		return response
 	}
 	response.Success = true
-	if !op.GetOmitTask() {
+	// An approver may reply without a role, and sees nothing of the call.
+	if !op.GetOmitTask() && (op.GetQuestion() == 0 || s.roles(c, t) != 0) {
 		response.Task, response.Message = s.Info(t), "the task is "+machine.StateText(t.State)
 	}
 	return response
@@ -81,15 +82,16 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		if t, err := s.read(ctx, op.GetTaskId()); err == nil && in.AppliedTo(&t) {
 			return &t, nil
 		}
-		var err *wireerr.Error
-		in.Wait, err = s.prepareWait(ctx, c, op)
-		if err != nil {
+		if err := s.prepareWait(ctx, c, in); err != nil {
 			return nil, err
 		}
 	}
+	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_RESUME && len(op.GetEvents()) > 0 {
+		return s.reply(ctx, in)
+	}
 	return s.request(ctx, op.GetTaskId(), update{
 		input:  func(t *store.Task) (machine.Input, error) { return in, s.readQuestions(ctx, t, in) },
-		events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, op, t) },
+		events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, in, t) },
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/diagnostic"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -48,19 +49,28 @@ func (s *Service) checkEvents(op *aetherv1.TaskOperation) *wireerr.Error {
 
 // eventsOf returns the rows that an operation adds to a task, which it takes as it
 // was before the transition.
-func (s *Service) eventsOf(ctx context.Context, op *aetherv1.TaskOperation, t *store.Task) ([]store.TaskEvent, error) {
+func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.Task) ([]store.TaskEvent, error) {
+	op := in.Request
 	w := taskevent.Write{Events: op.GetEvents()}
 	switch kind := op.GetOp(); {
 	case len(w.Events) == 0:
 		// A client can repeat only these without limit, and each adds a status event.
-		if kind != aetherv1.TaskOperation_OP_TYPE_RETRY && kind != aetherv1.TaskOperation_OP_TYPE_PAUSE && kind != aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
+		releases := kind == aetherv1.TaskOperation_OP_TYPE_REJECT && t.Replay.Required && t.State == store.TaskRunning
+		if kind != aetherv1.TaskOperation_OP_TYPE_RETRY && kind != aetherv1.TaskOperation_OP_TYPE_PAUSE && kind != aetherv1.TaskOperation_OP_TYPE_WAIT_FOR && !releases {
 			return nil, nil
 		}
 		if kind == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR { // the quota cuts any reason but a question
 			w.Transition = proto.Size(op.GetWaitSpec()) + min(len(op.GetReason()), diagnostic.MaxReason)
+			if in.Wait.Child != nil {
+				w.Transition += len(in.Text) + proto.Size(in.Wait.Question.Wire())
+			}
 		}
 	case kind != aetherv1.TaskOperation_OP_TYPE_RESUME:
 		w.Turn, w.Offset = op.GetTurn(), op.GetOffset()
+	case in.By.Principal.Kind == acl.User:
+		w.By, w.Operation = in.By.Principal.Address.UserID(), in.Digest()
+	default:
+		w.By, w.Operation = in.By.Identity, in.Digest()
 	}
 	return s.events.Prepare(ctx, t, w)
 }

@@ -3,23 +3,82 @@ package task
 import (
 	"context"
 	"errors"
+	"fmt"
+
+	"github.com/google/uuid"
+	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
+// reply applies a RESUME with an input.
+func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task, *wireerr.Error) {
+	if in.Request.GetOperationId() == "" { // the id shows whether this reply has reached a descendant
+		in.Request = proto.CloneOf(in.Request)
+		in.Request.OperationId = uuid.NewString()
+	}
+	id, retry, interjects := in.Request.GetTaskId(), true, false
+	u := update{
+		input: func(t *store.Task) (machine.Input, error) { return in, s.readQuestions(ctx, t, in) },
+		events: func(t *store.Task) ([]store.TaskEvent, error) {
+			if machine.AskedFor(t) != nil {
+				return nil, errAskedBelow
+			}
+			retry, interjects = false, t.Phase() != store.PhaseAsking && t.State != store.TaskWaitingAuthority
+			return s.eventsOf(ctx, in, t)
+		},
+	}
+	t, err := s.update(ctx, id, u)
+	if errors.Is(err, errAskedBelow) {
+		if err = s.passDown(ctx, &t, in); err == nil {
+			t, err = s.update(ctx, id, u) // it succeeds without a change if this reply has won
+			retry = false
+		}
+	}
+	switch {
+	case errors.Is(err, errAskedBelow):
+		return nil, wireerr.New(wireerr.StaleQuestion, "the question is closed: the call waits at another question")
+	case err != nil:
+		return nil, s.rejection(err)
+	case !retry && !interjects:
+		s.o.Audit.Record(audit.Event{Kind: audit.Task, Actor: in.By.Identity, Action: "reply", Target: id, Outcome: audit.OK, Detail: replyDetail(in)})
+	}
+	if t.Link != "" {
+		s.wakeAbove(ctx, id)
+	}
+	return &t, nil
+}
+
+// replyDetail describes a reply for the audit log. It has none of the reply's content.
+func replyDetail(in *machine.Operation) string {
+	detail := "the open question"
+	if id := in.Request.GetQuestion(); id != 0 {
+		detail = fmt.Sprintf("question %d", id)
+	}
+	if in.By.EndUser != "" {
+		detail += fmt.Sprintf(", for end user %q", in.By.EndUser)
+	}
+	return detail
+}
+
 // readQuestions sets [machine.Operation.Questions] as far as a RESUME of the task needs it.
 func (s *Service) readQuestions(ctx context.Context, t *store.Task, in *machine.Operation) (err error) {
 	in.Questions = machine.Questions{}
+	var e store.TaskEvent
 	switch r := in.Request; {
-	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, s.machine.Roles(in.By, t) == 0:
+	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, in.By.Principal.Kind != acl.User && s.machine.Roles(in.By, t) == 0:
 	case r.GetQuestion() != 0:
-		var last store.TaskEvent
-		if last, err = s.events.Last(ctx, t.ID); err == nil && taskevent.Asks(&last) {
-			in.Questions.Open = uint64(last.Seq)
+		e, err = s.openQuestion(ctx, t.ID)
+		in.Questions.Open = uint64(e.Seq)
+		if err == nil && r.GetQuestion() != in.Questions.Open {
+			e, err = s.events.At(ctx, t.ID, int64(min(r.GetQuestion(), 1<<60)))
+			in.Questions.Named = machine.QuestionOf(e.Detail.Wait)
 		}
 	case len(r.GetEvents()) == 0 && t.IsCall() && t.Phase() == store.PhaseAsking:
 		_, in.Questions.Replied, err = s.o.Store.LastTaskEvent(ctx, t.ID, store.EventInput)
@@ -27,17 +86,17 @@ func (s *Service) readQuestions(ctx context.Context, t *store.Task, in *machine.
 	return err
 }
 
-// restart stores a new attempt of a call that keeps the output of its finished turns. If the call
-// was at a question, it waits at that question again. restart returns nil if the change needs only
-// an ordinary write.
+// restart stores a new attempt of a call that keeps some output. If a call that is not resumable was at
+// a question, it waits at that question again. restart returns nil if the change needs only an
+// ordinary write.
 func (s *Service) restart(ctx context.Context, c *machine.Change, events []store.TaskEvent) (*store.TaskWrite, error) {
-	resume := yield(ctx) // Turns bounds its own reads
-	turns, err := s.events.Turns(ctx, c.Before.ID)
-	resume()
-	if err != nil || turns.Question == nil && len(turns.Output) == 0 {
-		return nil, err
+	turns, err := s.keptTurns(ctx, c, events)
+	if err == nil && turns.Question == nil && len(turns.Output) == 0 {
+		return nil, nil
 	}
-	err = s.events.Reserve(ctx, c.Before, turns.Output)
+	if err == nil {
+		err = s.events.Reserve(ctx, &c.Task, turns.Output)
+	}
 	if full, ok := errors.AsType[*wireerr.Error](err); ok && !c.Before.State.Over() {
 		return nil, c.FailRestart(full) // no client waits for this error, so the call reports it
 	}
@@ -52,4 +111,15 @@ func (s *Service) restart(ctx context.Context, c *machine.Change, events []store
 	r.Task = c.Task
 	stored, done, err := s.o.Store.RestartTask(ctx, r)
 	return &store.TaskWrite{Task: stored, Done: done}, err
+}
+
+// keptTurns returns what the new attempt of a call keeps. A resumable handler asks its question again
+// by itself.
+func (s *Service) keptTurns(ctx context.Context, c *machine.Change, events []store.TaskEvent) (*taskevent.Turns, error) {
+	if c.Before.Replay.Required {
+		output, err := s.keptOutput(ctx, c, events)
+		return &taskevent.Turns{Output: output}, err
+	}
+	defer yield(ctx)() // Turns bounds its own reads
+	return s.events.Turns(ctx, c.Before.ID)
 }

@@ -2,12 +2,14 @@ package task
 
 import (
 	"context"
+	"slices"
 
 	"google.golang.org/protobuf/proto"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -33,37 +35,51 @@ func (s *Service) pauseAsWait(ctx context.Context, c *Caller, op *aetherv1.TaskO
 	return op, nil
 }
 
-// prepareWait validates a WAIT_FOR, and stores the task's dependencies.
-func (s *Service) prepareWait(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*machine.Wait, *wireerr.Error) {
-	w, err := machine.WaitOf(op.GetWaitSpec(), s.o.Now())
-	if err != nil {
-		return nil, err
+// prepareWait validates a WAIT_FOR, sets its Wait, and stores the task's dependencies and approvers.
+func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operation) (err *wireerr.Error) {
+	op := in.Request
+	if in.Wait, err = machine.WaitOf(op.GetWaitSpec(), s.o.Now()); err != nil {
+		return err
+	}
+	w, q := in.Wait, op.GetWaitSpec().GetQuestion()
+	if err := taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: q.GetMediaType(), Data: q.GetData()}, machine.MaxQuestionData); err != nil {
+		return wireerr.New(err.Code, "the data of the question: %s", err.Message)
 	}
 	t, err := s.visible(ctx, c, op.GetTaskId())
 	if err != nil {
-		return nil, err
+		return err
 	}
 	if denied := s.roles(c, t).Permits(op.GetOp()); denied != nil {
-		return nil, denied
+		return denied
 	}
 	for _, id := range w.DependsOn {
 		if id == t.ID {
-			return nil, wireerr.New(wireerr.InvalidArgument, "a task cannot wait for itself")
+			return wireerr.New(wireerr.InvalidArgument, "a task cannot wait for itself")
 		}
-		if _, err := s.visible(ctx, c, id); err != nil {
-			return nil, err
+		other, err := s.visible(ctx, c, id)
+		if err == nil && w.Child != nil {
+			err = s.copyQuestion(ctx, c, in, other)
+		}
+		if err != nil {
+			return err
 		}
 	}
 	if err := s.checkCycle(ctx, t.ID, w.DependsOn); err != nil {
-		return nil, err
+		return err
 	}
-	if len(w.DependsOn) > 0 {
-		// The dependencies are stored before the transition, so that no end of one is missed.
-		if err := s.o.Store.WaitTask(ctx, t.ID, w.DependsOn); err != nil {
-			return nil, s.storeError(err)
-		}
+	on := slices.Clone(w.DependsOn)
+	for _, user := range q.GetApprovers() {
+		on = append(on, approverKey(user))
 	}
-	return w, nil
+	if len(on) == 0 {
+		return nil
+	}
+	// The dependencies are stored before the transition, so that no end of one is missed. A former
+	// worker must not replace those of a later wait.
+	if op.GetTurn() != 0 && op.GetTurn() != uint64(t.Turn) {
+		return nil // the machine rejects the operation
+	}
+	return s.rejection(s.o.Store.WaitTask(ctx, t.ID, on))
 }
 
 // checkCycle rejects a wait whose dependencies wait for the task itself, directly or
@@ -122,16 +138,32 @@ func (s *Service) wakeWaiters(ctx context.Context, id string) {
 	}
 }
 
-// checkWait resumes a task if its dependencies have ended.
+// checkWait is endWait as background work.
 func (s *Service) checkWait(ctx context.Context, id string) {
-	_, err := s.update(ctx, id, update{input: func(t *store.Task) (machine.Input, error) {
-		on := machine.Dependencies(t)
-		if len(on) == 0 {
-			return nil, machine.ErrUnchanged
-		}
-		// A dependency that no longer exists has ended and expired.
-		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: on, Active: true}, store.TaskPage{}, len(on))
-		return machine.DependenciesRead{Open: len(open)}, err
-	}})
+	_, err := s.endWait(ctx, id)
 	s.logFailure("resuming a waiting task failed", err)
+}
+
+// endWait resumes a task if its dependencies have ended, or if the question of its child is closed. A
+// resumable call also resumes when a dependency asks a question.
+func (s *Service) endWait(ctx context.Context, id string) (store.Task, error) {
+	var events []store.TaskEvent
+	return s.update(ctx, id, update{
+		input: func(t *store.Task) (in machine.Input, err error) {
+			if child := machine.AskedFor(t); child != nil {
+				in, events, err = s.childQuestionEnd(ctx, t, child)
+				return in, err
+			}
+			events = nil
+			on := machine.Dependencies(t)
+			if len(on) == 0 {
+				return nil, machine.ErrUnchanged
+			}
+			// A dependency that no longer exists has ended and expired.
+			open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: on, Active: true}, store.TaskPage{}, len(on))
+			open = slices.DeleteFunc(open, func(other store.Task) bool { return t.Replay.Required && other.Phase() == store.PhaseAsking })
+			return machine.DependenciesRead{Open: len(open)}, err
+		},
+		events: func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
+	})
 }

@@ -11,13 +11,13 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// callRequest is a request of the extension urn:aether:calls.
+// callRequest is a request of the extension urn:aether:calls or urn:aether:apps.
 type callRequest interface {
 	proto.Message
 	GetRequestId() string
 }
 
-// callOp handles a request of the extension urn:aether:calls.
+// callOp handles a [callRequest].
 func (s *frameHandler) callOp(r callRequest) {
 	id, size := r.GetRequestId(), proto.Size(r)
 	if !s.admitTask(r, id, size) {
@@ -45,10 +45,12 @@ func (s *frameHandler) callOp(r callRequest) {
 		}
 	case *aetherv1.ServeCalls:
 		do(s.st.Context()) // it does not block
-	case *aetherv1.ConversationQuery:
+	case *aetherv1.ConversationQuery, *aetherv1.ReadJournal, *aetherv1.ListQuestions:
 		err = s.enqueue(size, do) // that queue waits until the client has read large responses
 	case *aetherv1.AppendTaskEvents:
 		err = s.concurrently(size, false, do)
+	default:
+		err = s.concurrently(size, true, do)
 	}
 	if err != nil {
 		s.reject(id, err)
@@ -74,8 +76,29 @@ func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callR
 		p := &aetherv1.DownstreamMessage_Conversation{}
 		p.Conversation, err = tasks.Conversation(ctx, c, r)
 		answer.Payload = p
+	case *aetherv1.ReadJournal:
+		p := &aetherv1.DownstreamMessage_Journal{}
+		p.Journal, err = tasks.ReadJournal(ctx, c, r)
+		answer.Payload = p
+	case *aetherv1.ListQuestions:
+		p := &aetherv1.DownstreamMessage_QuestionList{}
+		p.QuestionList, err = tasks.ListQuestions(ctx, c, r)
+		answer.Payload = p
+	case *aetherv1.SaveStep:
+		return callDone(r), tasks.SaveStep(ctx, c, r)
+	case *aetherv1.VoidOutput:
+		return callDone(r), tasks.VoidOutput(ctx, c, r)
 	}
 	return answer, err
+}
+
+func callDone(r callRequest) *aetherv1.DownstreamMessage {
+	return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_CallDone{CallDone: &aetherv1.CallDone{RequestId: r.GetRequestId()}}}
+}
+
+// needsApps reports whether a request belongs to the extension urn:aether:apps.
+func needsApps(m proto.Message) bool {
+	return m.ProtoReflect().Descriptor().ParentFile() == aetherv1.File_aether_v1_application_proto
 }
 
 // appendCost is the fraction of a message that an append counts as in the rate limits. A worker

@@ -56,6 +56,14 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.unsubscribeEvents(p.UnsubscribeTaskEvents)
 	case *aetherv1.UpstreamMessage_ConversationQuery:
 		s.callOp(p.ConversationQuery)
+	case *aetherv1.UpstreamMessage_ReadJournal:
+		s.callOp(p.ReadJournal)
+	case *aetherv1.UpstreamMessage_SaveStep:
+		s.callOp(p.SaveStep)
+	case *aetherv1.UpstreamMessage_VoidOutput:
+		s.callOp(p.VoidOutput)
+	case *aetherv1.UpstreamMessage_ListQuestions:
+		s.callOp(p.ListQuestions)
 	case *aetherv1.UpstreamMessage_ProxyHttpRequest, *aetherv1.UpstreamMessage_ProxyHttpResponse,
 		*aetherv1.UpstreamMessage_ProxyHttpBodyChunk, *aetherv1.UpstreamMessage_ProxyHttpControl:
 		s.relayHTTP(frame)

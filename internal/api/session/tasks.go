@@ -30,6 +30,10 @@ type Tasks interface {
 	SubscribeNew(c *task.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse
 	UnsubscribeEvents(session, id string)
 	Conversation(ctx context.Context, c *task.Caller, q *aetherv1.ConversationQuery) (*aetherv1.ConversationResponse, *wireerr.Error)
+	ReadJournal(ctx context.Context, c *task.Caller, r *aetherv1.ReadJournal) (*aetherv1.CallJournal, *wireerr.Error)
+	SaveStep(ctx context.Context, c *task.Caller, r *aetherv1.SaveStep) *wireerr.Error
+	VoidOutput(ctx context.Context, c *task.Caller, r *aetherv1.VoidOutput) *wireerr.Error
+	ListQuestions(ctx context.Context, c *task.Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error)
 	Reported(p *aetherv1.ProgressReport, workspace string)
 	Forget(session string)
 	Drain()
@@ -118,6 +122,8 @@ func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bo
 		err = wireerr.New(wireerr.NotImplemented, "this gateway does not support tasks")
 	case needsCalls(m) && (!s.negotiated(extensionCalls) || !s.negotiated(extensionTasks)):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extensions %s and %s", extensionCalls, extensionTasks)
+	case !s.negotiated(extensionApps) && needsApps(m):
+		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionApps)
 	default:
 		err = cmp.Or(s.sender.Spend(s.principal.Workspace, messageCost(m), size), s.checkEndUser(endUserOf(m)))
 	}

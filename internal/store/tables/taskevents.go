@@ -26,8 +26,12 @@ const (
 	trashHead   = `select task_id from task_event_trash order by task_id limit $1`
 	purgeEvents = `delete from task_events where (task_id, seq) in
 		(select task_id, seq from task_events where task_id in (` + trashHead + `) limit $1)`
+	// purgeSteps takes fewer rows, because a step can be as large as a payload.
+	purgeSteps = `delete from call_steps where (task_id, name) in
+		(select task_id, name from call_steps where task_id in (` + trashHead + `) limit 200)`
 	purgeTrash = `delete from task_event_trash where task_id in (` + trashHead + `)
-		and not exists (select 1 from task_events e where e.task_id = task_event_trash.task_id)`
+		and not exists (select 1 from task_events e where e.task_id = task_event_trash.task_id)
+		and not exists (select 1 from call_steps s where s.task_id = task_event_trash.task_id)`
 )
 
 var insertEvents = &Bulk{
@@ -226,8 +230,7 @@ func repeatOutput(w Writer, task *store.Task, output []store.TaskEvent) error {
 	}
 	rows := make([]store.TaskEvent, len(output))
 	for i, e := range output {
-		e.TaskID, e.Seq, e.Attempt, e.Counted = task.ID, last.Seq+1, last.Attempt, last.Counted
-		e.Bytes = last.Bytes + e.Size()
+		e.Follow(&last)
 		rows[i], last = e, e
 	}
 	rows, charge := counted(rows)
@@ -255,9 +258,10 @@ func (t *Tables) updateAfter(ctx context.Context, task store.Task, events []stor
 			return err
 		}
 		if len(events) > 0 {
-			// Without a transition, no status event charges the events.
+			// Without a transition, no status event charges the events. SQLite's trigger would charge
+			// a reset again, so that is left to the end of its turn.
 			rows, charge := events, int64(0)
-			if task.TransitionEvents() == nil {
+			if task.TransitionEvents() == nil && events[len(events)-1].Kind != store.EventReset {
 				rows, charge = counted(events)
 			}
 			if stored, err := insertBatches(w, [][]store.TaskEvent{rows}); err != nil || !stored[task.ID] {
@@ -350,9 +354,15 @@ func (t *Tables) PurgeTaskEvents(ctx context.Context, most int64) (total int64, 
 		}
 		var removed int64
 		err := t.db.Transact(ctx, what, func(w Writer) (err error) {
-			if removed, err = w.Exec(purgeEvents, expireBatch); err == nil {
-				_, err = w.Exec(purgeTrash, expireBatch)
+			removed = 0
+			for _, purge := range []string{purgeEvents, purgeSteps} {
+				n, err := w.Exec(purge, expireBatch)
+				if err != nil {
+					return err
+				}
+				removed += n
 			}
+			_, err = w.Exec(purgeTrash, expireBatch)
 			return err
 		})
 		if err != nil {

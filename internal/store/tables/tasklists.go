@@ -116,6 +116,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.Around != "" {
 		q.where = append(q.where, "("+q.identity("creator", f.Around)+" or "+q.identity("assigned_to", f.Around)+" or "+q.identity("target", f.Around)+")")
 	}
+	if f.Awaits != "" {
+		q.where = append(q.where, "id in (select task from task_waits where awaited = "+q.arg(f.Awaits)+")")
+	}
 	if f.Creator != "" {
 		q.where = append(q.where, q.identity("creator", f.Creator))
 	}

@@ -74,7 +74,7 @@ func (in Deadline) apply(c *Change) error {
 	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf:
 		return c.move(Requeue, "its worker disconnected")
 	}
-	return c.failAttempt("its worker did not reconnect in time")
+	return c.loseWorker("its worker did not reconnect in time")
 }
 
 // Extension returns the new deadline of a due task, or zero if the deadline stands. An attempt fails

@@ -27,6 +27,8 @@ const (
 	FailQueued
 	// ServeTarget dispatches the tasks that are queued for the task's target.
 	ServeTarget
+	// WakeDependents checks the tasks that wait for a call which has opened or closed a question.
+	WakeDependents
 )
 
 // Has reports whether the set contains an effect.
@@ -45,6 +47,7 @@ func (c *Change) Effects() Effects {
 	add(NotifyCreator, moved && Notifiable(after))
 	add(StopWorker, c.hadWorker() && before.AssignedTo != after.Creator &&
 		(after.State == store.TaskCancelled || before.PausedAt.IsZero() && !after.PausedAt.IsZero()))
+	add(WakeDependents, after.IsCall() && !after.State.Over() && moved && (before.Phase() == store.PhaseAsking || after.Phase() == store.PhaseAsking))
 	if moved && after.State.Over() {
 		failed, onlyLaunch := after.State == store.TaskFailed, after.Mode == store.TaskStart
 		e |= Ended

@@ -46,12 +46,17 @@ type AssignWorker struct {
 	To Holder
 	// CallAttempts is the worker's default for a call whose caller has set no retry policy.
 	CallAttempts int32
+	// Resumable reports that the worker's handler of calls is resumable.
+	Resumable bool
 }
 
 func (in AssignWorker) apply(c *Change) error {
 	t := &c.Task
 	if !ready(t) || t.Mode == store.TaskStart {
 		return invalidTransition(Assign, t.State)
+	}
+	if err := c.assignReplay(in.Resumable); err != nil {
+		return err
 	}
 	if t.IsCall() && in.CallAttempts > t.MaxAttempts && SpecOf(t).Retry == nil {
 		t.MaxAttempts = in.CallAttempts
@@ -102,7 +107,7 @@ func (in Reconnected) apply(c *Change) error {
 	case t.Launch != "" && t.HolderSession != in.Session:
 		return ErrUnchanged // only Arrived gives a launch to its worker
 	case t.IsCall() && t.HolderInstance != in.Instance && t.State == store.TaskRunning:
-		return c.failAttempt("a new process took over the worker's identity")
+		return c.loseWorker("a new process took over the worker's identity")
 	case t.IsCall() && t.HolderInstance != in.Instance: // the new process may not serve calls
 		return c.move(Requeue, "its worker disconnected")
 	case t.HolderSession == in.Session && t.HolderGateway != "":

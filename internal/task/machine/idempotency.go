@@ -14,8 +14,8 @@ import (
 // maxOperations is the number of operation ids that a task keeps.
 const maxOperations = 32
 
-// digest returns the stored form of the operation's id, or "" if it has none.
-func (o *Operation) digest() string {
+// Digest returns the stored form of the operation's id, or "" if it has none.
+func (o *Operation) Digest() string {
 	if o.Request.GetOperationId() == "" {
 		return ""
 	}
@@ -24,7 +24,7 @@ func (o *Operation) digest() string {
 }
 
 // AppliedTo reports whether the operation is the retry of one that a task has recorded.
-func (o *Operation) AppliedTo(t *store.Task) bool { return recorded(t, o.digest()) }
+func (o *Operation) AppliedTo(t *store.Task) bool { return recorded(t, o.Digest()) }
 
 func recorded(t *store.Task, digest string) bool {
 	return digest != "" && slices.Contains(strings.Fields(t.Operations), digest)

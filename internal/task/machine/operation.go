@@ -22,22 +22,16 @@ type Operation struct {
 	Request *aetherv1.TaskOperation
 	// Wait is the condition of a WAIT_FOR, from [WaitOf].
 	Wait *Wait
+	// Text is the question of the child that Wait names. Overtaken reports that it is closed.
+	Text      string
+	Overtaken bool
 	// Questions must be set for a RESUME. It must have been read after the task: every question
 	// and every reply changes the task's revision, so the write fails if it is out of date.
 	Questions Questions
 }
 
-// Questions is what the stored events show of a call's questions.
-type Questions struct {
-	// Open is the id of the open question, or 0. It is needed if the request names a question.
-	Open uint64
-	// Replied reports that the call has had a reply. It is needed if the call waits at a question
-	// and the request has no reply.
-	Replied bool
-}
-
 func (o *Operation) apply(c *Change) error {
-	digest := o.digest()
+	digest := o.Digest()
 	if err := c.checkFences(o, digest); err != nil {
 		return err
 	}
@@ -47,6 +41,9 @@ func (o *Operation) apply(c *Change) error {
 	op := o.Request.GetOp()
 	if op == aetherv1.TaskOperation_OP_TYPE_CLAIM {
 		return c.claim(o.By)
+	}
+	if c.byApprover(o) {
+		return c.resume(o, "")
 	}
 	before := c.Before
 	has := c.m.Roles(o.By, before)
@@ -97,6 +94,15 @@ func (c *Change) transition(o *Operation, has Role) error {
 	case aetherv1.TaskOperation_OP_TYPE_RESUME:
 		return c.resume(o, why)
 	case aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
+		if err := c.mayAsk(o); err != nil {
+			return err
+		}
+		if o.Overtaken {
+			return c.move(Interrupt, "")
+		}
+		if o.Wait.Child != nil {
+			why = o.Text
+		}
 		return c.await(o.Wait, why)
 	case aetherv1.TaskOperation_OP_TYPE_REJECT:
 		return c.reject(o, has, why)
@@ -117,24 +123,6 @@ func (c *Change) retry(why string) error {
 	return ErrFinal
 }
 
-// resume handles RESUME. A reply reaches only the question that it names. Without a reply, a
-// question that follows an earlier reply stays open, because the handler could only start over.
-func (c *Change) resume(o *Operation, why string) error {
-	t, r := &c.Task, o.Request
-	hasInput, named := len(r.GetEvents()) > 0, r.GetQuestion()
-	switch {
-	case !hasInput && t.IsCall() && t.Phase() == store.PhaseAsking && o.Questions.Replied:
-		return ErrUnchanged
-	case named != 0 && o.Questions.Open == 0:
-		return wireerr.New(wireerr.InvalidArgument, "question %d is not open: the task is %s", named, StateText(t.State))
-	case named != 0 && named != o.Questions.Open:
-		return wireerr.New(wireerr.StaleQuestion, "question %d is not open: the call waits at another question", named)
-	case hasInput && r.GetInterject() && !t.State.Over() && !Suspended(t.State):
-		return nil // the input is stored without a transition
-	}
-	return c.move(Resume, why)
-}
-
 // maxMissed bounds the identities in [store.Task.Missed]. The oldest is dropped, and may get the
 // task again.
 const maxMissed = 32
@@ -149,6 +137,8 @@ func (c *Change) reject(o *Operation, has Role, why string) error {
 		err := c.move(Fail, why)
 		t.State = store.TaskRejected
 		return err
+	case t.Replay.Required && o.Request.GetTurn() != 0 && t.State == store.TaskRunning:
+		return c.move(Interrupt, why)
 	case t.IsCall() && o.Request.GetTurn() != 0:
 		return c.move(Requeue, why)
 	case has&Manager == 0 && t.Launch != "" && !o.By.is(t.Target):
@@ -169,9 +159,12 @@ type Command struct {
 
 func (in Command) apply(c *Change) (err error) {
 	why := diagnostic.Clean(in.Reason, diagnostic.MaxReason)
-	if in.Event == Retry {
+	switch w := DecodeWait(c.Task.Wait); {
+	case in.Event == Retry:
 		err = c.retry(why)
-	} else {
+	case in.Event == Resume && (w.journaled() || QuestionOf(c.Task.Wait).Restricted()):
+		return wireerr.New(wireerr.InvalidArgument, "only a reply or its time ends the call's question or sleep")
+	default:
 		err = c.move(in.Event, why)
 	}
 	if c.staysOpen(err) {

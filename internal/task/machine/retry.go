@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"cmp"
 	"math"
 	"time"
 
@@ -138,7 +139,7 @@ func (c *Change) RestartsCall() bool { return c.Task.IsCall() && c.Task.Attempt 
 // AskAgain makes the new attempt of a call wait at the question that the call was at, so that no
 // handler runs. The turn rises, so that it fences a reply as the question's new id does.
 func (c *Change) AskAgain(question *store.TaskEvent) {
-	t, w := &c.Task, DecodeWait(c.Before.Wait)
+	t, w := &c.Task, DecodeWait(cmp.Or(question.Detail.Wait, c.Before.Wait))
 	t.State, t.Reason, t.ResumeTo = store.TaskState(question.Name), string(question.Data), store.TaskQueued
 	if w == nil {
 		w = &Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_INPUT)}
@@ -147,8 +148,7 @@ func (c *Change) AskAgain(question *store.TaskEvent) {
 		}
 	}
 	w.TimeoutMS = timeoutAt(w.Timeout, c.now)
-	t.Wait = w.encode()
-	t.DueAt = wakeAt(t, c.now)
+	c.setWait(w)
 	t.Turn++
 	markStarted(t, c.now)
 }

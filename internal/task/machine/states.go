@@ -39,13 +39,15 @@ const (
 	Resume
 	// Retry begins a new attempt of a task that has ended.
 	Retry
+	// Interrupt returns a running resumable call to the queue, within its attempt.
+	Interrupt
 
 	eventEnd
 )
 
 var eventNames = [eventEnd]string{
 	"", "assigned", "started", "run", "completed", "failed", "cancelled", "rejected", "requeued", "retried",
-	"paused", "made to wait for input", "made to wait for authority", "made to wait for other tasks", "hibernated", "resumed", "retried",
+	"paused", "made to wait for input", "made to wait for authority", "made to wait for other tasks", "hibernated", "resumed", "retried", "requeued",
 }
 
 // String returns the participle that completes the error text "cannot be ...".
@@ -74,6 +76,7 @@ var transitions = map[Event]map[store.TaskState]store.TaskState{
 		store.TaskQueued: store.TaskRejected, store.TaskAssigned: store.TaskRejected, store.TaskStarting: store.TaskRejected,
 	},
 	Requeue:     {store.TaskAssigned: store.TaskQueued, store.TaskStarting: store.TaskQueued},
+	Interrupt:   {store.TaskRunning: store.TaskQueued},
 	NextAttempt: allActive(store.TaskQueued),
 	Pause: {
 		store.TaskQueued: store.TaskWaitingInput, store.TaskAssigned: store.TaskWaitingInput, store.TaskRunning: store.TaskWaitingInput,
@@ -161,6 +164,7 @@ func move(t *store.Task, e Event, why string, now time.Time) error {
 		t.Turn++
 	case Run:
 		t.DisconnectedAt = time.Time{}
+		t.Replay.Required = t.Replay.Resumable
 	case Pause:
 		t.ResumeTo, t.PausedAt = from, now
 	case AwaitInput, AwaitAuthority, AwaitDependency, Hibernate:
@@ -177,7 +181,7 @@ func move(t *store.Task, e Event, why string, now time.Time) error {
 		if e == Retry {
 			t.MaxAttempts = max(t.MaxAttempts, t.Attempt) // an explicit retry may exceed the limit
 		}
-		t.StartedAt, t.EndedAt = time.Time{}, time.Time{}
+		t.StartedAt, t.EndedAt, t.Replay.Losses = time.Time{}, time.Time{}, 0
 	}
 	switch {
 	case to == store.TaskRunning, to == store.TaskCompleted:

@@ -31,6 +31,7 @@ w_dep      -      waiti    waiti    waiti   -       -      -     -      -     - 
 hibernated -      hiber    hiber    hiber   -       -      -     -      -     -      -    -
 resumed    -      -        -        -       runni   runni  runni queue  -     -      -    -
 retried    -      -        -        -       -       -      -     -      queue queue  queue queue
+interrupt  -      -        -        queue   -       -      -     -      -     -      -    -
 `
 
 func TestEveryEventInEveryState(t *testing.T) {

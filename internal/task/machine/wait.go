@@ -31,6 +31,10 @@ type Wait struct {
 	Wakers       []string          `json:"wakers,omitempty"`
 	Escalation   string            `json:"escalation,omitempty"`
 	Timeout      int64             `json:"timeout,omitempty"` // the requested duration in ms
+	// Key identifies the question or sleep of a resumable call across its replays.
+	Key      string         `json:"key,omitempty"`
+	Question *Question      `json:"question,omitempty"`
+	Child    *ChildQuestion `json:"child,omitempty"`
 }
 
 func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }
@@ -65,6 +69,9 @@ func (w *Wait) Wire() *aetherv1.WaitSpec {
 	spec := &aetherv1.WaitSpec{
 		Reason: aetherv1.WaitReason(w.Reason), ExpectedPrincipal: w.Expected, InputMatch: w.InputMatch, AuthorityRequestId: w.AuthorityID,
 		DependsOn: w.DependsOn, WakeOnAny: w.Any, TimeoutMs: w.Timeout, ScheduledWakeUnixMs: w.WakeMS,
+	}
+	if w.Child != nil {
+		spec.DependsOn = nil // the caller cannot read the child
 	}
 	if w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION) {
 		spec.Hibernation = w.Hibernation()
@@ -117,12 +124,16 @@ func WaitOf(p *aetherv1.WaitSpec, now time.Time) (*Wait, *wireerr.Error) {
 	if err := CheckMap("wait_spec.input_match", p.GetInputMatch()); err != nil {
 		return nil, err
 	}
-	return &Wait{
+	w := &Wait{
 		Reason: int32(p.GetReason()), Expected: p.GetExpectedPrincipal(), InputMatch: p.GetInputMatch(), AuthorityID: p.GetAuthorityRequestId(),
 		DependsOn: p.GetDependsOn(), Any: p.GetWakeOnAny(), TimeoutMS: timeoutAt(p.GetTimeoutMs(), now), WakeMS: p.GetScheduledWakeUnixMs(),
 		CheckpointBy: h.GetCheckpointKey(), Session: h.GetResumeSessionId(), Wakers: h.GetWakeEventTypes(), Escalation: h.GetEscalationPolicy(),
 		Timeout: p.GetTimeoutMs(),
-	}, nil
+	}
+	if err := w.addApplication(p, now); err != nil {
+		return nil, err
+	}
+	return w, nil
 }
 
 // recheckEvery is the time between two checks of a task's dependencies. They cover a missed
@@ -161,16 +172,32 @@ func (c *Change) await(w *Wait, why string) error {
 	if err := c.move(waitEvents[aetherv1.WaitReason(w.Reason)], why); err != nil {
 		return err
 	}
-	c.Task.Wait = w.encode()
-	c.Task.DueAt = wakeAt(&c.Task, c.now)
+	c.setWait(w)
+	if w.journaled() {
+		c.Task.Replay.Losses = 0
+	}
 	if len(w.DependsOn) > 0 {
 		c.extra |= CheckDependencies // one may have ended already
 	}
 	return nil
 }
 
-// expireWait handles the deadline of a waiting task. The task resumes at its wake time, and its
-// attempt fails at its timeout. Otherwise its dependencies are checked.
+// setWait stores the wait of a suspended task. The status event gets a copy if it has a question or
+// belongs to the journal. The data of a question stays out of the task, which lists read.
+func (c *Change) setWait(w *Wait) {
+	t, brief := &c.Task, *w
+	if w.journaled() || w.Question != nil {
+		t.StatusWait = w.encode()
+	}
+	if w.Question != nil {
+		brief.Question = &Question{Choices: w.Question.Choices, Approvers: w.Question.Approvers}
+	}
+	t.Wait = brief.encode()
+	t.DueAt = wakeAt(t, c.now)
+}
+
+// expireWait handles the deadline of a waiting task. The task resumes at its wake time. At its timeout
+// its attempt fails, but a resumable call continues. Otherwise its dependencies are checked.
 func (c *Change) expireWait() error {
 	t := &c.Task
 	if !t.DisconnectedAt.IsZero() {
@@ -180,6 +207,8 @@ func (c *Change) expireWait() error {
 	case w == nil:
 	case w.woken(c.now):
 		return c.move(Resume, "its wake time was reached")
+	case w.timedOut(c.now) && w.Key != "":
+		return c.move(Resume, "its question has expired")
 	case w.timedOut(c.now):
 		return c.failAttempt("its wait timed out")
 	default:
@@ -200,7 +229,7 @@ func Dependencies(t *store.Task) []string {
 // DependenciesRead resumes a task if its [Dependencies] have ended: all of them, or one with
 // [Wait.Any].
 type DependenciesRead struct {
-	// Open counts those that have not ended. It must have been read after the task.
+	// Open counts those that have not ended. For a resumable call it omits those that ask. It must have been read after the task.
 	Open int
 }
 

@@ -18,6 +18,8 @@ type Write struct {
 	// turn. Both are 0 for a caller's input.
 	Turn, Offset uint64
 	Events       []*aetherv1.StoredEvent
+	// By and Operation describe a caller's input; see [store.EventDetail].
+	By, Operation string
 	// Transition is the size of what an operation without events stores, in bytes.
 	Transition int
 }
@@ -72,6 +74,27 @@ func (ts *tails) release(t *tail) {
 	t.users--
 }
 
+// lock waits until no other goroutine writes to a task through its tail.
+func (ts *tails) lock(ctx context.Context, id string) (t *tail, unlock func(), err error) {
+	t = ts.acquire(id)
+	select {
+	case t.lock <- struct{}{}:
+		return t, func() {
+			<-t.lock
+			ts.release(t)
+		}, nil
+	case <-ctx.Done():
+		ts.release(t)
+		return nil, nil, ctx.Err()
+	}
+}
+
+// Lock holds back this gateway's appends to a task until unlock is called.
+func (s *Service) Lock(ctx context.Context, id string) (unlock func(), err error) {
+	_, unlock, err = s.tails.lock(ctx, id)
+	return unlock, err
+}
+
 // evict drops the tails that no append has used since the last call.
 func (ts *tails) evict() {
 	ts.mu.Lock()
@@ -91,14 +114,11 @@ func (ts *tails) evict() {
 // The error is one of holds, a [*wireerr.Error], [store.ErrNotFound], or a failure
 // of the store that leaves the outcome open.
 func (s *Service) Append(ctx context.Context, id, session string, w Write, holds func(*store.Task) error) (int64, error) {
-	t := s.tails.acquire(id)
-	defer s.tails.release(t)
-	select {
-	case t.lock <- struct{}{}:
-		defer func() { <-t.lock }()
-	case <-ctx.Done():
-		return 0, ctx.Err()
+	t, unlock, err := s.tails.lock(ctx, id)
+	if err != nil {
+		return 0, err
 	}
+	defer unlock()
 	for range maxRaces {
 		cached := t.session == session && uint64(t.task.Turn) == w.Turn
 		if !cached {
@@ -181,10 +201,26 @@ func (s *Service) Prepare(ctx context.Context, t *store.Task, w Write) ([]store.
 	if len(w.Events) > 0 {
 		return s.number(t, &last, w)
 	}
-	if err := fits(last.Bytes); err != nil {
+	if err := fits(last.Bytes - t.Replay.Repeated); err != nil {
 		return nil, err
 	}
 	return nil, s.checkQuota(ctx, t, &last, int64(store.TaskEventOverhead+w.Transition))
+}
+
+// Copy returns another task's event as the next one of t. It returns nil if a limit leaves no room.
+func (s *Service) Copy(ctx context.Context, t *store.Task, e store.TaskEvent) ([]store.TaskEvent, error) {
+	last, err := s.Last(ctx, t.ID)
+	if err != nil {
+		return nil, err
+	}
+	e.Follow(&last)
+	if err = fits(e.Bytes - t.Replay.Repeated); err == nil {
+		err = s.checkQuota(ctx, t, &last, e.Size())
+	}
+	if _, full := errors.AsType[*wireerr.Error](err); full {
+		return nil, nil
+	}
+	return []store.TaskEvent{e}, err
 }
 
 // checkQuota fails if the storage quota has no room for bytes after a task's last event.
@@ -216,6 +252,10 @@ func (s *Service) number(t *store.Task, last *store.TaskEvent, w Write) ([]store
 	rows := make([]store.TaskEvent, len(events))
 	for i, e := range events {
 		next.Kind, next.Name, next.MediaType, next.Data = writableKinds[e.GetKind()], e.GetName(), e.GetMediaType(), e.GetData()
+		next.Detail = store.EventDetail{By: w.By, Operation: w.Operation}
+		if w.Turn != 0 {
+			next.Detail = store.EventDetail{Step: e.GetStep(), Child: e.GetChildId(), ChildSeq: int64(e.GetChildSeq())}
+		}
 		next.Seq++
 		next.Bytes += next.Size()
 		if w.Turn != 0 {
@@ -223,7 +263,7 @@ func (s *Service) number(t *store.Task, last *store.TaskEvent, w Write) ([]store
 		}
 		rows[i] = next
 	}
-	if err := fits(next.Bytes); err != nil {
+	if err := fits(next.Bytes - t.Replay.Repeated); err != nil {
 		return nil, err
 	}
 	return rows, nil

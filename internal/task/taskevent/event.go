@@ -2,6 +2,7 @@ package taskevent
 
 import (
 	"encoding/json"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,6 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -40,10 +42,10 @@ var (
 func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 	w := &aetherv1.StoredEvent{
 		Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: wireKinds[e.Kind], Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),
-		OriginSeq: uint64(e.Origin()),
+		OriginSeq: uint64(e.Origin()), By: e.Detail.By,
 	}
 	if e.Kind == store.EventStatus {
-		w.Name, w.Status = "", wireStatus(store.TaskState(e.Name))
+		w.Name, w.Status, w.Question = "", wireStatus(store.TaskState(e.Name)), machine.QuestionOf(e.Detail.Wait).Wire()
 		if e.Name == store.StatusPaused {
 			w.Status, w.Paused = aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT, true
 		}
@@ -87,6 +89,8 @@ func CheckOutput(events []*aetherv1.StoredEvent, maxPayload int) *wireerr.Error 
 			return wireerr.New(wireerr.InvalidArgument, "a worker writes only TEXT and DATA events")
 		case kind == aetherv1.StoredEvent_KIND_DATA && e.GetMediaType() == "":
 			return wireerr.New(wireerr.InvalidArgument, "a DATA event needs a media_type")
+		case badLabel(e.GetStep()) || badLabel(e.GetChildId()) || e.GetStep() != "" && e.GetChildId() != "" || e.GetChildSeq() > math.MaxInt64:
+			return wireerr.New(wireerr.InvalidArgument, "an event has a step or a child_id, of at most %d bytes and without NUL", maxLabel)
 		}
 		if err := CheckContent(e, maxPayload); err != nil {
 			return err
@@ -106,7 +110,6 @@ func CheckInput(events []*aetherv1.StoredEvent, maxPayload int) *wireerr.Error {
 // CheckContent validates the name, media type and data of an event.
 func CheckContent(e *aetherv1.StoredEvent, maxPayload int) *wireerr.Error {
 	data, text := e.GetData(), e.GetKind() == aetherv1.StoredEvent_KIND_TEXT
-	badLabel := func(s string) bool { return len(s) > maxLabel || strings.ContainsRune(s, 0) }
 	essence, _, _ := strings.Cut(e.GetMediaType(), ";")
 	switch {
 	case slices.ContainsFunc([]string{e.GetName(), e.GetMediaType()}, badLabel):
@@ -121,3 +124,5 @@ func CheckContent(e *aetherv1.StoredEvent, maxPayload int) *wireerr.Error {
 	}
 	return nil
 }
+
+func badLabel(s string) bool { return len(s) > maxLabel || strings.ContainsRune(s, 0) }

@@ -32,6 +32,15 @@ func (s *Service) Read(ctx context.Context, id string, after int64) (store.TaskE
 	return pages[0], nil
 }
 
+// At returns the event with a seq, or the zero event.
+func (s *Service) At(ctx context.Context, id string, seq int64) (store.TaskEvent, error) {
+	pages, err := s.o.Store.ReadTaskEvents(ctx, []store.TaskCursor{{TaskID: id, After: seq - 1}}, 1, 1)
+	if err != nil || len(pages[0].Events) == 0 {
+		return store.TaskEvent{}, err
+	}
+	return pages[0].Events[0], nil
+}
+
 // Fold folds the events of a task into at most maxBytes. It omits the output of
 // attempts before t.Attempt, and stops before a later attempt.
 func (s *Service) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folded, error) {
@@ -39,6 +48,9 @@ func (s *Service) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folde
 	err := s.each(ctx, t.ID, 0, func(e *store.TaskEvent) bool {
 		if e.Attempt > t.Attempt {
 			return false
+		}
+		if e.Kind == store.EventReset {
+			f.dropOutput()
 		}
 		keep := e.Kind == store.EventInput || Asks(e) || isOutput(e) && e.Attempt == t.Attempt
 		f.Truncated = keep && !f.add(e, maxBytes)
@@ -51,6 +63,17 @@ func (s *Service) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folde
 		return nil, err
 	}
 	return f, nil
+}
+
+// dropOutput removes the output that a reset has voided.
+func (f *Folded) dropOutput() {
+	f.Events = slices.DeleteFunc(f.Events, func(e *aetherv1.StoredEvent) bool {
+		output := e.GetKind() == aetherv1.StoredEvent_KIND_TEXT || e.GetKind() == aetherv1.StoredEvent_KIND_DATA
+		if output {
+			f.Bytes -= store.TaskEventOverhead + len(e.GetName()) + len(e.GetMediaType()) + len(e.GetData())
+		}
+		return output
+	})
 }
 
 // add inserts an event or joins it to the previous one, and reports whether it fits.
@@ -67,6 +90,7 @@ func (f *Folded) add(e *store.TaskEvent, maxBytes int) bool {
 	}
 	joins := e.Kind == store.EventText && previous.GetKind() == aetherv1.StoredEvent_KIND_TEXT &&
 		previous.GetName() == e.Name && previous.GetMediaType() == e.MediaType
+	e.Detail.Step, e.Detail.Child = "", "" // readers do not get them
 	cost := int(e.Size())
 	if joins {
 		cost = len(e.Data)

@@ -2,8 +2,8 @@ package taskevent
 
 import (
 	"bytes"
+	"cmp"
 	"context"
-	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -55,9 +55,13 @@ func (s *Service) Turns(ctx context.Context, id string) (*Turns, error) {
 		return nil, ctx.Err()
 	}
 	return t, s.each(ctx, id, reset, func(e *store.TaskEvent) bool {
+		if isOutput(e) && cmp.Or(e.Origin(), e.Seq) > wait {
+			t.Question = nil
+			return false
+		}
 		t.follow(e)
 		t.collect(e)
-		return e.Seq < wait || !isOutput(e) || e.Origin() != 0
+		return true
 	})
 }
 
@@ -113,26 +117,22 @@ func (t *Turns) follow(e *store.TaskEvent) {
 
 // collect tracks the output. A wait finishes a turn.
 func (t *Turns) collect(e *store.TaskEvent) {
-	switch n := len(t.running); {
+	switch {
 	case e.Kind == store.EventReset:
 		t.Output, t.running = nil, nil
 	case waits(e):
 		t.Output, t.running = append(t.Output, t.running...), nil
 	case !isOutput(e), isConnectorState(e):
 	case e.Origin() != 0:
-		t.Output = append(t.Output, *e)
-	case n > 0 && t.running[n-1].Origin() == e.Seq-1 && continues(&t.running[n-1], e):
-		e.Data = append(t.running[n-1].Data, e.Data...)
-		t.running[n-1] = e.Repeated()
+		t.Output = append(t.Output, e.Repeated())
 	default:
-		e.Data = slices.Clip(e.Data)
-		t.running = append(t.running, e.Repeated())
+		t.running = appendRepeated(t.running, e, e.Seq-1)
 	}
 }
 
 func continues(a, b *store.TaskEvent) bool {
 	return a.Kind == store.EventText && b.Kind == store.EventText && a.Name == b.Name && a.MediaType == b.MediaType &&
-		len(a.Data)+len(b.Data) <= maxJoined
+		a.Detail.Step == b.Detail.Step && a.Detail.Child == b.Detail.Child && len(a.Data)+len(b.Data) <= maxJoined
 }
 
 // isConnectorState reports whether an event records which messages the connector of an A2A server
@@ -150,11 +150,8 @@ func (s *Service) Reserve(ctx context.Context, t *store.Task, output []store.Tas
 	if err != nil {
 		return err
 	}
-	var n int64
-	for i := range output {
-		n += output[i].Size()
-	}
-	if err := fits(last.Bytes + n); err != nil {
+	n := Size(output)
+	if err := fits(last.Bytes + n - t.Replay.Repeated); err != nil {
 		return err
 	}
 	return s.checkQuota(ctx, t, &last, n)

@@ -98,6 +98,19 @@ func (g guarded) UpdateTaskWithEvents(ctx context.Context, t store.Task, events 
 	return g.Store.UpdateTaskWithEvents(ctx, t, events)
 }
 
+func (g guarded) UpdateTaskWithStep(ctx context.Context, t store.Task, events []store.TaskEvent, step store.CallStep) (store.Task, bool, error) {
+	bytes := step.Size()
+	for i := range events {
+		bytes += events[i].Size()
+	}
+	done, err := g.m.reserve(ctx, write{t.Workspace, bytes, acceptedWork})
+	if err != nil {
+		return store.Task{}, false, err
+	}
+	defer done()
+	return g.Store.UpdateTaskWithStep(ctx, t, events, step)
+}
+
 func (g guarded) RestartTask(ctx context.Context, r store.TaskRestart) (store.Task, bool, error) {
 	var repeated int64
 	for i := range r.Output {
@@ -115,7 +128,7 @@ func (g guarded) RestartTask(ctx context.Context, r store.TaskRestart) (store.Ta
 // reserveChange admits a change of a task with numbered events and further bytes.
 func (g guarded) reserveChange(ctx context.Context, t *store.Task, events []store.TaskEvent, more int64) (done func(), err error) {
 	if len(events) > 0 && t.Wait != "" { // without events, a restart only repeats a wait that was admitted
-		more += int64(len(t.Wait) + len(t.Reason))
+		more += int64(len(t.Wait) + len(t.StatusWait) + len(t.Reason))
 	}
 	bytes, total := more, more
 	for i := range events {

@@ -1,0 +1,37 @@
+package store
+
+import "context"
+
+// CallStep is the stored result of a step of a resumable call.
+type CallStep struct {
+	Name, MediaType string
+	Data            []byte
+	Failed          bool
+	// Attempt and Seq are the call's attempt and its last event when the step ended.
+	Attempt int32
+	Seq     int64
+	// Bytes is the [CallStep.Size] of a step that was read, with or without its data.
+	Bytes int64
+}
+
+// Size returns what a step adds to the storage of its workspace.
+func (s *CallStep) Size() int64 {
+	return int64(2*TaskEventOverhead + len(s.Name) + len(s.MediaType) + len(s.Data))
+}
+
+// StepQuery selects the steps of a call.
+type StepQuery struct {
+	TaskID string
+	// First and Last are inclusive bounds of the names. An empty one is no bound.
+	First, Last string
+	WithData    bool
+}
+
+// CallSteps stores the steps of calls. They are deleted with the events of their call.
+type CallSteps interface {
+	// UpdateTaskWithStep is [TaskEvents.UpdateTaskWithEvents] that also stores or replaces a step.
+	// events may be empty.
+	UpdateTaskWithStep(ctx context.Context, t Task, events []TaskEvent, step CallStep) (stored Task, done bool, err error)
+	// CallSteps returns steps in the order of their names.
+	CallSteps(ctx context.Context, q StepQuery) ([]CallStep, error)
+}

@@ -1,0 +1,122 @@
+package task
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// A resumable call can wait at the question of a child, and so the question reaches the root's caller.
+// Only the call whose handler has asked decides on a reply, so of two replies at different levels one
+// wins. The calls above it depend on their children, and resume with a copy of that reply.
+
+// maxPassed bounds the calls through which a question goes up.
+const maxPassed = 256
+
+// errAskedBelow means that a reply is permitted, and that its question is that of a child.
+var errAskedBelow = errors.New("task: a descendant has asked the question")
+
+// copyQuestion makes an operation ask the question of a child. If that is closed, the operation only
+// returns the call to its queue.
+func (s *Service) copyQuestion(ctx context.Context, c *Caller, in *machine.Operation, child *store.Task) *wireerr.Error {
+	w := in.Wait
+	if !child.IsCall() || s.roles(c, child)&machine.Creator == 0 {
+		return wireerr.New(wireerr.PermissionDenied, "a call can only pass up the question of a call that it has made")
+	}
+	question, err := s.openQuestion(ctx, child.ID)
+	if err != nil {
+		return s.rejection(err)
+	}
+	if in.Overtaken = uint64(question.Seq) != w.Child.Question || question.Name != string(store.TaskWaitingInput); in.Overtaken {
+		return nil
+	}
+	in.Text, w.Child.Asker = string(question.Data), child.ID
+	if below := machine.DecodeWait(question.Detail.Wait); below != nil {
+		w.Question = below.Question
+		if below.Child != nil {
+			w.Child.Asker = below.Child.Asker
+		}
+	}
+	return nil
+}
+
+// openQuestion returns the status event of a task's open question, or else the zero event.
+func (s *Service) openQuestion(ctx context.Context, id string) (store.TaskEvent, error) {
+	last, err := s.events.Last(ctx, id)
+	if err != nil || !taskevent.Asks(&last) {
+		return store.TaskEvent{}, err
+	}
+	return last, nil
+}
+
+// passDown gives a reply to the descendant that has asked, unless its question is closed. It then
+// resumes the calls above.
+func (s *Service) passDown(ctx context.Context, top *store.Task, reply *machine.Operation) error {
+	above, err := []string{top.ID}, error(nil)
+	for link := machine.AskedFor(top); link != nil && len(above) < maxPassed; {
+		child, question := link.ID, link.Question
+		_, err = s.update(ctx, child, update{
+			input: func(t *store.Task) (machine.Input, error) {
+				open, err := s.openQuestion(ctx, t.ID)
+				if link = machine.AskedFor(t); uint64(open.Seq) != question {
+					link = nil
+				}
+				return machine.PassedReply{Reply: reply, Question: question, Open: uint64(open.Seq)}, err
+			},
+			events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, reply, t) },
+		})
+		if errors.Is(err, store.ErrNotFound) {
+			break
+		}
+		if err != nil {
+			return err
+		}
+		if link != nil {
+			above = append(above, child)
+		}
+	}
+	for i := len(above) - 1; i >= 0; i-- {
+		if _, err := s.endWait(ctx, above[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// wakeAbove resumes the calls that wait at a question which has just got its reply, so that their
+// readers do not see it again. A check of their dependencies makes up for a failure.
+func (s *Service) wakeAbove(ctx context.Context, id string) {
+	for next, n := []string{id}, 0; len(next) > 0 && n < maxPassed; n++ {
+		waiters, err := s.o.Store.TaskWaiters(ctx, next[0], "", maxWaiters)
+		s.logFailure("reading a call's dependents failed", err)
+		next = next[1:]
+		for _, waiter := range waiters {
+			if t, err := s.endWait(ctx, waiter); err == nil && t.State == store.TaskQueued {
+				next = append(next, waiter)
+			}
+		}
+	}
+}
+
+// childQuestionEnd returns the input that resumes a call whose child has closed its question, and the
+// child's reply as an event of the call.
+func (s *Service) childQuestionEnd(ctx context.Context, t *store.Task, child *machine.ChildQuestion) (machine.Input, []store.TaskEvent, error) {
+	open, err := s.openQuestion(ctx, child.ID)
+	switch {
+	case errors.Is(err, store.ErrNotFound):
+		return machine.ChildQuestionClosed{}, nil, nil
+	case err != nil || uint64(open.Seq) == child.Question:
+		return nil, nil, cmp.Or(err, machine.ErrUnchanged)
+	}
+	reply, err := s.events.At(ctx, child.ID, int64(child.Question)+1)
+	if err != nil || reply.Kind != store.EventInput {
+		return machine.ChildQuestionClosed{}, nil, err
+	}
+	events, err := s.events.Copy(ctx, t, reply)
+	return machine.ChildQuestionClosed{Operation: reply.Detail.Operation}, events, err
+}

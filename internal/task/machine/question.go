@@ -1,0 +1,279 @@
+package machine
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Limits of a question.
+const (
+	// MaxQuestionData is the size of its data, in bytes.
+	MaxQuestionData = 64 << 10
+	maxChoices      = 64
+	maxApprovers    = 64
+	maxWaitKey      = 128
+	// defaultQuestionTimeout applies to the questions of resumable calls.
+	defaultQuestionTimeout = 7 * 24 * time.Hour
+)
+
+// Question is what a question has beside its text. Only its status event has the Data.
+type Question struct {
+	MediaType string   `json:"media_type,omitempty"`
+	Data      []byte   `json:"data,omitempty"`
+	Choices   []string `json:"choices,omitempty"`
+	Approvers []string `json:"approvers,omitempty"`
+}
+
+// Wire returns the question as clients see it; nil for nil.
+func (q *Question) Wire() *aetherv1.Question {
+	if q == nil {
+		return nil
+	}
+	return &aetherv1.Question{MediaType: q.MediaType, Data: q.Data, Choices: q.Choices, Approvers: q.Approvers}
+}
+
+// QuestionOf returns the question of a stored wait, or nil.
+func QuestionOf(wait string) *Question {
+	if w := DecodeWait(wait); w != nil {
+		return w.Question
+	}
+	return nil
+}
+
+// Restricted reports whether only approvers may reply.
+func (q *Question) Restricted() bool { return q != nil && len(q.Approvers) > 0 }
+
+// Questions is what the stored events show of a call's questions.
+type Questions struct {
+	// Open is the id of the open question, or 0. It is needed if the request names a question.
+	Open uint64
+	// Named is the question that the request names, if that is closed. It lets a late approver
+	// learn so.
+	Named *Question
+	// Replied reports that the call has had a reply. It is needed if the call waits at a question
+	// and the request has no reply.
+	Replied bool
+}
+
+// ChildQuestion is the question of a child, which a call asks in its place.
+type ChildQuestion struct {
+	// ID is the child, and Question the id of its question.
+	ID       string `json:"id"`
+	Question uint64 `json:"question"`
+	// Asker is the descendant whose handler has asked.
+	Asker string `json:"asker"`
+}
+
+// AskedFor returns the child whose question a task waits at, or nil.
+func AskedFor(t *store.Task) *ChildQuestion {
+	if w := DecodeWait(t.Wait); w != nil {
+		return w.Child
+	}
+	return nil
+}
+
+// addApplication validates the fields of a WaitSpec that belong to urn:aether:apps, and adds them.
+func (w *Wait) addApplication(p *aetherv1.WaitSpec, now time.Time) *wireerr.Error {
+	q, asks, sleeps := p.GetQuestion(), p.GetReason() == aetherv1.WaitReason_WAIT_REASON_INPUT, p.GetReason() == aetherv1.WaitReason_WAIT_REASON_HIBERNATION
+	bad := func(format string, args ...any) *wireerr.Error {
+		return wireerr.New(wireerr.InvalidArgument, format, args...)
+	}
+	timed := p.GetScheduledWakeUnixMs() != 0 || len(p.GetDependsOn()) > 0
+	switch {
+	case !asks && (q != nil || p.GetChildId() != ""), p.GetKey() != "" && (!asks && !sleeps || timed):
+		return bad("wait_spec: question, key or child_id does not fit the other fields")
+	case p.GetChildId() != "" && (q != nil || p.GetKey() != "" || timed || p.GetTimeoutMs() != 0 || p.GetChildQuestion() == 0):
+		return bad("wait_spec: child_id takes child_question and nothing else")
+	case len(p.GetKey()) > maxWaitKey || len(p.GetChildId()) > MaxText:
+		return bad("wait_spec: key or child_id is too long")
+	case len(q.GetChoices()) > maxChoices || slices.ContainsFunc(q.GetChoices(), func(c string) bool { return c == "" || len(c) > MaxText }):
+		return bad("a question has at most %d choices, each of 1 to %d bytes", maxChoices, MaxText)
+	case len(q.GetApprovers()) > maxApprovers:
+		return bad("the question has %d approvers; the limit is %d", len(q.GetApprovers()), maxApprovers)
+	}
+	for _, user := range q.GetApprovers() {
+		if _, ok := address.ParseUser("us::" + user); !ok {
+			return bad("approver %.64q is not a user id", user)
+		}
+	}
+	if len(q.GetData())+len(q.GetMediaType())+len(q.GetChoices())+len(q.GetApprovers()) > 0 {
+		w.Question = &Question{q.GetMediaType(), q.GetData(), q.GetChoices(), q.GetApprovers()}
+	}
+	switch w.Key = p.GetKey(); {
+	case p.GetChildId() != "":
+		w.Child, w.DependsOn = &ChildQuestion{ID: p.GetChildId(), Question: p.GetChildQuestion()}, []string{p.GetChildId()}
+	case w.Key != "" && sleeps:
+		w.WakeMS, w.TimeoutMS, w.Timeout = now.UnixMilli()+w.Timeout, 0, 0
+	case w.Key != "" && w.Timeout == 0:
+		w.Timeout = defaultQuestionTimeout.Milliseconds()
+		w.TimeoutMS = timeoutAt(w.Timeout, now)
+	}
+	return nil
+}
+
+// journaled reports whether the wait belongs to a resumable handler. Only its own end resumes it.
+func (w *Wait) journaled() bool { return w != nil && (w.Key != "" || w.Child != nil) }
+
+// mayAsk checks the parts of a wait that only a call has.
+func (c *Change) mayAsk(o *Operation) error {
+	t, w := c.Before, o.Wait
+	switch {
+	case w.journaled():
+		if err := c.m.MayReplay(o.By, t, o.Request.GetTurn()); err != nil {
+			return err
+		}
+	case t.Replay.Required && w.Reason != int32(aetherv1.WaitReason_WAIT_REASON_DEPENDENCY):
+		return wireerr.New(wireerr.InvalidArgument, "the question or sleep of a resumable call needs wait_spec.key")
+	case w.Question != nil && !t.IsCall():
+		return wireerr.New(wireerr.InvalidArgument, "only a call can have wait_spec.question")
+	}
+	if !w.Question.Restricted() || w.Child != nil { // the child was checked when it asked
+		return nil
+	}
+	for _, user := range w.Question.Approvers {
+		if err := c.m.mayReach(o.By.Principal, user, t.Workspace); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// mayReach checks that a worker may send to a user. The user need not have connected yet, because
+// the reply checks the membership.
+func (m *Machine) mayReach(p *acl.Principal, user, workspace string) error {
+	inWorkspace, err := address.UserWorkspace(user, workspace)
+	if err != nil {
+		return wireerr.New(wireerr.InvalidArgument, "approver %.64q: %v", user, err)
+	}
+	window, _ := address.User(user, "approver") // the id has passed the same grammar
+	d := m.Decide(p, inWorkspace)
+	if d.Allowed {
+		d = acl.Permit(p, acl.ActionSend, window, d, m.Rules)
+	}
+	if !d.Allowed {
+		return wireerr.New(wireerr.PermissionDenied, "approver %q: %s", user, d.Message(p, inWorkspace))
+	}
+	return nil
+}
+
+// Approves reports whether an actor is an approver of a task's question, and may still act in its
+// workspace. A rule that denies task:manage also denies this.
+func (m *Machine) Approves(a Actor, t *store.Task, q *Question) bool {
+	p := a.Principal
+	if !q.Restricted() || p.Kind != acl.User || !slices.Contains(q.Approvers, p.Address.UserID()) || !acl.CoversWorkspace(p, t.Workspace) {
+		return false
+	}
+	if m.Creator != nil {
+		if _, removed := m.Creator(a.Identity, t.Workspace); removed != nil {
+			return false
+		}
+	}
+	at, ok := WorkerAddress(t)
+	return ok && acl.Permit(p, acl.ActionTaskManage, at, acl.Decision{Allowed: true}, m.Rules).Allowed
+}
+
+// isReply reports whether an operation carries a caller's input.
+func (o *Operation) isReply() bool {
+	return o.Request.GetOp() == aetherv1.TaskOperation_OP_TYPE_RESUME && len(o.Request.GetEvents()) > 0
+}
+
+// byApprover reports whether an operation is the reply of an approver, who needs no role in the call.
+// Without a role the approver must name the question.
+func (c *Change) byApprover(o *Operation) bool {
+	if !o.isReply() || o.Request.GetQuestion() == 0 {
+		return false
+	}
+	q := o.Questions.Named
+	if o.Request.GetQuestion() == o.Questions.Open {
+		q = QuestionOf(c.Before.Wait)
+	}
+	return c.m.Approves(o.By, c.Before, q)
+}
+
+// resume handles RESUME. A reply reaches only the question that it names. Without a reply, a
+// question that follows an earlier reply stays open, because the handler could only start over.
+func (c *Change) resume(o *Operation, why string) error {
+	t, r := &c.Task, o.Request
+	hasInput, named, w := len(r.GetEvents()) > 0, r.GetQuestion(), DecodeWait(t.Wait)
+	// The waits of a resumable call for a time or for its children take no reply.
+	working := !t.State.Over() && (!Suspended(t.State) || t.Replay.Required && t.Phase() != store.PhaseAsking)
+	switch {
+	case !hasInput && (w.journaled() || t.IsCall() && t.Phase() == store.PhaseAsking && (o.Questions.Replied || QuestionOf(t.Wait).Restricted())):
+		return ErrUnchanged
+	case named != 0 && o.Questions.Open == 0:
+		return wireerr.New(wireerr.InvalidArgument, "question %d is not open: the task is %s", named, StateText(t.State))
+	case named != 0 && named != o.Questions.Open:
+		return wireerr.New(wireerr.StaleQuestion, "question %d is not open: the call waits at another question", named)
+	case hasInput && working && r.GetInterject():
+		return nil // the input is stored without a transition
+	case hasInput && working && Suspended(t.State):
+		return wireerr.New(wireerr.InvalidArgument, "the call has no open question: it is %s", StateText(t.State))
+	case hasInput && w != nil && w.Question != nil:
+		if err := c.accepts(o, w.Question); err != nil {
+			return err
+		}
+	}
+	return c.move(Resume, why)
+}
+
+// accepts checks a reply against the approvers and the choices of the open question.
+func (c *Change) accepts(o *Operation, q *Question) error {
+	reply := o.Request.GetEvents()[0]
+	essence, _, _ := strings.Cut(reply.GetMediaType(), ";")
+	isText := essence == "" || strings.EqualFold(strings.TrimSpace(essence), "text/plain")
+	switch {
+	case q.Restricted() && !c.m.Approves(o.By, c.Before, q):
+		return wireerr.New(wireerr.PermissionDenied, "only an approver may reply: %s", strings.Join(q.Approvers, ", "))
+	case len(q.Choices) > 0 && (!isText || !slices.Contains(q.Choices, string(reply.GetData()))):
+		return wireerr.New(wireerr.InvalidArgument, "the reply must be one of the choices %q", q.Choices)
+	}
+	return nil
+}
+
+// PassedReply is the reply that an ancestor has accepted for the question of this call.
+type PassedReply struct {
+	Reply *Operation
+	// Question is the id that the parent has asked for, and Open that of the open question. Open must
+	// have been read after the task.
+	Question, Open uint64
+}
+
+func (in PassedReply) apply(c *Change) error {
+	if in.Question != in.Open || AskedFor(c.Before) != nil {
+		return ErrUnchanged
+	}
+	if q := QuestionOf(c.Before.Wait); q != nil {
+		if err := c.accepts(in.Reply, q); err != nil {
+			return err
+		}
+	}
+	if err := c.move(Resume, ""); err != nil {
+		return err
+	}
+	if denied := c.creatorMaySend(); denied != nil {
+		return denied
+	}
+	return nil
+}
+
+// ChildQuestionClosed resumes a call that waits at the question of a child, which is closed.
+type ChildQuestionClosed struct {
+	// Operation is the [Operation.Digest] of the reply, or empty. The call records it, so that the
+	// retry of that reply succeeds.
+	Operation string
+}
+
+func (in ChildQuestionClosed) apply(c *Change) error {
+	if AskedFor(c.Before) == nil {
+		return ErrUnchanged
+	}
+	c.Task.Operations = appendWord(c.Task.Operations, in.Operation, maxOperations)
+	return c.move(Resume, "")
+}

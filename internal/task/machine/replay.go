@@ -1,0 +1,93 @@
+package machine
+
+import (
+	"fmt"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Limits of a resumable call.
+const (
+	// MaxSteps bounds its steps.
+	MaxSteps = 1000
+	// maxLosses is the number of lost workers after which it fails, unless it has stored a step or
+	// begun a wait in between.
+	maxLosses = 5
+	// maxRepeated bounds the output that it repeats after resets, in bytes.
+	maxRepeated = 256 << 20
+)
+
+// assignReplay decides whether the next turn of a call runs as resumable. A call that another kind of
+// handler has begun continues as it began.
+func (c *Change) assignReplay(resumableWorker bool) error {
+	r := &c.Task.Replay
+	if r.Required && !resumableWorker {
+		return fmt.Errorf("%w: the call needs a resumable handler", ErrInvalidTransition)
+	}
+	r.Resumable = r.Required || resumableWorker && c.Task.IsCall() && c.Task.StartedAt.IsZero()
+	return nil
+}
+
+// loseWorker ends the turn of a worker that is gone. That fails the attempt, unless the call is
+// resumable.
+func (c *Change) loseWorker(why string) error {
+	t := &c.Task
+	if !t.Replay.Required || t.State != store.TaskRunning {
+		return c.failAttempt(why)
+	}
+	if t.Replay.Losses++; t.Replay.Losses >= maxLosses {
+		return c.move(Fail, fmt.Sprintf("%s; it has lost %d workers in a row without a new step", why, maxLosses))
+	}
+	return c.move(Interrupt, why)
+}
+
+// Record is a worker's change of a running call that is no transition: it stores a step, voids
+// output, or both.
+type Record struct {
+	By   Actor
+	Turn uint64
+	// Step reports that a step is stored, and NewStep that its name has had no result.
+	Step, NewStep bool
+	// Repeated is the size of the reset and of the output that follows it again.
+	Repeated int64
+}
+
+func (in Record) apply(c *Change) error {
+	r := &c.Task.Replay
+	if err := c.m.MayWrite(in.By, c.Before, in.Turn); err != nil {
+		return err
+	}
+	switch {
+	case in.Step && !r.Required:
+		return notResumable()
+	case in.NewStep && r.Steps >= MaxSteps:
+		return wireerr.New(wireerr.CallLimit, "the call has reached its limit of %d steps", MaxSteps)
+	case in.NewStep:
+		r.Steps++
+	}
+	if in.Step {
+		r.Losses = 0
+	}
+	return c.Repeat(in.Repeated)
+}
+
+// Repeat exempts repeated output from the limit of the call's events.
+func (c *Change) Repeat(bytes int64) error {
+	if c.Task.Replay.Repeated += bytes; c.Task.Replay.Repeated > maxRepeated {
+		return wireerr.New(wireerr.OutputTooLarge, "the call has repeated more than %d bytes of output after resets", maxRepeated)
+	}
+	return nil
+}
+
+// MayReplay rejects any process but the one that runs a resumable turn.
+func (m *Machine) MayReplay(a Actor, t *store.Task, turn uint64) error {
+	if err := m.MayWrite(a, t, turn); err != nil || t.Replay.Required {
+		return err
+	}
+	return notResumable()
+}
+
+func notResumable() error {
+	return wireerr.New(wireerr.InvalidArgument, "the call does not run in a resumable handler")
+}

@@ -1,0 +1,92 @@
+package task
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// approverKey is the dependency under which a call that waits for an approver is stored.
+func approverKey(user string) string { return "us::" + user }
+
+// ListQuestions returns a page of the open questions that the caller may answer.
+func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error) {
+	if len(r.GetPageToken()) > maxID || len(r.GetWorkspace()) > machine.MaxText {
+		return nil, wireerr.New(wireerr.InvalidArgument, "page_token or workspace is too long")
+	}
+	a, limit := s.actor(c), int(min(cmp.Or(r.GetLimit(), defaultCalls), maxCalls))
+	filters := []store.TaskFilter{{Owner: a.Owner()}}
+	if c.Principal.Kind == acl.User {
+		filters = append(filters, store.TaskFilter{Awaits: approverKey(c.Principal.Address.UserID())})
+	}
+	var calls []store.Task
+	for _, f := range filters {
+		f.Phase, f.ByID = store.PhaseAsking, true
+		if r.GetWorkspace() != "" {
+			f.Workspaces = []string{r.GetWorkspace()}
+		}
+		found, err := s.o.Store.Tasks(ctx, f, store.TaskPage{ID: r.GetPageToken()}, limit+1)
+		if err != nil {
+			return nil, s.storeError(err)
+		}
+		calls = append(calls, found...)
+	}
+	slices.SortFunc(calls, func(a, b store.Task) int { return strings.Compare(b.ID, a.ID) })
+	calls = slices.CompactFunc(calls, func(a, b store.Task) bool { return a.ID == b.ID })
+	page, room := &aetherv1.QuestionList{RequestId: r.GetRequestId()}, maxPageBytes
+	for i := range calls {
+		if i == limit || room < 0 {
+			page.NextPageToken = calls[i-1].ID
+			break
+		}
+		q, err := s.questionFor(ctx, a, &calls[i])
+		if err != nil {
+			return nil, s.storeError(err)
+		}
+		if q != nil {
+			page.Questions, room = append(page.Questions, q), room-proto.Size(q)
+		}
+	}
+	return page, nil
+}
+
+// questionFor returns a call's open question if an actor may answer it, and otherwise nil. An approver gets
+// a question once: at the root if that is their own call, and else at the call that has asked.
+func (s *Service) questionFor(ctx context.Context, a machine.Actor, t *store.Task) (*aetherv1.OpenQuestion, error) {
+	event, err := s.openQuestion(ctx, t.ID)
+	if err != nil || event.Seq == 0 {
+		return nil, ignoreNotFound(err)
+	}
+	own, q := t.Owner == a.Owner() && s.machine.Roles(a, t)&machine.Creator != 0, machine.QuestionOf(event.Detail.Wait)
+	if q.Restricted() && !s.machine.Approves(a, t, q) || !q.Restricted() && !own {
+		return nil, nil
+	}
+	open := &aetherv1.OpenQuestion{TaskId: t.ID, Event: taskevent.Wire(&event), Target: cmp.Or(t.Target, poolAddress(t)), Workspace: t.Workspace}
+	if own {
+		open.ContextId = t.ContextID
+	} else if t.RootCaller == a.Owner() {
+		root, err := s.read(ctx, t.TreeID)
+		if child := machine.AskedFor(&root); ignoreNotFound(err) != nil || child != nil && child.Asker == t.ID {
+			return nil, err
+		}
+	}
+	return open, nil
+}
+
+func ignoreNotFound(err error) error {
+	if errors.Is(err, store.ErrNotFound) {
+		return nil
+	}
+	return err
+}

@@ -1,0 +1,125 @@
+package task
+
+import (
+	"context"
+	"strings"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// SaveStep stores the result of a step of a call that the caller holds.
+func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep) *wireerr.Error {
+	p := r.GetStep()
+	if name := p.GetName(); name == "" || len(name) > machine.MaxText || strings.ContainsRune(name, 0) {
+		return wireerr.New(wireerr.InvalidArgument, "the name of a step must have 1 to %d bytes and no NUL", machine.MaxText)
+	}
+	if err := taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: p.GetMediaType(), Data: p.GetData()}, s.o.Router.MaxPayload()); err != nil {
+		return err
+	}
+	step := &store.CallStep{Name: p.GetName(), MediaType: p.GetMediaType(), Data: p.GetData(), Failed: p.GetFailed()}
+	return s.record(ctx, c, r, step, func(t *store.Task, in *machine.Record) ([]store.TaskEvent, error) {
+		stored, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID, First: step.Name, Last: step.Name})
+		switch {
+		case err != nil:
+			return nil, err
+		case len(stored) > 0 && replays(&stored[0], t):
+			return nil, machine.ErrUnchanged
+		}
+		in.Step, in.NewStep, step.Attempt = true, len(stored) == 0, t.Attempt
+		if !step.Failed {
+			return nil, nil
+		}
+		j, err := s.journal(ctx, t.ID)
+		if err != nil {
+			return nil, err
+		}
+		step.Seq = j.Last.Seq
+		return s.events.Void(j, func(d *store.EventDetail) bool { return d.Step == step.Name }), nil
+	})
+}
+
+// replays reports whether a call's current attempt uses a stored step. It runs a step again that failed
+// in an earlier attempt.
+func replays(step *store.CallStep, t *store.Task) bool {
+	return !step.Failed || step.Attempt == t.Attempt
+}
+
+// VoidOutput withdraws the output of a step without a result, or that which was relayed from a child.
+func (s *Service) VoidOutput(ctx context.Context, c *Caller, r *aetherv1.VoidOutput) *wireerr.Error {
+	if (r.GetStep() == "") == (r.GetChildId() == "") {
+		return wireerr.New(wireerr.InvalidArgument, "set either step or child_id")
+	}
+	_, err := s.voidOutput(ctx, c, r, func(d *store.EventDetail, succeeded map[string]bool) bool {
+		if r.GetStep() == "" {
+			return d.Child == r.GetChildId()
+		}
+		return d.Step == r.GetStep() && !succeeded[d.Step]
+	})
+	return err
+}
+
+// voidOutput withdraws output of a call that the caller holds, and returns the remaining journal. void
+// gets the names of the successful steps.
+func (s *Service) voidOutput(ctx context.Context, c *Caller, r turnRequest, void func(*store.EventDetail, map[string]bool) bool) (j *taskevent.Journal, rejected *wireerr.Error) {
+	rejected = s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
+		steps, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID})
+		if err == nil {
+			j, err = s.journal(ctx, t.ID)
+		}
+		if err != nil {
+			return nil, err
+		}
+		succeeded := taskevent.Succeeded(steps)
+		if events := s.events.Void(j, func(d *store.EventDetail) bool { return void(d, succeeded) }); events != nil {
+			return events, nil
+		}
+		return nil, machine.ErrUnchanged
+	})
+	return j, rejected
+}
+
+// turnRequest is a request of the worker that holds a turn.
+type turnRequest interface {
+	GetTaskId() string
+	GetTurn() uint64
+}
+
+// record applies a [machine.Record] and stores step, which may be nil. prepare completes the input and
+// returns the events. The call's appends wait meanwhile, so that a steady writer cannot starve it.
+func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *store.CallStep, prepare func(*store.Task, *machine.Record) ([]store.TaskEvent, error)) *wireerr.Error {
+	id := r.GetTaskId()
+	if id == "" || len(id) > maxID {
+		return machine.NoTask()
+	}
+	resume := yield(ctx)
+	unlock, err := s.events.Lock(ctx, id)
+	resume()
+	if err != nil {
+		return s.rejection(err)
+	}
+	defer unlock()
+	var events []store.TaskEvent
+	_, rejected := s.request(ctx, id, update{
+		input: func(t *store.Task) (machine.Input, error) {
+			in := machine.Record{By: s.actor(c), Turn: r.GetTurn()}
+			if err = s.machine.MayWrite(in.By, t, in.Turn); err == nil {
+				events, err = prepare(t, &in)
+			}
+			in.Repeated = taskevent.Size(events)
+			return in, err
+		},
+		events:  func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
+		step:    step,
+		current: step == nil, // a rejection would repeat the read of all events
+	})
+	return rejected
+}
+
+func (s *Service) journal(ctx context.Context, id string) (*taskevent.Journal, error) {
+	defer yield(ctx)() // Journal bounds its own reads
+	return s.events.Journal(ctx, id)
+}
