@@ -175,6 +175,7 @@ type Config struct {
 	Tasks  struct {
 		StartDeadline, GraceWindow, Retention                                       time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64
+		MaxTreeDepth, MaxTreeCalls                                                  int64
 	}
 	Workspaces struct {
 		AutoCreate bool

@@ -535,6 +535,16 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Tasks.Retention },
 	},
 	{
+		Name: "tasks.max_tree_depth", Type: TypeInt, Default: "16", Min: 1, Max: 64,
+		Doc:   "The most levels of children below the root of a [tree of calls](../build/trees.md#limits).",
+		field: func(c *Config) any { return &c.Tasks.MaxTreeDepth },
+	},
+	{
+		Name: "tasks.max_tree_calls", Type: TypeInt, Default: "1000", Min: 1, Max: 100_000,
+		Doc:   "The most calls in one tree, including the root and the calls that have ended.",
+		field: func(c *Config) any { return &c.Tasks.MaxTreeCalls },
+	},
+	{
 		Name: "tasks.grace_window", Type: TypeDuration, Default: "30s", Min: 0, Max: seconds(86_400),
 		Doc: "How long a task's worker may be offline before the attempt fails. The gateway retries while attempts remain; it relaunches a " +
 			"worker that was launched for a backlog even if that backlog is now empty. A worker launched for a task completes the task " +

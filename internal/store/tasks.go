@@ -98,9 +98,9 @@ type Task struct {
 	// Owner is set only for a call. It is the creator, or the user, pool or service whose calls the
 	// creator shares; package machine lists the forms. It scopes the call's idempotency key.
 	Owner string
-	// TreeID is the root of a call's tree. It follows only checked links, so it is the call's own id
-	// unless Link is set. RootCaller is the Owner of that root. ConversationOwner scopes the call's
-	// conversation. All three are empty for other tasks.
+	// TreeID is the root of a call's tree. It is the call's own id unless the call is a child.
+	// RootCaller is the Owner of the topmost ancestor by checked links, plain ones too.
+	// ConversationOwner scopes the call's conversation. All three are empty for other tasks.
 	TreeID, RootCaller, ConversationOwner string
 	// Link is set if the gateway has checked that the creator held ParentID.
 	Link  TaskLink
@@ -145,6 +145,10 @@ type Task struct {
 	// spaces. The next assignment avoids them.
 	Missed string
 	Replay Replay
+	// DeadlineAt is when a call fails unless it has ended, or zero.
+	DeadlineAt time.Time
+	// ParentAttempt is the latest attempt of a child's parent that has asked for the child.
+	ParentAttempt int32
 	// ChangedAt is the time of the last transition. DueAt is the deadline at which a sweep
 	// handles the task.
 	ChangedAt, StartedAt, EndedAt, DisconnectedAt, PausedAt, DueAt time.Time
@@ -161,6 +165,8 @@ type Task struct {
 
 	// BeatTasks changes HeartbeatAt.
 	HeartbeatAt time.Time
+	// Parent is set in every child that the store reads. Rev does not cover it.
+	Parent TaskParent
 }
 
 // EndUserMark precedes the end user in a [Task.Owner].
@@ -174,7 +180,8 @@ func (t *Task) IsCall() bool { return t.Owner != "" }
 type TaskFilter struct {
 	// SeenBy matches the tasks that one of these identities created or is assigned. An identity
 	// that ends in "::" is a prefix. Subjects adds the tasks whose grant has one of these
-	// subjects, each a type and an id.
+	// subjects, each a type and an id. A child counts as created by its parent's worker; one that
+	// another identity has made matches only together with IDs, ParentID or RootID.
 	SeenBy   []string
 	Subjects [][2]string
 	// SharedBy adds the calls of these creators that belong to SharedOwner or to one of its end users.
@@ -215,6 +222,10 @@ type TaskFilter struct {
 	Owner          string
 	// ConversationOwner is that of [Task].
 	ConversationOwner string `json:",omitempty"`
+	// ChildrenOf matches the children of these calls. Attached limits it to those that are open and
+	// not detached.
+	ChildrenOf []string `json:",omitempty"`
+	Attached   bool     `json:",omitempty"`
 	// Calls matches only calls, and NoCalls only other tasks.
 	Calls, NoCalls bool
 	// Launches matches the tasks that have Launch set, and LaunchOf those in which it is one of
@@ -262,11 +273,14 @@ type TaskBeat struct {
 type Tasks interface {
 	TaskEvents
 	CallSteps
+	Trees
 
 	// CreateTask stores a new task with revision 1. It stores nothing and returns the existing
 	// task, with created false, in two cases: the creator or owner has used the idempotency key
 	// in the workspace, or the task is a launch and its identity has an active one.
 	CreateTask(ctx context.Context, t Task) (stored Task, created bool, err error)
+	// ExistingTask returns the task that CreateTask would return in place of a new one.
+	ExistingTask(ctx context.Context, t *Task) (found Task, ok bool, err error)
 	// Task returns a task; ok is false if there is none. Only TaskPayload reads the payload;
 	// all other reads omit it.
 	Task(ctx context.Context, id string) (t Task, ok bool, err error)
@@ -323,12 +337,13 @@ type Tasks interface {
 	// of a task, ordered by id and following after.
 	WaitTask(ctx context.Context, id string, on []string) error
 	TaskWaiters(ctx context.Context, on, after string, limit int) ([]string, error)
-	// AwaitedTasks returns those of the tasks that have a dependent.
+	// AwaitedTasks returns those of the tasks that have a dependent, or an open child that is not detached.
 	AwaitedTasks(ctx context.Context, ids []string) ([]string, error)
 	// BeatTasks records heartbeats. It ignores unknown tasks and times before the recorded one,
 	// and does not change revisions.
 	BeatTasks(ctx context.Context, beats []TaskBeat) error
-	// ExpireTasks deletes the tasks that ended before a time, and returns their number.
+	// ExpireTasks deletes the tasks that ended before a time, and returns their number. It keeps a
+	// child for as long as its parent exists.
 	ExpireTasks(ctx context.Context, before time.Time) (int64, error)
 }
 

@@ -38,8 +38,6 @@ type Usage interface {
 	UsageOf(ctx context.Context, workspace string) (WorkspaceUsage, error)
 	// AllUsage returns the usage of all workspaces that have bytes.
 	AllUsage(ctx context.Context) (map[string]WorkspaceUsage, error)
-	// ExistingTask returns the task that [Tasks.CreateTask] would return in place of a new one.
-	ExistingTask(ctx context.Context, t *Task) (found Task, ok bool, err error)
 }
 
 // The schema's triggers compute the same sizes as the functions below.

@@ -24,12 +24,18 @@ func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 	if p := to.Prefix(); p != address.PrefixAgent && p != address.PrefixUniqueTask && p != address.PrefixTaskBroadcast {
 		return wireerr.New(wireerr.InvalidArgument, "a call goes to an agent, a unique task or a pool")
 	}
+	if err := checkLifetime(r.GetCall()); err != nil {
+		return err
+	}
 	s.actor(c).Own(t, nil)
 	return taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: r.GetCall().GetMediaType(), Data: r.GetPayload()}, s.o.Router.MaxPayload())
 }
 
 // sameCall rejects a call whose idempotency key belongs to a different request.
 func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.Error {
+	if first.IsChild() && (t.Link == "" || first.ParentID != t.ParentID) {
+		return wireerr.New(wireerr.KeyReused, "the idempotency key was used for a child of another call")
+	}
 	payload, err := s.o.Store.TaskPayload(ctx, first.ID)
 	if err != nil {
 		return s.storeError(err)
@@ -43,11 +49,11 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 }
 
 // cachedCall returns the last revision that this gateway saw of a call that one of its
-// workers holds, or nil.
+// workers holds, or nil. It omits a child, whose revision does not cover the state of its parent.
 func (ws *workers) cachedCall(id string) *store.Task {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	if w := ws.holders[id]; w != nil {
+	if w := ws.holders[id]; w != nil && w.slots[id].row != nil && !w.slots[id].row.IsChild() {
 		return w.slots[id].row
 	}
 	return nil
@@ -58,7 +64,9 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	if !t.IsCall() {
 		return nil, nil
 	}
-	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: machine.SpecOf(t).MediaType}
+	spec := machine.SpecOf(t)
+	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType}
+	a.User, a.EndUser, a.Traceparent, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, spec.Traceparent, unixMilli(t.DeadlineAt), linkedParent(t)
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
 	if t.Turn == 1 || a.GetResumable() {
 		return a, nil

@@ -70,7 +70,7 @@ func (s *Service) update(ctx context.Context, id string, u update) (store.Task, 
 				s.events.Announce(id)
 			}
 			s.runEffects(c, w)
-			return w.Task, nil
+			return w.Task, c.Rejection
 		}
 		s.stats.Races.Add(1)
 	}
@@ -93,8 +93,8 @@ func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machi
 		return nil, nil, err
 	}
 	c, err = s.machine.Step(t, in, s.o.Now())
-	if err != nil {
-		return nil, nil, err
+	if err != nil || c.Rejection != nil {
+		return c, nil, err
 	}
 	if c.GrantCheck != nil && s.o.Grants != nil {
 		if denied := s.o.Grants.CheckTask(ctx, t.Grant.GrantID, t.Workspace, *c.GrantCheck); denied != nil {
@@ -110,10 +110,13 @@ func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machi
 // step applies an input to a task that is not stored yet.
 func (s *Service) step(t *store.Task, in machine.Input) error {
 	c, err := s.machine.Step(t, in, s.o.Now())
-	if err == nil {
+	if err != nil {
+		return err
+	}
+	if c.Rejection == nil {
 		*t = c.Task
 	}
-	return err
+	return c.Rejection
 }
 
 // write stores a change, unless the task has a later revision.
@@ -152,6 +155,9 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 		s.notifyStop(after, before.AssignedTo)
 	}
 	s.events.Publish(before, w)
+	if before.State.Over() {
+		s.watchDeadline(after.DeadlineAt) // a retry restarts the time
+	}
 	if effects.Has(machine.CheckDependencies) {
 		s.chores.add(chore{kind: choreCheck, id: after.ID})
 	}

@@ -15,7 +15,7 @@ const (
 	choreTarget                          // assign the queued tasks of an identity
 	choreLaunches                        // assign the queued launches
 	choreSelf                            // return a task to its creator
-	choreWake                            // check the dependents of an ended task
+	choreWake                            // cancel the children of an ended task, and check its dependents
 	choreEnded                           // look up which ended tasks have dependents
 	choreCheck                           // check whether a task's dependencies have ended
 	choreFailQueued                      // fail the queued tasks of an identity whose launch failed
@@ -23,11 +23,15 @@ const (
 	choreRelease                         // release a task of an ended session
 	choreGrant                           // transfer or revoke a task's grant
 	choreTurn                            // check whether a worker's turn of a call has ended
+	choreParent                          // check whether the parent of a new child has ended
+	choreDeadlines                       // fail the calls whose deadline has passed
 )
 
 // exclusive reports whether only one chore of the kind runs at a time. Concurrent ones would repeat
 // each other's reads.
-func (k choreKind) exclusive() bool { return k == choreLaunches || k == choreEnded }
+func (k choreKind) exclusive() bool {
+	return k == choreLaunches || k == choreEnded || k == choreDeadlines
+}
 
 // chore is one background job. Equal chores that are queued together run once.
 type chore struct {
@@ -157,7 +161,12 @@ func (s *Service) runChore(ctx context.Context, x chore) {
 	case choreSelf:
 		s.assignToCreator(ctx, x.id)
 	case choreWake:
+		s.logFailure("cancelling the children of a call failed", s.cancelChildren(ctx, x.id))
 		s.wakeWaiters(ctx, x.id)
+	case choreParent:
+		s.logFailure("checking the parent of a call failed", s.checkParent(ctx, x.id))
+	case choreDeadlines:
+		s.logFailure("failing overdue calls failed", s.sweepDeadlines(ctx))
 	case choreEnded:
 		s.findAwaited(ctx)
 	case choreCheck:

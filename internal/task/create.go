@@ -39,8 +39,24 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if err != nil {
 		return err
 	}
-	if err := s.setParent(ctx, c, r, t); err != nil {
+	parent, err := s.setParent(ctx, c, r, t)
+	if err != nil {
 		return err
+	}
+	if t.IsChild() {
+		earlier, err := s.earlierChild(ctx, r, parent, t)
+		if err != nil {
+			return err
+		}
+		if earlier != nil {
+			describe(earlier, response)
+			return nil
+		}
+		done, err := s.admitChild(ctx, t)
+		if err != nil {
+			return err
+		}
+		defer done()
 	}
 	if err := s.checkOpenLimit(ctx, t.Workspace); err != nil {
 		return err
@@ -86,9 +102,13 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if created && !tried {
 		s.dispatchNew(ctx, c, r, &stored, response)
 	}
-	response.TaskId, response.AssignedTo, response.AuthorityGrantId = stored.ID, stored.AssignedTo, stored.Grant.GrantID
-	response.Status = statusOf(&stored)
+	describe(&stored, response)
 	return nil
+}
+
+// describe puts a stored task into the response to its creation.
+func describe(t *store.Task, response *aetherv1.CreateTaskResponse) {
+	response.TaskId, response.AssignedTo, response.AuthorityGrantId, response.Status = t.ID, t.AssignedTo, t.Grant.GrantID, statusOf(t)
 }
 
 // recordStart records a new task in the audit. Calls are as frequent as messages, and a record for

@@ -87,10 +87,14 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	if err != nil {
 		return nil, address.Address{}, err
 	}
-	t.Spec = (&machine.Spec{
+	spec := &machine.Spec{
 		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: policy, TokenFor: tokenIdentity(r), Done: done,
 		SeparateLaunch: r.GetSeparateLaunch(), MediaType: r.GetCall().GetMediaType(),
-	}).Encode()
+	}
+	if t.IsCall() {
+		s.stampRoot(c, r, t, spec)
+	}
+	t.Spec = spec.Encode()
 	return t, to, nil
 }
 

@@ -20,7 +20,7 @@ type ended struct {
 	ids []string // at most maxChores; further ones are dropped and left to the recheck of the waiting task
 }
 
-// noteEnded wakes the dependents of a task soon. It does not block.
+// noteEnded wakes the dependents of a task and cancels its children soon. It does not block.
 func (s *Service) noteEnded(id string) {
 	e := &s.ended
 	e.mu.Lock()

@@ -49,13 +49,13 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 		CreatorActorId: t.Creator, ParentTaskId: t.ParentID, TaskClass: aetherv1.TaskClass(t.Class),
 		DisconnectedAt: seconds(t.DisconnectedAt), GraceWindowMs: s.o.Grace.Milliseconds(), ContextId: t.ContextID,
 		PausedAt: seconds(t.PausedAt), Priority: aetherv1.TaskPriority(t.Priority), CorrelationId: t.CorrelationID, RootTaskId: t.RootID,
-		Turn: uint64(t.Turn), Call: t.IsCall(),
+		Turn: uint64(t.Turn), Call: t.IsCall(), DeadlineAtMs: unixMilli(t.DeadlineAt),
 	}
 	if t.Mode == store.TaskPool {
 		info.TargetTopic = poolAddress(t)
 	}
 	if spec, err := machine.DecodeSpec(t.Spec); err == nil {
-		info.Metadata = spec.Metadata
+		info.Metadata, info.User, info.EndUser = spec.Metadata, spec.User, spec.EndUser
 		if spec.Done != nil {
 			info.CompletionEvent = spec.Done.Wire()
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// currentTask returns the parent for a caller's new tasks: the task of its token, or else the
+// currentTask returns the parent for a caller's new tasks other than calls: the task of its token, or else the
 // only task that is assigned to a task principal. Other principals get none, because they also
 // do work outside their tasks.
 func (s *Service) currentTask(ctx context.Context, c *Caller) (string, error) {
@@ -27,33 +27,49 @@ func (s *Service) currentTask(ctx context.Context, c *Caller) (string, error) {
 	return all[0].ID, nil
 }
 
-// setParent sets the task's parent and root.
-func (s *Service) setParent(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) *wireerr.Error {
-	within, bad := s.currentTask(ctx, c)
-	if bad != nil {
-		return s.storeError(bad)
+// setParent sets the task's parent and root. It returns the parent if the link is checked, which only
+// that of a call can be.
+func (s *Service) setParent(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (linked *store.Task, err *wireerr.Error) {
+	if p := r.GetCall().GetParent(); p != nil {
+		linked, err = s.link(ctx, c, p, t)
+	} else if !t.IsCall() {
+		err = s.guessParent(ctx, c, t)
 	}
-	if within != "" {
-		parent, ok, err := s.o.Store.Task(ctx, within)
-		if err != nil {
-			return s.storeError(err)
-		}
-		if ok && parent.Workspace == t.Workspace {
-			t.ParentID, t.RootID = parent.ID, parent.RootID
-		}
+	if err != nil {
+		return nil, err
 	}
-	if id := r.GetRootTaskId(); id != "" && id != t.RootID {
-		root, err := s.visible(ctx, c, id)
-		if err != nil {
-			return err
-		}
-		if root.Workspace != t.Workspace {
-			return machine.NoTask()
-		}
-		t.RootID = root.RootID
-		if t.ParentID == "" {
-			t.ParentID = root.ID
-		}
+	return linked, s.joinRoot(ctx, c, r.GetRootTaskId(), t)
+}
+
+// guessParent gives a task the caller's [Service.currentTask] as its parent.
+func (s *Service) guessParent(ctx context.Context, c *Caller, t *store.Task) *wireerr.Error {
+	within, err := s.currentTask(ctx, c)
+	if err != nil || within == "" {
+		return s.rejection(err)
+	}
+	parent, ok, err := s.o.Store.Task(ctx, within)
+	if ok && parent.Workspace == t.Workspace {
+		t.ParentID, t.RootID = parent.ID, parent.RootID
+	}
+	return s.rejection(err)
+}
+
+// joinRoot groups a task under the root of the task that its request names. That carries no user and no
+// cancellation.
+func (s *Service) joinRoot(ctx context.Context, c *Caller, id string, t *store.Task) *wireerr.Error {
+	if id == "" || id == t.RootID {
+		return nil
+	}
+	root, err := s.visible(ctx, c, id)
+	if err != nil {
+		return err
+	}
+	if root.Workspace != t.Workspace {
+		return machine.NoTask()
+	}
+	t.RootID = root.RootID
+	if t.ParentID == "" {
+		t.ParentID = root.ID
 	}
 	return nil
 }

@@ -99,6 +99,9 @@ type Options struct {
 	Retention time.Duration
 	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000.
 	MaxOpen int
+	// MaxDepth limits the levels of a tree below its root; default 16. MaxTreeCalls limits its calls,
+	// with the root; default 1,000.
+	MaxDepth, MaxTreeCalls int
 	// ClaimWait is how long a new call waits for the claim of a prompt worker, so that
 	// one write stores both; default 20 ms.
 	ClaimWait time.Duration
@@ -113,6 +116,8 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.StartDeadline, time.Minute, o.StartDeadline <= 0)
 	setDefault(&o.Retention, 7*24*time.Hour, o.Retention <= 0)
 	setDefault(&o.MaxOpen, 100_000, o.MaxOpen <= 0)
+	setDefault(&o.MaxDepth, 16, o.MaxDepth <= 0)
+	setDefault(&o.MaxTreeCalls, 1000, o.MaxTreeCalls <= 0)
 	setDefault(&o.ClaimWait, 20*time.Millisecond, o.ClaimWait <= 0)
 	return o
 }
@@ -148,6 +153,10 @@ type Service struct {
 	open       openTasks
 	uptime     uptime
 	unknown    map[store.TaskHold]bool // the last reconcile's holds without a session; only reconcile uses it
+
+	growing     growingTrees
+	alarm       alarm
+	sweptParent string // where sweepParents continues; only it uses this
 }
 
 // New returns a service that runs until it is closed.
@@ -191,6 +200,7 @@ func (s *Service) Close() {
 	}
 	s.cancel()
 	s.chores.close()
+	s.alarm.stop()
 	s.events.Close()
 	s.creates.Wait()
 	s.updates.Wait()
@@ -244,6 +254,10 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 		s.open.add(t.Workspace)
 		s.workers.observe(&w.Task)
 		s.events.Publish(nil, w)
+		s.watchDeadline(w.Task.DeadlineAt)
+		if w.Task.IsChild() {
+			s.chores.add(chore{kind: choreParent, id: w.Task.ID})
+		}
 		if w.Task.Mode == store.TaskStart {
 			s.dispatch(&w.Task)
 		}

@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -49,9 +50,25 @@ func (s *Service) subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSub
 		if err != nil {
 			return "", s.storeError(err)
 		}
-		tasks = append(tasks, below...)
+		tasks = append(tasks, s.withoutHidden(c, below)...)
 	}
-	return s.events.Follow(c.Session, op, tasks, send)
+	return s.events.Follow(c.Session, op, tasks, s.readableBy(c), send)
+}
+
+// withoutHidden removes the linked calls that the caller may not read, and their descendants.
+func (s *Service) withoutHidden(c *Caller, tasks []store.Task) []store.Task {
+	parents, hidden := make(map[string]string, len(tasks)), map[string]bool{}
+	for i := range tasks {
+		t := &tasks[i]
+		parents[t.ID], hidden[t.ID] = t.ParentID, t.Link != "" && s.roles(c, t) == 0
+	}
+	return slices.DeleteFunc(tasks, func(t store.Task) bool {
+		id := t.ID
+		for id != "" && !hidden[id] {
+			id = parents[id]
+		}
+		return id != ""
+	})
 }
 
 // Forget ends the subscriptions of a session.

@@ -25,12 +25,23 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 	if err := s.checkOpenLimit(ctx, t.Workspace); err != nil {
 		return nil, err
 	}
-	next, created, err := s.Create(ctx, store.Task{
+	next := store.Task{
 		Type: t.Type, Workspace: t.Workspace, Creator: t.Creator, Owner: t.Owner, Target: t.Target, Implementation: t.Implementation, Mode: t.Mode,
 		RootCaller: t.RootCaller, ConversationOwner: t.ConversationOwner,
-		ParentID: t.ParentID, RootID: t.RootID, ContextID: t.ContextID, CorrelationID: t.CorrelationID, IdempotencyKey: "retry of " + id,
+		ParentID: t.ParentID, RootID: t.RootID, ContextID: t.ContextID, CorrelationID: t.CorrelationID, IdempotencyKey: successorKey(id),
 		Class: t.Class, Priority: t.Priority, Spec: t.Spec, Payload: t.Payload, MaxAttempts: t.MaxAttempts,
-	})
+		Link: t.Link, Parent: t.Parent, ParentAttempt: t.ParentAttempt,
+	}
+	if t.IsChild() {
+		next.TreeID = t.TreeID
+		done, err := s.admitChild(ctx, &next)
+		if err != nil {
+			return nil, err
+		}
+		defer done()
+	}
+	machine.StartTime(&next, machine.SpecOf(&t).DeadlineMS, s.o.Now())
+	next, created, err := s.Create(ctx, next)
 	if err != nil {
 		return nil, s.storeError(err)
 	}
@@ -39,3 +50,6 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 	}
 	return &next, nil
 }
+
+// successorKey returns the idempotency key of the call that replaces an ended one.
+func successorKey(id string) string { return "retry of " + id }

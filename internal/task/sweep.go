@@ -34,6 +34,8 @@ func (s *Service) jobs() []maintenance.Job {
 		{Name: "revoke task tokens", Every: time.Second, Run: s.revokeTokens},
 		{Name: "reconcile the tasks of this gateway", Every: repairEvery, Run: s.repairLocal},
 		{Name: "handle task deadlines", Every: time.Second, Elected: true, Run: func(ctx context.Context) error { return s.sweepDue(ctx, 0) }},
+		{Name: "fail overdue calls", Every: time.Second, Elected: true, Run: s.sweepDeadlines},
+		{Name: "cancel the children of ended calls", Every: time.Second, Elected: true, Run: s.sweepParents},
 		{Name: "dispatch queued tasks", Every: repairEvery, Elected: true, Run: s.repairCluster},
 		{Name: "explain queued launches", Every: unclaimedAfter, Elected: true, Run: s.explainUnclaimed},
 		{Name: "expire tasks", Every: time.Minute, AtStart: true, Elected: true, Run: s.expireTasks},

@@ -13,6 +13,8 @@ import (
 type taskRow struct {
 	*store.Task
 	writeID string
+	kept    bool   // retention skips the task, until a trigger clears this at its parent's deletion
+	parent  string // see parentState
 }
 
 // taskColumn maps a column to a field: a pointer to a text, an integer, a bool, a time or bytes.
@@ -91,12 +93,16 @@ var taskColumns = []taskColumn{
 	{"steps", mutable, func(t *taskRow) any { return &t.Replay.Steps }},
 	{"losses", mutable, func(t *taskRow) any { return &t.Replay.Losses }},
 	{"repeated_bytes", mutable, func(t *taskRow) any { return &t.Replay.Repeated }},
+	{"deadline_at", mutable, func(t *taskRow) any { return &t.DeadlineAt }},
+	{"parent_attempt", mutable, func(t *taskRow) any { return &t.ParentAttempt }},
+	{"kept", fixed, func(t *taskRow) any { return &t.kept }},
 }
 
 // readColumns omit the payload, which may be large.
 var readColumns = append(
 	columnsWhere(func(c taskColumn) bool { return c.name != "payload" }),
 	taskColumn{"heartbeat_at", fixed, func(t *taskRow) any { return &t.HeartbeatAt }},
+	taskColumn{parentState, fixed, func(t *taskRow) any { return &t.parent }},
 )
 
 // updateColumns are in the order of the type task_update: id, rev and the mutable columns, of which
@@ -123,7 +129,7 @@ func listed(columns []taskColumn, format string, first int) string {
 
 // argsOf returns the values of a task's columns.
 func argsOf(columns []taskColumn, task *store.Task, writeID string) []any {
-	row, args := &taskRow{task, writeID}, make([]any, len(columns))
+	row, args := &taskRow{Task: task, writeID: writeID, kept: task.IsChild()}, make([]any, len(columns))
 	for i, c := range columns {
 		switch v := c.field(row).(type) {
 		case *string:
@@ -170,6 +176,7 @@ func readTasks(r Reader, query string, args ...any) (all []store.Task, err error
 				*v = numbers[i] != 0
 			}
 		}
+		row.Parent = parentOf(row.Task, row.parent)
 		row.MarkStored()
 		all = append(all, *row.Task)
 		return err

@@ -80,15 +80,23 @@ func (q *taskQuery) identity(column, who string) string {
 
 // seen adds the conditions of SeenBy, SharedBy and Subjects.
 func (q *taskQuery) seen(f *store.TaskFilter) {
-	var any []string
+	var any, held []string
 	for _, who := range f.SeenBy {
-		for _, column := range []string{"creator", "assigned_to"} {
-			any = append(any, q.identity(column, who))
-		}
+		any, held = append(any, q.identity("creator", who)), append(held, q.identity(parentWorker, who))
 	}
 	for _, who := range f.SharedBy { // the creator selects an index
 		endUsers := "cast(" + q.arg(f.SharedOwner+store.EndUserMark) + " as text)"
 		any = append(any, q.identity("creator", who)+" and (owner = "+q.arg(f.SharedOwner)+" or substr(owner, 1, length("+endUsers+")) = "+endUsers+")")
+	}
+	if len(held) > 0 {
+		isHeld := strings.Join(held, " or ")
+		any = []string{"(" + strings.Join(any, " or ") + ") and (not " + isChild + " or " + isHeld + ")"}
+		if f.ParentID != "" || f.RootID != "" || len(f.IDs) > 0 { // any other list needs the creator's index
+			any = append(any, isChild+" and ("+isHeld+")")
+		}
+	}
+	for _, who := range f.SeenBy {
+		any = append(any, q.identity("assigned_to", who))
 	}
 	for _, s := range f.Subjects {
 		any = append(any, "subject_type = "+q.arg(s[0])+" and subject_id = "+q.arg(s[1]))
@@ -113,6 +121,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 		q.is("parent_id", f.ParentID)
 	}
 	q.seen(f)
+	q.children(f)
 	if f.Around != "" {
 		q.where = append(q.where, "("+q.identity("creator", f.Around)+" or "+q.identity("assigned_to", f.Around)+" or "+q.identity("target", f.Around)+")")
 	}

@@ -29,8 +29,8 @@ const (
 	deleteWaits   = `delete from task_waits where task = $1`
 	selectWaiters = `select task from task_waits where awaited = $1 and task > $2 order by task limit $3`
 
-	expireTasks = `delete from tasks where ended_at > 0 and ended_at < $1 and id in
-		(select id from tasks where ended_at > 0 and ended_at < $1 limit $2)`
+	expireTasks = `delete from tasks where ended_at > 0 and ended_at < $1 and kept = 0 and id in
+		(select id from tasks where ended_at > 0 and ended_at < $1 and kept = 0 limit $2)`
 	// expireWaits deletes the dependencies of tasks that no longer exist.
 	expireWaits = `delete from task_waits where (task, awaited) in
 		(select w.task, w.awaited from task_waits w left join tasks t on t.id = w.task where t.id is null limit $1)`
@@ -46,8 +46,10 @@ var markNotified = &Bulk{
 }
 
 var awaitedTasks = &Bulk{
-	Row:  `select awaited from task_waits where awaited = $1 limit 1`,
-	Rows: `select w.* from unnest($1::text[]) as t (id), lateral (select awaited from task_waits where awaited = t.id limit 1) as w`,
+	Row: `select awaited from task_waits where awaited = $1
+		union all select parent_id from tasks where parent_id = $1 and ` + isOpenChild + ` limit 1`,
+	Rows: `select w.* from unnest($1::text[]) as t (id), lateral (select awaited from task_waits where awaited = t.id
+		union all select parent_id from tasks where parent_id = t.id and ` + isOpenChild + ` limit 1) as w`,
 }
 
 var beatTasks = &Bulk{
@@ -82,7 +84,7 @@ func asCreated(task store.Task) store.Task {
 	return task
 }
 
-// ExistingTask implements [store.Usage].
+// ExistingTask implements [store.Tasks].
 func (t *Tables) ExistingTask(ctx context.Context, task *store.Task) (found store.Task, ok bool, err error) {
 	err = t.db.Read(ctx, "read a task", func(r Reader) (err error) {
 		if found, ok, err = readTask(r, selectTask, task.ID); err != nil || ok {

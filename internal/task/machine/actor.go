@@ -45,6 +45,15 @@ func (a Actor) is(identity string) bool {
 	return identity != "" && identity == a.Identity
 }
 
+// made reports whether the actor counts as a task's creator. A child belongs to its parent, so only the
+// parent's worker does.
+func (a Actor) made(t *store.Task) bool {
+	if t.IsChild() {
+		return a.is(t.Parent.Worker)
+	}
+	return a.is(t.Creator) || a.owns(t)
+}
+
 // Subjects returns the pairs of type and id by which a grant can name the actor.
 func (a Actor) Subjects() [][2]string {
 	switch kind := a.Principal.Kind; kind {
@@ -66,7 +75,7 @@ func (m *Machine) Roles(a Actor, t *store.Task) Role {
 	}
 	var r Role
 	if acl.CoversWorkspace(a.Principal, t.Workspace) {
-		if a.is(t.Creator) || a.owns(t) {
+		if a.made(t) {
 			r |= Creator
 		}
 		if a.is(t.AssignedTo) || a.is(t.Holder) && !t.State.Over() {

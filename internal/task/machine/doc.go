@@ -9,6 +9,7 @@
 //   - holder.go: assignments, and sessions that end or reconnect;
 //   - launch.go: the launch of an offline identity;
 //   - deadline.go: deadlines that have passed;
+//   - lifetime.go: calls whose time is up or whose parent has ended, and children that are made again;
 //   - wait.go: tasks that wait for a reply, a time or other tasks.
 //
 // states.go has the table of transitions that all of them use.

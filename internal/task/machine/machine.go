@@ -43,6 +43,9 @@ type Change struct {
 	// GrantCheck is not nil if the change is allowed only while the task's grant is valid. The
 	// grant's subject must also be allowed to send to that address, unless it is zero.
 	GrantCheck *address.Address
+	// Rejection is not nil if the input came too late, and the change ends the call instead. The caller
+	// stores the change without the input's events, and then returns this error.
+	Rejection error
 
 	m     *Machine
 	now   time.Time
@@ -54,6 +57,9 @@ type Change struct {
 func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) {
 	c := &Change{Before: t, Task: *t, m: m, now: now}
 	if err := in.apply(c); err != nil {
+		return nil, err
+	}
+	if err := c.endLapsed(in); err != nil {
 		return nil, err
 	}
 	c.ensureDeadline()

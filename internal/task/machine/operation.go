@@ -117,7 +117,10 @@ func (c *Change) retry(why string) error {
 		return wireerr.New(wireerr.GrantInvalid, "the task ran under a grant that ended with it: create a new task under a grant")
 	}
 	t.Missed = ""
-	if err := c.move(Retry, why); err != nil || !t.IsCall() || t.Type != TypeA2A {
+	if err := c.move(Retry, why); err != nil || !t.IsCall() {
+		return err
+	}
+	if err := c.restartTime(); err != nil || t.Type != TypeA2A {
 		return err
 	}
 	return ErrFinal

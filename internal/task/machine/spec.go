@@ -28,6 +28,18 @@ type Spec struct {
 	MediaType string `json:"media_type,omitempty"`
 	// For names the task and attempt that a separate launch was made for.
 	For string `json:"for,omitempty"`
+
+	// Ancestors are the ids of a call's nearest ancestors by checked links. The parent is the last.
+	Ancestors []string `json:"ancestors,omitempty"`
+	// Depth is the distance of a child from the root of its tree.
+	Depth int `json:"depth,omitempty"`
+	// User is the id of the user who made the topmost ancestor, or the call itself. A linked call also
+	// inherits EndUser and Traceparent, unless it has its own.
+	User        string `json:"user,omitempty"`
+	EndUser     string `json:"end_user,omitempty"`
+	Traceparent string `json:"traceparent,omitempty"`
+	// DeadlineMS is the time that the caller has allowed, or 0.
+	DeadlineMS int64 `json:"deadline_ms,omitempty"`
 }
 
 // CompletionEvent is the request for an event at the end of a task.

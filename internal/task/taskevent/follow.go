@@ -26,6 +26,7 @@ type follower struct {
 	session, id, task string
 	recursive         bool
 	send              func(*aetherv1.TaskEvent)
+	allowed           func(*store.Task) bool
 	known             map[string]revision // by task id: its task and, if it is recursive, the descendants
 }
 
@@ -35,7 +36,7 @@ type revision struct {
 	state store.TaskState
 }
 
-// followers holds the followers of a gateway. Only their send callbacks take locks below its lock.
+// followers holds the followers of a gateway. Only their callbacks take locks below its lock.
 type followers struct {
 	mu       sync.Mutex
 	sessions index[string, *follower]   // by session and subscription id
@@ -44,8 +45,9 @@ type followers struct {
 
 // Follow sends the later transitions of a task, and returns the subscription's id. tasks are that
 // task and the descendants to follow. If the task last changed at or after op's start time, the
-// follower gets that state at once. send must not block.
-func (s *Service) Follow(session string, op *aetherv1.TaskSubscriptionOperation, tasks []store.Task, send func(*aetherv1.TaskEvent)) (string, *wireerr.Error) {
+// follower gets that state at once. allowed reports whether the session may read a call with a checked
+// link. Neither allowed nor send may block.
+func (s *Service) Follow(session string, op *aetherv1.TaskSubscriptionOperation, tasks []store.Task, allowed func(*store.Task) bool, send func(*aetherv1.TaskEvent)) (string, *wireerr.Error) {
 	fs, id := &s.followers, cmp.Or(op.GetSubscriptionId(), uuid.NewString())
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
@@ -55,7 +57,7 @@ func (s *Service) Follow(session string, op *aetherv1.TaskSubscriptionOperation,
 	case len(own) >= maxFollowers:
 		return "", wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions", maxFollowers)
 	}
-	f := &follower{session: session, id: id, task: tasks[0].ID, recursive: op.GetRecursive(), send: send, known: map[string]revision{}}
+	f := &follower{session: session, id: id, task: tasks[0].ID, recursive: op.GetRecursive(), send: send, allowed: allowed, known: map[string]revision{}}
 	fs.sessions.put(session, id, f)
 	for i := range tasks {
 		fs.add(f, tasks[i].ID, revision{tasks[i].Rev, tasks[i].State})
@@ -127,9 +129,11 @@ func (fs *followers) dispatch(c *Transition) {
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
 	for f := range fs.tasks[c.Parent] {
-		if f.recursive {
+		switch {
+		case !f.sees(c):
+		case f.recursive:
 			fs.add(f, c.ID, revision{})
-		} else {
+		default:
 			f.sendChild(c)
 		}
 	}
@@ -154,11 +158,14 @@ func (fs *followers) catchUp(t *store.Task) {
 // advance sends a transition that the follower does not know. It starts at the state that the follower
 // knows, so that a lost notice leaves no gap.
 func (f *follower) advance(c *Transition) {
-	if known := f.known[c.ID]; c.Rev > known.rev {
+	if known := f.known[c.ID]; c.Rev > known.rev && f.sees(c) {
 		f.known[c.ID] = revision{c.Rev, c.To}
 		f.sendStatus(c, cmp.Or(known.state, c.From))
 	}
 }
+
+// sees reports whether the follower may learn of a transition.
+func (f *follower) sees(c *Transition) bool { return c.Access == nil || f.allowed(c.task()) }
 
 func (f *follower) sendStatus(c *Transition, from store.TaskState) {
 	f.send(&aetherv1.TaskEvent{

@@ -20,10 +20,38 @@ type Transition struct {
 	Rev       int64           `json:"rev"`
 	AtMS      int64           `json:"at"`
 	Reason    string          `json:"reason,omitempty"`
+	// Access is set for a call with a checked link, which only some followers of its parent may see.
+	Access *Access `json:"access,omitempty"`
+}
+
+// Access has the fields of a task from which the roles in it follow.
+type Access struct {
+	Link                                     store.TaskLink
+	Mode                                     store.TaskMode
+	Creator, Owner, ParentWorker, AssignedTo string
+	Target, Implementation                   string
+	SubjectType, SubjectID                   string
+}
+
+// task returns the task as far as the transition's Access describes it.
+func (c *Transition) task() *store.Task {
+	a := c.Access
+	return &store.Task{
+		ID: c.ID, Workspace: c.Workspace, State: c.To, Link: a.Link, Mode: a.Mode, Creator: a.Creator, Owner: a.Owner, AssignedTo: a.AssignedTo,
+		Target: a.Target, Implementation: a.Implementation, Parent: store.TaskParent{Worker: a.ParentWorker},
+		Grant: store.TaskGrant{SubjectType: a.SubjectType, SubjectID: a.SubjectID},
+	}
 }
 
 func transitionTo(t *store.Task) *Transition {
-	return &Transition{ID: t.ID, Workspace: t.Workspace, Parent: t.ParentID, To: t.State, Rev: t.Rev, AtMS: t.ChangedAt.UnixMilli(), Reason: t.Reason}
+	c := &Transition{ID: t.ID, Workspace: t.Workspace, Parent: t.ParentID, To: t.State, Rev: t.Rev, AtMS: t.ChangedAt.UnixMilli(), Reason: t.Reason}
+	if t.Link != "" {
+		c.Access = &Access{
+			Link: t.Link, Mode: t.Mode, Creator: t.Creator, Owner: t.Owner, ParentWorker: t.Parent.Worker, AssignedTo: t.AssignedTo,
+			Target: t.Target, Implementation: t.Implementation, SubjectType: t.Grant.SubjectType, SubjectID: t.Grant.SubjectID,
+		}
+	}
+	return c
 }
 
 // storesEvent is false for the transitions that leave the status "queued".

@@ -1,0 +1,126 @@
+package task
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"go.opentelemetry.io/otel/propagation"
+	"go.opentelemetry.io/otel/trace"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// maxAncestors bounds [machine.Spec.Ancestors], because plain links have no limit of depth. The
+	// farthest ancestor is dropped.
+	maxAncestors = 64
+	maxDeadline  = 365 * 24 * time.Hour
+)
+
+var links = map[aetherv1.CallParent_Link]store.TaskLink{
+	aetherv1.CallParent_LINK_UNSPECIFIED: store.LinkPlain,
+	aetherv1.CallParent_LINK_CHILD:       store.LinkChild,
+	aetherv1.CallParent_LINK_DETACHED:    store.LinkDetached,
+}
+
+// checkLifetime validates the parent, the deadline and the trace context of a call.
+func checkLifetime(r *aetherv1.CallRequest) *wireerr.Error {
+	switch p := r.GetParent(); {
+	case r.GetDeadlineMs() < 0 || r.GetDeadlineMs() > maxDeadline.Milliseconds():
+		return wireerr.New(wireerr.InvalidArgument, "deadline_ms must be 0 to %d", maxDeadline.Milliseconds())
+	case r.GetTraceparent() != "" && !validTraceparent(r.GetTraceparent()):
+		return wireerr.New(wireerr.InvalidArgument, "traceparent is not a W3C trace context")
+	case p == nil:
+	case links[p.GetLink()] == "":
+		return wireerr.New(wireerr.InvalidArgument, "parent: link %d is unknown", p.GetLink())
+	case p.GetTaskId() == "" || len(p.GetTaskId()) > maxID:
+		return wireerr.New(wireerr.InvalidArgument, "parent: task_id must have 1 to %d bytes", maxID)
+	case p.GetTurn() == 0:
+		return wireerr.New(wireerr.InvalidArgument, "parent: turn is 0")
+	case p.GetOrdinal() != 0 && links[p.GetLink()] == store.LinkPlain:
+		return wireerr.New(wireerr.InvalidArgument, "parent: only a child has an ordinal")
+	}
+	return nil
+}
+
+func validTraceparent(text string) bool {
+	return text != "" && len(text) <= machine.MaxText &&
+		trace.SpanContextFromContext(propagation.TraceContext{}.Extract(context.Background(), propagation.MapCarrier{"traceparent": text})).IsValid()
+}
+
+// stampRoot sets what a call has without a parent, and what its descendants inherit.
+func (s *Service) stampRoot(c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task, spec *machine.Spec) {
+	if c.Principal.Kind == acl.User {
+		spec.User = c.Principal.Address.UserID()
+	}
+	spec.EndUser, spec.Traceparent, spec.DeadlineMS = c.EndUser, r.GetCall().GetTraceparent(), r.GetCall().GetDeadlineMs()
+	if text := r.GetMetadata()["traceparent"]; spec.Traceparent == "" && validTraceparent(text) {
+		spec.Traceparent = text // A2A and MCP pass it there
+	}
+	machine.StartTime(t, spec.DeadlineMS, s.o.Now())
+}
+
+// link links a new call to the parent that its request names, and returns that parent. It returns nil
+// if a plain call gets no link.
+func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t *store.Task) (*store.Task, *wireerr.Error) {
+	link := links[p.GetLink()]
+	parent, rejected := s.heldParent(ctx, c, p, t.Workspace)
+	if rejected != nil {
+		if link == store.LinkPlain && rejected.Code != wireerr.Unavailable {
+			return nil, nil
+		}
+		return nil, rejected
+	}
+	spec, from := machine.SpecOf(t), machine.SpecOf(parent)
+	spec.User, spec.EndUser, spec.Traceparent = from.User, cmp.Or(spec.EndUser, from.EndUser), cmp.Or(spec.Traceparent, from.Traceparent)
+	spec.Ancestors = append(from.Ancestors[max(len(from.Ancestors)+1-maxAncestors, 0):], parent.ID)
+	t.Link, t.ParentID, t.RootID, t.RootCaller = link, parent.ID, parent.RootID, parent.RootCaller
+	if t.IsChild() {
+		spec.Depth = from.Depth + 1
+		t.TreeID, t.ParentAttempt = parent.TreeID, parent.Attempt
+		t.Parent = store.TaskParent{Worker: parent.AssignedTo, DeadlineAt: parent.DeadlineAt}
+		machine.StartTime(t, spec.DeadlineMS, s.o.Now())
+	}
+	t.Spec = spec.Encode()
+	s.actor(c).Own(t, parent)
+	return parent, nil
+}
+
+// heldParent reads the parent of a new call in a workspace, and checks that the caller holds its turn.
+func (s *Service) heldParent(ctx context.Context, c *Caller, p *aetherv1.CallParent, workspace string) (*store.Task, *wireerr.Error) {
+	parent, err := s.read(ctx, p.GetTaskId())
+	if err == nil {
+		err = s.machine.MayCall(s.actor(c), &parent, p.GetTurn(), s.o.Now())
+	}
+	switch {
+	case errors.Is(err, store.ErrText):
+		return nil, machine.NoTask()
+	case err != nil:
+		return nil, s.rejection(err)
+	case parent.Workspace != workspace: // a link would take the user and the erasure out of the workspace
+		return nil, wireerr.New(wireerr.InvalidArgument, "a child must be in the workspace of its parent")
+	}
+	return &parent, nil
+}
+
+// linkedParent returns the id of a call's checked parent, or "".
+func linkedParent(t *store.Task) string {
+	if t.Link == "" {
+		return ""
+	}
+	return t.ParentID
+}
+
+// unixMilli returns Unix ms, or 0 for the zero time.
+func unixMilli(at time.Time) int64 {
+	if at.IsZero() {
+		return 0
+	}
+	return at.UnixMilli()
+}

@@ -1,0 +1,126 @@
+package task
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+// The gateway that stores the end of a call cancels its children. The lookup of the call's dependents
+// (ended.go) also finds whether it has any. A child that is stored after that lookup checks its parent
+// itself, and [Service.sweepParents] repairs what a dead gateway leaves of either.
+
+const (
+	// maxConcurrentEnds bounds the calls that one job ends at once. Their writes share statements.
+	maxConcurrentEnds = 32
+	// parentsPage is the number of open children whose parents one sweep checks.
+	parentsPage = 5000
+)
+
+// cancelChildren cancels the descendants of ended calls, level by level. It stops at detached ones.
+func (s *Service) cancelChildren(ctx context.Context, parents ...string) error {
+	for len(parents) > 0 {
+		n := min(len(parents), sweepPage)
+		children, err := s.o.Store.Tasks(ctx, store.TaskFilter{ChildrenOf: parents[:n], Attached: true}, store.TaskPage{}, sweepPage)
+		if err != nil {
+			return err
+		}
+		ended, err := s.endAll(ctx, children, machine.Lapse{})
+		if err != nil {
+			return err
+		}
+		if len(children) < sweepPage || len(ended) == 0 { // none ends if its parent was retried
+			parents = parents[n:]
+		}
+		parents = append(parents, ended...)
+	}
+	return nil
+}
+
+// endAll applies an input to calls that were just read, and returns those that have ended. The queued
+// ones come first, so that none is assigned to a slot that another one frees.
+func (s *Service) endAll(ctx context.Context, calls []store.Task, in machine.Input) (ended []string, err error) {
+	ended = make([]string, len(calls))
+	for _, queued := range []bool{true, false} {
+		var group errgroup.Group
+		group.SetLimit(maxConcurrentEnds)
+		for i := range calls {
+			if (calls[i].State == store.TaskQueued) != queued {
+				continue
+			}
+			group.Go(func() error {
+				t, err := s.update(ctx, calls[i].ID, update{input: always(in), cached: &calls[i]})
+				if t.State.Over() {
+					ended[i] = t.ID
+				}
+				if lostRace(err) {
+					return nil
+				}
+				return err
+			})
+		}
+		err = errors.Join(err, group.Wait())
+	}
+	return slices.DeleteFunc(ended, func(id string) bool { return id == "" }), err
+}
+
+// checkParent ends a new child whose parent has ended while the child was being stored.
+func (s *Service) checkParent(ctx context.Context, id string) error {
+	t, err := s.Change(ctx, id, machine.Lapse{})
+	if err == nil && t.Parent.Missing {
+		return s.eraseTrees(ctx, []string{id})
+	}
+	return err
+}
+
+// sweepParents cancels the open children of ended calls. Each run continues where the last one stopped.
+func (s *Service) sweepParents(ctx context.Context) error {
+	parents, next, err := s.o.Store.EndedParents(ctx, s.sweptParent, parentsPage)
+	if err != nil {
+		return err
+	}
+	s.sweptParent = next
+	return s.cancelChildren(ctx, parents...)
+}
+
+// eraseTrees cancels and deletes calls with all their children, also the detached ones. It deletes the
+// leaves first, so that a repetition after a failure finds the rest.
+func (s *Service) eraseTrees(ctx context.Context, ids []string) error {
+	for part := range slices.Chunk(ids, sweepPage) {
+		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: part, Active: true}, store.TaskPage{}, len(part))
+		if err == nil {
+			_, err = s.endAll(ctx, open, machine.Command{Event: machine.Cancel, Reason: "it was deleted"})
+		}
+		if err == nil {
+			err = s.eraseChildren(ctx, part)
+		}
+		if err == nil {
+			err = s.o.Store.DeleteTasks(ctx, part)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) eraseChildren(ctx context.Context, parents []string) error {
+	for {
+		children, err := s.o.Store.Tasks(ctx, store.TaskFilter{ChildrenOf: parents}, store.TaskPage{}, sweepPage)
+		ids := make([]string, len(children))
+		for i := range children {
+			ids[i] = children[i].ID
+		}
+		if err == nil {
+			err = s.eraseTrees(ctx, ids)
+		}
+		if err != nil || len(children) < sweepPage {
+			return err
+		}
+	}
+}
