@@ -18,7 +18,8 @@ from world import notice, reconnected, texts
     [
         {},
         {"agent": "a/b/c", "user": "alice"},
-        {"agent": "a/b"},
+        {"agent": "a"},
+        {"service": ""},
         {"agent": "a//c"},
         {"agent": 7},
         {"identity": "xx::a"},

@@ -11,13 +11,13 @@ async with aether.connect(user="alice", workspace="shop") as client:
 """
 
 from . import blocking, notices
-from ._answer import Answer, CallOptions
+from ._answer import Answer, CallOptions, Priority, WhenBusy
 from ._call import Call, NeedsInput
 from ._card import Card, Skill
 from ._checkpoints import Checkpoint, Checkpoints
 from ._checks import Payload
 from ._client import Client, connect
-from ._conversation import CallRecord, ChatMessage
+from ._conversation import CallRecord, ChatMessage, Conversation
 from ._event import Content, Event, EventKind
 from ._grants import Grant, Grants, GrantTerms
 from ._http import HTTPBody, HTTPOptions, HTTPResponse
@@ -26,7 +26,10 @@ from ._message import Drop, Message, MessageType, Principal, RetryAfter
 from ._options import Filter, Options, TokenSource
 from ._outgoing import Outcome, Receipt, SendOptions
 from ._progress import Progress, Report, Step
+from ._question import Question, Reply
+from ._server import ServeOptions
 from ._session import Config, Session
+from ._state import CallState
 from ._taskinfo import TaskInfo, TaskStatus
 from ._tasks import Tasks
 from ._version import __version__
@@ -34,7 +37,9 @@ from .errors import (
     AetherError,
     CallCancelled,
     CallFailed,
+    CallLimit,
     Closed,
+    ConversationBusy,
     DuplicateIdentity,
     Forked,
     HTTPFailed,
@@ -44,8 +49,10 @@ from .errors import (
     NotFound,
     NotSent,
     PermissionDenied,
+    QuestionExpired,
     QuotaExceeded,
     StaleQuestion,
+    StepFailed,
     Throttled,
     TooLarge,
     TurnEnded,
@@ -61,8 +68,10 @@ __all__ = [
     "Call",
     "CallCancelled",
     "CallFailed",
+    "CallLimit",
     "CallOptions",
     "CallRecord",
+    "CallState",
     "Card",
     "ChatMessage",
     "Checkpoint",
@@ -71,6 +80,8 @@ __all__ = [
     "Closed",
     "Config",
     "Content",
+    "Conversation",
+    "ConversationBusy",
     "Drop",
     "DuplicateIdentity",
     "Event",
@@ -99,16 +110,22 @@ __all__ = [
     "Payload",
     "PermissionDenied",
     "Principal",
+    "Priority",
     "Progress",
+    "Question",
+    "QuestionExpired",
     "QuotaExceeded",
     "Receipt",
+    "Reply",
     "Report",
     "RetryAfter",
     "SendOptions",
+    "ServeOptions",
     "Session",
     "Skill",
     "StaleQuestion",
     "Step",
+    "StepFailed",
     "TaskInfo",
     "TaskStatus",
     "Tasks",
@@ -120,6 +137,7 @@ __all__ = [
     "Unavailable",
     "UnknownOutcome",
     "Unsupported",
+    "WhenBusy",
     "__version__",
     "blocking",
     "connect",

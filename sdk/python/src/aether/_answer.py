@@ -3,22 +3,43 @@
 import contextlib
 import io
 import uuid
-from collections.abc import AsyncGenerator, Mapping
-from typing import TypedDict
+from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping
+from typing import Literal, TypeAlias, TypedDict
 
 from . import _checks as check
+from . import _hold, _trace
 from . import proto as pb
 from ._connection import Connection
-from ._event import Content, Event, encode_content
+from ._event import Content, Event, decode_value, encode_content
 from ._feeds import Feeds
 from ._query import query
-from ._session import CALLS
-from ._taskinfo import MAX_ATTEMPTS, TaskStatus
-from .errors import CallCancelled, CallFailed, InputRequired, InvalidArgument
+from ._session import APPS, CALLS
+from ._taskinfo import MAX_ATTEMPTS, TaskInfo, TaskStatus
+from .errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
+
+WhenBusy: TypeAlias = Literal["queue", "interrupt", "reject", "parallel"]
+"""What happens to a call while an earlier call of its conversation is queued or running."""
+
+Priority: TypeAlias = Literal["xlow", "low", "normal", "high", "preempt"]
+
+WHEN_BUSY = {
+    "queue": pb.WHEN_BUSY_QUEUE,
+    "interrupt": pb.WHEN_BUSY_INTERRUPT,
+    "reject": pb.WHEN_BUSY_REJECT,
+    "parallel": pb.WHEN_BUSY_PARALLEL,
+}
+_PRIORITIES = {
+    "xlow": pb.TASK_PRIORITY_XLOW,
+    "low": pb.TASK_PRIORITY_LOW,
+    "normal": pb.TASK_PRIORITY_NORMAL,
+    "high": pb.TASK_PRIORITY_HIGH,
+    "preempt": pb.TASK_PRIORITY_PREEMPT,
+}
+_APPS_OPTIONS = ("deadline", "when_busy", "replaces", "end_user", "traceparent")
 
 
 class CallOptions(TypedDict, total=False):
-    """The keyword arguments of `Client.call`."""
+    """The keyword arguments of `Client.call` and `Call.call`."""
 
     context_id: str
     """Adds the call to the caller's conversation with that id."""
@@ -29,21 +50,43 @@ class CallOptions(TypedDict, total=False):
     metadata: Mapping[str, str] | None
     media_type: str
     """The default is plain text for a str, and JSON for a dict or list."""
+    deadline: float | None
+    """The seconds after which the call fails, whether it is queued, running or waiting."""
+    when_busy: WhenBusy | None
+    """Overrides the agent's default, but cannot loosen it to `parallel`."""
+    replaces: str
+    """The id of a call that leaves the conversation, together with all later ones."""
+    end_user: str
+    """The person for whom a service calls. It gives no rights."""
+    priority: Priority | None
+    """Orders queued calls. That of a user orders only the user's own calls."""
+    traceparent: str
+    """The W3C trace context. The default is OpenTelemetry's current span, then the parent's."""
 
 
-async def create_call(
+async def make_call(connection: Connection, to: str, content: Content, options: CallOptions) -> str:
+    """Stores a call, and returns its id. In a handler of the same client it names the parent."""
+    request = build_call(connection, to, content, options)
+    request.idempotency_key = request.idempotency_key or str(uuid.uuid4())
+    hold = _hold.current.get()
+    if hold is not None and hold.connection is connection and not (hold.lost or hold.returned):
+        request.call.parent.task_id, request.call.parent.turn = hold.call_id, hold.turn
+    uses_apps = any(map(options.get, _APPS_OPTIONS))
+    return await create_call(connection, request, APPS if uses_apps else CALLS)
+
+
+def build_call(
     connection: Connection, to: str, content: Content, options: CallOptions
-) -> str:
-    """Stores a call, and returns its id."""
+) -> pb.CreateTaskRequest:
+    """Checks the arguments of a call."""
     if unknown := options.keys() - CallOptions.__optional_keys__:
         raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
     limit = connection.session.max_payload
     media_type, payload = encode_content(content, options.get("media_type", ""), limit)
-    key = check.text("key", options.get("key", ""), check.MAX_NAME)
     request = pb.CreateTaskRequest(
         payload=payload,
         context_id=check.text("context_id", options.get("context_id", ""), check.MAX_NAME),
-        idempotency_key=key or str(uuid.uuid4()),
+        idempotency_key=check.text("key", options.get("key", ""), check.MAX_NAME),
         metadata=check.mapping("metadata", options.get("metadata")),
     )
     request.call.SetInParent()
@@ -63,8 +106,28 @@ async def create_call(
     request.workspace = request_workspace
     if (attempts := options.get("attempts")) is not None:
         request.retry_policy.max_attempts = check.integer("attempts", attempts, 1, MAX_ATTEMPTS)
+    if (priority := options.get("priority")) is not None:
+        request.priority = check.choice("priority", priority, _PRIORITIES)
+    _set_apps_options(request.call, options)
+    return request
+
+
+def _set_apps_options(call: pb.CallRequest, options: CallOptions) -> None:
+    if (deadline := options.get("deadline")) is not None:
+        call.deadline_ms = check.milliseconds("deadline", deadline)
+    if (when_busy := options.get("when_busy")) is not None:
+        call.when_busy = check.choice("when_busy", when_busy, WHEN_BUSY)
+    if "replaces" in options:
+        call.replaces = check.text("replaces", options["replaces"], check.MAX_ID)
+    if "end_user" in options:
+        call.end_user = check.text("end_user", options["end_user"], check.MAX_NAME)
+    if traceparent := options.get("traceparent") or _trace.outgoing():
+        call.traceparent = check.text("traceparent", traceparent, check.MAX_NAME)
+
+
+async def create_call(connection: Connection, request: pb.CreateTaskRequest, requires: str) -> str:
     response: pb.CreateTaskResponse = await query(
-        connection, pb.UpstreamMessage(create_task=request), idempotent=True, requires=CALLS
+        connection, pb.UpstreamMessage(create_task=request), idempotent=True, requires=requires
     )
     return response.task_id
 
@@ -75,7 +138,27 @@ async def operate(
     """Applies an operation to a call exactly once."""
     operation.operation_id = str(uuid.uuid4())
     frame = pb.UpstreamMessage(task_op=operation)
-    await query(connection, frame, idempotent=True, requires=CALLS, patient=patient)
+    requires = APPS if operation.end_user else CALLS
+    await query(connection, frame, idempotent=True, requires=requires, patient=patient)
+
+
+async def send_reply(
+    connection: Connection,
+    call_id: str,
+    question: int,
+    content: Content,
+    media_type: str,
+    end_user: str,
+) -> None:
+    media_type, data = encode_content(content, media_type, connection.session.max_payload)
+    resume = pb.TaskOperation(
+        op=pb.TaskOperation.OP_TYPE_RESUME,
+        task_id=call_id,
+        events=[pb.StoredEvent(kind=pb.StoredEvent.KIND_INPUT, media_type=media_type, data=data)],
+        question=question,
+        end_user=end_user,
+    )
+    await operate(connection, resume)
 
 
 class Answer:
@@ -91,12 +174,18 @@ class Answer:
         question: The id of the last question that was read; 0 before the first.
     """
 
-    def __init__(self, connection: Connection, feeds: Feeds, call_id: str, after: int = 0) -> None:
+    _observe: Callable[[pb.StoredEvent], Awaitable[None]] | None = None
+    """Gets each event before the reader does."""
+
+    def __init__(
+        self, connection: Connection, feeds: Feeds, call_id: str, after: int = 0, end_user: str = ""
+    ) -> None:
         self.id = call_id
         self.status: TaskStatus | None = None
         self.question = 0
         self._connection = connection
         self._feeds = feeds
+        self._end_user = end_user
         self._after = self._seq = after
         self._text = io.StringIO(newline="")
 
@@ -104,22 +193,15 @@ class Answer:
         return f"<Answer {self.id}>"
 
     async def __aiter__(self) -> AsyncGenerator[Event, None]:
-        async with contextlib.aclosing(self._feeds.read(self.id, self._seq)) as batches:
+        async with contextlib.aclosing(self._batches()) as batches:
             async for batch in batches:
                 for stored in batch.events:
+                    if self._observe is not None:
+                        await self._observe(stored)
                     if stored.seq > self._seq:  # Another iteration may have taken it.
                         yield self._take(Event._decode(stored))
-        last = Event._decode(batch.status)
-        self.status = last.status
-        if last.status == "cancelled":
-            raise CallCancelled(last.reason or "the call was cancelled")
-        if last.status in ("failed", "rejected"):
-            raise CallFailed(last.reason)
-        if last.status != "completed":
-            self.question = last.question or self.question
-            asked = InputRequired(last.reason)
-            asked.id = last.question
-            raise asked
+        if error := self._outcome(Event._decode(batch.status)):
+            raise error
 
     @property
     def partial_text(self) -> str:
@@ -144,31 +226,55 @@ class Answer:
         Raises:
             StaleQuestion: That question is closed, and the call waits at another one.
             InvalidArgument: The call does not wait, for example because another window has replied.
-                Or `question` is no id, such as 0.
+                Or the reply is none of the choices, or `question` is no id, such as 0.
+            PermissionDenied: The question has approvers, and this principal is none of them.
         """
         if question is None:
             question = self.question or await self._skipped_question()
         else:
             check.integer("question", question, 1, check.MAX_INT64)
-        media_type, data = encode_content(content, media_type, self._connection.session.max_payload)
-        event = pb.StoredEvent(kind=pb.StoredEvent.KIND_INPUT, media_type=media_type, data=data)
-        resume = pb.TaskOperation(
-            op=pb.TaskOperation.OP_TYPE_RESUME, task_id=self.id, events=[event], question=question
-        )
-        await operate(self._connection, resume)
+        await send_reply(self._connection, self.id, question, content, media_type, self._end_user)
 
     async def cancel(self, reason: object = "") -> None:
-        """Cancels the call and its handler, unless the call has ended. The output stays stored."""
+        """Cancels the call, its handler and its children, unless it has ended. The output stays."""
         cancel = pb.TaskOperation(
-            op=pb.TaskOperation.OP_TYPE_CANCEL, task_id=self.id, reason=check.diagnostic(reason)
+            op=pb.TaskOperation.OP_TYPE_CANCEL,
+            task_id=self.id,
+            reason=check.diagnostic(reason),
+            end_user=self._end_user,
         )
         with contextlib.suppress(InvalidArgument):  # Only an ended task cannot be cancelled.
             await operate(self._connection, cancel)
 
+    async def info(self) -> TaskInfo:
+        """Returns the call's current state, such as the `queue_reason` of a queued call."""
+        request = pb.TaskQuery(op=pb.TaskQuery.OP_TYPE_GET, task_id=self.id)
+        frame = pb.UpstreamMessage(task_query=request)
+        return TaskInfo._decode((await query(self._connection, frame, idempotent=True)).task)
+
+    def _batches(self) -> AsyncGenerator[pb.TaskEventBatch, None]:
+        return self._feeds.read(self.id, self._seq, end_user=self._end_user)
+
+    def _outcome(self, last: Event) -> AetherError | None:
+        """Returns the exception that ends an iteration at a status."""
+        self.status = last.status
+        if last.status == "completed":
+            return None
+        if last.status == "cancelled":
+            return CallCancelled(last.reason or "the call was cancelled")
+        if last.status in ("failed", "rejected"):
+            return CallFailed(last.reason)
+        self.question = last.question or self.question
+        asked = InputRequired(last.reason)
+        asked.id, asked.data = last.question, decode_value(last.media_type, last.data)
+        asked.choices, asked.approvers = list(last.choices), list(last.approvers)
+        return asked
+
     async def _skipped_question(self) -> int:
         """Returns the id of the event after which this reader attached, if that is a question."""
         if self._after:
-            async with contextlib.aclosing(self._feeds.read(self.id, self._after - 1)) as batches:
+            batches = self._feeds.read(self.id, self._after - 1, end_user=self._end_user)
+            async with contextlib.aclosing(batches):
                 async for batch in batches:
                     if batch.events:
                         return Event._decode(batch.events[0]).question

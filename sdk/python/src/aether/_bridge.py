@@ -5,10 +5,11 @@ import concurrent.futures
 import contextlib
 import functools
 import os
+import queue
 from collections.abc import AsyncIterable, Callable, Coroutine, Iterator
-from typing import Any, Concatenate, Generic, ParamSpec, TypeVar
+from typing import Any, Concatenate, Generic, ParamSpec, TypeAlias, TypeVar
 
-from . import _call, _fork, _message
+from . import _fork
 from .errors import Closed
 
 P = ParamSpec("P")
@@ -16,6 +17,8 @@ T = TypeVar("T")
 R = TypeVar("R")
 
 _LOOP_CHECK = 1.0
+
+Jobs: TypeAlias = queue.SimpleQueue[Callable[[], None] | None]
 
 
 class Bridge:
@@ -35,7 +38,15 @@ class Bridge:
         """The loop runs in the parent of this process."""
         return _fork.inherited or self._pid != os.getpid()
 
-    def wait(self, work: Coroutine[Any, Any, R], *, bounded: bool = True) -> R:
+    def cancellation(self) -> BaseException:
+        """Returns the exception for work that was cancelled on the loop."""
+        return Closed("the client is closed")
+
+    def wait(
+        self, work: Coroutine[Any, Any, R], *, bounded: bool = True, jobs: Jobs | None = None
+    ) -> R:
+        """Runs a coroutine. While the thread waits, it runs the `jobs` that the coroutine adds."""
+
         async def run() -> R:
             # On the loop, a timeout cannot discard a result that has just arrived.
             async with asyncio.timeout(self.timeout if bounded else None):
@@ -47,6 +58,9 @@ class Bridge:
             work.close()
             raise
         try:
+            if jobs is not None:
+                future.add_done_callback(lambda _: jobs.put(None))
+                self._run_jobs(jobs)
             # A loop that closes drops the work that it has not started.
             while not (future.done() or self.loop.is_closed()):
                 with contextlib.suppress(TimeoutError):
@@ -54,7 +68,7 @@ class Bridge:
             future.cancel()
             return future.result()
         except concurrent.futures.CancelledError:
-            raise Closed("the client is closed") from None
+            raise self.cancellation() from None
         finally:
             future.cancel()  # After Ctrl-C.
 
@@ -75,6 +89,13 @@ class Bridge:
         # The loop finalises an abandoned generator.
         while found := self.wait(step()):
             yield found[0]
+
+    def _run_jobs(self, jobs: Jobs) -> None:
+        while not self.loop.is_closed():
+            with contextlib.suppress(queue.Empty):
+                if (job := jobs.get(timeout=_LOOP_CHECK)) is None:
+                    return
+                job()
 
     def _submit(self, work: Coroutine[Any, Any, R]) -> concurrent.futures.Future[R]:
         if self.forked:
@@ -134,36 +155,3 @@ def iterates(
 
     functools.update_wrapper(blocking, method)
     return blocking
-
-
-class Message(_message.MessageFields, View[_message.Message]):
-    """The blocking form of `aether.Message`, which a plain handler gets."""
-
-    def __init__(self, message: _message.Message, bridge: Bridge) -> None:
-        _message.MessageFields.__init__(self, message._frame)
-        View.__init__(self, message, bridge)
-
-    ack = calls(_message.Message.ack)
-    nack = calls(_message.Message.nack)
-    drop = calls(_message.Message.drop)
-    reply = waits(_message.Message.reply)
-
-
-class Call(_call.CallFields, View[_call.Call]):
-    """The blocking form of `aether.Call`, which a plain handler gets.
-
-    Python cannot interrupt a thread. After a cancellation, each write raises `TurnEnded`.
-    """
-
-    def __init__(self, call: _call.Call, bridge: Bridge) -> None:
-        _call.CallFields.__init__(self, call._assignment)
-        View.__init__(self, call, bridge)
-
-    write = waits(_call.Call.write)
-    write_data = waits(_call.Call.write_data)
-    history = waits(_call.Call.history)
-
-    @property
-    def cancelled(self) -> bool:
-        """The call was cancelled, or this worker no longer holds it."""
-        return self._target.cancelled

@@ -1,16 +1,28 @@
 """A call as its handler sees it."""
 
 import json
-from collections.abc import Mapping
-from typing import Any
+import math
+from collections.abc import Callable, Iterable, Mapping
+from datetime import datetime
+from typing import Any, Unpack
 
 from . import _checks as check
 from . import proto as pb
-from ._connection import Connection
+from ._answer import Answer, CallOptions
+from ._children import Children
 from ._conversation import ChatMessage, read_history
 from ._event import Content, encode_content, text_of
-from ._output import Output
-from .errors import InvalidArgument
+from ._hold import Hold
+from ._output import Source
+from ._question import Reply, build_question
+from ._replay import Replay
+from ._state import CallState
+from ._steps import current_step, require_outside_step
+from ._threads import Function
+from ._time import from_milliseconds
+from .errors import InvalidArgument, QuestionExpired
+
+USE_ASK = "a resumable handler asks with `await call.ask(...)`, not with needs_input"
 
 
 class NeedsInput(Exception):
@@ -29,6 +41,13 @@ class CallFields:
         text: The request or reply, if it is text.
         data: The request or reply as bytes.
         media_type: Empty for plain text.
+        user: The id of the user at the root of the call's tree, or "". It gives no rights.
+        end_user: The person for whom a service made the call, or "". It gives no rights.
+        parent_id: The call whose handler made this one, or "".
+        traceparent: The W3C trace context, or "".
+        deadline: When the call fails unless it has ended.
+        resumable: The call can have steps. It is False for a call that a handler without
+            `resumable=True` has begun, which continues with `needs_input`.
     """
 
     def __init__(self, assignment: pb.TaskAssignment) -> None:
@@ -44,6 +63,12 @@ class CallFields:
         self.data: bytes = call.input.data if self.resumed else assignment.payload
         self.media_type: str = call.input.media_type if self.resumed else call.media_type
         self.text: str = text_of(self.media_type, self.data)
+        self.user: str = call.user
+        self.end_user: str = call.end_user
+        self.parent_id: str = call.parent_id
+        self.traceparent: str = call.traceparent
+        self.deadline: datetime | None = from_milliseconds(call.deadline_at_ms)
+        self.resumable: bool = call.resumable
 
     def __repr__(self) -> str:
         return f"<Call {self.id} from {self.caller}>"
@@ -57,6 +82,8 @@ class CallFields:
 
         After the reply a handler runs again, possibly in another process, at no cost in attempts.
         """
+        if self.resumable:
+            raise InvalidArgument(USE_ASK)
         return NeedsInput(question)
 
 
@@ -64,13 +91,16 @@ class Call(CallFields):
     """One turn of a call. Returning from the handler completes it, and an exception fails it."""
 
     def __init__(
-        self, assignment: pb.TaskAssignment, connection: Connection, output: Output
+        self, assignment: pb.TaskAssignment, hold: Hold, children: Children, replay: Replay | None
     ) -> None:
         super().__init__(assignment)
         self.cancelled = False
         """The call was cancelled, or this worker no longer holds it."""
-        self._connection = connection
-        self._output = output
+        self.state = CallState(hold)
+        """The private store of this conversation and target."""
+        self._hold = hold
+        self._children = children
+        self._replay = replay
 
     async def write(self, text: str | bytes, *, name: str = "") -> None:
         """Appends text to the main output, or to the output `name`, such as `reasoning`.
@@ -79,17 +109,113 @@ class Call(CallFields):
         """
         if not isinstance(text, str | bytes):
             raise InvalidArgument(f"write takes a str or bytes, not {type(text).__name__}")
-        await self._output.text(check.text("name", name, check.MAX_NAME), text)
+        await self._hold.output.text(self._source(), check.text("name", name, check.MAX_NAME), text)
 
     async def write_data(self, content: Content, *, name: str = "", media_type: str = "") -> None:
         """Adds a whole part, such as JSON or an image. A URL has the type `text/uri-list`."""
         check.text("name", name, check.MAX_NAME)
-        media_type, data = encode_content(content, media_type, self._connection.session.max_payload)
-        await self._output.data(name, media_type or "text/plain", data)
+        limit = self._hold.connection.session.max_payload
+        media_type, data = encode_content(content, media_type, limit)
+        await self._hold.output.data(self._source(), name, media_type or "text/plain", data)
 
-    async def history(self) -> list[ChatMessage]:
+    async def history(self, *, finished: bool = False) -> list[ChatMessage]:
         """Returns the messages before the one that the handler is answering, oldest first.
 
-        They come from the conversation's last 100 calls, and include this call's earlier turns.
+        They come from the conversation's last 100 calls. Unless the call is resumable, they
+        include its own earlier turns.
+
+        Args:
+            finished: Omit the calls that failed, are unfinished or gave no output, and join a
+                question with the output before it. The roles then alternate.
         """
-        return await read_history(self._connection, self.id)
+        return await read_history(self._hold.connection, self.id, finished)
+
+    async def call(
+        self,
+        to: str,
+        content: Content,
+        relay: bool = False,
+        detached: bool = False,
+        **options: Unpack[CallOptions],
+    ) -> Answer:
+        """Makes a child call, which the gateway cancels when this call ends.
+
+        When the handler runs again, the nth call with the same target and content returns the
+        same child. In a resumable call, a question of the child goes to this call's caller.
+
+        Args:
+            relay: Copy the child's output into this call's, as the handler reads the answer.
+                The SDK reads the rest when the handler returns, unless the child is detached.
+            detached: The child outlives this call, and does not inherit its deadline.
+        """
+        return await self._children.call(to, content, options, relay=relay, detached=detached)
+
+    async def step(self, name: str, function: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
+        """Runs a function once for this call, and returns its stored result: JSON or bytes.
+
+        A plain function runs in a thread. The function runs again if its worker dies before the
+        result is stored; see `step_key`. Its output is valid only if its result is stored.
+
+        Args:
+            name: Unique in the call.
+
+        Raises:
+            StepFailed: The function raised an exception, or its result cannot be stored.
+                `RetryAfter`, `Drop` and a cancellation pass through unchanged.
+            CallLimit: The call has 1,000 steps.
+        """
+        return await self._step(name, Function(function, args, kwargs))
+
+    @property
+    def step_key(self) -> str:
+        """An idempotency key for the current step. It is a UUID, and the same in every run."""
+        if step := current_step(self._hold):
+            return step.key
+        raise InvalidArgument("call.step_key exists only inside a step")
+
+    async def ask(
+        self,
+        text: str,
+        *,
+        data: Any = None,
+        choices: Iterable[str] | None = None,
+        approvers: Iterable[str] | None = None,
+        timeout: float | None = None,
+    ) -> Reply:
+        """Asks a question, and releases the worker until the reply, which cancels the handler.
+
+        The handler then runs again, and the same question returns the reply.
+
+        Args:
+            data: JSON or bytes to show with the question.
+            choices: The only valid replies.
+            approvers: The ids of the only users who may reply. The default is the caller.
+            timeout: The seconds after which it raises `QuestionExpired`; 7 days by default.
+        """
+        waits = self._require_replay("call.ask").waits
+        ended = await waits.wait(build_question(text, data, choices, approvers, timeout), text)
+        if not ended.HasField("reply"):
+            raise QuestionExpired(f"no reply to the question {text[:256]!r}")
+        return Reply._decode(ended.reply)
+
+    async def sleep(self, seconds: float) -> None:
+        """Releases the worker for a time, as `ask` does. Each run must pass the same time."""
+        waits = self._require_replay("call.sleep").waits
+        delay = max(math.ceil(check.number("seconds", seconds, check.MAX_SECONDS) * 1000), 1)
+        reason = pb.WAIT_REASON_HIBERNATION
+        await waits.wait(pb.WaitSpec(reason=reason, key=f"sleep:{delay}", timeout_ms=delay))
+
+    async def _step(self, name: str, function: Function) -> Any:
+        return await self._require_replay("call.step").steps.run(name, function)
+
+    def _require_replay(self, operation: str) -> Replay:
+        if self._replay is None:
+            raise InvalidArgument(
+                f"{operation} needs a call that began in a handler with serve(resumable=True)"
+            )
+        require_outside_step(self._hold, operation)
+        return self._replay
+
+    def _source(self) -> Source:
+        step = current_step(self._hold)
+        return step.source if step else self._hold.output.handler

@@ -7,15 +7,22 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Itera
 from types import TracebackType
 from typing import Any, TypeAlias, TypeVar, Unpack, overload
 
-from . import _bridge, _exits, _fork, _keys, _threads
+from . import _bridge, _exits, _fork, _keys, _threads, _views
 from . import _checks as check
 from . import proto as pb
-from ._answer import Answer, CallOptions, create_call
+from ._answer import WHEN_BUSY, Answer, CallOptions, WhenBusy, make_call
 from ._call import Call
 from ._checkpoints import Checkpoints
 from ._connection import Connection
 from ._consumer import Consumer, Handler
-from ._conversation import CallRecord, read_conversation
+from ._conversation import (
+    CallRecord,
+    Conversation,
+    change_conversation,
+    list_conversations,
+    read_conversation,
+    scope,
+)
 from ._event import Content
 from ._feeds import Feeds
 from ._follows import Follows
@@ -27,12 +34,13 @@ from ._message import Message
 from ._options import Filter, Options
 from ._outgoing import Receipt, SendOptions
 from ._progress import Report, build_report
+from ._question import Question, list_questions
 from ._receiver import Receiver
 from ._renewal import Renewal
 from ._requests import Requests
 from ._scope import Scope
 from ._sender import Sender
-from ._server import Server, Service
+from ._server import ServeOptions, Server, Service
 from ._session import Config, Session
 from ._shutdown import Shutdown, on_sigterm
 from ._taskinfo import MAX_ATTEMPTS
@@ -44,9 +52,9 @@ from .notices import Notice
 log = logging.getLogger("aether")
 
 _MessageHandler: TypeAlias = (
-    Callable[[Message], Awaitable[object]] | Callable[[_bridge.Message], object]
+    Callable[[Message], Awaitable[object]] | Callable[[_views.Message], object]
 )
-_CallHandler: TypeAlias = Callable[[Call], Awaitable[object]] | Callable[[_bridge.Call], object]
+_CallHandler: TypeAlias = Callable[[Call], Awaitable[object]] | Callable[[_views.Call], object]
 
 M = TypeVar("M", bound=_MessageHandler)
 C = TypeVar("C", bound=_CallHandler)
@@ -70,8 +78,8 @@ class Client:
         receiver = Receiver(connection, self._sender, self._requests)
         self._consumer = Consumer(connection, receiver)
         self._scope = Scope(connection, receiver)
-        self._server = Server(connection)
         self._feeds = Feeds(connection)
+        self._server = Server(connection, self._feeds)
         self._http = HTTPCalls(connection)
         task_notices = TaskNotices(connection, self._server)
         self._tracker = task_notices.tracker
@@ -118,11 +126,18 @@ class Client:
     # Calls
 
     @overload
-    def serve(self, handler: C, /, *, concurrency: int = 16, attempts: int = 1) -> C: ...
+    def serve(self, handler: C, /, **options: Unpack[ServeOptions]) -> C: ...
     @overload
-    def serve(self, /, *, concurrency: int = 16, attempts: int = 1) -> Callable[[C], C]: ...
+    def serve(self, /, **options: Unpack[ServeOptions]) -> Callable[[C], C]: ...
     def serve(
-        self, handler: C | None = None, /, *, concurrency: int = 16, attempts: int = 1
+        self,
+        handler: C | None = None,
+        /,
+        *,
+        concurrency: int = 16,
+        attempts: int = 1,
+        resumable: bool = False,
+        when_busy: WhenBusy | None = None,
     ) -> C | Callable[[C], C]:
         """Registers the handler that answers calls to this agent or task, and to its pool.
 
@@ -133,12 +148,20 @@ class Client:
         Args:
             concurrency: The number of handlers at once. Further calls stay at the gateway.
             attempts: For calls whose caller set none. Raise it only if a retry is safe.
+            resumable: The handler's side effects are in `Call.step`. After a question, a sleep, a
+                deploy or a crash, any replica runs it again from its first line.
+            when_busy: For a call whose conversation has a queued or running call. The default is
+                `queue` for a resumable handler, and `parallel` otherwise.
         """
         check.integer("concurrency", concurrency, 1, _MAX_CONCURRENCY)
         check.integer("attempts", attempts, 1, MAX_ATTEMPTS)
+        busy = pb.WHEN_BUSY_UNSPECIFIED
+        if when_busy is not None:
+            busy = check.choice("when_busy", when_busy, WHEN_BUSY)
 
         def register(handler: C) -> C:
-            self._server.serve(Service(self._adapt(handler, _bridge.Call), concurrency, attempts))
+            function = self._adapt(handler, _views.Call)
+            self._server.serve(Service(function, concurrency, attempts, bool(resumable), busy))
             return handler
 
         return register if handler is None else register(handler)
@@ -147,24 +170,64 @@ class Client:
         """Asks an agent (`ag`), a unique task (`tu`) or a pool (`tb`).
 
         It returns when the gateway has stored the call. The call waits for an offline target, and
-        launches it if its implementation is registered. Only `Answer.cancel` stops it.
+        launches it if its implementation is registered. Only `Answer.cancel` or a `deadline` stops
+        it. In a handler it inherits the user and the trace context; `Call.call` makes a child.
         """
-        call_id = await create_call(self._connection, to, content, options)
-        return Answer(self._connection, self._feeds, call_id)
+        call_id = await make_call(self._connection, to, content, options)
+        return Answer(self._connection, self._feeds, call_id, 0, options.get("end_user", ""))
 
-    async def attach(self, call_id: str, *, after: int = 0) -> Answer:
-        """Returns the answer of an earlier call, from the event after the `seq` in `after`."""
+    async def attach(self, call_id: str, *, after: int = 0, end_user: str = "") -> Answer:
+        """Returns the answer of an earlier call, from the event after the `seq` in `after`.
+
+        With `end_user`, the call of another end user is `NotFound`.
+        """
         check.integer("after", after, 0, check.MAX_INT64)
-        await self.tasks.get(call_id)
-        return Answer(self._connection, self._feeds, call_id, after)
+        if check.text("end_user", end_user, check.MAX_NAME):
+            check.text("the task id", call_id, check.MAX_ID)
+            async for _ in self._feeds.read(call_id, 0, end_user=end_user, outline=True):
+                pass
+        else:
+            await self.tasks.get(call_id)
+        return Answer(self._connection, self._feeds, call_id, after, end_user)
 
-    def conversation(self, context_id: str, *, workspace: str = "") -> AsyncIterator[CallRecord]:
+    def questions(self, *, workspace: str = "", end_user: str = "") -> AsyncIterator[Question]:
+        """Iterates over the open questions that this principal may answer, newest call first."""
+        return list_questions(self._connection, pb.ListQuestions(**scope(workspace, end_user)))
+
+    def conversation(
+        self, context_id: str, *, workspace: str = "", end_user: str = ""
+    ) -> AsyncIterator[CallRecord]:
         """Iterates over this principal's calls in a conversation, newest first."""
-        request = pb.ConversationQuery(
-            context_id=check.text("context_id", context_id, check.MAX_NAME, required=True),
-            workspace=check.text("workspace", workspace, check.MAX_ADDRESS),
-        )
+        check.text("context_id", context_id, check.MAX_NAME, required=True)
+        request = pb.ConversationQuery(context_id=context_id, **scope(workspace, end_user))
         return read_conversation(self._connection, request)
+
+    def conversations(
+        self, *, workspace: str = "", end_user: str = ""
+    ) -> AsyncIterator[Conversation[Question]]:
+        """Iterates over this principal's conversations, last used first."""
+        request = pb.ListConversations(**scope(workspace, end_user))
+        return list_conversations(self._connection, request)
+
+    async def rename_conversation(
+        self, context_id: str, title: str, *, workspace: str = "", end_user: str = ""
+    ) -> None:
+        """Sets the title of a conversation, or raises `NotFound`."""
+        rename = pb.ConversationOperation(
+            op=pb.ConversationOperation.OP_TYPE_RENAME,
+            title=check.text("title", title, check.MAX_NAME),
+            **scope(workspace, end_user),
+        )
+        await change_conversation(self._connection, rename, context_id)
+
+    async def delete_conversation(
+        self, context_id: str, *, workspace: str = "", end_user: str = ""
+    ) -> None:
+        """Cancels a conversation's open calls, and erases its calls, their trees and its state."""
+        delete = pb.ConversationOperation(
+            op=pb.ConversationOperation.OP_TYPE_DELETE, **scope(workspace, end_user)
+        )
+        await change_conversation(self._connection, delete, context_id)
 
     async def http_request(
         self, to: str, method: str, path: str, **options: Unpack[HTTPOptions]
@@ -265,7 +328,7 @@ class Client:
         ordered = concurrency > 1 and not unordered
 
         def register(handler: M) -> M:
-            function = self._adapt(handler, _bridge.Message)
+            function = self._adapt(handler, _views.Message)
             self._consumer.set_handler(Handler(function, concurrency, ordered, explicit_acks))
             return handler
 
@@ -364,8 +427,8 @@ class Client:
         """Waits for running handlers and pending sends, then disconnects cleanly.
 
         After `timeout`, by default `close_timeout`, or when it is cancelled, it cancels the
-        handlers. Their messages lose no attempt, and their calls fail. It returns whether all work
-        finished. In a handler it only begins to close, and returns False.
+        handlers. Their messages and resumable calls lose no attempt, and other calls fail. It
+        returns whether all work finished. In a handler it only begins to close, and returns False.
         """
         if timeout is not None:
             check.number("timeout", timeout, check.MAX_SECONDS)

@@ -17,12 +17,14 @@ from ._credentials import Credentials
 from ._link import Link
 from ._notifier import Notifier
 from ._retry import ReconnectPolicy
-from ._session import CALLS, FLOW, JOBS, TASKS, Session
+from ._session import APPS, CALLS, FLOW, JOBS, TASKS, Session
 from ._transport import open_channel
 from ._version import __version__
-from .errors import AetherError, Closed, Unauthenticated, Unavailable
+from .errors import AetherError, Closed, Unauthenticated, Unavailable, Unsupported
 
 log = logging.getLogger("aether")
+
+_EXTENSIONS = (JOBS, FLOW, TASKS, CALLS, APPS)
 
 _QUIET_RENEWAL_AFTER = 1.0
 """How long a session must have lasted for the client to replace its expired token at once."""
@@ -201,7 +203,7 @@ class Connection:
                 runtime=f"python{platform.python_version()}", os=sys.platform
             ),
             client_instance=self._instance,
-            extensions=[pb.ExtensionDeclaration(uri=uri) for uri in (JOBS, FLOW, TASKS, CALLS)],
+            extensions=[pb.ExtensionDeclaration(uri=uri) for uri in _EXTENSIONS],
             max_tasks=options.max_tasks,
             running_tasks=True,
             card=encode_card(options.card),
@@ -221,6 +223,12 @@ class Connection:
             if not credentials:
                 error.add_note("Set AETHER_TOKEN, or pass token= to aether.connect.")
             raise
+        if self.identity.replica and not link.supports(APPS):
+            await link.close()
+            raise Unsupported(
+                f"a service needs a specifier, because the gateway does not support {APPS}",
+                retryable=previous is not None,
+            )
         self.presented = credentials
         return link
 

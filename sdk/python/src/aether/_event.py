@@ -1,5 +1,6 @@
 """The stored events of a call, and the content that they carry."""
 
+import contextlib
 import json
 from dataclasses import dataclass
 from datetime import datetime
@@ -16,7 +17,8 @@ EventKind: TypeAlias = Literal["text", "data", "status", "input", "reset", "unkn
 Content: TypeAlias = check.Payload | dict[str, Any] | list[Any]
 """Text, bytes, or a dict or list that the SDK encodes as JSON."""
 
-_JSON = "application/json"
+JSON = "application/json"
+_BYTES = "application/octet-stream"
 _ASKING = (pb.TASK_STATUS_WAITING_INPUT, pb.TASK_STATUS_WAITING_AUTHORITY)
 _KINDS: dict[int, EventKind] = {
     pb.StoredEvent.KIND_TEXT: "text",
@@ -33,15 +35,17 @@ class Event:
 
     Attributes:
         seq: Counts from 1, without holes.
-        kind: `reset` begins a new attempt, and voids the earlier output. The output of the finished
-            turns follows again.
+        kind: `reset` voids all earlier output. The output that remains valid follows again.
         text: The next piece of the main output. It is empty for all other events.
         name: The output that the event belongs to; empty for the main output.
-        data: The content of a `text`, `data` or `input` event.
+        data: The content of a `text`, `data` or `input` event, or the data of a question.
         status: The new status, in a `status` event.
         reason: The error or the question, in a `status` event.
         question: The id of the question that a `status` event asks; otherwise 0.
         origin_seq: For output that follows a `reset` again, the `seq` at which it first ended.
+        choices: The only valid replies to a question; empty if any is valid.
+        approvers: The only users who may reply to a question.
+        by: The user id or the identity that replied, in an `input` event.
     """
 
     seq: int
@@ -56,6 +60,9 @@ class Event:
     time: datetime | None
     question: int = 0
     origin_seq: int = 0
+    choices: tuple[str, ...] = ()
+    approvers: tuple[str, ...] = ()
+    by: str = ""
 
     def json(self) -> Any:
         """Parses `data` as JSON."""
@@ -65,19 +72,23 @@ class Event:
     def _decode(cls, event: pb.StoredEvent) -> Self:
         kind, data = _KINDS.get(event.kind, "unknown"), event.data
         is_status = kind == "status"
+        asked = event.question if is_status and event.HasField("question") else None
         return cls(
             seq=event.seq,
             attempt=event.attempt,
             kind=kind,
             text=data.decode(errors="replace") if kind == "text" and not event.name else "",
             name=event.name,
-            media_type=event.media_type,
-            data=b"" if is_status else data,
+            media_type=asked.media_type if asked else event.media_type,
+            data=asked.data if asked else b"" if is_status else data,
             status=status_of(event.status) if is_status else None,
             reason=data.decode(errors="replace") if is_status else "",
             time=from_milliseconds(event.at_ms),
             question=event.seq if event.status in _ASKING and not event.paused else 0,
             origin_seq=event.origin_seq,
+            choices=tuple(asked.choices) if asked else (),
+            approvers=tuple(asked.approvers) if asked else (),
+            by=event.by,
         )
 
 
@@ -85,25 +96,42 @@ def encode_content(content: Content, media_type: str, limit: int) -> tuple[str, 
     """Returns the media type and the bytes of content. Plain text has no media type."""
     check.text("media_type", media_type, check.MAX_NAME)
     if isinstance(content, dict | list):
-        try:
-            encoded = json.dumps(
-                content, ensure_ascii=False, allow_nan=False, separators=(",", ":")
-            )
-        except (TypeError, ValueError, RecursionError) as error:
-            raise InvalidArgument(f"the content cannot be encoded as JSON: {error}") from None
-        return media_type or _JSON, check.payload("the content", encoded, limit)
+        return media_type or JSON, encode_value("the content", content, limit)[1]
     data = check.payload("the content", content, limit)
-    if media_type.partition(";")[0].strip().lower() == _JSON:
+    if _is_json(media_type):
         try:
             json.loads(data.decode(), parse_constant=_reject_constant)
         except (ValueError, RecursionError):
             raise InvalidArgument("the content is not valid JSON") from None
-    return media_type or ("" if isinstance(content, str) else "application/octet-stream"), data
+    return media_type or ("" if isinstance(content, str) else _BYTES), data
+
+
+def encode_value(name: str, value: object, limit: int) -> tuple[str, bytes]:
+    """Returns the media type and the bytes of a value, which is bytes or any JSON."""
+    if isinstance(value, bytes | bytearray | memoryview):
+        return _BYTES, check.payload(name, value, limit)
+    try:
+        encoded = json.dumps(value, ensure_ascii=False, allow_nan=False, separators=(",", ":"))
+    except (TypeError, ValueError, RecursionError) as error:
+        raise InvalidArgument(f"{name} cannot be encoded as JSON: {error}") from None
+    return JSON, check.payload(name, encoded, limit)
+
+
+def decode_value(media_type: str, data: bytes) -> Any:
+    """Returns JSON as its value, text as a str, other data as bytes, and None for no data."""
+    if _is_json(media_type):
+        with contextlib.suppress(ValueError, RecursionError):
+            return json.loads(data)
+    return (text_of(media_type, data) or data) if media_type else None
 
 
 def text_of(media_type: str, data: bytes) -> str:
     """Returns content as text, or "" if its media type is not a text type."""
     return data.decode(errors="replace") if not media_type or media_type.startswith("text/") else ""
+
+
+def _is_json(media_type: str) -> bool:
+    return media_type.partition(";")[0].strip().lower() == JSON
 
 
 def _reject_constant(name: str) -> None:

@@ -10,13 +10,14 @@ from . import proto as pb
 from ._connection import Connection, Part
 from ._link import Link
 from ._query import ask, query_backoff, require
-from ._session import CALLS
+from ._session import APPS, CALLS
 from .errors import AetherError, UnknownOutcome
 
 WINDOW = 1 << 20
 """The bytes of events per subscription. It bounds the memory of a slow reader."""
 
 _Batch = pb.TaskEventBatch
+_Subscribe = pb.SubscribeTaskEvents
 
 
 class _Feed:
@@ -45,17 +46,25 @@ class Feeds(Part):
         self._feeds: dict[str, _Feed] = {}
         connection.routes["task_event_batch"] = self._on_batch
 
-    async def read(self, task_id: str, after: int) -> AsyncGenerator[pb.TaskEventBatch, None]:
-        """Yields the batches after an event, once each. The last has the call's `status`."""
+    async def read(
+        self, task_id: str, after: int, *, end_user: str = "", outline: bool = False
+    ) -> AsyncGenerator[pb.TaskEventBatch, None]:
+        """Yields the batches after an event, once each. The last has the call's `status`.
+
+        Args:
+            outline: Yield only the events that are already stored, without the output.
+        """
         backoff = query_backoff()
         while True:
             link = await self._connection.usable_link()
-            require(link, CALLS)
-            request = pb.SubscribeTaskEvents(
+            require(link, APPS if end_user else CALLS)
+            request = _Subscribe(
                 subscription_id=str(next(self._ids)),
                 task_id=task_id,
                 after_seq=after,
-                until=pb.SubscribeTaskEvents.UNTIL_WAITING,
+                until=_Subscribe.UNTIL_STORED if outline else _Subscribe.UNTIL_WAITING,
+                skip_output=outline,
+                end_user=end_user,
                 max_bytes=WINDOW,
             )
             feed = self._feeds[request.subscription_id] = _Feed()
@@ -66,7 +75,7 @@ class Feeds(Part):
                         after = batch.events[-1].seq
                         backoff.reset()
                     yield batch
-                    if batch.end in (_Batch.END_TERMINAL, _Batch.END_WAITING):
+                    if batch.end in (_Batch.END_TERMINAL, _Batch.END_WAITING, _Batch.END_STORED):
                         return
                     if batch.end == _Batch.END_ERROR:
                         raise _status.from_code(batch.error_code, batch.error_message)

@@ -1,5 +1,6 @@
 """The principal that a connection claims to be."""
 
+import secrets
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Self
@@ -27,9 +28,16 @@ class Identity:
 
     kind: str
     segments: tuple[str, ...]
+    replica: bool = False
+    """It is one replica of a service, and its specifier is generated."""
 
     @classmethod
     def of(cls, kind: str, segments: Sequence[str], separator: str = "/") -> Self:
+        """An agent without a specifier is a worker of its pool, and a service a replica."""
+        if kind == "ag" and len(segments) == 2:
+            kind = "ta"
+        if kind == "sv" and len(segments) == 1 and segments[0]:
+            return cls(kind, (segments[0], f"py-{secrets.token_hex(8)}"), replica=True)
         names = _SEGMENTS[kind]
         if len(segments) != len(names) or not all(segments):
             given, expected = separator.join(segments), separator.join(names)
@@ -84,6 +92,7 @@ class Identity:
                 init.user.user_id, init.user.window_id = self.segments
             case "sv":
                 init.service.implementation, init.service.specifier = self.segments
+                init.service.replica = self.replica
             case "br":
                 init.bridge.implementation, init.bridge.specifier = self.segments
             case "orc":

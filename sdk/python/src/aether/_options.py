@@ -64,7 +64,7 @@ class Options:
     """
 
     agent: str | None = None
-    """An agent: `workspace/implementation/specifier`."""
+    """An agent: `workspace/implementation/specifier`. Without a specifier it is a `worker`."""
     unique_task: str | None = None
     """A named task: `workspace/implementation/specifier`."""
     worker: str | None = None
@@ -72,7 +72,7 @@ class Options:
     user: str | None = None
     """A user id; see `window` and `workspace`."""
     service: str | None = None
-    """A service: `implementation/specifier`."""
+    """A service: `implementation/specifier`. Replicas without a specifier share their calls."""
     bridge: str | None = None
     """A bridge: `implementation/specifier`."""
     orchestrator: str | None = None

@@ -5,6 +5,7 @@ import codecs
 import collections
 import contextlib
 import dataclasses
+from collections.abc import Iterable, Iterator
 
 from . import _fork
 from . import proto as pb
@@ -26,11 +27,25 @@ class _Piece:
     media_type: str
     """Empty for text."""
     data: bytearray
+    step: str = ""
+    child_id: str = ""
+    child_seq: int = 0
+
+    def continues(self, last: "_Piece") -> bool:
+        """Whether both are text of the same output and origin."""
+        same = self.name == last.name and self.step == last.step and self.child_id == last.child_id
+        return same and not self.media_type and not last.media_type
 
     def encode(self) -> pb.StoredEvent:
         kind = pb.StoredEvent.KIND_DATA if self.media_type else pb.StoredEvent.KIND_TEXT
         return pb.StoredEvent(
-            kind=kind, name=self.name, media_type=self.media_type, data=bytes(self.data)
+            kind=kind,
+            name=self.name,
+            media_type=self.media_type,
+            data=bytes(self.data),
+            step=self.step,
+            child_id=self.child_id,
+            child_seq=self.child_seq,
         )
 
 
@@ -69,47 +84,112 @@ class Characters:
         return whole
 
 
+class Source:
+    """The origin of output: a step, or the handler outside its steps."""
+
+    def __init__(self, step: str = "") -> None:
+        self.step = step
+        self.characters = Characters()
+        self.open = True
+        self.wrote = False
+        self.stored: dict[str, pb.WrittenOutput] = {}
+        """The output of earlier turns that this one has not yet repeated, by name."""
+
+    def require_whole_characters(self) -> None:
+        if self.characters.incomplete:
+            raise InvalidArgument("the output ends inside a character")
+
+
 class Output:
     """The output of one turn. Writers wait while a full batch is buffered."""
 
     def __init__(self, connection: Connection, task_id: str, turn: int) -> None:
         self.offset = 0
         """The number of events that the gateway has confirmed."""
-        self.characters = Characters()
+        self.handler = Source()
         self._connection = connection
         self._task_id = task_id
         self._turn = turn
         self._limit = min(connection.session.max_payload, _MAX_BATCH)
         self._pieces: collections.deque[_Piece] = collections.deque()
+        self._added = 0
         self._size = 0
-        self._closed: AetherError | None = None
+        self._paused = False
+        self._closed: AetherError | asyncio.CancelledError | None = None
         self._work = asyncio.Event()
         self._urgent = asyncio.Event()
-        self._room = asyncio.Event()
+        self._changed = asyncio.Event()
 
-    async def text(self, name: str, text: str | bytes) -> None:
-        await self._wait_for_room()
-        data = self.characters.complete(name, text)
+    def restore(self, written: Iterable[pb.WrittenOutput]) -> None:
+        """Skips the output that earlier turns have stored outside their steps."""
+        self.handler.stored = {output.name: output for output in written}
+
+    async def text(self, source: Source, name: str, text: str | bytes) -> None:
+        await self._admit(source)
+        data = source.characters.complete(name, text)
         start = 0
+        if stored := source.stored.get(name):
+            start = min(stored.text_bytes, len(data))
+            stored.text_bytes -= start
+            while _continues(data, start):  # This turn's text differs from the stored one.
+                start += 1
         while start < len(data):
             end = start + max(self._limit, 4)
-            while end < len(data) and data[end] & 0xC0 == 0x80:  # a continuation byte
+            while _continues(data, end):
                 end -= 1
-            self._add(name, "", data[start:end])
+            self._add(_Piece(name, "", bytearray(data[start:end]), source.step))
             start = end
 
-    async def data(self, name: str, media_type: str, data: bytes) -> None:
-        await self._wait_for_room()
-        self._add(name, media_type, data)
+    async def data(self, source: Source, name: str, media_type: str, data: bytes) -> None:
+        await self._admit(source)
+        if (stored := source.stored.get(name)) and stored.parts:
+            stored.parts -= 1
+        else:
+            self._add(_Piece(name, media_type, bytearray(data), source.step))
+
+    def relay(self, child_id: str, event: pb.StoredEvent) -> None:
+        """Copies a child's event after `wait_for_room`. A split could lose a part in a crash."""
+        is_data = event.kind == pb.StoredEvent.KIND_DATA
+        media_type = event.media_type if is_data else ""
+        self._add(_Piece(event.name, media_type, bytearray(event.data), "", child_id, event.seq))
+
+    async def wait_for_room(self) -> None:
+        _fork.check()
+        # A handler that never waits would otherwise starve the stream and miss its cancellation.
+        await asyncio.sleep(0)
+        while (self._full or self._paused) and not self._closed:
+            self._changed.clear()
+            await self._changed.wait()
+        self._check_open()
+
+    async def flush(self) -> None:
+        """Waits until the gateway has stored all that is written."""
+        added = self._added
+        while self.offset < added and not self._closed:
+            if self._pieces:
+                self._urgent.set()
+            self._changed.clear()
+            await self._changed.wait()
+        self._check_open()
+
+    @contextlib.contextmanager
+    def paused(self) -> Iterator[None]:
+        """Makes writers wait."""
+        self._paused = True
+        try:
+            yield
+        finally:
+            self._paused = False
+            self._changed.set()
 
     def recheck(self) -> None:
         """Asks whether the turn still runs, because its end may have been lost with a session."""
         self._work.set()
 
-    def close(self, reason: AetherError | None = None) -> None:
+    def close(self, reason: AetherError | asyncio.CancelledError | None = None) -> None:
         """Rejects further writes with the first reason, and makes `pump` return."""
         self._closed = self._closed or reason or TurnEnded("the handler has returned")
-        for event in (self._work, self._urgent, self._room):
+        for event in (self._work, self._urgent, self._changed):
             event.set()
 
     async def pump(self) -> list[pb.StoredEvent]:
@@ -135,29 +215,33 @@ class Output:
         frame = pb.UpstreamMessage(append_task_events=request)
         await query(self._connection, frame, idempotent=True, patient=True)
         self.offset += len(events)
+        self._changed.set()
 
     @property
     def _full(self) -> bool:
         return self._size >= self._limit or len(self._pieces) >= _MAX_EVENTS
 
-    async def _wait_for_room(self) -> None:
-        _fork.check()
-        # A handler that never waits would otherwise starve the stream and miss its cancellation.
-        await asyncio.sleep(0)
-        while self._full and not self._closed:
-            self._room.clear()
-            await self._room.wait()
-        if self._closed:
+    def _check_open(self) -> None:
+        if isinstance(self._closed, AetherError):
             raise self._closed._copy()
+        if self._closed:
+            raise asyncio.CancelledError(*self._closed.args)
 
-    def _add(self, name: str, media_type: str, data: bytes) -> None:
+    async def _admit(self, source: Source) -> None:
+        await self.wait_for_room()
+        if not source.open:
+            raise TurnEnded(f"the step {source.step!r} has ended")
+        source.wrote = True
+
+    def _add(self, piece: _Piece) -> None:
         last = self._pieces[-1] if self._pieces else None
-        same_text = last and not media_type and not last.media_type and last.name == name
-        if last and same_text and len(last.data) + len(data) <= self._limit:
-            last.data += data
+        if last and piece.continues(last) and len(last.data) + len(piece.data) <= self._limit:
+            last.data += piece.data
+            last.child_seq = piece.child_seq
         else:
-            self._pieces.append(_Piece(name, media_type, bytearray(data)))
-        self._size += len(data)
+            self._pieces.append(piece)
+            self._added += 1
+        self._size += len(piece.data)
         self._work.set()
         if self._full:
             self._urgent.set()
@@ -172,5 +256,10 @@ class Output:
             batch.append(self._pieces.popleft().encode())
             size += length
         self._size -= size
-        self._room.set()
+        self._changed.set()
         return batch
+
+
+def _continues(data: bytes, index: int) -> bool:
+    """Whether a byte is inside a character."""
+    return index < len(data) and data[index] & 0xC0 == 0x80

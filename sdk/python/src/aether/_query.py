@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+from collections.abc import AsyncIterator
 from typing import Any
 
 from . import _status
@@ -55,6 +56,19 @@ async def query(
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(delay):
                 await connection.done.wait()
+
+
+async def pages(
+    connection: Connection, frame: pb.UpstreamMessage, requires: str
+) -> AsyncIterator[Any]:
+    """Yields the responses to a request that has a `page_token`."""
+    request = getattr(frame, frame.WhichOneof("payload") or "")
+    while True:
+        page = await query(connection, frame, idempotent=True, requires=requires)
+        yield page
+        if not page.next_page_token:
+            return
+        request.page_token = page.next_page_token
 
 
 async def ask(link: Link, frame: pb.UpstreamMessage) -> Any:

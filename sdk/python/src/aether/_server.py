@@ -3,16 +3,28 @@
 import asyncio
 import dataclasses
 import logging
+from typing import TypedDict
 
 from . import proto as pb
+from ._answer import WhenBusy
 from ._connection import Connection, Part
+from ._feeds import Feeds
 from ._link import Link
 from ._query import insist
-from ._session import CALLS
+from ._session import APPS, CALLS
 from ._turn import CallHandler, Turn
 from .errors import AetherError, InvalidArgument, Unsupported
 
 log = logging.getLogger("aether")
+
+
+class ServeOptions(TypedDict, total=False):
+    """The keyword arguments of `Client.serve`."""
+
+    concurrency: int
+    attempts: int
+    resumable: bool
+    when_busy: WhenBusy | None
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -20,14 +32,17 @@ class Service:
     handler: CallHandler
     concurrency: int
     attempts: int
+    resumable: bool
+    when_busy: pb.WhenBusy
 
 
 class Server(Part):
     """Runs one turn per assignment. The gateway bounds their number."""
 
-    def __init__(self, connection: Connection) -> None:
+    def __init__(self, connection: Connection, feeds: Feeds) -> None:
         self.running: dict[asyncio.Task[None], Turn] = {}
         self._connection = connection
+        self._feeds = feeds
         self._service: Service | None = None
         self._busy: set[Turn] = set()
         """The turns that have a slot. A cancelled handler keeps its slot until it returns."""
@@ -35,14 +50,16 @@ class Server(Part):
         self._latest: dict[str, Turn] = {}
         self._stopped = False
         connection.routes["turn_ended"] = self._on_turn_ended
+        connection.routes["release_call"] = self._on_release_call
 
     def serve(self, service: Service) -> None:
         connection = self._connection
         connection.check_open()
         if not connection.identity.is_worker:
             raise InvalidArgument("only agents and tasks serve calls", code="ERR_INVALID_PRINCIPAL")
-        if CALLS not in connection.session.extensions:
-            raise Unsupported(f"the gateway does not support {CALLS}")
+        required = APPS if service.resumable or service.when_busy else CALLS
+        if required not in connection.session.extensions:
+            raise Unsupported(f"the gateway does not support {required}")
         if self._service is not None:
             raise InvalidArgument("the client already has a call handler")
         self._service = service
@@ -50,12 +67,14 @@ class Server(Part):
             self.attach(connection.link)
 
     def stop(self) -> None:
-        """Takes no more calls. The running ones continue."""
+        """Takes no more calls. Resumable ones leave after their running steps; others continue."""
         self._stopped = True
         self._announce()
+        for turn in self.running.values():
+            turn.drain()
 
     async def interrupt(self) -> None:
-        """Cancels the handlers and fails their attempts."""
+        """Cancels the handlers and ends their turns."""
         turns = [turn for turn in self.running.values() if turn.claimed]
         await asyncio.gather(*(turn.interrupt() for turn in turns), return_exceptions=True)
 
@@ -76,7 +95,8 @@ class Server(Part):
             if previous.number >= assignment.turn:
                 return
             previous.end()
-        turn = self._latest[assignment.task_id] = Turn(self._connection, assignment, self._on_end)
+        turn = Turn(self._connection, self._feeds, assignment, self._on_linger)
+        self._latest[assignment.task_id] = turn
         task = asyncio.create_task(self._run(turn))
         self.running[task] = turn
         task.add_done_callback(self._forget)
@@ -86,14 +106,19 @@ class Server(Part):
         if turn is not None and turn.number <= frame.turn:
             turn.end()
 
-    def _on_end(self, turn: Turn) -> None:
+    def _on_release_call(self, link: Link, frame: pb.ReleaseCall) -> None:
+        turn = self._latest.get(frame.task_id)
+        if turn is not None and turn.number == frame.turn:
+            turn.yield_slot()
+
+    def _on_linger(self, turn: Turn) -> None:
         if turn in self._busy:
             self._announce()
 
     def _release(self, turn: Turn) -> None:
         if turn in self._busy:
             self._busy.remove(turn)
-            if turn.call.cancelled:
+            if turn.lingering:
                 self._announce()
 
     def _recheck(self) -> None:
@@ -102,11 +127,21 @@ class Server(Part):
 
     def _lingering(self) -> int:
         """Counts the handlers that still run, although the gateway has freed their slots."""
-        return sum(turn.call.cancelled for turn in self._busy)
+        return sum(turn.lingering for turn in self._busy)
 
-    def _has_room(self) -> bool:
+    def _has_room(self, turn: Turn) -> bool:
         service = self._service
-        return service is not None and not self._stopped and len(self._busy) < service.concurrency
+        if service is None:
+            return False
+        if turn.borrowed:  # An ancestor that cannot be released finishes only after this call.
+            return not self._stopped or not service.resumable
+        if self._stopped:
+            return False
+        limit = service.concurrency
+        return (
+            len(self._busy) < limit
+            or sum(not t.borrowed or t.lingering for t in self._busy) < limit
+        )
 
     def _announce(self) -> asyncio.Future[object] | None:
         """Sends the current capacity, if there is a session."""
@@ -120,9 +155,11 @@ class Server(Part):
             async with self._announcing:  # A retry must not overtake a newer announcement.
                 lingering = self._lingering()
                 request = pb.ServeCalls(
-                    concurrency=0 if self._stopped else service.concurrency - lingering,
+                    concurrency=0 if self._stopped else max(service.concurrency - lingering, 0),
                     max_attempts=service.attempts,
                     lingering=lingering,
+                    resumable=service.resumable,
+                    when_busy=service.when_busy,
                 )
                 await insist(link, pb.UpstreamMessage(serve_calls=request))
         except AetherError as error:
@@ -131,11 +168,11 @@ class Server(Part):
     async def _run(self, turn: Turn) -> None:
         try:
             # Without the announcement, the gateway would assign a returned call here again.
-            if not self._has_room() and (announced := self._announce()):
+            if not self._has_room(turn) and (announced := self._announce()):
                 await asyncio.wait([announced])
             if turn.call.cancelled:
                 return
-            if self._service is None or not self._has_room():
+            if self._service is None or not self._has_room(turn):
                 if not self._stopped and not self._lingering():
                     self._recheck()  # The gateway saw a free slot, so a turn may have ended.
                 await turn.give_back()

@@ -15,6 +15,7 @@ JOBS = "urn:aether:jobs"
 FLOW = "urn:aether:flow"
 TASKS = "urn:aether:tasks"
 CALLS = "urn:aether:calls"
+APPS = "urn:aether:apps"
 
 _FRAME_OVERHEAD = 64 << 10
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from typing import Literal, Self, TypeAlias, cast
 
 from . import proto as pb
-from ._time import from_seconds
+from ._time import from_milliseconds, from_seconds
 
 TaskStatus: TypeAlias = Literal[
     "queued",
@@ -53,6 +53,9 @@ class TaskInfo:
     Attributes:
         worker: The identity that works on it, or "".
         reason: Why it failed or was cancelled.
+        queue_reason: Why a queued call has not started.
+        user: The user at the root of a call's tree, or "".
+        deadline: When a call fails unless it has ended.
     """
 
     id: str
@@ -69,6 +72,10 @@ class TaskInfo:
     created: datetime | None
     started: datetime | None
     ended: datetime | None
+    queue_reason: str = ""
+    user: str = ""
+    end_user: str = ""
+    deadline: datetime | None = None
 
     @property
     def terminal(self) -> bool:
@@ -92,4 +99,8 @@ class TaskInfo:
             created=from_seconds(info.created_at),
             started=from_seconds(info.started_at),
             ended=from_seconds(info.completed_at),
+            queue_reason=info.queue_reason,
+            user=info.user,
+            end_user=info.end_user,
+            deadline=from_milliseconds(info.deadline_at_ms),
         )

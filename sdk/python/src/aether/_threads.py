@@ -3,14 +3,18 @@
 import asyncio
 import contextlib
 import contextvars
+import functools
 import inspect
 import threading
 from collections.abc import Awaitable, Callable
-from typing import Any, TypeVar
+from typing import Any, TypeAlias, TypeVar
 
 from .errors import InvalidArgument
 
 T = TypeVar("T")
+
+Executor: TypeAlias = Callable[[Callable[[], None]], None]
+"""Hands a job to another thread."""
 
 handling: contextvars.ContextVar[object] = contextvars.ContextVar("handling", default=None)
 """The connection whose handler is running. That handler must not wait for its own end."""
@@ -21,18 +25,25 @@ def is_async(function: Callable[..., object]) -> bool:
     if not callable(function):
         raise InvalidArgument(f"expected a function, not {type(function).__name__}")
     if inspect.isasyncgenfunction(function) or inspect.isgeneratorfunction(function):
-        raise InvalidArgument("a handler must not be a generator")
+        raise InvalidArgument("a handler or a step must not be a generator")
     return inspect.iscoroutinefunction(function) or inspect.iscoroutinefunction(
         type(function).__call__
     )
 
 
-def start(function: Callable[..., T], *args: object) -> asyncio.Future[T]:
-    """Calls a function in a new thread.
+def _new_thread(job: Callable[[], None]) -> None:
+    """Starts a thread for a job.
 
     The loop's executor would limit the concurrency to a few threads, and the interpreter would
     wait for them when it exits.
     """
+    threading.Thread(target=job, name="aether-handler", daemon=True).start()
+
+
+def start(
+    function: Callable[..., T], *args: object, executor: Executor = _new_thread
+) -> asyncio.Future[T]:
+    """Calls a function in another thread, with the current context."""
     loop = asyncio.get_running_loop()
     future: asyncio.Future[T] = loop.create_future()
 
@@ -57,9 +68,35 @@ def start(function: Callable[..., T], *args: object) -> asyncio.Future[T]:
         with contextlib.suppress(RuntimeError):  # The loop has closed.
             loop.call_soon_threadsafe(settle, result, error)
 
-    context = contextvars.copy_context()
-    threading.Thread(target=context.run, args=(run,), name="aether-handler", daemon=True).start()
+    executor(functools.partial(contextvars.copy_context().run, run))
     return future
+
+
+class Function:
+    """A plain or an async function with its arguments."""
+
+    def __init__(
+        self,
+        function: Callable[..., object],
+        args: tuple[object, ...],
+        kwargs: dict[str, object],
+        executor: Executor = _new_thread,
+    ) -> None:
+        if inspect.isawaitable(function):
+            discard(function)
+            raise InvalidArgument("pass the function and its arguments; do not call it")
+        self.is_async = is_async(function)
+        self._call: Callable[[], Any] = functools.partial(function, *args, **kwargs)
+        self._executor = executor
+
+    def start(self) -> Awaitable[object]:
+        return self._call() if self.is_async else start(self._call, executor=self._executor)
+
+
+def discard(awaitable: object) -> None:
+    """Prevents the warning about a coroutine that was never awaited."""
+    if inspect.iscoroutine(awaitable):
+        awaitable.close()
 
 
 async def invoke(function: Callable[..., T | Awaitable[T]], *args: object) -> T:

@@ -6,15 +6,20 @@ from collections.abc import Awaitable, Callable
 from typing import TypeAlias
 
 from . import _checks as check
+from . import _hold, _trace
 from . import proto as pb
 from ._acks import Settlement, Verdict
 from ._answer import operate
-from ._call import Call, NeedsInput
+from ._call import USE_ASK, Call, NeedsInput
+from ._children import Children
 from ._connection import Connection
 from ._exits import Containment
 from ._failure import leaves, settlement_of
-from ._output import Output
+from ._feeds import Feeds
+from ._hold import Hold
+from ._replay import Replay
 from ._threads import handling
+from ._waits import wait_for
 from .errors import AetherError, InvalidArgument, NotFound, TurnEnded
 
 CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
@@ -22,35 +27,74 @@ CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
 _Operation = pb.TaskOperation
 
 
+_UNWIND = 0.01
+"""The seconds in which a cancellation spreads through the handler's tasks by itself."""
+
+
 class Turn:
-    """The worker's side of one assignment. It calls `on_end` when the worker loses the call."""
+    """The worker's side of one assignment. It calls `on_linger` when it begins to linger."""
 
     def __init__(
         self,
         connection: Connection,
+        feeds: Feeds,
         assignment: pb.TaskAssignment,
-        on_end: Callable[["Turn"], None],
+        on_linger: Callable[["Turn"], None],
     ) -> None:
+        call = assignment.call
+        self._hold = hold = Hold(connection, assignment, self.end)
+        self._replay = replay = Replay(hold) if call.resumable else None
+        first_run = not call.replay and assignment.attempt <= 1 and not call.HasField("input")
+        waits = replay.waits if replay else None
+        self._children = Children(hold, feeds, waits, first_run=first_run)
         self.number: int = assignment.turn
-        self.output = Output(connection, assignment.task_id, assignment.turn)
-        self.call = Call(assignment, connection, self.output)
+        self.borrowed: bool = call.borrowed
+        self.output = hold.output
+        self.call = Call(assignment, hold, self._children, replay)
         self.claimed = False
+        self.lingering = False
+        """The gateway has freed the slot, although the handler may still run."""
         self._connection = connection
+        self._has_journal: bool = call.replay
         self._handling: asyncio.Task[pb.TaskOperation] | None = None
-        self._on_end = on_end
+        self._on_linger = on_linger
         self._rejected = False
+        self._draining = False
 
     def end(self) -> None:
         """Cancels the handler, because this worker no longer holds the call."""
-        if not self.call.cancelled:
-            self.call.cancelled = True
-            self.output.close(
-                TurnEnded("the call was cancelled, or this worker no longer holds it")
-            )
-            # A second cancellation would abandon a thread, and free its slot while it runs.
-            if self._handling is not None and not self._rejected:
-                self._handling.cancel()
-            self._on_end(self)
+        hold = self._hold
+        if self.call.cancelled:
+            return
+        self.call.cancelled, hold.lost = True, not hold.returned
+        self.output.close(hold.interruption())
+        # A second cancellation would abandon a thread, and free its slot while it runs.
+        if self._handling is not None and not self._rejected:
+            self._handling.cancel()
+        if not hold.releasing:  # A released handler usually ends in time to save two requests.
+            self._linger()
+        if hold.lost:
+            self._connection.loop.call_later(_UNWIND, self._cancel_rest)
+
+    def _cancel_rest(self) -> None:
+        self._hold.cancel_waiters()
+        self._linger()
+
+    def _linger(self) -> None:
+        if not self.lingering:
+            self.lingering = True
+            self._on_linger(self)
+
+    def drain(self) -> None:
+        """Returns a resumable call to its queue, as soon as no step runs."""
+        self._draining = True
+        if self._replay is not None and self._handling is not None:
+            self._replay.waits.propose(_rejection)
+
+    def yield_slot(self) -> None:
+        """Releases a resumable call that waits for its children."""
+        if self._replay is not None and self._children.awaited:
+            self._replay.waits.propose(self._children.propose_wait)
 
     async def claim(self) -> bool:
         self.claimed = await self._operate(_Operation(op=_Operation.OP_TYPE_CLAIM))
@@ -58,19 +102,29 @@ class Turn:
 
     async def give_back(self) -> None:
         """Returns a call that has not started to its queue, at no cost."""
-        await self._operate(_Operation(op=_Operation.OP_TYPE_REJECT))
+        await self._operate(_rejection())
 
     async def interrupt(self) -> None:
-        """Fails the attempt at once, so that the caller does not wait for the grace window."""
+        """Ends the turn at once, so that the caller does not wait for the grace window.
+
+        A resumable call returns to its queue. For any other, the attempt fails.
+        """
+        self._hold.releasing |= self._replay is not None and not self._hold.lost
         self.end()
-        await self._operate(_failure("the worker stopped"))
+        await self._operate(_rejection() if self._replay else _failure("the worker stopped"))
 
     async def run(self, handler: CallHandler, handled: Callable[[], None]) -> None:
         """Runs the handler of a claimed turn, calls `handled`, and reports the outcome."""
+        if self._draining and self._replay is not None:
+            await self.give_back()
+            return
         pump = asyncio.create_task(self._pump())
         self._handling = asyncio.create_task(self._handle(handler))
         try:
             await asyncio.wait([self._handling])
+            if self._replay is not None:
+                await self._replay.steps.wait()  # A step's thread keeps the slot.
+            self._hold.returned = True
             handled()
             self.output.close()
             if self.call.cancelled:
@@ -87,6 +141,8 @@ class Turn:
         finally:
             pump.cancel()
             self._handling.cancel()
+            if self._replay is not None:
+                self._replay.waits.abort()
 
     async def _pump(self) -> list[pb.StoredEvent] | AetherError:
         try:
@@ -99,14 +155,14 @@ class Turn:
             self.output.close(error)
             if self._handling is not None and not self._handling.cancelling():
                 self._rejected = self._handling.cancel(str(error))
+                self._connection.loop.call_later(_UNWIND, self._hold.cancel_waiters)
             return error
 
     async def _handle(self, handler: CallHandler) -> pb.TaskOperation:
         handling.set(self._connection)
+        _hold.current.set(self._hold)
         try:
-            with Containment():
-                result = await handler(self.call)
-            await self._write_result(result)
+            await self._invoke(handler)
             outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
         except BaseException as error:
             if self._connection.is_interruption(error):
@@ -116,14 +172,31 @@ class Turn:
                 return _failure(check.describe(error))
             if not all(isinstance(leaf, NeedsInput) for leaf in raised):
                 return _settled(settlement_of(error, self.call.attempt, self.call))
-            outcome = _Operation(
-                op=_Operation.OP_TYPE_WAIT_FOR,
-                reason=check.diagnostic(raised[0]),
-                wait_spec=pb.WaitSpec(reason=pb.WAIT_REASON_INPUT),
-            )
-        if self.output.characters.incomplete:
-            return _failure(InvalidArgument("the output ends inside a character"))
+            if self._replay is not None:
+                return _failure(InvalidArgument(USE_ASK))
+            spec = pb.WaitSpec(reason=pb.WAIT_REASON_INPUT)
+            outcome = wait_for(spec, check.diagnostic(raised[0]))
+        try:
+            self.output.handler.require_whole_characters()
+        except InvalidArgument as error:
+            return _failure(error)
         return outcome
+
+    async def _invoke(self, handler: CallHandler) -> None:
+        completing = False
+        try:
+            _trace.enter(self.call.traceparent)
+            if self._replay is not None and self._has_journal:
+                self._children.relayed = await self._replay.restore()
+            with Containment():
+                result = await handler(self.call)
+            if not isinstance(result, NeedsInput):
+                await self._children.finish_relays()
+            await self._write_result(result)
+            completing = True
+        finally:
+            if self._replay is not None and not self._hold.lost:
+                await self._replay.close(completing=completing)
 
     async def _write_result(self, result: object) -> None:
         if isinstance(result, NeedsInput):
@@ -153,6 +226,10 @@ class Turn:
         except (TurnEnded, NotFound):
             return False
         return True
+
+
+def _rejection() -> pb.TaskOperation:
+    return _Operation(op=_Operation.OP_TYPE_REJECT)
 
 
 def _failure(reason: object, replaced: pb.TaskOperation | None = None) -> pb.TaskOperation:

@@ -11,32 +11,37 @@ The client runs an event loop in a thread of its own. All objects are safe to us
 import asyncio
 import concurrent.futures
 import contextlib
+import dataclasses
 import threading
 from collections.abc import Callable, Coroutine, Iterator
 from types import TracebackType
 from typing import Any, Self, TypeVar, Unpack, overload
 
-from . import _answer, _checkpoints, _client, _fork, _grants, _http, _keys, _tasks
+from . import _answer, _checkpoints, _client, _fork, _grants, _http, _keys, _question, _tasks
 from . import _checks as check
-from ._bridge import Bridge, Call, Message, View, iterates, waits
-from ._event import Content, Event
+from ._bridge import Bridge, View, iterates, waits
+from ._conversation import Conversation
+from ._event import Content
 from ._options import Options
 from ._outgoing import SendOptions
+from ._server import ServeOptions
 from ._session import Session
 from ._shutdown import on_sigterm
-from ._taskinfo import TaskStatus
+from ._views import Answer, Call, CallState, Message
 from .errors import Closed, Forked
 from .notices import Notice
 
 __all__ = [
     "Answer",
     "Call",
+    "CallState",
     "Checkpoints",
     "Client",
     "Grants",
     "HTTPResponse",
     "Keys",
     "Message",
+    "Question",
     "Tasks",
     "connect",
 ]
@@ -46,31 +51,14 @@ C = TypeVar("C", bound=Callable[[Call], object])
 N = TypeVar("N", bound=Callable[[Notice], object])
 
 
-class Answer(View[_answer.Answer]):
-    """The blocking form of `aether.Answer`."""
+class Question(_question.QuestionFields, View[_question.Question]):
+    """The blocking form of `aether.Question`."""
 
-    @property
-    def id(self) -> str:
-        return self._target.id
+    def __init__(self, question: _question.Question, bridge: Bridge) -> None:
+        _question.QuestionFields.__init__(self, question._open)
+        View.__init__(self, question, bridge)
 
-    @property
-    def status(self) -> TaskStatus | None:
-        return self._target.status
-
-    @property
-    def question(self) -> int:
-        return self._target.question
-
-    @property
-    def partial_text(self) -> str:
-        return self._target.partial_text
-
-    def __iter__(self) -> Iterator[Event]:
-        return self._bridge.iterate(self._target)
-
-    text = waits(_answer.Answer.text)
-    reply = waits(_answer.Answer.reply)
-    cancel = waits(_answer.Answer.cancel)
+    reply = waits(_question.Question.reply)
 
 
 class HTTPResponse(View[_http.HTTPResponse]):
@@ -205,13 +193,30 @@ class Client(View[_client.Client]):
     purge_identity = waits(_client.Client.purge_identity)
     config = waits(_client.Client.config)
     conversation = iterates(_client.Client.conversation)
+    rename_conversation = waits(_client.Client.rename_conversation)
+    delete_conversation = waits(_client.Client.delete_conversation)
     notices = iterates(_client.Client.notices)
 
     def call(self, to: str, content: Content, **options: Unpack[_answer.CallOptions]) -> Answer:
         return Answer(self._bridge.wait(self._target.call(to, content, **options)), self._bridge)
 
-    def attach(self, call_id: str, *, after: int = 0) -> Answer:
-        return Answer(self._bridge.wait(self._target.attach(call_id, after=after)), self._bridge)
+    def attach(self, call_id: str, *, after: int = 0, end_user: str = "") -> Answer:
+        answer = self._bridge.wait(self._target.attach(call_id, after=after, end_user=end_user))
+        return Answer(answer, self._bridge)
+
+    def questions(self, *, workspace: str = "", end_user: str = "") -> Iterator[Question]:
+        found = self._target.questions(workspace=workspace, end_user=end_user)
+        return (Question(question, self._bridge) for question in self._bridge.iterate(found))
+
+    def conversations(
+        self, *, workspace: str = "", end_user: str = ""
+    ) -> Iterator[Conversation[Question]]:
+        def view(item: Conversation[Any]) -> Conversation[Question]:
+            question = item.question and Question(item.question, self._bridge)
+            return dataclasses.replace(item, question=question)
+
+        found = self._target.conversations(workspace=workspace, end_user=end_user)
+        return map(view, self._bridge.iterate(found))
 
     def http_request(
         self, to: str, method: str, path: str, **options: Unpack[_http.HTTPOptions]
@@ -242,10 +247,12 @@ class Client(View[_client.Client]):
         )
 
     @overload
-    def serve(self, handler: C, /, **options: int) -> C: ...
+    def serve(self, handler: C, /, **options: Unpack[ServeOptions]) -> C: ...
     @overload
-    def serve(self, /, **options: int) -> Callable[[C], C]: ...
-    def serve(self, handler: C | None = None, /, **options: int) -> C | Callable[[C], C]:
+    def serve(self, /, **options: Unpack[ServeOptions]) -> Callable[[C], C]: ...
+    def serve(
+        self, handler: C | None = None, /, **options: Unpack[ServeOptions]
+    ) -> C | Callable[[C], C]:
         """Registers the call handler, with the options of `aether.Client.serve`."""
 
         def register(handler: C) -> C:

@@ -1,7 +1,7 @@
 """The exceptions of the SDK."""
 
-from collections.abc import Mapping
-from typing import ClassVar, Self
+from collections.abc import Mapping, Sequence
+from typing import Any, ClassVar, Self
 
 
 class AetherError(Exception):
@@ -176,6 +176,37 @@ class CallCancelled(CallFailed):
     codes = ("CLIENT_CALL_CANCELLED",)
 
 
+class ConversationBusy(AetherError):
+    """An earlier call of the conversation is queued or running, and `when_busy` is `reject`."""
+
+    codes = ("ERR_CONVERSATION_BUSY",)
+
+
+class CallLimit(AetherError):
+    """A call has reached the limit of its steps or state, or a tree that of its depth or size."""
+
+    codes = ("ERR_CALL_LIMIT",)
+
+
+class StepFailed(AetherError):
+    """A step's function raised an exception, in this turn or an earlier one.
+
+    Attributes:
+        step: The step's name.
+        reason: The exception's type and text. A replay has no `__cause__`, so decide by this.
+    """
+
+    codes = ("CLIENT_STEP_FAILED",)
+    step: str = ""
+    reason: str = ""
+
+
+class QuestionExpired(AetherError):
+    """A question of `Call.ask` got no reply within its timeout."""
+
+    codes = ("CLIENT_QUESTION_EXPIRED",)
+
+
 class HTTPFailed(AetherError):
     """An HTTP call timed out, its server was unreachable, or its response broke off.
 
@@ -190,10 +221,16 @@ class InputRequired(AetherError):
 
     Attributes:
         id: The question's id; 0 if the call is only paused.
+        data: What the agent passed as `data`, or None.
+        choices: The only valid replies; empty if any is valid.
+        approvers: The only users who may reply; empty if the caller replies.
     """
 
     codes = ("CLIENT_NEEDS_INPUT",)
     id: int = 0
+    data: Any = None
+    choices: Sequence[str] = ()
+    approvers: Sequence[str] = ()
 
 
 class StaleQuestion(InvalidArgument):

@@ -4,6 +4,7 @@
 """
 
 from .admin_pb2 import *
+from .application_pb2 import *
 from .authority_pb2 import *
 from .call_pb2 import *
 from .card_pb2 import *
