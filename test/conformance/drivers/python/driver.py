@@ -23,6 +23,11 @@ class Frame(dict):
         """Returns keyword arguments for the fields that are set."""
         return {option: getattr(self, field) for option, field in names.items() if field in self}
 
+    def call_options(self):
+        options = self.options(context_id="context", key="key", attempts="attempt")
+        options |= self.options(when_busy="whenBusy", replaces="replaces", end_user="endUser")
+        return options | {"deadline": self.deadlineMs / 1000 if self.deadlineMs else None}
+
 
 def emit(**frame):
     print(json.dumps(frame), flush=True)
@@ -49,7 +54,7 @@ class Run:
             case "writeJSON":
                 await self.subject.write_data(f.data, name=f.name, media_type="application/json")
             case "history":
-                return transcript(await self.subject.history())
+                return transcript(await self.subject.history(finished=bool(f.finished)))
             case _:
                 raise NotImplementedError(f.op)
         return None
@@ -117,6 +122,53 @@ class Peer:
             raise call.needs_input(end.text)
         fail(end)
 
+    async def on_script(self, call):
+        fields = {"parent": call.parent_id, "user": call.user, "endUser": call.end_user}
+        self.emit("run", task=call.id, attempt=call.attempt, **fields)
+        await self.perform(call, call.json() or [])
+
+    async def perform(self, call, script):
+        for f in map(Frame, script):
+            if text := await self.act(call, f):
+                await call.write(text)
+
+    async def act(self, call, f):
+        """Performs one action of a script, and returns the text to write."""
+        match f.op:
+            case "write":
+                return f.text
+            case "hold":
+                return fail(await self.wait(call, "hold", task=call.id, text=f.text))
+            case "step":
+                return await call.step(f.name, self.step, call, f)
+            case "ask":
+                data = json.loads(f.data or "null")
+                options = f.options(choices="texts", approvers="approvers")
+                return (await call.ask(f.text, data=data, **options)).text
+            case "sleep":
+                return await call.sleep(f.delayMs / 1000)
+            case "call":
+                return await self.call_from(call, f)
+            case "remember":
+                value = (await call.state.get(f.key) or b"").decode() + f.text
+                await call.state.put(f.key, value)
+                return value
+            case _:
+                raise NotImplementedError(f.op)
+
+    async def step(self, call, f):
+        self.emit("effect", task=call.id, name=f.name, key=call.step_key)
+        await self.perform(call, f.script)
+        return f.text
+
+    async def call_from(self, call, f):
+        if f.kind == "plain":
+            return await (await self.client.call(f.to, f.text, **f.call_options())).text()
+        relay, detached = f.kind == "relay", f.kind == "detached"
+        answer = await call.call(f.to, f.text, relay=relay, detached=detached, **f.call_options())
+        text = "" if detached else await answer.text()
+        return "" if relay else text
+
     async def on_notice(self, n):
         match n:
             case notices.Connected(session) if session.resumed:
@@ -183,21 +235,44 @@ class Peer:
                 await client.report(task_id=f.task, **options)
 
             case "serve":
-                client.serve(self.on_call, concurrency=f.concurrency)
+                options = f.options(resumable="resumable", when_busy="whenBusy")
+                handler = self.on_script if f.scripted else self.on_call
+                client.serve(handler, concurrency=f.concurrency, **options)
             case "call":
-                options = f.options(context_id="context", key="key", attempts="attempt")
-                return self.keep(await client.call(f.to, f.text, **options))
+                return self.keep(await client.call(f.to, f.text, **f.call_options()))
             case "attach":
-                return self.keep(await client.attach(f.task, **f.options(after="number")))
+                options = f.options(after="number", end_user="endUser")
+                return self.keep(await client.attach(f.task, **options))
             case "read":
                 return await self.read(self.answers[f.task], f.number)
             case "answer":
                 await self.answers[f.task].reply(f.text, **f.options(question="number"))
             case "cancelCall":
                 await self.answers[f.task].cancel()
+            case _:
+                return await self.execute_conversation(f)
+        return None
+
+    async def execute_conversation(self, f):
+        client, scope = self.client, f.options(workspace="workspace", end_user="endUser")
+        match f.op:
             case "conversation":
-                calls = client.conversation(f.context)
+                calls = client.conversation(f.context, **scope)
                 return transcript([message async for call in calls for message in call.messages])
+            case "conversations":
+                return {"texts": [summary(c) async for c in client.conversations(**scope)]}
+            case "renameConversation":
+                await client.rename_conversation(f.context, f.text, **scope)
+            case "deleteConversation":
+                await client.delete_conversation(f.context, **scope)
+            case "questions":
+                texts = []
+                async for q in client.questions(**scope):
+                    data = "" if q.data is None else json.dumps(q.data, separators=(",", ":"))
+                    texts.append(f"{q.text}|{data}|{','.join(q.choices)}")
+                    if f.text:
+                        await q.reply(f.text)
+                return {"texts": texts}
             case _:
                 return await self.execute_state(f)
         return None
@@ -255,7 +330,12 @@ def fail(end):
 
 
 def task_result(info):
-    return {"status": info.status, "attempt": info.attempt, "reason": info.reason}
+    result = {"status": info.status, "attempt": info.attempt, "reason": info.reason}
+    return result | {"queueReason": info.queue_reason}
+
+
+def summary(c):
+    return "|".join((c.context_id, c.title, c.target, c.question.text if c.question else ""))
 
 
 def transcript(messages):
