@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"reflect"
 	"strings"
 	"sync"
 	"testing"
@@ -16,6 +17,8 @@ var usageTests = []test{
 	{"tasks count until they expire", tasksCountUntilTheyExpire},
 	{"the inputs of a queued call count", inputsOfAQueuedCallCount},
 	{"the output that a queued call repeats counts", repeatedOutputCounts},
+	{"steps count until they are purged with their call", stepsCountUntilTheyArePurged},
+	{"a reset within a turn is charged once", resetWithinATurnIsChargedOnce},
 	{"keys count for their workspace or their last writer", keysCountForTheirWorkspaceOrWriter},
 	{"cards and grants count until they are removed", cardsAndGrantsCount},
 	{"concurrent writers keep the counts exact", concurrentWritersKeepTheCountsExact},
@@ -100,6 +103,50 @@ func repeatedOutputCounts(t *testing.T, b *fixture) {
 		t.Fatal(done, err)
 	}
 	b.wantUsage("w", store.UsageTaskEvents, 3*store.TaskEventOverhead+r.Output[0].Size())
+}
+
+func stepsCountUntilTheyArePurged(t *testing.T, b *fixture) {
+	b.createTask(task(0, "a"), task(1, "b"))
+	stale := b.task("a")
+	failed := store.CallStep{Name: "ö", Failed: true, Attempt: 1, Seq: 1, Data: make([]byte, 9000)}
+	result := store.CallStep{Name: "ö", MediaType: "application/json", Attempt: 2, Data: []byte("1")}
+	empty := store.CallStep{Name: "z"}
+	for _, step := range []store.CallStep{failed, result, empty} {
+		if _, done, err := b.s.UpdateTaskWithStep(t.Context(), b.task("a"), nil, step); !done || err != nil {
+			t.Fatal(done, err)
+		}
+	}
+	if _, done, err := b.s.UpdateTaskWithStep(t.Context(), stale, nil, failed); done || err != nil {
+		t.Fatal("a stale revision:", done, err)
+	}
+	b.wantUsage("w", store.UsageTaskEvents, result.Size()+empty.Size())
+	result.Bytes = result.Size()
+	if got, err := b.s.CallSteps(t.Context(), store.StepQuery{TaskID: "a", First: "zz", WithData: true}); err != nil || !reflect.DeepEqual(got, []store.CallStep{result}) {
+		t.Errorf("the steps after zz are %+v: %v", got, err)
+	}
+	if got, err := b.s.CallSteps(t.Context(), store.StepQuery{TaskID: "a", Last: "z"}); err != nil || len(got) != 1 || got[0].Name != "z" {
+		t.Errorf("the steps up to z are %+v: %v", got, err)
+	}
+
+	b.change("a", func(x *store.Task) { x.State, x.EndedAt = store.TaskCancelled, sec(1) })
+	if _, err := b.s.ExpireTasks(t.Context(), sec(2)); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := b.s.PurgeTaskEvents(t.Context(), 100); err != nil {
+		t.Fatal(err)
+	}
+	b.wantUsage("w", store.UsageTaskEvents, 0)
+}
+
+func resetWithinATurnIsChargedOnce(t *testing.T, b *fixture) {
+	b.createTask(task(0, "a"))
+	b.change("a", func(x *store.Task) { x.State = store.TaskRunning })
+	events := b.following("a", strings.Repeat("x", 5000), "")
+	events[1].Kind = store.EventReset
+	if _, done, err := b.s.UpdateTaskWithEvents(t.Context(), b.task("a"), events); !done || err != nil {
+		t.Fatal(done, err)
+	}
+	b.wantUsage("w", store.UsageTaskEvents, events[1].Bytes)
 }
 
 func keysCountForTheirWorkspaceOrWriter(t *testing.T, b *fixture) {

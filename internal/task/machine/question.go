@@ -23,7 +23,7 @@ const (
 	defaultQuestionTimeout = 7 * 24 * time.Hour
 )
 
-// Question is what a question has beside its text. Only its status event has the Data.
+// Question is what a question has beside its text.
 type Question struct {
 	MediaType string   `json:"media_type,omitempty"`
 	Data      []byte   `json:"data,omitempty"`

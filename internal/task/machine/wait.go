@@ -183,17 +183,14 @@ func (c *Change) await(w *Wait, why string) error {
 }
 
 // setWait stores the wait of a suspended task. The status event gets a copy if it has a question or
-// belongs to the journal. The data of a question stays out of the task, which lists read.
+// belongs to the journal.
 func (c *Change) setWait(w *Wait) {
-	t, brief := &c.Task, *w
-	if w.journaled() || w.Question != nil {
-		t.StatusWait = w.encode()
-	}
-	if w.Question != nil {
-		brief.Question = &Question{Choices: w.Question.Choices, Approvers: w.Question.Approvers}
-	}
-	t.Wait = brief.encode()
+	t := &c.Task
+	t.Wait = w.encode()
 	t.DueAt = wakeAt(t, c.now)
+	if w.journaled() || w.Question != nil {
+		t.StatusWait = t.Wait
+	}
 }
 
 // expireWait handles the deadline of a waiting task. The task resumes at its wake time. At its timeout

@@ -128,7 +128,7 @@ func (g guarded) RestartTask(ctx context.Context, r store.TaskRestart) (store.Ta
 // reserveChange admits a change of a task with numbered events and further bytes.
 func (g guarded) reserveChange(ctx context.Context, t *store.Task, events []store.TaskEvent, more int64) (done func(), err error) {
 	if len(events) > 0 && t.Wait != "" { // without events, a restart only repeats a wait that was admitted
-		more += int64(len(t.Wait) + len(t.StatusWait) + len(t.Reason))
+		more += int64(len(t.Wait) + len(t.Reason))
 	}
 	bytes, total := more, more
 	for i := range events {
