@@ -1,9 +1,10 @@
 import type { Progress } from "@aether-gateway/sdk";
 import type { ComponentChildren } from "preact";
-import { plain } from "./format.ts";
+import { QuestionData } from "./content.tsx";
+import { line, plain } from "./format.ts";
 import { Markdown, Scrollable } from "./markdown.tsx";
 import { ProgressReport } from "./messagelog.tsx";
-import type { FollowedCall, Thread } from "./thread.ts";
+import type { FollowedCall, Question, Thread } from "./thread.ts";
 import type { Passage } from "./transcript.ts";
 import { Empty, Name, Time } from "./ui.tsx";
 
@@ -14,10 +15,12 @@ interface Props {
   loadEarlier: () => void;
   /** Replaces a queued call with a message. */
   sendAsMessage: (call: FollowedCall) => void;
+  /** Replies to a question with one of its choices. It is absent while no reply can be sent. */
+  choose: ((question: Question, choice: string) => void) | undefined;
 }
 
 /** Shows the calls of a conversation. */
-export function CallLog({ thread, progress, loadEarlier, sendAsMessage }: Props) {
+export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose }: Props) {
   if (thread.calls.length === 0 && thread.sending.length === 0) {
     return (
       <Empty title="No calls yet.">
@@ -30,7 +33,7 @@ export function CallLog({ thread, progress, loadEarlier, sendAsMessage }: Props)
     <>
       {thread.hasEarlier ? <button type="button" class="small earlier" onClick={loadEarlier}>Show earlier calls</button> : null}
       {thread.calls.map((call) => (
-        <Call key={call.id} call={call} progress={progress.find((p) => p.taskId === call.id)} sendAsMessage={() => sendAsMessage(call)} />
+        <Call key={call.id} call={call} progress={progress.find((p) => p.taskId === call.id)} sendAsMessage={() => sendAsMessage(call)} choose={choose} />
       ))}
       {thread.sending.map(({ key, text }) => (
         <div key={key} class="bubble out state-sending">
@@ -42,16 +45,18 @@ export function CallLog({ thread, progress, loadEarlier, sendAsMessage }: Props)
   );
 }
 
-function Call({ call, progress, sendAsMessage }: { call: FollowedCall; progress: Progress | undefined; sendAsMessage: () => void }) {
+function Call({ call, progress, sendAsMessage, choose }: { call: FollowedCall; progress: Progress | undefined; sendAsMessage: () => void; choose: Props["choose"] }) {
   const t = call.transcript;
-  const running = t.status === "running";
   return (
     // aria-busy keeps a screen reader from reading each token.
-    <div class="call" data-testid="call" data-id={t.id} data-status={t.status} aria-busy={running}>
+    <div class="call" data-testid="call" data-id={t.id} data-status={t.status} aria-busy={t.working}>
       {t.passages.map((p, i) => (
-        <Bubble key={`${i}${p.kind}`} passage={p}>{i === 0 ? <p class="bubble-foot"><Time ms={t.at} /></p> : null}</Bubble>
+        <Bubble key={`${i}${p.kind}`} passage={p}>
+          {i === 0 ? <p class="bubble-foot"><Time ms={t.at} /></p> : null}
+          {p === t.question ? <Choices choices={p.asked?.choices ?? []} choose={choose && ((choice) => choose({ call, id: p.seq, text: p.text }, choice))} /> : null}
+        </Bubble>
       ))}
-      {running && progress ? <ProgressReport progress={progress} /> : null}
+      {t.working && progress ? <ProgressReport progress={progress} /> : null}
       {t.truncated ? (
         <p class="call-status">This answer is long, and its end is not loaded. <button type="button" class="small" onClick={() => void call.follow()}>Show all</button></p>
       ) : null}
@@ -66,6 +71,8 @@ function Bubble({ passage: p, children }: { passage: Passage; children: Componen
     <div class={input ? "bubble out" : `bubble in ${p.kind}`} data-testid={p.kind}>
       {p.kind === "question" ? <p class="label">Question</p> : null}
       {input ? <p class="bubble-text"><bdi>{plain(p.text)}</bdi></p> : <Markdown text={p.text} />}
+      {p.asked?.data === undefined ? null : <QuestionData data={p.asked.data} />}
+      {p.asked?.approvers.length ? <p class="note">Only these users may reply: <Name text={p.asked.approvers.join(", ")} /></p> : null}
       {p.attachments.map((a, i) => (
         <details key={`${i}${a.name}`} class="attachment">
           <summary><Name text={[a.name, a.mediaType].filter(Boolean).join(" · ")} />{a.cut ? " (truncated)" : ""}</summary>
@@ -78,12 +85,28 @@ function Bubble({ passage: p, children }: { passage: Passage; children: Componen
   );
 }
 
+function Choices({ choices, choose }: { choices: readonly string[]; choose: ((choice: string) => void) | undefined }) {
+  if (choices.length === 0) return null;
+  return (
+    <fieldset class="buttons choices" aria-label="Choices">
+      {[...new Set(choices)].map((choice) => (
+        <button key={choice} type="button" class="small" disabled={!choose} onClick={() => choose?.(choice)}><bdi>{line(choice, 256)}</bdi></button>
+      ))}
+    </fieldset>
+  );
+}
+
 /** Returns the colour and the words for the status of a call. A completed call with output needs none. */
-function statusOf({ transcript: t, disconnected, error }: FollowedCall): readonly [tone: string, text: string] | undefined {
+function statusOf({ transcript: t, disconnected, queueReason, error }: FollowedCall): readonly [tone: string, text: string] | undefined {
   if (error !== "") return ["red", error];
   switch (t.status) {
     case "queued":
-      return ["amber pulse", t.attempt > 1 ? "The last attempt failed. Waiting for the next one." : "Waiting for the agent. It is offline, starting or busy."];
+      if (t.attempt > 1 && t.reason !== "") return ["amber pulse", "The last attempt failed. Waiting for the next one."];
+      if (queueReason !== "") return ["amber pulse", `Waiting for the agent: ${queueReason}`];
+      return t.started ? ["accent pulse", "Working…"] : ["amber pulse", "Waiting for the agent. It is offline, starting or busy."];
+    case "hibernated":
+    case "waiting_dependency":
+      return ["accent pulse", "Working…"];
     case "running":
       if (disconnected) return ["amber pulse", "The agent lost its connection. Waiting for it to reconnect."];
       return ["accent pulse", t.attempt > 1 ? `Answering again (attempt ${t.attempt})…` : "Answering…"];
@@ -110,7 +133,7 @@ function Status({ call, sendAsMessage }: { call: FollowedCall; sendAsMessage: ()
   return (
     <div class={`call-status${queued ? " delayed" : ""}${tone === "red" ? " bad-text" : ""}`} data-testid="call-status">
       <p><i class={`dot tone-${tone}`} /><bdi>{plain(text)}</bdi></p>
-      {queued && t.attempt === 1 && t.passages.length === 1 ? (
+      {queued && !t.started && t.attempt === 1 && t.passages.length === 1 ? (
         <p class="note">An agent that serves no calls never answers. <button type="button" class="small" onClick={sendAsMessage}>Use a message instead</button></p>
       ) : null}
     </div>

@@ -84,6 +84,12 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
     if (!(await thread.send(text, answered))) setText((typed) => (typed === "" ? text : `${text}\n${typed}`));
     announce();
   };
+  const choose = async (asked: Question, choice: string) => {
+    box.current?.focus();
+    log.toEnd();
+    await thread?.send(choice, asked);
+    announce();
+  };
   const stop = async () => {
     box.current?.focus();
     await thread?.stop();
@@ -111,7 +117,12 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
     }
     if (!calls) return <MessageLog address={address} entries={entries} progress={talk.progress.get(address)} />;
     if (!thread || !(thread.loaded || thread.sending.length > 0)) return closed || thread?.error ? null : <Empty title="Loading…" />;
-    return <CallLog thread={thread} progress={[...talk.progress.values()]} loadEarlier={() => void loadEarlier()} sendAsMessage={(c) => void sendAsMessage(c)} />;
+    return (
+      <CallLog
+        thread={thread} progress={[...talk.progress.values()]} loadEarlier={() => void loadEarlier()} sendAsMessage={(c) => void sendAsMessage(c)}
+        choose={closed || thread.sending.length > 0 ? undefined : (asked, choice) => void choose(asked, choice)}
+      />
+    );
   };
 
   return (

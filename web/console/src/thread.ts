@@ -23,6 +23,8 @@ function describe(action: string, e: unknown): string {
 export class FollowedCall {
   /** The worker has lost its connection, and the gateway waits for it. */
   disconnected = false;
+  /** Why the call is queued, as of the last listing. */
+  queueReason = "";
   /** Why the answer cannot be read. */
   error = "";
   /** Of the last listing or page that had the call. */
@@ -243,6 +245,7 @@ export class Thread {
   }
 
   #update(call: FollowedCall, task: TaskInfo): void {
+    call.queueReason = task.queueReason;
     call.disconnected = task.disconnectedAt > 0n;
     if (call.version === versionOf(task)) return;
     call.version = versionOf(task);

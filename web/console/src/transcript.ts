@@ -1,4 +1,4 @@
-import { type AnswerEvent, type CallRecord, type ChatMessage, TaskStatus } from "@aether-gateway/sdk";
+import { type AnswerEvent, type CallRecord, type ChatMessage, type Question, TaskStatus } from "@aether-gateway/sdk";
 import { payload } from "./format.ts";
 
 /** A data event, or a named text output such as "reasoning". */
@@ -20,11 +20,14 @@ export interface Passage {
   omitted: number;
   /** The seq of a question, which is its id, or of a reply that was read as an event; otherwise 0. */
   seq: number;
+  /** Of a question: its data, choices and approvers. */
+  asked?: Question | undefined;
 }
 
 export const maxAttachments = 50;
 
 const endedStatuses: ReadonlySet<string> = new Set(["completed", "failed", "cancelled", "rejected"]);
+const workingStatuses: ReadonlySet<string> = new Set(["running", "hibernated", "waiting_dependency"]);
 const decoder = new TextDecoder();
 
 const passage = (kind: Passage["kind"], text: string, seq = 0): Passage => ({ kind, text, attachments: [], omitted: 0, seq });
@@ -46,6 +49,7 @@ function attach(to: Passage, e: AnswerEvent): void {
 function passageOf(m: ChatMessage): Passage {
   const output = m.question ? "question" : "output";
   const p = passage(m.role === "caller" ? "input" : output, m.text, m.questionId);
+  p.asked = m.asked;
   for (const part of m.parts) attach(p, part);
   return p;
 }
@@ -58,6 +62,8 @@ export class Transcript {
   /** The reason of the status, such as the error. */
   reason = "";
   attempt = 1;
+  /** A worker has begun the call. It is queued again after a sleep, a reply or a release. */
+  started = false;
   /** The stored conversation had only the beginning of the output. */
   truncated = false;
 
@@ -73,12 +79,18 @@ export class Transcript {
     t.status = (TaskStatus[task.status] ?? "").toLowerCase();
     t.reason = task.error;
     t.attempt = Math.max(1, task.attempt);
+    t.started = task.startedAt > 0n;
     t.truncated = truncated;
     return t;
   }
 
   get ended(): boolean {
     return endedStatuses.has(this.status);
+  }
+
+  /** The call continues without the user: it runs, sleeps, or waits for its children. */
+  get working(): boolean {
+    return workingStatuses.has(this.status);
   }
 
   /** The question that waits for a reply. A paused call has the same status, but no question. */
@@ -102,8 +114,9 @@ export class Transcript {
         if (e.status === "waiting_input" && e.question !== undefined) {
           // A retry asks the open question again, with a new id.
           if (this.status === "queued" && this.passages.at(-1)?.kind === "question") this.passages.pop();
-          this.passages.push(passage("question", e.reason, e.question));
+          this.passages.push({ ...passage("question", e.reason, e.question), asked: e.asked });
         }
+        this.started ||= e.status === "running";
         this.status = e.status;
         this.reason = e.reason;
         break;

@@ -7,7 +7,7 @@ import type { Environment } from "./environment.js";
 import { AetherError, clampMs, messageOf } from "./errors.js";
 import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
-import { extensions } from "./extensions.js";
+import { appsExtension, extensions } from "./extensions.js";
 import { wireFilters } from "./filters.js";
 import type { ConnectionAck, InitConnectionSchema, Signal } from "./gen/aether/v1/connection_pb.js";
 import { AckMode, Signal_SignalType } from "./gen/aether/v1/connection_pb.js";
@@ -122,6 +122,7 @@ export class Connection {
   get address(): string {
     const id = this.s.identity;
     if ("user" in id) return `us::${id.user}::${this.tab?.windowId ?? ""}`;
+    if ("service" in id) return `sv::${id.service.implementation}::${id.service.specifier}`;
     const [prefix, { workspace, implementation, specifier }] = "agent" in id ? ["ag", id.agent] : [this.s.pooled ? "ta" : "tu", id.worker];
     return `${prefix}::${workspace}::${implementation}::${specifier || this.#assignedId}`;
   }
@@ -316,12 +317,14 @@ export class Connection {
           ? { case: "agent", value: id.agent }
           : "worker" in id
             ? { case: "task", value: { workspace: id.worker.workspace, implementation: id.worker.implementation, uniqueSpecifier: id.worker.specifier ?? "" } }
-            : { case: "user", value: { userId: id.user, windowId: this.tab?.windowId ?? this.s.windowId } },
+            : "service" in id
+              ? { case: "service", value: id.service }
+              : { case: "user", value: { userId: id.user, windowId: this.tab?.windowId ?? this.s.windowId } },
       resumeSecret: this.#resumeSecret,
       resumeSessionId: this.#sessionId,
       workspace: this.workspace,
       clientInstance: this.#instance,
-      extensions: extensions.map((uri) => ({ uri })),
+      extensions: extensions.map((uri) => ({ uri, required: uri === appsExtension && "service" in id && id.service.replica })),
       maxTasks: this.s.maxTasks,
       runningTasks: true,
       card: encodeCard(this.s.card),

@@ -1,5 +1,7 @@
 import type { Clock } from "./clock.js";
 import { systemClock } from "./clock.js";
+import type { AsyncStorage } from "./context.js";
+import { asyncStorage } from "./context.js";
 
 /** What of a page the SDK uses; each is absent where the platform has none. */
 export interface Environment {
@@ -10,6 +12,8 @@ export interface Environment {
   storage: Pick<Storage, "getItem" | "setItem"> | undefined;
   /** Seen by all pages of the origin in this browser. */
   locks: Pick<LockManager, "request"> | undefined;
+  /** Loads the AsyncLocalStorage by which code finds its handler. */
+  asyncStorage?: (() => Promise<AsyncStorage | undefined>) | undefined;
   /** Calls f when the page may have slept or been without network, and is back. Returns what ends it. */
   onWake(f: () => void): () => void;
   /** Calls f when the page is about to go or to be frozen. Returns what ends it. */
@@ -25,6 +29,7 @@ export function platform(): Environment {
     page,
     storage: page ? storageOf(window) : undefined,
     locks: page ? navigator?.locks : undefined,
+    asyncStorage,
     onWake(f) {
       if (!page) return () => undefined;
       const visible = () => {

@@ -26,6 +26,12 @@ export type ClientCode =
   | "CLIENT_CALL_CANCELLED"
   /** A call to an agent waits for a reply; the message is the question. */
   | "CLIENT_NEEDS_INPUT"
+  /** A step of a resumable handler failed; `details` has `step` and `reason`. */
+  | "CLIENT_STEP_FAILED"
+  /** A question of `call.ask` got no reply within its timeout. */
+  | "CLIENT_QUESTION_EXPIRED"
+  /** The reason of a handler's signal when the worker has released the call, which continues in a new run. */
+  | "CLIENT_RELEASED"
   /** Too many calls or sends are in flight. */
   | "CLIENT_TOO_MANY_PENDING"
   /** Too many tabs of this browser are connected to this origin over HTTP/1.1. */
@@ -171,4 +177,18 @@ export function messageOf(reason: unknown): string {
   } catch {
     return "the thrown value has no text";
   }
+}
+
+/** Like instanceof, which throws for a revoked proxy. */
+export function is<T>(value: unknown, type: new (...args: never[]) => T): value is T {
+  try {
+    return value instanceof type;
+  } catch {
+    return false;
+  }
+}
+
+/** The reason of a failure, as the gateway stores it. */
+export function reasonOf(e: unknown): string {
+  return is(e, AetherError) ? `${e.code}: ${e.message}` : messageOf(e);
 }

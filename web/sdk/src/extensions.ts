@@ -1,9 +1,10 @@
 /** The wire extensions that the SDK declares; aether.v1.ExtensionDeclaration describes them. */
-export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks" | "urn:aether:calls";
+export type Extension = "urn:aether:jobs" | "urn:aether:flow" | "urn:aether:tasks" | "urn:aether:calls" | "urn:aether:apps";
 
 export const jobsExtension: Extension = "urn:aether:jobs";
 export const flowExtension: Extension = "urn:aether:flow";
 export const tasksExtension: Extension = "urn:aether:tasks";
 export const callsExtension: Extension = "urn:aether:calls";
+export const appsExtension: Extension = "urn:aether:apps";
 
-export const extensions: readonly Extension[] = [jobsExtension, flowExtension, tasksExtension, callsExtension];
+export const extensions: readonly Extension[] = [jobsExtension, flowExtension, tasksExtension, callsExtension, appsExtension];

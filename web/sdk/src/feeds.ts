@@ -51,10 +51,15 @@ export class Feeds {
   }
 
   /** Yields the batches after `cursor()`, and subscribes again whenever a subscription ends. The reader stops it. */
-  async *read(taskId: string, cursor: () => bigint, signal: AbortSignal | undefined): AsyncGenerator<TaskEventBatch, void> {
+  async *read(taskId: string, endUser: string, cursor: () => bigint, signal: AbortSignal | undefined): AsyncGenerator<TaskEventBatch, void> {
     for (;;) {
-      const feed: Feed = await this.rpc.persist((options: CallOptions) => this.subscribe(taskId, cursor(), options), signal);
-      signal?.addEventListener("abort", feed.waker.wake);
+      const feed: Feed = await this.rpc.persist((options: CallOptions) => this.subscribe(taskId, endUser, cursor(), options), signal);
+      // A released handler never resumes its loop, so the abort itself ends the subscription.
+      const stop = (): void => {
+        this.close(feed);
+        feed.waker.wake();
+      };
+      signal?.addEventListener("abort", stop);
       try {
         while (feed.batches.length > 0 || (!feed.ended && feed.link?.alive)) {
           signal?.throwIfAborted();
@@ -64,14 +69,14 @@ export class Feeds {
           else await feed.waker.next();
         }
       } finally {
-        signal?.removeEventListener("abort", feed.waker.wake);
+        signal?.removeEventListener("abort", stop);
         this.close(feed);
       }
     }
   }
 
   /** Each try has a subscription id of its own, so no batch arrives twice. */
-  private async subscribe(taskId: string, afterSeq: bigint, options: CallOptions): Promise<Feed> {
+  private async subscribe(taskId: string, endUser: string, afterSeq: bigint, options: CallOptions): Promise<Feed> {
     const feed: Feed = { id: prefix + randomId(), batches: [], waker: new Waker() };
     const repeat = (link: Link): boolean => {
       feed.link = link;
@@ -79,7 +84,7 @@ export class Feeds {
     };
     this.#open.set(feed.id, feed);
     try {
-      const value = { subscriptionId: feed.id, taskId, afterSeq, until: Until.WAITING, maxBytes: feedBytes };
+      const value = { subscriptionId: feed.id, taskId, endUser, afterSeq, until: Until.WAITING, maxBytes: feedBytes };
       await this.rpc.request({ case: "subscribeTaskEvents", value }, "subscribeTaskEvents", { ...options, repeat });
       return feed;
     } catch (e) {
@@ -89,8 +94,7 @@ export class Feeds {
   }
 
   private close(feed: Feed): void {
-    this.#open.delete(feed.id);
-    if (feed.link && !feed.ended) this.unsubscribe(feed.link, feed.id);
+    if (this.#open.delete(feed.id) && feed.link && !feed.ended) this.unsubscribe(feed.link, feed.id);
   }
 
   private unsubscribe(link: Link, subscriptionId: string): void {

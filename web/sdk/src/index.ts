@@ -5,13 +5,23 @@
  */
 export { connect, Session } from "./session.js";
 export type { CloseOptions, SessionEvents } from "./session.js";
-export type { AgentIdentity, ConnectOptions, TokenProvider, TokenReason, WorkerIdentity } from "./options.js";
+export type { AgentIdentity, ConnectOptions, ServiceIdentity, TokenProvider, TokenReason, WorkerIdentity } from "./options.js";
 export { AetherError } from "./errors.js";
 export type { AetherErrorInit, ClientCode } from "./errors.js";
 export { Answer } from "./answer.js";
-export type { AnswerEvent, AskOptions, CallRecord, ChatMessage, Content, ConversationPage } from "./answer.js";
-export { Call } from "./serve.js";
-export type { CallHandler, CallServer, ServeOptions } from "./serve.js";
+export type { AnswerEvent } from "./answer.js";
+export type { Content } from "./content.js";
+export type { AskOptions, EndUserOptions, Priority, WhenBusy } from "./create.js";
+export type { CallRecord, ChatMessage, ConversationPage } from "./history.js";
+export type { Conversation, ConversationOptions, OpenQuestion } from "./conversations.js";
+export { InputRequired, Reply } from "./question.js";
+export type { Question, QuestionOptions } from "./question.js";
+export { Call } from "./call.js";
+export type { CallHandler } from "./call.js";
+export { CallState } from "./callstate.js";
+export type { ChildOptions } from "./children.js";
+export type { Step, Stored } from "./steps.js";
+export type { CallServer, ServeOptions } from "./serve.js";
 export type { Card, Skill } from "./card.js";
 export { launchOptions } from "./launch.js";
 export { Keys } from "./keys.js";

@@ -1,4 +1,4 @@
-import type { ConnectOptions } from "./options.js";
+import type { AgentIdentity, ConnectOptions } from "./options.js";
 import { invalid } from "./options.js";
 
 /** The default addresses of a local gateway. */
@@ -13,7 +13,7 @@ const local = { grpc: "127.0.0.1:50051", http: "http://127.0.0.1:8080" };
  * - AETHER_WORKSPACE, AETHER_IMPLEMENTATION and AETHER_SPECIFIER name an agent. Without a specifier they name a pool
  *   worker. If AETHER_IDENTITY is a `tu` address, they name that unique task.
  */
-export function launchOptions(env: Readonly<Record<string, string | undefined>>): Pick<ConnectOptions, "url" | "token" | "agent" | "worker"> {
+export function launchOptions(env: Readonly<Record<string, string | undefined>>): Pick<ConnectOptions, "url" | "token" | "worker"> & { agent?: AgentIdentity } {
   const required = (name: string, fallback?: string): string => {
     const value: string | undefined = env[name] || fallback;
     if (!value) throw invalid(`${name} is not set`);

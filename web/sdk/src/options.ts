@@ -3,6 +3,7 @@ import type { Card } from "./card.js";
 import { AetherError } from "./errors.js";
 import type { Filter } from "./filters.js";
 import { checkFilters } from "./filters.js";
+import { randomId } from "./ids.js";
 import { wellFormed } from "./text.js";
 
 /** The reason for a call of the token provider. */
@@ -34,7 +35,13 @@ export interface WorkerIdentity {
   specifier?: string;
 }
 
-/** The options of `connect`. `url`, a token and one of `user`, `agent` and `worker` are required. */
+/** A service (`sv`). Without a specifier it is one replica, and all replicas share their calls and conversations. */
+export interface ServiceIdentity {
+  implementation: string;
+  specifier?: string;
+}
+
+/** The options of `connect`. `url`, a token and one of `user`, `agent`, `worker` and `service` are required. */
 export interface ConnectOptions {
   /** The gateway's HTTP URL, for example `https://gateway.example.com`, or a list of failover URLs of one deployment. */
   url: string | readonly string[];
@@ -44,8 +51,10 @@ export interface ConnectOptions {
   tokenProvider?: TokenProvider;
   /** The user id; the token must belong to this user. */
   user?: string;
-  /** Connect as an agent instead of a user, typically in Node. */
-  agent?: AgentIdentity;
+  /** Connect as an agent instead of a user, typically in Node. Without a specifier it is one replica: a worker of the pool. */
+  agent?: AgentIdentity | WorkerIdentity;
+  /** Connect as a service, such as a web backend. A replica needs a credential for every specifier. */
+  service?: ServiceIdentity;
   /** Connect as a task. Pool workers compete for the messages to `tb::WORKSPACE::IMPLEMENTATION`. */
   worker?: WorkerIdentity;
   /** Makes a pool worker's pool durable: from then on it keeps its jobs while it has no worker. */
@@ -110,7 +119,7 @@ export interface ConnectOptions {
 /** The options with their defaults, and checked. */
 export interface Settings {
   urls: string[];
-  identity: { user: string } | { agent: AgentIdentity } | { worker: WorkerIdentity };
+  identity: { user: string } | { agent: AgentIdentity } | { worker: WorkerIdentity } | { service: Required<ServiceIdentity> & { replica: boolean } };
   /** The identity is a pool worker. */
   pooled: boolean;
   durable: boolean;
@@ -151,23 +160,25 @@ export function settle(o: ConnectOptions): Settings {
   if (urls.length === 0) wrong.push("url is missing");
   if ((o.token === undefined) === (o.tokenProvider === undefined)) wrong.push("either token or tokenProvider is needed");
   if (o.token === "") wrong.push("token is empty");
-  if ([o.user, o.agent, o.worker].filter((id) => id !== undefined).length !== 1) wrong.push("exactly one of user, agent and worker is needed");
+  if ([o.user, o.agent, o.worker, o.service].filter((id) => id !== undefined).length !== 1) wrong.push("exactly one of user, agent, worker and service is needed");
   if (o.user === "") wrong.push("user is empty");
-  if (o.agent && (!o.agent.workspace || !o.agent.implementation || !o.agent.specifier)) {
+  if (o.agent && (!o.agent.workspace || !o.agent.implementation || o.agent.specifier === "")) {
     wrong.push("agent needs workspace, implementation and specifier");
   }
   if (o.worker && (!o.worker.workspace || !o.worker.implementation)) wrong.push("worker needs workspace and implementation");
-  const pooled = !!o.worker && !o.worker.specifier;
+  if (o.service && (!o.service.implementation || o.service.specifier === "")) wrong.push("service needs an implementation, and a specifier that is absent or not empty");
+  const identity = identityOf(o);
+  const pooled = "worker" in identity && !identity.worker.specifier;
   if (o.durable && !pooled) wrong.push("durable is for pool workers");
   const concurrency = number("concurrency", 1, 1024);
   if (concurrency % 1 > 0) wrong.push("concurrency must be a whole number");
-  if ((o.agent || o.worker) && (o.windowId !== undefined || o.workspace !== undefined)) wrong.push("windowId and workspace are for users");
+  if ((o.agent || o.worker || o.service) && (o.windowId !== undefined || o.workspace !== undefined)) wrong.push("windowId and workspace are for users");
   if (o.windowId === "") wrong.push("windowId is empty");
   if (o.ack !== undefined && o.ack !== "auto" && o.ack !== "manual") wrong.push(`ack is ${String(o.ack)}`);
   wrong.push(...checkFilters(o.filters ?? []));
   const settings: Settings = {
     urls,
-    identity: o.agent ? { agent: { ...o.agent } } : o.worker ? { worker: { ...o.worker } } : { user: o.user ?? "" },
+    identity,
     pooled,
     durable: o.durable ?? false,
     concurrency,
@@ -201,6 +212,12 @@ export function settle(o: ConnectOptions): Settings {
   return settings;
 }
 
+function identityOf({ user = "", agent, worker, service }: ConnectOptions): Settings["identity"] {
+  if (service) return { service: { implementation: service.implementation, specifier: service.specifier ?? randomId(), replica: service.specifier === undefined } };
+  if (agent) return agent.specifier === undefined ? { worker: { ...agent } } : { agent: { ...agent, specifier: agent.specifier } };
+  return worker ? { worker: { ...worker } } : { user };
+}
+
 function plainUrl(url: string, wrong: string[]): string {
   try {
     const u = new URL(url, globalThis.location?.href);
@@ -212,6 +229,12 @@ function plainUrl(url: string, wrong: string[]): string {
     wrong.push("url is not a valid URL");
     return "";
   }
+}
+
+/** Validates a time above 0, and rounds it up to whole milliseconds. */
+export function milliseconds(what: string, ms: number): bigint {
+  if (!(typeof ms === "number" && ms > 0 && ms <= Number.MAX_SAFE_INTEGER)) throw invalid(`${what} is ${String(ms)}, not a positive number of milliseconds`);
+  return BigInt(Math.ceil(ms));
 }
 
 /** An error about what the caller gave. */

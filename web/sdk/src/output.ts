@@ -1,6 +1,9 @@
 import { sleep } from "./clock.js";
+import { bytesOf, textOf } from "./content.js";
 import type { Deferred } from "./events.js";
 import { deferred, Waker } from "./events.js";
+import type { WrittenOutput } from "./gen/aether/v1/application_pb.js";
+import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as Kind } from "./gen/aether/v1/task_pb.js";
 import { invalid } from "./options.js";
 import type { Rpc } from "./rpc.js";
@@ -16,22 +19,26 @@ const maxAppended: number = 256;
 const eventCost: number = 64;
 
 /** An event as a worker writes it. */
-export interface Part {
-  kind: Kind;
-  name: string;
-  mediaType: string;
-  data: Uint8Array;
-}
+export type Part = Pick<StoredEvent, "kind" | "name" | "mediaType" | "data" | "step" | "childId" | "childSeq">;
 
 /** A buffered event. Text stays a string until it is sent, so that joining is cheap. */
-interface Buffered {
-  name: string;
-  mediaType: string;
+interface Buffered extends Omit<Part, "kind" | "data"> {
   content: string | Uint8Array;
   size: number;
 }
 
-function checkLabel(what: string, text: string): void {
+/** The step or the child from which output comes. */
+type Source = { step: string } | { childId: string };
+
+/** A place in the buffer. The sender passes it when the earlier events are stored. */
+interface Barrier {
+  passed: Deferred<void>;
+  /** The output that the sender withdraws there. */
+  source: Source | undefined;
+}
+
+/** Validates a name that the gateway stores. */
+export function checkLabel(what: string, text: string): void {
   if (typeof text !== "string" || !wellFormed(text) || text.includes("\0") || byteLength(text) > 256) {
     throw invalid(`${what} must be a well-formed string of at most 256 bytes, without NUL`);
   }
@@ -41,8 +48,9 @@ function checkLabel(what: string, text: string): void {
 export class Output {
   /** The number of stored events. */
   offset: bigint = 0n;
-  readonly #events: Buffered[] = [];
-  readonly #partial = new Map<string, string>(); // by output: a high surrogate whose pair is to come
+  readonly #events: (Buffered | Barrier)[] = [];
+  readonly #partial = new Map<string, string>(); // by step and output: a high surrogate whose pair is to come
+  readonly #stored = new Map<string, { textBytes: number; parts: number }>(); // by output: what a replay has yet to skip
   readonly #waker: Waker = new Waker();
   #buffered: number = 0;
   #room: Deferred<void> | undefined; // set while the buffer is full
@@ -56,42 +64,77 @@ export class Output {
     private readonly turn: bigint,
   ) {}
 
-  /** Whether an output ends inside a character. */
-  get incomplete(): boolean {
-    return this.#partial.size > 0;
+  /** Whether an output of a step ends inside a character. "" means the output outside steps, here and in the writes. */
+  incomplete(step: string): boolean {
+    return [...this.#partial.keys()].some((key: string): boolean => key.startsWith(`${step}\0`));
   }
 
-  text(name: string, text: string): Promise<void> {
+  /** Drops the beginning of the output outside steps, which earlier turns have stored. */
+  skip(written: readonly WrittenOutput[]): void {
+    for (const { name, textBytes, parts } of written) this.#stored.set(name, { textBytes: Number(textBytes), parts: Number(parts) });
+  }
+
+  text(name: string, text: string, step: string): Promise<void> {
     checkLabel("the output's name", name);
     if (typeof text !== "string") throw invalid("the text is not a string");
     if (this.#closed) return this.room();
-    text = (this.#partial.get(name) ?? "") + text;
+    const key: string = `${step}\0${name}`;
+    text = (this.#partial.get(key) ?? "") + text;
     const cut: number = /[\uD800-\uDBFF]/.test(text.slice(-1)) ? text.length - 1 : text.length;
     if (!wellFormed(text.slice(0, cut))) throw invalid("the text has a lone surrogate, which UTF-8 cannot encode");
-    this.#partial.delete(name);
-    if (cut < text.length) this.#partial.set(name, text.slice(cut));
+    this.#partial.delete(key);
+    if (cut < text.length) this.#partial.set(key, text.slice(cut));
+    text = text.slice(0, cut);
+    const stored = step === "" ? this.#stored.get(name) : undefined;
+    if (stored?.textBytes) {
+      const { read, written } = new TextEncoder().encodeInto(text, new Uint8Array(Math.min(stored.textBytes, 3 * text.length)));
+      stored.textBytes = read < text.length ? 0 : stored.textBytes - written;
+      text = text.slice(read);
+    }
     const limit: number = Math.max(this.rpc.maxPayload, 4);
-    for (text = text.slice(0, cut); text !== ""; ) {
+    while (text !== "") {
       const { read, written } = new TextEncoder().encodeInto(text, new Uint8Array(Math.min(limit, 3 * text.length)));
-      const last: Buffered | undefined = this.#events.at(-1);
-      if (typeof last?.content === "string" && last.name === name && last.size + written <= limit) {
-        last.content += text.slice(0, read);
-        last.size += written;
-        this.#buffered += written;
-      } else {
-        this.add({ name, mediaType: "", content: text.slice(0, read), size: written });
-      }
+      this.add({ name, mediaType: "", content: text.slice(0, read), size: written, step, childId: "", childSeq: 0n });
       text = text.slice(read);
     }
     return this.room();
   }
 
-  data(name: string, mediaType: string, data: Uint8Array): Promise<void> {
+  data(name: string, mediaType: string, data: Uint8Array | string, step: string): Promise<void> {
+    const content: Uint8Array = bytesOf("the content", data, this.rpc.maxPayload);
     checkLabel("the output's name", name);
     checkLabel("the media type", mediaType);
     if (mediaType === "") throw invalid("the media type is empty");
-    if (!this.#closed) this.add({ name, mediaType, content: data, size: data.length });
+    const stored = step === "" ? this.#stored.get(name) : undefined;
+    if (stored?.parts) stored.parts--;
+    else if (!this.#closed) this.add({ name, mediaType, content, size: content.length, step, childId: "", childSeq: 0n });
     return this.room();
+  }
+
+  /** Copies an output event of a child. */
+  relay(childId: string, { kind, name, mediaType, data, seq }: StoredEvent): Promise<void> {
+    const content: string | Uint8Array = kind === Kind.TEXT ? textOf("", data) : data.slice();
+    if (!this.#closed) this.add({ name, mediaType, content, size: data.length, step: "", childId, childSeq: seq });
+    return this.room();
+  }
+
+  /** Resolves when the output so far is stored. */
+  flush(): Promise<void> {
+    return this.barrier(undefined);
+  }
+
+  /** Voids the output so far of a step or a child. Later output follows it. */
+  withdraw(source: Source): Promise<void> {
+    return this.barrier(source);
+  }
+
+  private barrier(source: Source | undefined): Promise<void> {
+    if (this.#closed) return this.room();
+    const passed: Deferred<void> = deferred();
+    this.#events.push({ passed, source });
+    this.#pause?.abort();
+    this.#waker.wake();
+    return passed.promise;
   }
 
   /** Makes the sender ask the gateway whether the turn still holds. */
@@ -110,8 +153,26 @@ export class Output {
 
   /** Appends the output until it is closed, and returns the events that are left for the turn's last operation. */
   async send(signal: AbortSignal): Promise<Part[]> {
+    try {
+      return await this.append(signal);
+    } catch (e) {
+      this.close(e);
+      for (const event of this.#events) if ("passed" in event) event.passed.reject(e);
+      throw e;
+    }
+  }
+
+  private async append(signal: AbortSignal): Promise<Part[]> {
     for (;;) {
       while (this.#events.length === 0 && !this.#check && !this.#closed) await this.#waker.next();
+      const [first] = this.#events;
+      if (first && "passed" in first) {
+        const value = { taskId: this.taskId, turn: this.turn, ...first.source };
+        if (first.source) await this.rpc.request({ case: "voidOutput", value }, "callDone", { patient: true, signal });
+        this.#events.shift();
+        first.passed.resolve();
+        continue;
+      }
       const events: Part[] = this.take();
       const more: boolean = this.#events.length > 0;
       if (this.#closed && !more) return events;
@@ -125,7 +186,18 @@ export class Output {
     }
   }
 
+  /** Buffers an event. Text joins the text before it, if both have the same output and source. */
   private add(event: Buffered): void {
+    const last: Buffered | Barrier | undefined = this.#events.at(-1);
+    if (last && "content" in last && typeof last.content === "string" && typeof event.content === "string" && last.size + event.size <= this.rpc.maxPayload) {
+      if (last.name === event.name && last.mediaType === event.mediaType && last.step === event.step && last.childId === event.childId) {
+        last.content += event.content;
+        last.size += event.size;
+        last.childSeq = event.childSeq;
+        this.#buffered += event.size;
+        return;
+      }
+    }
     this.#events.push(event);
     this.#buffered += eventCost + event.size;
     this.#waker.wake();
@@ -144,10 +216,12 @@ export class Output {
   private take(): Part[] {
     const parts: Part[] = [];
     let size: number = 0;
-    for (const { name, mediaType, content, size: own } of this.#events) {
+    for (const event of this.#events) {
+      if ("passed" in event) break;
+      const { content, size: own, ...fields } = event;
       if (parts.length === maxAppended || (parts.length > 0 && size + own > this.rpc.maxPayload)) break;
       size += own;
-      parts.push({ name, mediaType, ...(typeof content === "string" ? { kind: Kind.TEXT, data: new TextEncoder().encode(content) } : { kind: Kind.DATA, data: content }) });
+      parts.push({ ...fields, ...(typeof content === "string" ? { kind: Kind.TEXT, data: new TextEncoder().encode(content) } : { kind: Kind.DATA, data: content }) });
     }
     this.#events.splice(0, parts.length);
     this.#buffered -= size + parts.length * eventCost;

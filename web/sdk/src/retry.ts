@@ -30,7 +30,7 @@ export function drop(error: unknown): Error {
  * backoff. The attempt counts as failed.
  */
 export function retryAfter(error: unknown, delayMs: number): Error {
-  return new RetryAfterError(error, delayMs);
+  return new RetryAfterError(error, Math.ceil(clampMs(delayMs)));
 }
 
 /** How many causes of an error are searched; a chain of causes may be a cycle. */
@@ -46,20 +46,33 @@ export interface NextAttempt {
 
 /** Finds {@link drop} and {@link retryAfter} in a thrown value, its causes and the errors of an AggregateError. */
 export function nextAttemptOf(thrown: unknown): NextAttempt {
-  const next: NextAttempt = { dropped: false, delayMs: 0 };
+  const wrappers: Wrapper[] = wrappersOf(thrown);
+  if (wrappers.some((w: Wrapper): boolean => w instanceof DropError)) return { dropped: true, delayMs: 0 };
+  const delays: number[] = wrappers.map((w: Wrapper): number => (w instanceof RetryAfterError ? w.delayMs : 0));
+  return { dropped: false, delayMs: delays.find(Boolean) ?? 0 };
+}
+
+/** Whether a thrown value has {@link drop} or {@link retryAfter}, even without a delay. */
+export function steersAttempt(thrown: unknown): boolean {
+  return wrappersOf(thrown).length > 0;
+}
+
+type Wrapper = DropError | RetryAfterError;
+
+function wrappersOf(thrown: unknown): Wrapper[] {
+  const wrappers: Wrapper[] = [];
   const errors: unknown[] = [thrown];
   try {
     for (let i: number = 0; i < errors.length && i < maxCauses; i++) {
       const error: unknown = errors[i];
-      if (error instanceof DropError) next.dropped = true;
-      if (error instanceof RetryAfterError) next.delayMs ||= Math.ceil(clampMs(error.delayMs));
+      if (error instanceof DropError || error instanceof RetryAfterError) wrappers.push(error);
       if (error instanceof AggregateError) errors.push(...error.errors.slice(0, maxCauses));
       if (error instanceof Error) errors.push(error.cause);
     }
   } catch {
     // A getter or a proxy of the program has thrown. The attempt fails like any other.
   }
-  return next.dropped ? { dropped: true, delayMs: 0 } : next;
+  return wrappers;
 }
 
 /** Whether the handler has chosen anything. Its failure is then no surprise. */

@@ -3,7 +3,8 @@ import type { CallOptions, Calls } from "./calls.js";
 import type { Clock } from "./clock.js";
 import { Backoff, sleep } from "./clock.js";
 import { AetherError } from "./errors.js";
-import { callsExtension } from "./extensions.js";
+import type { Extension } from "./extensions.js";
+import { appsExtension, callsExtension } from "./extensions.js";
 import type { TaskOperationSchema } from "./gen/aether/v1/task_pb.js";
 import { randomId } from "./ids.js";
 import type { Link } from "./link.js";
@@ -21,12 +22,21 @@ export interface RpcOptions extends CallOptions {
   patient?: boolean;
   /** Is called with the session of each try, and returns whether the request may be sent again; default true. */
   repeat?: (link: Link) => boolean;
+  /** The extension that the request needs; default urn:aether:calls. */
+  extension?: Extension;
 }
 
-/** Sends the requests of the extension urn:aether:calls. All of them are idempotent. */
+/** The error for a gateway that lacks an extension. */
+export function unsupported(extension: Extension): AetherError {
+  return new AetherError("ERR_NOT_IMPLEMENTED", `the gateway does not support ${extension}`);
+}
+
+/** Sends the requests of the extensions urn:aether:calls and urn:aether:apps. All of them are idempotent. */
 export class Rpc {
   /** The largest payload of the last session. */
   maxPayload: number = 1_000_000;
+  /** The last session has the extension urn:aether:apps. */
+  apps: boolean = false;
 
   constructor(
     readonly clock: Clock,
@@ -36,12 +46,14 @@ export class Rpc {
   /** A session has begun. */
   begin(link: Link): void {
     this.maxPayload = Number(link.ack.maxPayloadBytes) || this.maxPayload;
+    this.apps = link.supports(appsExtension);
   }
 
   /** Sends a frame with a new request id, and returns its response. */
   async request<K extends ResponseKind>(frame: Frame, response: K, o: RpcOptions): Promise<ResponseOf<K>> {
+    const { extension = callsExtension } = o;
     const repeat = (link: Link): boolean => {
-      if (!link.supports(callsExtension)) throw new AetherError("ERR_NOT_IMPLEMENTED", `the gateway does not support ${callsExtension}`);
+      if (!link.supports(extension)) throw unsupported(extension);
       return o.repeat?.(link) ?? true;
     };
     const send = async (options: CallOptions): Promise<ResponseOf<K>> => {

@@ -36,11 +36,21 @@ import type { CallOptions } from "./calls.js";
 import { Calls } from "./calls.js";
 import { idempotent, prepare } from "./operations.js";
 import { TaskTracker } from "./tasks.js";
-import type { AskOptions, Content, ConversationPage } from "./answer.js";
-import { Answer, createCall, readConversation } from "./answer.js";
+import { Answer } from "./answer.js";
+import type { CallHandler } from "./call.js";
+import type { Content } from "./content.js";
+import type { AsyncStorage } from "./context.js";
+import { SyncStorage } from "./context.js";
+import type { Conversation, ConversationOptions, OpenQuestion } from "./conversations.js";
+import { deleteConversation, listConversations, listQuestions, renameConversation } from "./conversations.js";
+import type { AskOptions, EndUserOptions } from "./create.js";
+import { createCall, endUserOf } from "./create.js";
+import type { ConversationPage } from "./history.js";
+import { readConversation } from "./history.js";
 import { Feeds } from "./feeds.js";
-import { Rpc } from "./rpc.js";
-import type { CallHandler, CallServer, ServeOptions } from "./serve.js";
+import { appsExtension } from "./extensions.js";
+import { Rpc, unsupported } from "./rpc.js";
+import type { CallServer, ServeOptions } from "./serve.js";
 import { Serving } from "./serve.js";
 import { onSigterm } from "./sigterm.js";
 import { Checkpoints } from "./checkpoints.js";
@@ -96,7 +106,8 @@ export async function connectIn(env: Environment, options: ConnectOptions): Prom
   let tab: Tab | undefined;
   try {
     if ("user" in s.identity) tab = await Tab.claim(env, new URL(url).origin, s.identity.user, s.windowId);
-    const session = new Session(s, options, env, tab, place);
+    const context = env.asyncStorage && (await env.asyncStorage());
+    const session = new Session(s, options, env, tab, place, context ?? new SyncStorage());
     await session.start(options.signal);
     return session;
   } catch (e) {
@@ -140,6 +151,7 @@ export class Session {
     private readonly env: Environment,
     tab: Tab | undefined,
     place: () => void,
+    context: AsyncStorage,
   ) {
     this.windowId = tab?.windowId ?? "";
     this.checkpoints = new Checkpoints(this.#execute);
@@ -213,7 +225,7 @@ export class Session {
     this.#calls = new Calls(env.clock, this.#connection, s.failFast);
     this.#rpc = new Rpc(env.clock, this.#calls);
     this.#feeds = new Feeds(this.#rpc, this.#calls);
-    this.#serving = new Serving(this.#rpc, failed);
+    this.#serving = new Serving({ rpc: this.#rpc, feeds: this.#feeds, context }, failed);
     this.#tasks = new TaskTracker({
       clock: env.clock,
       self: () => this.address,
@@ -414,7 +426,8 @@ export class Session {
 
   /**
    * Answers calls to this agent and to its pool, across reconnects. It resolves when the gateway has accepted that.
-   * Errors of the handler also go to `onListenerError`. {@link close} waits for running handlers.
+   * Errors of the handler also go to `onListenerError`. {@link close} waits for running handlers, but only for the
+   * running steps of a resumable one.
    */
   async serve(handler: CallHandler, options: ServeOptions = {}): Promise<CallServer> {
     if (this.#closing) throw closed();
@@ -430,9 +443,12 @@ export class Session {
    * Returns the answer of an earlier call. ERR_NOT_FOUND if it does not exist or belongs to another principal. The answer
    * begins with its first event, or after the event `afterSeq`; reading throws ERR_OUT_OF_RANGE if that is beyond the end.
    */
-  async attach(taskId: string, options: CallOptions & { afterSeq?: number } = {}): Promise<Answer> {
-    const answer = new Answer(taskId, this.#rpc, this.#feeds, options.afterSeq);
-    await this.taskQuery({ op: TaskQuery_OpType.GET, taskId }, options);
+  async attach(taskId: string, options: EndUserOptions & { afterSeq?: number } = {}): Promise<Answer> {
+    const endUser = endUserOf(options);
+    const answer = new Answer(taskId, this.#rpc, this.#feeds, { afterSeq: options.afterSeq, endUser });
+    if (endUser && !this.#rpc.apps) throw unsupported(appsExtension);
+    const { task } = await this.taskQuery({ op: TaskQuery_OpType.GET, taskId }, options);
+    if (endUser && task?.endUser !== endUser) throw new AetherError("ERR_NOT_FOUND", `there is no task ${taskId}`);
     return answer;
   }
 
@@ -440,14 +456,40 @@ export class Session {
    * Lists this principal's calls in a conversation, newest first. All windows of a user share their conversations.
    * `limit` is at most 100; default 20. `workspace` is that of the called agents, and defaults to this principal's.
    */
-  conversation(contextId: string, options: CallOptions & { limit?: number; pageToken?: string; workspace?: string } = {}): Promise<ConversationPage> {
+  async conversation(contextId: string, options: ConversationOptions & { limit?: number; pageToken?: string } = {}): Promise<ConversationPage> {
     const { limit = 0, pageToken = "", workspace = "" } = options;
-    return readConversation(this.#rpc, { contextId, limit, pageToken, workspace }, options);
+    return readConversation(this.#rpc, { contextId, limit, pageToken, workspace, endUser: endUserOf(options) }, options);
+  }
+
+  /** Yields this principal's conversations, last used first. */
+  conversations(options: ConversationOptions = {}): AsyncGenerator<Conversation, void> {
+    return listConversations(this.#rpc, options);
+  }
+
+  /** Sets the title of a conversation, of at most 256 bytes. ERR_NOT_FOUND if the conversation does not exist. */
+  renameConversation(contextId: string, title: string, options: ConversationOptions = {}): Promise<void> {
+    return renameConversation(this.#rpc, contextId, title, options);
+  }
+
+  /** Cancels the open calls of a conversation, and erases its calls and its state. A missing conversation is not an error. */
+  deleteConversation(contextId: string, options: ConversationOptions = {}): Promise<void> {
+    return deleteConversation(this.#rpc, contextId, options);
+  }
+
+  /**
+   * Yields the open questions that this principal may answer, newest call first: those of its own calls, and those that name
+   * it as an approver. Without `workspace` they come from all its workspaces.
+   */
+  questions(options: ConversationOptions = {}): AsyncGenerator<OpenQuestion, void> {
+    return listQuestions(this.#rpc, options);
   }
 
   /**
    * Calls an agent (ag), a unique task (tu) or a pool (tb), and resolves when the gateway has stored the call. The call
    * waits for an offline target. `timeoutMs` and `signal` cover only the storing; {@link Answer.cancel} cancels the call.
+   *
+   * In a handler of this session, the call gets the user and the trace context of that handler's call, and may borrow its
+   * slot. That needs AsyncLocalStorage, which browsers lack. `call.call` makes a child in every runtime.
    */
   call(to: string, content: Content, options?: AskOptions): Promise<Answer>;
   /**
@@ -459,7 +501,8 @@ export class Session {
   call(frame: Frame, options?: CallOptions): Promise<DownstreamMessage[]>;
   async call(first: string | Frame, second?: Content | CallOptions, options: AskOptions = {}): Promise<Answer | DownstreamMessage[]> {
     if (typeof first !== "string") return this.execute(first, second as CallOptions | undefined);
-    return new Answer(await createCall(this.#rpc, first, second as Content, options), this.#rpc, this.#feeds);
+    const id = await createCall(this.#rpc, first, second as Content, options, this.#serving.parent());
+    return new Answer(id, this.#rpc, this.#feeds, { endUser: endUserOf(options) });
   }
 
   private execute(frame: Frame, options: CallOptions = {}): Promise<DownstreamMessage[]> {
@@ -476,7 +519,7 @@ export class Session {
    * for the running handlers and pending sends, and sends the acknowledgements. Do not await it in a handler. An agent or
    * worker then takes up to 2 s to announce the close, so that its unfinished messages lose no attempt and its launch completes.
    *
-   * After the timeout, running calls fail and their signals abort, and `onListenerError` gets the number of abandoned
+   * After the timeout, running calls fail, unless they are resumable. Their signals abort, and `onListenerError` gets the number of abandoned
    * handlers. In Node, SIGTERM closes an agent or worker that has a handler, unless the program listens to that signal.
    */
   async close(options: CloseOptions = {}): Promise<void> {
@@ -532,6 +575,8 @@ export class Session {
         return this.#emitter.emit("frame", frame);
       case "turnEnded":
         return this.#serving.turnEnded(payload.value);
+      case "releaseCall":
+        return this.#serving.releaseCall(payload.value);
       case "runningTasks":
         return void this.#serving.failUnknown(payload.value, (id: string): boolean => this.#tasks.mayHold(id));
       case "taskEventBatch":

@@ -54,9 +54,9 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
   after(() => site.close());
 
   /** Serves an agent, and returns a function that opens a window of its user with the stored history. */
-  async function serve(name: string, handler: CallHandler): Promise<() => Promise<Chat>> {
+  async function serve(name: string, handler: CallHandler, resumable: boolean = false): Promise<() => Promise<Chat>> {
     const agent = await site.agent(name);
-    await agent.serve(handler, { attempts: 2 });
+    await agent.serve(handler, { attempts: 2, resumable });
     return async (): Promise<Chat> => {
       const transport = new AetherChatTransport({ session: await site.user(name), to: agent.address });
       return new Chat(transport, await transport.history("chat"));
@@ -150,6 +150,43 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     for (const c of [chat, await open()]) {
       assert.deepEqual(c.lines, ["go", "[go]|Read? (waiting_input)", "yes", "[yes]|Drop? (waiting_input)", "no", "[no] (completed)"]);
     }
+  });
+
+  test("a question has its data and choices, in the stream and in the history", async () => {
+    const open = await serve("gus", async (call) => {
+      await call.write("Draft.");
+      await call.write((await call.ask("Send?", { data: { to: "all" }, choices: ["yes", "no"] })).text);
+    }, true);
+    const chat = await open();
+    await chat.sendMessage({ text: "mail" });
+    for (const c of [chat, await open()]) {
+      const { questionId, callId: _, ...metadata } = c.lastMessage?.metadata ?? assert.fail("no metadata");
+      assert.ok(questionId);
+      assert.deepEqual(metadata, { status: "waiting_input", choices: ["yes", "no"], questionData: { to: "all" } });
+    }
+    await chat.sendMessage({ text: "yes" });
+    for (const c of [chat, await open()]) assert.deepEqual(c.lines, ["mail", "Draft.|Send? (waiting_input)", "yes", "yes (completed)"]);
+  });
+
+  test("a failed step resets only its own output, and a sleeping call is running", async () => {
+    const released = deferred<unknown>();
+    const open = await serve("hal", async (call) => {
+      await call.write("one ");
+      await call.ask("Go on?");
+      await call.write("two ");
+      await call.step("draft", (step) => step.write("wrong ").then(() => assert.fail("no model"))).catch(() => call.write("three"));
+      released.resolve(once(call.signal, "abort"));
+      await call.sleep(3_600_000);
+    }, true);
+    const chat = await open();
+    await chat.sendMessage({ text: "go" });
+    const sent = chat.sendMessage({ text: "yes" });
+    await Promise.all([chat.shows("two three (running)"), released.promise]);
+    const reloaded = await open();
+    for (const c of [chat, reloaded]) assert.deepEqual(c.lines, ["go", "one |Go on? (waiting_input)", "yes", "two three (running)"]);
+    await reloaded.aether.cancel("chat");
+    await sent;
+    assert.equal(chat.lines.at(-1), "two three (cancelled)");
   });
 
   test("named output and data become the same parts in the stream and in the history", async () => {

@@ -107,6 +107,11 @@ export class Gateway {
     return this.token({ kind: "task", impl: implementation, spec: specifier, workspaces: ["demo"] });
   }
 
+  /** A token for every specifier of an agent of demo, or of a service. */
+  replicas(kind: "agent" | "service", implementation: string): string {
+    return this.token({ kind, impl: implementation, spec: "*", workspaces: ["demo"] });
+  }
+
   /** A token of the orchestrator local/1. */
   orchestrator(): string {
     return this.token({ kind: "orchestrator", impl: "local", spec: "1", workspaces: ["demo"] });

@@ -1,5 +1,7 @@
+import type { Environment } from "../src/environment.js";
+import { platform } from "../src/environment.js";
 import type { ConnectOptions, Session } from "../src/index.js";
-import { connect } from "../src/index.js";
+import { connectIn } from "../src/session.js";
 import { Gateway } from "./server.js";
 
 /** A gateway in development mode, and the sessions that end with it. */
@@ -12,9 +14,9 @@ export class Site {
     return new Site(await Gateway.start());
   }
 
-  async open(options: Partial<ConnectOptions>): Promise<Session> {
+  async open(options: Partial<ConnectOptions>, env: Environment = platform()): Promise<Session> {
     const defaults = { url: this.gateway.url, connectTimeoutMs: 50_000, maxBackoffMs: 500, onListenerError: (): void => undefined };
-    const session: Session = await connect({ ...defaults, ...options });
+    const session: Session = await connectIn(env, { ...defaults, ...options });
     this.#sessions.push(session);
     return session;
   }
@@ -29,6 +31,11 @@ export class Site {
 
   worker(implementation: string, options: Partial<ConnectOptions> = {}): Promise<Session> {
     return this.open({ token: this.gateway.worker(implementation), worker: { workspace: "demo", implementation }, ...options });
+  }
+
+  /** Connects one replica of the pool tb::demo::IMPLEMENTATION. */
+  replica(implementation: string, options: Partial<ConnectOptions> = {}, env?: Environment): Promise<Session> {
+    return this.open({ token: this.gateway.replicas("agent", implementation), agent: { workspace: "demo", implementation }, ...options }, env);
   }
 
   async close(): Promise<void> {
@@ -52,4 +59,11 @@ export class Log<T> {
     if (this.items.length >= length) return Promise.resolve(this.items.slice(0, length));
     return new Promise((resolve) => this.#waiting.push({ length, resolve }));
   }
+}
+
+/** Collects the items of an iterable. */
+export async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
+  const all: T[] = [];
+  for await (const item of items) all.push(item);
+  return all;
 }

@@ -1,9 +1,10 @@
 import type { UIMessageChunk } from "ai";
 import type { Answer, AnswerEvent } from "../answer.js";
-import { textOf } from "../answer.js";
+import { textOf } from "../content.js";
 import { AetherError } from "../errors.js";
+import { InputRequired } from "../question.js";
 import type { CallMetadata } from "./parts.js";
-import { dataPart, messageId, NamedOutputs, reasoning } from "./parts.js";
+import { dataPart, messageId, NamedOutputs, questionMetadata, reasoning } from "./parts.js";
 
 /** One turn of a call, which is one assistant message. */
 export interface Turn {
@@ -12,7 +13,7 @@ export interface Turn {
   index: number;
 }
 
-/** Converts the output of one attempt into the chunks of message parts. */
+/** Converts the output between two resets into the chunks of message parts. */
 class PartWriter {
   readonly #named: NamedOutputs = new NamedOutputs();
   #open: { type: "text" | "reasoning"; id: string } | undefined;
@@ -49,12 +50,12 @@ const outcomes: readonly string[] = ["CLIENT_CALL_FAILED", "CLIENT_CALL_CANCELLE
 /** Yields a turn from its start. If another window has begun a later turn, that one replaces it. */
 async function* chunksOf(turn: Promise<Turn>, signal: AbortSignal): AsyncGenerator<UIMessageChunk, void> {
   const { answer, index } = await turn;
-  const metadata = (status: string): CallMetadata => ({ callId: answer.id, status, ...(status === "waiting_input" && { questionId: answer.question }) });
-  yield { type: "start", messageId: messageId(answer.id, index), messageMetadata: metadata("running") };
+  yield { type: "start", messageId: messageId(answer.id, index), messageMetadata: { callId: answer.id, status: "running" } satisfies CallMetadata };
   let writer: PartWriter = new PartWriter();
   let replies: number = 0;
   let replied: number = 0; // the seq of the last reply
   let reason: string = "";
+  let question: Partial<CallMetadata> = {};
   try {
     for await (const e of answer.events({ signal })) {
       if (e.kind === "input") {
@@ -72,12 +73,14 @@ async function* chunksOf(turn: Promise<Turn>, signal: AbortSignal): AsyncGenerat
   } catch (e) {
     if (!(e instanceof AetherError && outcomes.includes(e.code))) throw e;
     reason = e.message;
+    if (e instanceof InputRequired && answer.status === "waiting_input") question = { ...questionMetadata(e), questionId: answer.question };
   }
   const { status } = answer;
   yield* writer.close();
   if (status === "waiting_input") yield* [...writer.text("text", reason), ...writer.close()];
   const failed: boolean = status === "failed" || status === "rejected";
-  yield { type: "finish", finishReason: failed ? "error" : status === "cancelled" ? "other" : "stop", messageMetadata: metadata(status) };
+  const messageMetadata: CallMetadata = { callId: answer.id, status, ...question };
+  yield { type: "finish", finishReason: failed ? "error" : status === "cancelled" ? "other" : "stop", messageMetadata };
   if (failed) yield { type: "error", errorText: reason };
 }
 

@@ -1,7 +1,9 @@
 import type { DataUIPart, FileUIPart, SourceUrlUIPart, UIDataTypes, UIMessage } from "ai";
-import type { AnswerEvent, CallRecord, ChatMessage } from "../answer.js";
-import { textOf } from "../answer.js";
+import type { AnswerEvent } from "../answer.js";
+import { binaryString, bytesType, textOf } from "../content.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
+import type { CallRecord, ChatMessage } from "../history.js";
+import type { Question } from "../question.js";
 
 /** The metadata of an assistant message. */
 export interface CallMetadata {
@@ -9,11 +11,34 @@ export interface CallMetadata {
   callId: string;
   /**
    * The call's status at the end of this message: "completed", "failed", "cancelled" or "waiting_input". It is
-   * "running" before that.
+   * "running" before that, also while the call is queued, sleeps or waits for its children.
    */
   status: string;
   /** With "waiting_input": the id of the question, which the next user message answers. */
   questionId?: number;
+  /** The valid replies to that question, if it limits them. Show a button for each, and send its text as the user message. */
+  choices?: string[];
+  /** The JSON data of that question, or a data URL of its bytes. */
+  questionData?: unknown;
+  /** The users who may answer that question, if it names any. */
+  approvers?: string[];
+}
+
+/** The metadata of a question. */
+export function questionMetadata({ id, choices, data, approvers }: Question): Partial<CallMetadata> {
+  return {
+    questionId: id,
+    ...(choices.length > 0 && { choices: [...choices] }),
+    ...(data !== undefined && { questionData: data instanceof Uint8Array ? dataUrl(bytesType, data) : data }),
+    ...(approvers.length > 0 && { approvers: [...approvers] }),
+  };
+}
+
+/** The statuses in which a call continues without the user. */
+const working: readonly TaskStatus[] = [TaskStatus.QUEUED, TaskStatus.HIBERNATED, TaskStatus.WAITING_DEPENDENCY];
+
+function dataUrl(mediaType: string, data: Uint8Array): string {
+  return `data:${mediaType};base64,${btoa(binaryString(data))}`;
 }
 
 /** A chat message with the metadata that the transport sets. */
@@ -36,9 +61,7 @@ export function lastTurn(call: CallRecord): number {
 export function dataPart({ name, mediaType, data, seq }: AnswerEvent): DataUIPart<UIDataTypes> | SourceUrlUIPart | Omit<FileUIPart, "filename"> {
   if (mediaType === "application/json") return { type: `data-${name || "json"}`, data: JSON.parse(textOf("", data)) };
   if (mediaType === "text/uri-list") return { type: "source-url", sourceId: String(seq), url: textOf("", data).trim() };
-  let binary: string = "";
-  for (const byte of data) binary += String.fromCharCode(byte);
-  return { type: "file", mediaType, url: `data:${mediaType};base64,${btoa(binary)}` };
+  return { type: "file", mediaType, url: dataUrl(mediaType, data) };
 }
 
 /** Collects the named text outputs of one message, other than reasoning. Each is one data part that grows. */
@@ -67,13 +90,15 @@ function partsOf(message: ChatMessage): CallMessage["parts"] {
 export function messagesOf(call: CallRecord): CallMessage[] {
   const callId: string = call.task.taskId;
   const last: number = lastTurn(call);
-  const current: string = call.task.status === TaskStatus.QUEUED ? "running" : (TaskStatus[call.task.status] ?? "").toLowerCase();
+  const current: string = working.includes(call.task.status) ? "running" : (TaskStatus[call.task.status] ?? "").toLowerCase();
   const messages: CallMessage[] = [];
   for (const message of call.messages) {
     if (message.role === "agent") {
       const answer: CallMessage | undefined = messages.at(-1);
       answer?.parts.push(...partsOf(message));
-      if (answer?.metadata && message.questionId) answer.metadata.questionId = message.questionId;
+      // A question that has expired may precede another one in the same turn.
+      if (answer?.metadata?.status === "waiting_input" && message.asked) answer.metadata = { callId, status: "waiting_input", ...questionMetadata(message.asked) };
+      else if (answer?.metadata && message.questionId) answer.metadata.questionId = message.questionId;
       continue;
     }
     const turn: number = messages.length / 2;

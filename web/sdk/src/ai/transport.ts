@@ -1,7 +1,10 @@
 import type { ChatTransport, UIMessage, UIMessageChunk } from "ai";
-import type { AskOptions, CallRecord, Content } from "../answer.js";
+import type { Answer } from "../answer.js";
 import type { CallOptions } from "../calls.js";
+import type { Content } from "../content.js";
+import type { AskOptions, EndUserOptions } from "../create.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
+import type { CallRecord } from "../history.js";
 import { invalid } from "../options.js";
 import type { Session } from "../session.js";
 import type { Turn } from "./chunks.js";
@@ -9,8 +12,8 @@ import { streamOf } from "./chunks.js";
 import type { CallMessage, CallMetadata } from "./parts.js";
 import { lastTurn, messagesOf } from "./parts.js";
 
-/** The options of {@link AetherChatTransport}. `attempts` and `metadata` apply to each call. */
-export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends Pick<AskOptions, "attempts" | "metadata"> {
+/** The options of {@link AetherChatTransport}. Those of `session.call` apply to each call. */
+export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends Pick<AskOptions, "attempts" | "metadata" | "deadlineMs" | "whenBusy" | "priority" | "endUser"> {
   /** The user's session. The transport never closes it. */
   session: Session;
   /** The address of the agent, unique task or pool. */
@@ -60,14 +63,14 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     await Promise.allSettled(this.#sending);
     const [call] = await this.calls(chatId, 1, options);
     if (!call) return null;
-    return streamOf(Promise.resolve({ answer: await this.options.session.attach(call.task.taskId, options), index: lastTurn(call) }), abortSignal);
+    return streamOf(Promise.resolve({ answer: await this.attach(call, options), index: lastTurn(call) }), abortSignal);
   }
 
   /** Cancels the chat's last call, from any window. Its handler's signal aborts, and its streams end with the status "cancelled". */
   async cancel(chatId: string): Promise<void> {
     await Promise.allSettled(this.#sending);
     const [call] = await this.calls(chatId, 1, {});
-    if (call) await (await this.options.session.attach(call.task.taskId)).cancel();
+    if (call) await (await this.attach(call, {})).cancel();
   }
 
   /** The stored messages of the chat's last `limit` calls, oldest first, for the chat's `messages` option. */
@@ -77,16 +80,25 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   }
 
   private async send(chatId: string, content: Content, previous: CallMetadata | undefined): Promise<Turn> {
-    const { session, to, attempts, metadata = {} } = this.options;
+    const { session, to, content: _, ...options } = this.options;
     const [call] = previous?.status === "waiting_input" ? await this.calls(chatId, 1, {}) : [];
     if (call && call.task.taskId === previous?.callId && !stopped.includes(call.task.status)) {
-      const answer = await session.attach(previous.callId);
+      const answer = await this.attach(call, {});
       // A pause has no id. Its reply must not answer a question that the call has asked since.
       const paused: boolean = previous.questionId === 0 && !call.messages.at(-1)?.question;
       await answer.reply(content, { question: paused ? undefined : previous.questionId });
       return { answer, index: lastTurn(call) + 1 };
     }
-    return { answer: await session.call(to, content, { contextId: chatId, metadata, ...(attempts !== undefined && { attempts }) }), index: 0 };
+    return { answer: await session.call(to, content, { ...options, contextId: chatId }), index: 0 };
+  }
+
+  private attach(call: CallRecord, options: CallOptions): Promise<Answer> {
+    return this.options.session.attach(call.task.taskId, this.withEndUser(options));
+  }
+
+  private withEndUser(options: CallOptions): EndUserOptions {
+    const { endUser } = this.options;
+    return endUser === undefined ? options : { ...options, endUser };
   }
 
   /** The chat's last calls, newest first. */
@@ -95,7 +107,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     const calls: CallRecord[] = [];
     let pageToken: string = "";
     do {
-      const page = await this.options.session.conversation(chatId, { ...options, workspace, pageToken, limit: Math.min(limit - calls.length, 100) });
+      const page = await this.options.session.conversation(chatId, { ...this.withEndUser(options), workspace, pageToken, limit: Math.min(limit - calls.length, 100) });
       calls.push(...page.calls);
       pageToken = page.nextPageToken;
     } while (pageToken !== "" && calls.length < limit);

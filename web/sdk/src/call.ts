@@ -1,0 +1,174 @@
+import type { Answer } from "./answer.js";
+import { CallState } from "./callstate.js";
+import type { ChildOptions } from "./children.js";
+import { Children } from "./children.js";
+import type { Content } from "./content.js";
+import { textOf } from "./content.js";
+import type { ChatMessage } from "./history.js";
+import { readHistory } from "./history.js";
+import { invalid } from "./options.js";
+import type { QuestionOptions, Reply } from "./question.js";
+import type { Run } from "./run.js";
+import { never } from "./run.js";
+import type { Step, Stored } from "./steps.js";
+import { Steps } from "./steps.js";
+import { Waits } from "./waits.js";
+
+/**
+ * Answers a call. Returning completes the call, and throwing fails the attempt; the caller sees the error's message.
+ * `retryAfter` sets the delay before the next attempt, and `drop` prevents it. To ask a question, use
+ * {@link Call.ask}, or throw the result of {@link Call.needsInput}.
+ */
+export type CallHandler = (call: Call) => unknown;
+
+/** The question of a handler that is not resumable. */
+export class NeedsInput extends Error {
+  override readonly name: string = "NeedsInput";
+}
+
+/**
+ * A call as its handler sees it.
+ *
+ * Writes are buffered. The first goes out at once, and later ones within 50 ms. Await them: the promise is pending
+ * while 1 MiB is buffered, and rejects once the call is cancelled or the gateway has rejected output.
+ */
+export class Call {
+  /** The task id. */
+  readonly id: string;
+  /** The identity that made the call. */
+  readonly caller: string;
+  /** The caller's conversation; may be "". */
+  readonly contextId: string;
+  /** Counts from 1. */
+  readonly attempt: number;
+  readonly metadata: Readonly<Record<string, string>>;
+  /** `text` and `data` are the reply to a question, not the request. It is false in a resumable handler. */
+  readonly resumed: boolean;
+  /** The request or reply, if it is text. */
+  readonly text: string;
+  readonly data: Uint8Array;
+  /** "" for plain text. */
+  readonly mediaType: string;
+  /** The id of the user at the root of the tree, or "". It gives no rights. */
+  readonly user: string;
+  /** The person for whom a service has made the root call, or "". It gives no rights. */
+  readonly endUser: string;
+  /** The call whose handler has made this one, or "". */
+  readonly parentId: string;
+  /** The W3C trace context, or "". */
+  readonly traceparent: string;
+  /** The time at which the gateway fails the call. */
+  readonly deadline: Date | undefined;
+  /** The private store of this conversation and target. */
+  readonly state: CallState;
+  /** Aborts when the call is cancelled, when this worker loses or releases it, or when its output is rejected. */
+  readonly signal: AbortSignal;
+  readonly #run: Run;
+  #steps: Steps | undefined;
+  #waits: Waits | undefined;
+  #children: Children | undefined;
+
+  /** @internal */
+  constructor(run: Run) {
+    const a = run.assignment;
+    this.#run = run;
+    this.signal = run.life.signal;
+    this.id = a.taskId;
+    this.caller = a.call?.caller ?? "";
+    this.contextId = a.call?.contextId ?? "";
+    this.attempt = a.attempt;
+    this.metadata = a.metadata;
+    this.resumed = a.call?.input !== undefined;
+    this.data = a.call?.input?.data ?? a.payload;
+    this.mediaType = (a.call?.input ?? a.call)?.mediaType ?? "";
+    this.text = textOf(this.mediaType, this.data);
+    this.user = a.call?.user ?? "";
+    this.endUser = a.call?.endUser ?? "";
+    this.parentId = a.call?.parentId ?? "";
+    this.traceparent = a.call?.traceparent ?? "";
+    this.deadline = a.call?.deadlineAtMs ? new Date(Number(a.call.deadlineAtMs)) : undefined;
+    this.state = new CallState(run);
+  }
+
+  /** Appends text to the main output, or to a named one such as "reasoning". A surrogate pair may be split across writes. */
+  write(text: string, options: { name?: string } = {}): Promise<void> {
+    if (this.#run.released) return never();
+    return (this.#run.journal && this.#writer()?.write(text, options)) ?? this.#run.output.text(options.name ?? "", text, "");
+  }
+
+  /** Adds a whole part, such as JSON or an image. A URL has the media type text/uri-list. */
+  writeData(mediaType: string, data: Uint8Array | string, options: { name?: string } = {}): Promise<void> {
+    if (this.#run.released) return never();
+    return this.#writer()?.writeData(mediaType, data, options) ?? this.#run.output.data(options.name ?? "", mediaType, data, "");
+  }
+
+  /**
+   * Returns what a handler throws to ask the caller a question. After the reply, a handler runs again, possibly in
+   * another process, and that costs no attempt. A resumable handler uses {@link ask} instead.
+   */
+  needsInput(question: string): Error {
+    if (this.#run.journal) throw invalid("a resumable handler asks with call.ask, not with needsInput");
+    return new NeedsInput(question);
+  }
+
+  /**
+   * The messages before the one that the handler is answering, oldest first. They come from the conversation's last 100
+   * calls. With `finished`, the roles alternate: it omits the calls that did not complete or gave no output, and joins
+   * adjacent messages of one role.
+   */
+  history(options: { finished?: boolean } = {}): Promise<ChatMessage[]> {
+    return this.#run.guard((signal: AbortSignal) => readHistory(this.#run.host.rpc, this.id, options.finished ?? false, signal));
+  }
+
+  /**
+   * Runs `work` and stores its result, which is a JSON value or a Uint8Array. A later run of the handler gets the stored
+   * result instead. The name must be unique in the call. If the worker dies before the result is stored, `work` runs again.
+   *
+   * An error of `work` is stored too, and thrown as CLIENT_STEP_FAILED; a new attempt runs the step again. Errors of
+   * `retryAfter` and `drop` pass through unstored. `work` cannot use `step`, `ask`, `sleep` or `call`.
+   */
+  step<T>(name: string, work: (step: Step) => T): Promise<Stored<Awaited<T>>> {
+    this.#steps ??= new Steps(this.#run);
+    return this.#steps.step(name, work) as Promise<Stored<Awaited<T>>>;
+  }
+
+  /**
+   * Asks a question, and resolves with its reply. It throws CLIENT_QUESTION_EXPIRED after the timeout.
+   *
+   * If the question has no reply yet, the worker releases the call: `signal` aborts and the promise never settles, so
+   * neither `catch` nor `finally` runs. The reply arrives in a new run of the handler.
+   */
+  ask(text: string, options: QuestionOptions = {}): Promise<Reply> {
+    this.#waits ??= new Waits(this.#run);
+    return this.#waits.ask(text, options);
+  }
+
+  /** Waits without a worker, which it releases as {@link ask} does. `ms` identifies the sleep, so compute a varying time in a step. */
+  sleep(ms: number): Promise<void> {
+    this.#waits ??= new Waits(this.#run);
+    return this.#waits.sleep(ms);
+  }
+
+  /**
+   * Makes a child call, which the gateway cancels when this call ends. In a later run of the handler, the nth call with
+   * the same target and content returns the nth such child. If a resumable handler reads a child that asks a question, the
+   * worker releases the call, and the question goes to the root's caller.
+   */
+  call(to: string, content: Content, options: ChildOptions = {}): Promise<Answer> {
+    this.#children ??= new Children(this.#run);
+    return this.#children.call(to, content, options);
+  }
+
+  /** Runs a handler, and then relays the rest of its children. @internal */
+  static async answer(run: Run, handler: CallHandler): Promise<void> {
+    const call: Call = new Call(run);
+    await handler(call);
+    if (call.#children) await call.#children.finish();
+  }
+
+  /** Returns the step to which a write belongs, if there is one. */
+  #writer(): Step | undefined {
+    if (this.#run.ambiguous) throw invalid("the runtime cannot tell whether this write belongs to a running step; in a step, use step.write");
+    return this.#run.step;
+  }
+}

@@ -1,0 +1,115 @@
+import type { AnswerEvent } from "./answer.js";
+import { eventOf } from "./answer.js";
+import type { CallOptions } from "./calls.js";
+import { textOf } from "./content.js";
+import { needsApps } from "./create.js";
+import type { ConversationEntry } from "./gen/aether/v1/call_pb.js";
+import type { StoredEvent, TaskInfo } from "./gen/aether/v1/task_pb.js";
+import { TaskStatus } from "./gen/aether/v1/task_pb.js";
+import type { Question } from "./question.js";
+import type { Rpc } from "./rpc.js";
+
+/** How many calls of a conversation a history has. */
+const maxHistory: number = 100;
+
+/** A request or reply of the caller, or the output or a question of the agent. */
+export interface ChatMessage {
+  callId: string;
+  role: "caller" | "agent";
+  text: string;
+  /** The status of its call, such as "completed" or "failed". */
+  status: string;
+  /** The text is a question from `ask` or `needsInput`. */
+  question: boolean;
+  /** The id of a question, for `Answer.reply`. */
+  questionId?: number;
+  /** The question, with its data and choices. */
+  asked?: Question;
+  /** The data events and named outputs, or the caller's data. */
+  parts: AnswerEvent[];
+}
+
+/** One call of a conversation. */
+export interface CallRecord {
+  task: TaskInfo;
+  /** They begin with the request, and omit the output of a turn that ran again. */
+  messages: ChatMessage[];
+  /** The call exceeds about 2 MiB; `attach` reads all of it. */
+  truncated: boolean;
+}
+
+/** A page of a conversation, newest call first. */
+export interface ConversationPage {
+  calls: CallRecord[];
+  /** "" on the last page. */
+  nextPageToken: string;
+}
+
+/** Reads a page of a conversation. */
+export async function readConversation(
+  rpc: Rpc,
+  query: { contextId?: string; workspace?: string; taskId?: string; limit?: number; pageToken?: string; endUser?: string },
+  options: CallOptions,
+): Promise<ConversationPage> {
+  const { entries, nextPageToken } = await rpc.request({ case: "conversationQuery", value: query }, "conversation", { ...options, ...needsApps(query.endUser) });
+  return { calls: entries.map(recordOf), nextPageToken };
+}
+
+function recordOf(entry: ConversationEntry): CallRecord {
+  const task = entry.task as TaskInfo;
+  const messages: ChatMessage[] = [];
+  const status: string = (TaskStatus[task.status] ?? "").toLowerCase();
+  const add = (role: ChatMessage["role"], text: string, question: boolean): ChatMessage => {
+    const m: ChatMessage = { callId: task.taskId, role, text, status, question, parts: [] };
+    messages.push(m);
+    return m;
+  };
+  for (const e of [entry.request as StoredEvent, ...entry.events].map(eventOf)) {
+    if (e.kind === "input") {
+      const m: ChatMessage = add("caller", textOf(e.mediaType, e.data), false);
+      if (e.mediaType !== "") m.parts.push(e);
+    } else if (e.kind === "status") {
+      Object.assign(add("agent", e.reason, true), { questionId: e.seq, asked: e.asked });
+    } else {
+      const last: ChatMessage | undefined = messages.at(-1);
+      const m: ChatMessage = last?.role === "agent" && !last.question ? last : add("agent", "", false);
+      m.text += e.text;
+      if (e.kind !== "text" || e.name !== "") m.parts.push(e);
+    }
+  }
+  return { task, messages, truncated: entry.truncated };
+}
+
+/** Returns the messages before the one that the handler of a call is answering, oldest first. */
+export async function readHistory(rpc: Rpc, taskId: string, finished: boolean, signal: AbortSignal): Promise<ChatMessage[]> {
+  const calls: CallRecord[] = [];
+  let pageToken: string = "";
+  do {
+    const page: ConversationPage = await readConversation(rpc, { taskId, limit: maxHistory - calls.length, pageToken }, { signal });
+    calls.push(...page.calls);
+    pageToken = page.nextPageToken;
+  } while (pageToken !== "" && calls.length < maxHistory);
+  return historyOf(calls.reverse(), taskId, finished);
+}
+
+/** Joins the messages of calls, without the last request or reply of the call `current`. */
+export function historyOf(calls: readonly CallRecord[], current: string, finished: boolean): ChatMessage[] {
+  const messages: ChatMessage[] = calls.flatMap(({ task, messages: own }: CallRecord): ChatMessage[] => {
+    if (task.taskId === current) return own.slice(0, Math.max(own.findLastIndex((m: ChatMessage): boolean => m.role === "caller"), 0));
+    if (!finished) return own;
+    const answered: boolean = task.status === TaskStatus.COMPLETED && own.some((m: ChatMessage): boolean => m.role === "agent" && !m.question);
+    return answered ? own.slice(0, own.findLastIndex((m: ChatMessage): boolean => m.role === "agent") + 1) : [];
+  });
+  return finished ? alternating(messages) : messages;
+}
+
+/** Joins adjacent messages of one role, such as output and the question that follows it. */
+function alternating(messages: ChatMessage[]): ChatMessage[] {
+  const joined: ChatMessage[] = [];
+  for (const m of messages) {
+    const last: ChatMessage | undefined = joined.at(-1);
+    if (last?.role !== m.role) joined.push(m);
+    else joined[joined.length - 1] = { ...m, text: [last.text, m.text].filter(Boolean).join("\n\n"), parts: [...last.parts, ...m.parts] };
+  }
+  return joined;
+}
