@@ -1,3 +1,5 @@
+import type { AskOptions, WhenBusy } from "@aether-gateway/sdk";
+
 /** The fields of a command. A command has those that it needs. */
 export interface Command {
   op: string;
@@ -40,6 +42,16 @@ export interface Command {
   name: string;
   data: string;
   units?: number;
+
+  resumable?: boolean;
+  whenBusy?: WhenBusy;
+  replaces?: string;
+  deadlineMs?: number;
+  endUser?: string;
+  finished?: boolean;
+  scripted?: boolean;
+  script?: Partial<Command>[];
+  approvers?: string[];
 }
 
 /** The fields of a result or an event. */
@@ -47,9 +59,21 @@ export type Result = Record<string, unknown>;
 
 export function parse(line: string): Command {
   const spoil = (_: string, value: unknown): unknown => (typeof value === "string" ? value.replaceAll("\uFFFD", "\uDCFF") : value);
-  const empty = { reason: "", to: "", text: "", key: "", task: "", status: "", context: "", name: "" };
-  const command = { ...empty, ...(JSON.parse(line, spoil) as Partial<Command>) } as Command;
+  return complete(JSON.parse(line, spoil) as Partial<Command>);
+}
+
+/** Adds the texts that a command omits because they are empty. */
+export function complete(fields: Partial<Command>): Command {
+  const command = { reason: "", to: "", text: "", key: "", task: "", status: "", context: "", name: "", ...fields } as Command;
   return { ...command, text: command.text.repeat(command.repeat ?? 1) };
+}
+
+export function decode(data: Uint8Array | undefined): string {
+  return new TextDecoder().decode(data);
+}
+
+export function callOptions(c: Command): AskOptions {
+  return given({ contextId: c.context, key: c.key, attempts: c.attempt, whenBusy: c.whenBusy, replaces: c.replaces, deadlineMs: c.deadlineMs, endUser: c.endUser });
 }
 
 export function emit(frame: Result): void {

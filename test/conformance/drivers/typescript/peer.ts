@@ -1,7 +1,8 @@
 import { connect, drop, retryAfter, TaskStatus } from "@aether-gateway/sdk";
 import type { Answer, Call, CallRecord, ChatMessage, ConnectOptions, Keys, Message, Receipt, Session, TaskInfo } from "@aether-gateway/sdk";
 import type { Command, Result } from "./frame.js";
-import { emit, given } from "./frame.js";
+import { callOptions, decode, emit, given } from "./frame.js";
+import { runScript } from "./script.js";
 
 /** A run of a handler or token source. */
 interface Run {
@@ -10,15 +11,12 @@ interface Run {
   finish?: (command: Command) => void;
 }
 
-function decode(data: Uint8Array | undefined): string {
-  return new TextDecoder().decode(data);
-}
-
 function identityOf(identity: string): Partial<ConnectOptions> {
   const [kind, first = "", second = "", third = ""] = identity.split("::");
   if (kind === "us") return { user: first, windowId: second };
   if (kind === "ta") return { worker: { workspace: first, implementation: second } };
-  return { agent: { workspace: first, implementation: second, specifier: third } };
+  if (kind === "sv") return { service: { implementation: first } };
+  return { agent: { workspace: first, implementation: second, ...given({ specifier: third }) } };
 }
 
 function statusName(status: TaskStatus): string {
@@ -26,7 +24,7 @@ function statusName(status: TaskStatus): string {
 }
 
 function taskResult(info: TaskInfo): Result {
-  return { status: statusName(info.status), attempt: info.attempt, reason: info.error };
+  return { status: statusName(info.status), attempt: info.attempt, reason: info.error, queueReason: info.queueReason };
 }
 
 function transcript(messages: ChatMessage[]): Result {
@@ -93,21 +91,46 @@ export class Peer {
       case "report":
         return session.report(given({ taskId: c.task, state: c.status, summary: c.text, completion: c.completion }));
 
-      case "serve":
-        await session.serve((call: Call): Promise<void> => this.onCall(call), given({ concurrency: c.concurrency }));
+      case "serve": {
+        const handler = (call: Call): Promise<void> => (c.scripted ? this.onScript(call) : this.onCall(call));
+        await session.serve(handler, given({ concurrency: c.concurrency, resumable: c.resumable, whenBusy: c.whenBusy }));
         return;
+      }
       case "call":
-        return this.keep(await session.call(c.to, c.text, given({ contextId: c.context, key: c.key, attempts: c.attempt })));
+        return this.keep(await session.call(c.to, c.text, callOptions(c)));
       case "attach":
-        return this.keep(await session.attach(c.task, given({ afterSeq: c.number })));
+        return this.keep(await session.attach(c.task, given({ afterSeq: c.number, endUser: c.endUser })));
       case "read":
         return this.read(answer, c.number);
       case "answer":
         return answer.reply(c.text, given({ question: c.number }));
       case "cancelCall":
         return answer.cancel();
+      default:
+        return this.executeConversation(c);
+    }
+  }
+
+  private async executeConversation(c: Command): Promise<unknown> {
+    const session: Session = this.#session;
+    const scope = given({ workspace: c.workspace, endUser: c.endUser });
+    const texts: string[] = [];
+    switch (c.op) {
       case "conversation":
-        return transcript((await session.conversation(c.context)).calls.flatMap((call: CallRecord): ChatMessage[] => call.messages));
+        return transcript((await session.conversation(c.context, scope)).calls.flatMap((call: CallRecord): ChatMessage[] => call.messages));
+      case "conversations":
+        for await (const { contextId, title, target, question } of session.conversations(scope)) texts.push([contextId, title, target, question?.text].join("|"));
+        return { texts };
+      case "renameConversation":
+        return session.renameConversation(c.context, c.text, scope);
+      case "deleteConversation":
+        return session.deleteConversation(c.context, scope);
+      case "questions":
+        for await (const question of session.questions(given({ endUser: c.endUser }))) {
+          if (c.text) await question.reply(c.text);
+          texts.push([question.text, JSON.stringify(question.data), question.choices.join()].join("|"));
+        }
+        return { texts };
       default:
         return this.executeState(c);
     }
@@ -162,7 +185,7 @@ export class Peer {
       case "writeJSON":
         return call.writeData("application/json", c.data, { name: c.name });
       case "history":
-        return transcript(await call.history());
+        return transcript(await call.history(given({ finished: c.finished })));
       default:
         throw new Error(`unknown command ${c.op}`);
     }
@@ -231,6 +254,14 @@ export class Peer {
     const end: Command = await this.wait({ call }, "call", fields);
     if (end.outcome === "ask") throw call.needsInput(end.text);
     fail(end);
+  }
+
+  private onScript(call: Call): Promise<void> {
+    return runScript(call, {
+      session: this.#session,
+      emit: (event: string, fields: Result): void => this.emit(event, fields),
+      hold: async (text: string): Promise<void> => fail(await this.wait({ call }, "hold", { task: call.id, text })),
+    });
   }
 
   private keep(answer: Answer): Result {
