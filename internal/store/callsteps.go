@@ -7,9 +7,8 @@ type CallStep struct {
 	Name, MediaType string
 	Data            []byte
 	Failed          bool
-	// Attempt and Seq are the call's attempt and its last event when the step ended.
+	// Attempt is that of the call when the step ended.
 	Attempt int32
-	Seq     int64
 	// Bytes is the [CallStep.Size] of a step that was read, with or without its data.
 	Bytes int64
 }

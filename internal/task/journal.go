@@ -125,6 +125,6 @@ func (s *Service) keptOutput(ctx context.Context, c *machine.Change, last []stor
 		return nil, err
 	}
 	j.Add(last)
-	output := j.Kept(steps, t.Attempt)
+	output := j.Kept(steps)
 	return output, c.Repeat(taskevent.Size(output))
 }

@@ -37,7 +37,6 @@ func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep)
 		if err != nil {
 			return nil, err
 		}
-		step.Seq = j.Last.Seq
 		return s.events.Void(j, func(d *store.EventDetail) bool { return d.Step == step.Name }), nil
 	})
 }

@@ -112,13 +112,13 @@ func TestNewAttemptRunsFailedStepsAgainAndKeepsTheOthers(t *testing.T) {
 		r.write("", "sorry")
 		r.step("three", "C", false)
 		r = r.retry()
-		r.wantJournal("one=A three=C skip:6")
-		s.wantShown(r.id, "Plan: AC", 2)
+		r.wantJournal("one=A three=C skip:11")
+		s.wantShown(r.id, "Plan: AsorryC", 2)
 
 		r.step("two", "B", false)
 		r.write("", "a text that the next attempt may not write")
-		r.retry().wantJournal("one=A three=C two=B skip:6")
-		s.wantShown(r.id, "Plan: ACB", 3)
+		r.retry().wantJournal("one=A three=C two=B skip:11")
+		s.wantShown(r.id, "Plan: AsorryCB", 3)
 	})
 }
 

@@ -52,7 +52,6 @@ create table call_steps (
 	name       text collate "C" not null,
 	workspace  text collate "C" not null,
 	attempt    bigint not null,
-	seq        bigint not null,
 	failed     bigint not null,
 	media_type text collate "C" not null,
 	size       bigint not null,

@@ -21,7 +21,6 @@ create table call_steps (
 	name       text not null,
 	workspace  text not null,
 	attempt    integer not null,
-	seq        integer not null,
 	failed     integer not null,
 	media_type text not null,
 	size       integer not null,

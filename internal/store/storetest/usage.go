@@ -108,7 +108,7 @@ func repeatedOutputCounts(t *testing.T, b *fixture) {
 func stepsCountUntilTheyArePurged(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"), task(1, "b"))
 	stale := b.task("a")
-	failed := store.CallStep{Name: "ö", Failed: true, Attempt: 1, Seq: 1, Data: make([]byte, 9000)}
+	failed := store.CallStep{Name: "ö", Failed: true, Attempt: 1, Data: make([]byte, 9000)}
 	result := store.CallStep{Name: "ö", MediaType: "application/json", Attempt: 2, Data: []byte("1")}
 	empty := store.CallStep{Name: "z"}
 	for _, step := range []store.CallStep{failed, result, empty} {

@@ -139,19 +139,14 @@ func (s *Service) Void(j *Journal, void func(*store.EventDetail) bool) (events [
 
 // Kept returns the output that the next attempt of a resumable call keeps: that of the successful steps
 // and of the children, and other output that precedes such output or a wait. The handler writes the rest
-// again, as it does all that follows a failed step, so the new attempt may write something else.
-func (j *Journal) Kept(steps []store.CallStep, attempt int32) []store.TaskEvent {
+// again, so the new attempt may write something else there.
+func (j *Journal) Kept(steps []store.CallStep) []store.TaskEvent {
 	succeeded, end := Succeeded(steps), j.LastWait
 	kept := slices.DeleteFunc(j.Output, func(e store.TaskEvent) bool { return e.Detail.Step != "" && !succeeded[e.Detail.Step] })
 	own := func(e *store.TaskEvent) bool { return cmp.Or(e.Detail.Step, e.Detail.Child) == "" }
 	for i := range kept {
 		if !own(&kept[i]) {
 			end = max(end, kept[i].Origin())
-		}
-	}
-	for i := range steps {
-		if steps[i].Failed && steps[i].Attempt == attempt {
-			end = min(end, steps[i].Seq)
 		}
 	}
 	return slices.DeleteFunc(kept, func(e store.TaskEvent) bool { return own(&e) && e.Origin() > end })
