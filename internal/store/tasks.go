@@ -95,6 +95,9 @@ type Task struct {
 	// IdempotencyKey is unique per creator and workspace, unless it is empty.
 	IdempotencyKey  string
 	Class, Priority int32
+	// Precedence orders a call among those of other callers, highest first. It is the distance of
+	// Priority from the normal one, or 0 for a call in the tree of a user or an end user.
+	Precedence int32
 	// Owner is set only for a call. It is the creator, or the user, pool or service whose calls the
 	// creator shares; package machine lists the forms. It scopes the call's idempotency key.
 	Owner string
@@ -274,6 +277,7 @@ type Tasks interface {
 	TaskEvents
 	CallSteps
 	Trees
+	CallQueues
 
 	// CreateTask stores a new task with revision 1. It stores nothing and returns the existing
 	// task, with created false, in two cases: the creator or owner has used the idempotency key
@@ -300,7 +304,7 @@ type Tasks interface {
 	// Tasks returns up to limit tasks after a position, newest first.
 	Tasks(ctx context.Context, f TaskFilter, after TaskPage, limit int) ([]Task, error)
 	// QueuedTasks returns up to limit queued tasks that are not in a backoff, highest priority
-	// first and then oldest first.
+	// first and then oldest first. The filter of a pool or a target needs NoCalls to use an index.
 	QueuedTasks(ctx context.Context, f TaskFilter, limit int) ([]Task, error)
 	// CountTasks counts tasks, up to most.
 	CountTasks(ctx context.Context, f TaskFilter, most int) (int, error)

@@ -37,6 +37,7 @@ type meter struct {
 	tables.Writer // only Query, Exec and Pipeline are used
 	db            *sql.DB
 	inspect       func(query string, args []any)
+	lateral       bool // the engine is PostgreSQL
 
 	mu         sync.Mutex
 	statements int
@@ -104,7 +105,7 @@ func (m *meter) workload(t *testing.T) int {
 	ctx, leases := context.Background(), local.New(nil)
 	net := rpc.NewPeers(leases, nil)
 	defer net.Close()
-	rows := tables.New(m, tables.Options{Now: time.Now})
+	rows := tables.New(m, tables.Options{Now: time.Now, Lateral: m.lateral})
 	s := New(Options{Store: rows, Router: &fakeRouter{}, Peers: net, Presence: leases})
 	defer s.Close()
 	s.uptime.since = time.Time{}
@@ -129,8 +130,8 @@ func (m *meter) workload(t *testing.T) int {
 		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Launches: true}, sweepPage)),
 		errorOf(rows.Tasks(ctx, store.TaskFilter{Launch: costTarget, Active: true}, store.TaskPage{}, 1)),
 		errorOf(rows.Tasks(ctx, store.TaskFilter{Target: costTarget, Modes: []store.TaskMode{store.TaskStart}}, store.TaskPage{}, 3)),
-		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Target: costTarget, Modes: []store.TaskMode{store.TaskTargeted}}, 1)),
-		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Workspaces: []string{"w"}, Implementation: "worker", Modes: []store.TaskMode{store.TaskPool}}, 1)),
+		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Target: costTarget, Modes: []store.TaskMode{store.TaskTargeted}, NoCalls: true}, 1)),
+		errorOf(rows.QueuedTasks(ctx, store.TaskFilter{Workspaces: []string{"w"}, Implementation: "worker", Modes: []store.TaskMode{store.TaskPool}, NoCalls: true}, 1)),
 	} {
 		if err != nil {
 			t.Fatal(err)
@@ -192,7 +193,7 @@ func TestQueueLengthCostsNoStatementsOrRowsOnPostgres(t *testing.T) {
 			return err
 		}
 		total := 0.0
-		m := &meter{db: db, inspect: func(query string, args []any) {
+		m := &meter{db: db, lateral: true, inspect: func(query string, args []any) {
 			var text []byte
 			var plans []struct{ Plan plan }
 			if err := db.QueryRow("explain (analyze, format json) "+query, args...).Scan(&text); err != nil || json.Unmarshal(text, &plans) != nil {

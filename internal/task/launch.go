@@ -87,7 +87,7 @@ func (s *Service) launchPool(ctx context.Context, pool store.Pool) {
 	if !s.launchable(pool.Workspace, pool.Implementation) {
 		return
 	}
-	calls, err := s.o.Store.QueuedTasks(ctx, poolQueue(pool, true), 1)
+	calls, _, err := s.readQueue(ctx, store.CallSelection{CallQueue: store.CallQueue{Pool: pool}}, true)
 	if err == nil && len(calls) > 0 {
 		calls[0].Target = poolAddress(&calls[0])
 		err = s.launcher().LaunchFor(ctx, calls[0])
@@ -226,21 +226,22 @@ func (s *Service) explainUnclaimed(ctx context.Context) error {
 // failQueued fails the queued tasks of an identity whose launch has failed. For a pool it fails
 // the queued calls, unless the pool has a worker.
 func (s *Service) failQueued(ctx context.Context, identity, why string) {
-	queue := store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}}
+	queue, lanes := store.CallQueue{Target: identity}, []bool{false, true}
 	if to, ok := addressOf(identity); ok && to.Prefix() == address.PrefixTaskBroadcast {
-		pool := store.Pool{Workspace: to.Workspace(), Implementation: to.Implementation()}
-		if _, absent := s.candidates(ctx, pool, true, nil); !absent {
+		queue, lanes = store.CallQueue{Pool: store.Pool{Workspace: to.Workspace(), Implementation: to.Implementation()}}, []bool{true}
+		if _, absent := s.candidates(ctx, candidateRequest{Pool: queue.Pool, Calls: true}); !absent {
 			return
 		}
-		queue = poolQueue(pool, true)
 	}
-	tasks, err := s.o.Store.QueuedTasks(ctx, queue, assignPage)
-	s.logFailure("reading an identity's queue failed", err)
-	for i := range tasks {
-		_, err := s.Change(ctx, tasks[i].ID, machine.TargetFailed{Why: why})
-		s.logFailure("ending a task whose target cannot be launched failed", err)
-	}
-	if len(tasks) == assignPage {
-		s.chores.add(chore{kind: choreFailQueued, id: identity, why: why})
+	for _, calls := range lanes {
+		tasks, more, err := s.readQueue(ctx, store.CallSelection{CallQueue: queue, Wanted: assignPage}, calls)
+		s.logFailure("reading an identity's queue failed", err)
+		for i := range tasks {
+			_, err := s.Change(ctx, tasks[i].ID, machine.TargetFailed{Why: why})
+			s.logFailure("ending a task whose target cannot be launched failed", err)
+		}
+		if more {
+			s.chores.add(chore{kind: choreFailQueued, id: identity, why: why})
+		}
 	}
 }

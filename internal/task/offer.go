@@ -16,16 +16,15 @@ const (
 	kindRecall    = "task.recall"  // return a task to its worker, which is connected to you
 )
 
-// assignPage is the number of queued tasks that one chore reads. Another chore continues.
-const assignPage = 64
-
 // offer has the fields of a queued task that decide whether a worker has room for it.
 type offer struct {
 	ID   string         `json:"id"`
 	Mode store.TaskMode `json:"mode,omitempty"`
 	Call bool           `json:"call,omitempty"`
-	// New reports that the task was just created, not taken from the head of its queue.
-	New bool `json:"new,omitempty"`
+	// New reports that the task may not be the next of its queue: it was just created, or another
+	// gateway has chosen it. Resumable reports that it needs a resumable handler.
+	New       bool `json:"new,omitempty"`
+	Resumable bool `json:"resumable,omitempty"`
 
 	row     *store.Task // a recent revision, or nil
 	profile string      // set if the task is offered to an orchestrator as a launch
@@ -38,12 +37,8 @@ func (o offer) lane() lane {
 	return laneOf(o.Call)
 }
 
-func offerOf(t *store.Task) offer { return offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall(), row: t} }
-
-func poolQueue(pool store.Pool, calls bool) store.TaskFilter {
-	return store.TaskFilter{
-		Workspaces: []string{pool.Workspace}, Implementation: pool.Implementation, Modes: []store.TaskMode{store.TaskPool}, Calls: calls, NoCalls: !calls,
-	}
+func offerOf(t *store.Task) offer {
+	return offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall(), Resumable: t.Replay.Required, row: t}
 }
 
 // candidate is a gateway's best worker for a pool task. Identity is empty if the gateway has
@@ -51,13 +46,17 @@ func poolQueue(pool store.Pool, calls bool) store.TaskFilter {
 type candidate struct {
 	Identity string `json:"identity"`
 	Rank     int    `json:"rank"`
-	gateway  string
+	// Room is the number of tasks that all fitting workers of the gateway can take.
+	Room    int `json:"room,omitempty"`
+	gateway string
 }
 
+// candidateRequest describes a task that needs a worker. Missed are the identities that have rejected it.
 type candidateRequest struct {
-	Pool   store.Pool `json:"pool"`
-	Missed []string   `json:"missed,omitempty"`
-	Calls  bool       `json:"calls,omitempty"`
+	Pool      store.Pool `json:"pool"`
+	Missed    []string   `json:"missed,omitempty"`
+	Calls     bool       `json:"calls,omitempty"`
+	Resumable bool       `json:"resumable,omitempty"`
 }
 
 type assignRequest struct {
@@ -80,11 +79,8 @@ func (s *Service) handleCandidate(_ context.Context, request []byte) []byte {
 	if json.Unmarshal(request, &q) != nil {
 		return nil
 	}
-	switch w, rank, present := s.workers.bestOfPool(q.Pool, q.Calls, q.Missed); {
-	case w != nil:
-		return encode(candidate{Identity: w.Identity, Rank: rank})
-	case present:
-		return encode(candidate{})
+	if best, present := s.workers.bestOfPool(q); present {
+		return encode(best)
 	}
 	return nil
 }
@@ -115,20 +111,20 @@ func (s *Service) handleRecall(ctx context.Context, request []byte) []byte {
 	return []byte("ok")
 }
 
-// candidates returns each gateway's candidate, best first. It skips the identities in missed, which
-// have rejected the task. absent reports that the pool certainly has no worker.
-func (s *Service) candidates(ctx context.Context, pool store.Pool, calls bool, missed []string) (all []candidate, absent bool) {
+// candidates returns each gateway's candidate, best first. absent reports that the pool certainly has
+// no worker.
+func (s *Service) candidates(ctx context.Context, q candidateRequest) (all []candidate, absent bool) {
 	self := s.o.Presence.Self().ID
-	w, rank, present := s.workers.bestOfPool(pool, calls, missed)
-	if w != nil {
-		if rank == 0 { // no other gateway can have a better one
-			return []candidate{{w.Identity, rank, self}}, false
+	best, present := s.workers.bestOfPool(q)
+	if best.Identity != "" {
+		best.gateway = self
+		if all = append(all, best); best.Rank == 0 { // no other gateway can have a better one
+			return all, false
 		}
-		all = append(all, candidate{w.Identity, rank, self})
 	}
 	list, certain := s.o.Presence.Instances()
 	if len(list) > 1 {
-		responses, _ := s.o.Peers.CallAll(ctx, kindCandidate, encode(candidateRequest{pool, missed, calls}))
+		responses, _ := s.o.Peers.CallAll(ctx, kindCandidate, encode(q))
 		for _, a := range responses {
 			var c candidate
 			present = present || a.Err != nil || len(a.Payload) > 0
@@ -147,43 +143,6 @@ func (s *Service) candidates(ctx context.Context, pool store.Pool, calls bool, m
 	return all, certain && !present
 }
 
-// servePool assigns a pool's queued tasks while its workers have room. For queued calls it
-// launches a worker if the pool has none.
-func (s *Service) servePool(ctx context.Context, pool store.Pool, calls bool) {
-	all, absent := s.candidates(ctx, pool, calls, nil)
-	if absent && calls {
-		s.launchPool(ctx, pool)
-	}
-	if len(all) == 0 {
-		return // no worker has room, so the queue is not read
-	}
-	tasks, err := s.o.Store.QueuedTasks(ctx, poolQueue(pool, calls), assignPage)
-	if err != nil {
-		s.logFailure("reading a pool's queue failed", err)
-		return
-	}
-	assigned := 0
-	for i := range tasks {
-		t := &tasks[i]
-		missed := strings.Fields(t.Missed)
-		if i > 0 || len(missed) > 0 {
-			all, _ = s.candidates(ctx, pool, calls, missed)
-		}
-		if len(all) == 0 && len(missed) == 0 {
-			return // no worker has room
-		}
-		for _, c := range all {
-			if s.assignTo(ctx, offerOf(t), c) {
-				assigned++
-				break
-			}
-		}
-	}
-	if len(tasks) == assignPage && assigned > 0 {
-		s.chores.add(chore{kind: chorePool, pool: pool, calls: calls})
-	}
-}
-
 // assignTo assigns a task to a worker on any gateway.
 func (s *Service) assignTo(ctx context.Context, t offer, c candidate) bool {
 	if c.gateway == s.o.Presence.Self().ID {
@@ -191,48 +150,11 @@ func (s *Service) assignTo(ctx context.Context, t offer, c candidate) bool {
 		return w != nil && s.assignLocal(ctx, t, w)
 	}
 	response, err := s.o.Peers.Call(ctx, c.gateway, kindAssign, encode(assignRequest{t, c.Identity}))
-	return err == nil && len(response) > 0
-}
-
-// serveTarget assigns the queued tasks of an identity, or launches the identity if it is
-// offline.
-func (s *Service) serveTarget(ctx context.Context, identity string, calls bool) {
-	limit, w := assignPage, s.workers.find(identity)
-	if w != nil {
-		if limit = s.workers.queueReadLimit(w, calls); limit == 0 {
-			return
-		}
-	} else if held, _ := s.o.Presence.Held(identity); !held {
-		limit = 1 // the first task launches the identity
+	assigned := err == nil && len(response) > 0
+	if assigned && t.Call {
+		s.workers.rotation.served(t.row, s.o.Now().UnixMilli())
 	}
-	tasks, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Target: identity, Modes: []store.TaskMode{store.TaskTargeted}, Calls: calls, NoCalls: !calls}, limit)
-	if err != nil {
-		s.logFailure("reading an identity's queue failed", err)
-		return
-	}
-	var progress bool
-	if w != nil && calls && (s.workers.adopted(w) || s.adoptAll(ctx, []*Worker{w})) {
-		progress = s.assignAll(ctx, s.workers.reserveCalls(w, tasks, len(tasks) < limit)) > 0
-	} else {
-		progress = s.assignInOrder(ctx, tasks)
-	}
-	if progress && len(tasks) == limit {
-		s.chores.add(chore{kind: choreTarget, id: identity, calls: calls})
-	}
-}
-
-// assignInOrder assigns the tasks of one target. It returns false if the target has no room or
-// must be launched first.
-func (s *Service) assignInOrder(ctx context.Context, tasks []store.Task) bool {
-	for i := range tasks {
-		if assigned, held := s.assignTarget(ctx, tasks[i].Target, offerOf(&tasks[i])); !assigned {
-			if !held {
-				s.launchTarget(ctx, &tasks[i])
-			}
-			return false
-		}
-	}
-	return true
+	return assigned
 }
 
 // assignTarget assigns a task to its target. held reports that the target is or may be online.

@@ -235,6 +235,7 @@ func (s *Service) initialise(t *store.Task) error {
 	}
 	if t.IsCall() {
 		t.TreeID, t.RootCaller, t.ConversationOwner = cmp.Or(t.TreeID, t.ID), cmp.Or(t.RootCaller, t.Owner), cmp.Or(t.ConversationOwner, t.Owner)
+		t.Precedence = precedenceOf(t)
 	}
 	t.MaxAttempts, t.Attempt = max(t.MaxAttempts, 1), max(t.Attempt, 1)
 	t.NotifiedRev = 1 // the response notifies the creator of the first revision

@@ -6,8 +6,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
-// reserve takes a slot for a queued task. It returns nil if the worker is full, has left, or
-// already has a slot for the task. It also returns nil for a new call while the worker has a
+// reserve takes a slot for a queued task. It returns nil if the worker is full, has left, cannot run
+// the task, or already has a slot for it. It also returns nil for a new call while the worker has a
 // backlog.
 func (ws *workers) reserve(w *Worker, o offer) *slot {
 	ws.mu.Lock()
@@ -34,7 +34,7 @@ func (ws *workers) reserveCalls(w *Worker, calls []store.Task, all bool) []reser
 
 // reserve is [workers.reserve] without the check of the backlog. The caller holds workers.mu.
 func (w *Worker) reserve(o offer) *slot {
-	if w.slots[o.ID] != nil || w.left || w.declines(o.Mode, o.lane()) {
+	if w.slots[o.ID] != nil || w.left || !w.fits(o.Resumable) || w.declines(o.Mode, o.lane()) {
 		return nil
 	}
 	x := w.add(o.ID, w.Principal.Workspace, o.lane())
@@ -127,6 +127,9 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	x := w.slots[t.ID]
 	if x == nil {
 		x = w.add(t.ID, t.Workspace, l)
+	}
+	if x.rev == 0 && t.IsCall() {
+		ws.rotation.served(t, t.ChangedAt.UnixMilli())
 	}
 	ws.clock++
 	x.workspace, x.rev, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, ws.clock, w

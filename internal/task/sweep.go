@@ -116,7 +116,7 @@ func (s *Service) servePools(ctx context.Context) error {
 	}
 	return eachQueue(ctx, s.o.Store.QueuedPools, func(p store.Pool) {
 		for _, calls := range []bool{false, true} {
-			if w, _, _ := s.workers.bestOfPool(p, calls, nil); w != nil {
+			if best, _ := s.workers.bestOfPool(candidateRequest{Pool: p, Calls: calls}); best.Identity != "" {
 				s.chores.add(chore{kind: chorePool, pool: p, calls: calls})
 			}
 		}

@@ -111,8 +111,8 @@ type slot struct {
 	wasAnnounced  bool // like announced, but a restore of the database does not reset it
 }
 
-// workers indexes this gateway's workers. A goroutine that holds mu may take only the lock of the
-// chores and that of a session's mailbox.
+// workers indexes this gateway's workers. A goroutine that holds mu may take only the locks of the
+// chores, the rotation and a session's mailbox.
 type workers struct {
 	mu         sync.Mutex
 	byIdentity map[string]*Worker              // by identity, until Leave
@@ -128,12 +128,14 @@ type workers struct {
 	// session id. [Service.reconcile] repeats their release.
 	failedReleases fifo.Map[string, sessionEnd]
 	clock          uint64 // counts confirmations of slots; see compare
+	rotation       rotation
 }
 
 func (ws *workers) init() {
 	ws.byIdentity, ws.sessions, ws.holders = map[string]*Worker{}, map[string]*Worker{}, map[string]*Worker{}
 	ws.pools, ws.tokens = map[string]map[*Worker]struct{}{}, map[*Worker]struct{}{}
 	ws.failedReleases = fifo.New[string, sessionEnd](maxFailedReleases)
+	ws.rotation.init()
 }
 
 // register lets a worker hold tasks.
@@ -200,24 +202,28 @@ func (ws *workers) find(identity string) *Worker {
 	return ws.byIdentity[identity]
 }
 
-// bestOfPool returns the local worker of a pool that has room and the lowest rank, or nil.
-// present reports whether the pool has any local worker, with room or not.
-func (ws *workers) bestOfPool(pool store.Pool, calls bool, missed []string) (best *Worker, rank int, present bool) {
+// bestOfPool returns the local worker that meets a request, has room and has the lowest rank. Its
+// Identity is empty if there is none. present reports whether the pool has any local worker.
+func (ws *workers) bestOfPool(q candidateRequest) (best candidate, present bool) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	for c := range ws.pools[pool.Implementation] {
-		if !acl.CoversWorkspace(&c.Principal, pool.Workspace) {
+	for w := range ws.pools[q.Pool.Implementation] {
+		if !acl.CoversWorkspace(&w.Principal, q.Pool.Workspace) {
 			continue
 		}
-		if present = true; c.declines(store.TaskPool, laneOf(calls)) || slices.Contains(missed, c.Identity) {
+		if present = true; !w.fits(q.Resumable) || w.declines(store.TaskPool, laneOf(q.Calls)) || slices.Contains(q.Missed, w.Identity) {
 			continue
 		}
-		if r := c.rank(calls); best == nil || r < rank || r == rank && c.Identity < best.Identity {
-			best, rank = c, r
+		best.Room += w.room(store.TaskPool, laneOf(q.Calls))
+		if r := w.rank(q.Calls); best.Identity == "" || r < best.Rank || r == best.Rank && w.Identity < best.Identity {
+			best.Identity, best.Rank = w.Identity, r
 		}
 	}
-	return best, rank, present
+	return best, present
 }
+
+// fits reports whether the worker's handler can run a call, which may need a resumable one.
+func (w *Worker) fits(needsResumable bool) bool { return !needsResumable || w.resumable.Load() }
 
 // rank orders the workers of a pool by load. At equal load a non-unique task comes first,
 // because it exists only to take pool work. The caller holds workers.mu.
@@ -278,15 +284,15 @@ func (ws *workers) adopted(w *Worker) bool {
 	return w.adopted
 }
 
-// queueReadLimit returns how many tasks to read from the queue of a worker's identity, or 0 if the
-// worker is full. It includes those being assigned, and one more to find the end of the queue.
-func (ws *workers) queueReadLimit(w *Worker, calls bool) int {
+// wanted returns how many tasks to read from the queue of a worker's identity, or 0 if the worker is
+// full. It includes those being assigned.
+func (ws *workers) wanted(w *Worker, calls bool) int {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if w.declines(store.TaskTargeted, laneOf(calls)) {
 		return 0
 	}
-	n := w.room(store.TaskTargeted, laneOf(calls)) + 1
+	n := w.room(store.TaskTargeted, laneOf(calls))
 	for _, x := range w.slots {
 		if x.rev == 0 && x.lane == laneOf(calls) {
 			n++

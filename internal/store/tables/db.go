@@ -114,6 +114,8 @@ type Options struct {
 	ForUpdate string
 	// WritableWith reports that the clauses of a "with" statement may change rows.
 	WritableWith bool
+	// Lateral reports that the engine has lateral joins and arrays.
+	Lateral bool
 }
 
 // Tables implements the interfaces of package store on a [DB]. It is safe for

@@ -96,6 +96,7 @@ var taskColumns = []taskColumn{
 	{"deadline_at", mutable, func(t *taskRow) any { return &t.DeadlineAt }},
 	{"parent_attempt", mutable, func(t *taskRow) any { return &t.ParentAttempt }},
 	{"kept", fixed, func(t *taskRow) any { return &t.kept }},
+	{"precedence", fixed, func(t *taskRow) any { return &t.Precedence }},
 }
 
 // readColumns omit the payload, which may be large.

@@ -373,7 +373,7 @@ var (
 		from queues where head is not null limit $3`
 	firstPool        = ` order by workspace, implementation limit 1`
 	targetsWithQueue = `with asked (name) as (values %s) select name from asked
-		where (select 1 from tasks where ` + inTargetQueue + ` and target = name order by priority desc limit 1) is not null`
+		where (select 1 from tasks where ` + inTargetQueue + ` and target = name order by owner limit 1) is not null`
 	// No other query has the condition changed_at > 0, so none takes this one's index.
 	queuedBefore = selectTasks + `where state = 'queued' and changed_at > 0 and changed_at < $1 order by changed_at limit $2`
 	taskHolds    = `select id, holder_session, rev,

@@ -257,6 +257,13 @@ func (r faultyStore) QueuedTasks(ctx context.Context, f store.TaskFilter, limit 
 	return r.healthy.QueuedTasks(ctx, f, limit)
 }
 
+func (r faultyStore) NextCalls(ctx context.Context, s store.CallSelection) (store.CallHeads, error) {
+	if r.down() {
+		return store.CallHeads{}, ErrDown
+	}
+	return r.healthy.NextCalls(ctx, s)
+}
+
 func (r faultyStore) TaskPayload(ctx context.Context, id string) ([]byte, error) {
 	if r.down() || r.n.c.PayloadsDown.Load() {
 		return nil, ErrDown

@@ -1,0 +1,58 @@
+package store
+
+import "context"
+
+// CallQueue names the queue of an identity's calls or, if Target is empty, that of a pool.
+type CallQueue struct {
+	Target string
+	Pool   Pool
+}
+
+// Queue returns the queue in which a call waits.
+func (t *Task) Queue() CallQueue {
+	if t.Mode == TaskPool {
+		return CallQueue{Pool: Pool{t.Workspace, t.Implementation}}
+	}
+	return CallQueue{Target: t.Target}
+}
+
+const (
+	// MaxCallers is the number of callers that one read of a queue covers.
+	MaxCallers = 16
+	// MaxCallsWanted bounds [CallSelection.Wanted].
+	MaxCallsWanted = 64
+)
+
+// CallSelection selects queued calls that are not in a backoff.
+type CallSelection struct {
+	CallQueue
+	// After is the RootCaller after which the read begins. It continues with the first caller after
+	// the last one.
+	After string
+	// Wanted is the number of calls that can be assigned.
+	Wanted int
+	// Plain omits the calls that need a resumable handler, and Skip those with these ids. The read
+	// takes time for each omitted call that it passes.
+	Plain bool
+	Skip  []string
+}
+
+// CallHeads is the front of a queue.
+type CallHeads struct {
+	// Callers has the first calls of up to [MaxCallers] root callers, in the order of the read. All
+	// have the highest Precedence of the selection. The calls of a caller are ordered by priority,
+	// then by the age of their trees, and then by their own age. Each caller has up to
+	// Wanted/len(Callers) + 1 of them.
+	Callers [][]Task
+	// More is false if the selection has no other calls.
+	More bool
+}
+
+// CallQueues reads the queues of calls.
+type CallQueues interface {
+	// NextCalls returns the front of a queue. Its cost does not depend on the number of calls or
+	// callers.
+	NextCalls(ctx context.Context, s CallSelection) (CallHeads, error)
+	// IdleCalls counts the open calls of a root caller that are queued or wait, up to most.
+	IdleCalls(ctx context.Context, workspace, rootCaller string, most int) (int, error)
+}

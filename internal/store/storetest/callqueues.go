@@ -1,0 +1,73 @@
+package storetest
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/google/go-cmp/cmp"
+)
+
+var callQueueTests = []test{{"NextCalls", nextCalls}, {"NextCallsOfManyCallers", nextCallsOfManyCallers}, {"IdleCalls", idleCalls}}
+
+var workerPool = store.CallQueue{Pool: store.Pool{Workspace: "w", Implementation: "worker"}}
+
+// queuedCall returns a call to workerPool, which is the root of its tree.
+func queuedCall(n int, id, caller string) store.Task {
+	c := task(n, id)
+	c.Owner, c.RootCaller, c.TreeID = caller, caller, fmt.Sprintf("%03d", n)
+	return c
+}
+
+func (b *fixture) wantHeads(s store.CallSelection, more bool, want ...[]string) {
+	b.t.Helper()
+	heads, err := b.s.NextCalls(b.t.Context(), s)
+	var got [][]string
+	for _, own := range heads.Callers {
+		got = append(got, ids(own))
+	}
+	if diff := cmp.Diff(want, got); diff != "" || heads.More != more || err != nil {
+		b.t.Errorf("%+v: more is %v, %v\n%s", s, heads.More, err, diff)
+	}
+}
+
+func nextCalls(_ *testing.T, b *fixture) {
+	b.wantHeads(store.CallSelection{CallQueue: workerPool}, false)
+	urgent, child, begun := queuedCall(3, "urgent", "a"), queuedCall(4, "child", "a"), queuedCall(5, "begun", "b")
+	later, targeted, elsewhere := queuedCall(6, "later", "c"), queuedCall(7, "targeted", "d"), queuedCall(8, "elsewhere", "e")
+	urgent.Priority, child.TreeID, begun.Replay.Required, later.DueAt, elsewhere.Workspace = 40, "000", true, sec(1), "x"
+	targeted.Mode, targeted.Target = store.TaskTargeted, "ag::w::worker::1"
+	b.createTask(task(0, "no call"), queuedCall(1, "root", "a"), queuedCall(9, "new", "b"), urgent, child, begun, later, targeted, elsewhere)
+
+	all := store.CallSelection{CallQueue: workerPool, Wanted: 10}
+	b.wantHeads(all, false, []string{"urgent", "child", "root"}, []string{"begun", "new"})
+	b.wantHeads(store.CallSelection{CallQueue: workerPool, After: "a", Wanted: 2}, true, []string{"begun", "new"}, []string{"urgent", "child"})
+	b.wantHeads(store.CallSelection{CallQueue: workerPool, After: "z", Plain: true, Skip: []string{"urgent"}}, true, []string{"child"}, []string{"new"})
+	b.wantHeads(store.CallSelection{CallQueue: targeted.Queue(), Wanted: 1}, false, []string{"targeted"})
+
+	first := queuedCall(10, "first", "z")
+	first.Precedence = 10
+	b.createTask(first)
+	b.wantHeads(all, true, []string{"first"})
+}
+
+func nextCallsOfManyCallers(_ *testing.T, b *fixture) {
+	const callers = store.MaxCallers + 4
+	var want [][]string
+	for i := range callers {
+		b.createTask(queuedCall(i, fmt.Sprint(i), fmt.Sprintf("%02d", i)))
+		want = append(want, []string{fmt.Sprint((i + 11) % callers)})
+	}
+	b.wantHeads(store.CallSelection{CallQueue: workerPool, After: "10", Wanted: store.MaxCallsWanted}, true, want[:store.MaxCallers]...)
+}
+
+func idleCalls(t *testing.T, b *fixture) {
+	running, asking, ended := queuedCall(1, "running", "a"), queuedCall(2, "asking", "a"), queuedCall(3, "ended", "a")
+	running.State, asking.State, ended.State, ended.EndedAt = store.TaskRunning, store.TaskWaitingInput, store.TaskFailed, sec(1)
+	b.createTask(queuedCall(0, "queued", "a"), running, asking, ended, queuedCall(4, "other", "b"))
+	for most, want := range map[int]int{1: 1, 10: 2} {
+		if n, err := b.s.IdleCalls(t.Context(), "w", "a", most); n != want || err != nil {
+			t.Errorf("%d calls of at most %d, %v", n, most, err)
+		}
+	}
+}

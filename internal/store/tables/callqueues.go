@@ -1,0 +1,112 @@
+package tables
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// The query of NextCalls skips from one caller to the next in the queue's index, and ends when it
+// meets a caller again. It also returns one call of a lower precedence, as a sign that there are more.
+const (
+	followingCaller = `coalesce((select root_caller from {level} and root_caller > name order by root_caller limit 1), (select root_caller from head))`
+	callersOfQueue  = `with recursive
+		head as (select precedence, root_caller from {queue} order by precedence desc, root_caller limit 1),
+		ring (name) as (
+			select ` + followingCaller + ` from (select cast({after} as text) as name) as start
+			union select ` + followingCaller + ` from ring`
+	callsOfCaller = `select id from {level} and root_caller = name order by priority desc, tree_id, created_at, id`
+	callsEach     = `(select cast({wanted} as integer) / count(*) + 1 from callers)`
+	lowerCall     = `select (select id from {queue} and precedence < (select precedence from head) order by precedence desc limit 1)`
+
+	// The constant limits keep PostgreSQL from planning for a tenth of the queue, and from scanning a small table.
+	nextCallsLateral = callersOfQueue + `), callers as (select name from ring limit {callers}),
+		chosen (call_id) as (
+			select id from callers, lateral (select id from (` + callsOfCaller + ` limit {most}) as front limit ` + callsEach + `) as own
+			union all ` + lowerCall + `)
+		select calls.* from chosen, lateral ({select} where id = call_id limit 1) as calls`
+	nextCallsNested = callersOfQueue + ` limit {callers}), callers as materialized (select name from ring)
+		{select} where id in (
+			select p.id from callers cross join tasks p where p.id in (` + callsOfCaller + ` limit ` + callsEach + `)
+			union all ` + lowerCall + `)`
+
+	idleCalls = `select count(*) from (select 1 from tasks where workspace = $1 and root_caller = $2
+		and ended_at = 0 and owner <> '' and state <> 'assigned' and state <> 'running' limit $3) as counted`
+)
+
+// nextCallsQuery returns the query of NextCalls for an engine. Its parameters are After, Wanted and
+// those of the conditions that replace {where}.
+func nextCallsQuery(lateral bool) string {
+	text := nextCallsNested
+	if lateral {
+		text = nextCallsLateral
+	}
+	const queue = `tasks where state = 'queued' and due_at = 0 and owner <> '' and {where}`
+	return strings.NewReplacer(
+		"{queue}", queue, "{level}", queue+" and precedence = (select precedence from head)", "{select}", selectTasks,
+		"{after}", "$1", "{wanted}", "$2", "{callers}", strconv.Itoa(store.MaxCallers), "{most}", strconv.Itoa(store.MaxCallsWanted+1),
+	).Replace(text)
+}
+
+var nextCalls = map[bool]string{false: nextCallsQuery(false), true: nextCallsQuery(true)} // by [Options.Lateral]
+
+// NextCalls implements [store.CallQueues].
+func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.CallHeads, error) {
+	s.Wanted = min(max(s.Wanted, 0), store.MaxCallsWanted)
+	q := &taskQuery{}
+	q.arg(s.After)
+	q.arg(s.Wanted)
+	if s.Target == "" {
+		q.where = []string{"mode <> 'targeted'", "workspace = " + q.arg(s.Pool.Workspace), "implementation = " + q.arg(s.Pool.Implementation)}
+	} else {
+		q.where = []string{"mode <> 'pool'", "target = " + q.arg(s.Target)}
+	}
+	if s.Plain {
+		q.where = append(q.where, "needs_resumable = 0")
+	}
+	among(q, "id", " not in ", s.Skip)
+	if err := checkTexts(q.texts...); err != nil {
+		return store.CallHeads{}, err
+	}
+	calls, err := t.listTasks(ctx, strings.ReplaceAll(nextCalls[t.o.Lateral], "{where}", strings.Join(q.where, " and ")), q.args)
+	return headsOf(calls, &s), err
+}
+
+// headsOf orders and groups the rows of NextCalls.
+func headsOf(calls []store.Task, s *store.CallSelection) (heads store.CallHeads) {
+	slices.SortFunc(calls, func(a, b store.Task) int {
+		return cmp.Or(
+			cmp.Compare(b.Precedence, a.Precedence), cmp.Compare(flag(a.RootCaller <= s.After), flag(b.RootCaller <= s.After)),
+			cmp.Compare(a.RootCaller, b.RootCaller),
+			cmp.Compare(b.Priority, a.Priority), cmp.Compare(a.TreeID, b.TreeID), a.CreatedAt.Compare(b.CreatedAt), cmp.Compare(a.ID, b.ID),
+		)
+	})
+	if last := len(calls) - 1; last > 0 && calls[last].Precedence < calls[0].Precedence {
+		calls, heads.More = calls[:last], true
+	}
+	for first, end := 0, 1; end <= len(calls); end++ {
+		if end == len(calls) || calls[end].RootCaller != calls[first].RootCaller {
+			heads.Callers, first = append(heads.Callers, calls[first:end:end]), end
+		}
+	}
+	n := len(heads.Callers)
+	heads.More = heads.More || n == store.MaxCallers || slices.ContainsFunc(heads.Callers, func(own []store.Task) bool { return len(own) > s.Wanted/n })
+	return heads
+}
+
+// IdleCalls implements [store.CallQueues].
+func (t *Tables) IdleCalls(ctx context.Context, workspace, rootCaller string, most int) (int, error) {
+	if err := checkTexts(workspace, rootCaller); err != nil {
+		return 0, err
+	}
+	var n int64
+	err := t.db.Read(ctx, "count the calls of a caller", func(r Reader) error {
+		_, err := one(r, idleCalls, []any{workspace, rootCaller, max(most, 1)}, &n)
+		return err
+	})
+	return int(n), err
+}
