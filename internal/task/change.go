@@ -61,6 +61,9 @@ func (s *Service) update(ctx context.Context, id string, u update) (store.Task, 
 		case err != nil:
 			return *before, err
 		}
+		if c.Rejection != nil {
+			u.step = nil
+		}
 		w, err := s.write(ctx, c, events, u.step)
 		if err != nil {
 			return *before, err

@@ -30,11 +30,12 @@ func (s *Service) cancelChildren(ctx context.Context, parents ...string) error {
 		if err != nil {
 			return err
 		}
-		ended, err := s.endAll(ctx, children, machine.Lapse{})
+		more := len(children) == sweepPage
+		ended, err := s.endAll(ctx, slices.DeleteFunc(children, func(t store.Task) bool { return !t.Parent.Ended }), machine.Lapse{})
 		if err != nil {
 			return err
 		}
-		if len(children) < sweepPage || len(ended) == 0 { // none ends if its parent was retried
+		if !more || len(ended) == 0 { // none ends if the parents are open
 			parents = parents[n:]
 		}
 		parents = append(parents, ended...)
