@@ -118,11 +118,12 @@ func (m *meter) workload(t *testing.T) int {
 		}
 		s.chores.wg.Wait()
 	}
-	if err := errors.Join(s.sweepDue(ctx, 0), s.repairCluster(ctx)); err != nil {
+	if err := errors.Join(s.sweepDue(ctx, 0), s.repairCluster(ctx), s.sweepDeadlines(ctx), s.sweepParents(ctx), s.cancelChildren(ctx, "parent"), s.eraseChildren(ctx, []string{"parent"})); err != nil {
 		t.Fatal(err)
 	}
 	s.reconcile(ctx)
 	for _, err := range []error{
+		errorOf(rows.CountChildren(ctx, "root", 1000)),
 		errorOf(rows.QueuedPools(ctx, store.Pool{}, sweepPage)),
 		errorOf(rows.TargetsWithQueue(ctx, []string{costTarget})),
 		errorOf(rows.Tasks(ctx, store.TaskFilter{LaunchOf: []string{costTarget, costCreator}, Active: true}, store.TaskPage{}, 2)),
@@ -231,7 +232,7 @@ func TestQueriesUseTheQueueIndexesOnSQLite(t *testing.T) {
 	file := sqlitetest.Open(t, filepath.Join(t.TempDir(), "aether.db"))
 	defer func() { _ = file.Close() }()
 	table := regexp.MustCompile(`^(SCAN|SEARCH) (tasks|p)\b`)
-	bounded := regexp.MustCompile(`INDEX (sqlite_autoindex_tasks_1 \(id=|tasks_(assigned|held_at|due|untold|starts|one_launch|queued_since|self_queue|launch_queue)\b)`)
+	bounded := regexp.MustCompile(`INDEX (sqlite_autoindex_tasks_1 \(id=|tasks_(deadline|open_children|by_parent|by_tree|assigned|held_at|due|untold|starts|one_launch|queued_since|self_queue|launch_queue)\b)`)
 	queue := regexp.MustCompile(`^SEARCH .*INDEX tasks_(pool|target)_(queue|calls)\b`)
 	err := file.Exclusive(context.Background(), func(db *sql.DB) error {
 		m := &meter{db: db, inspect: func(query string, args []any) {

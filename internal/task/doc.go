@@ -21,6 +21,9 @@
 //   - The worker claims the call, appends output, and ends its turn with a result or a question
 //     ([Service.Operate], [Service.Append]). A reply queues the call for its next turn.
 //
+// A call can name the call whose handler makes it (link.go). Such a child is found again by a replay
+// (child.go), and ends with its parent (tree.go) or at its deadline (deadline.go).
+//
 // A launch is a task in a queue whose workers are orchestrators (launch.go). It takes a slot like
 // any other task, until the launched worker connects and becomes its holder (token.go). If an
 // attempt fails and attempts remain, the launch returns to the queue. It waits there for a backoff,
