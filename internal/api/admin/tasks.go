@@ -43,7 +43,7 @@ func taskMessage(i *aetherv1.TaskInfo) *adminv1.Task {
 		Attempt: i.GetAttempt(), MaxAttempts: i.GetMaxAttempts(), Error: i.GetError(), Metadata: i.GetMetadata(),
 		SubjectType: i.GetSubjectType(), SubjectId: i.GetSubjectId(), AuthorityGrantId: i.GetAuthorityGrantId(), CreatorActorId: i.GetCreatorActorId(),
 		ParentTaskId: i.GetParentTaskId(), RootTaskId: i.GetRootTaskId(), DisconnectedAt: i.GetDisconnectedAt(), PausedAt: i.GetPausedAt(),
-		ContextId: i.GetContextId(), CorrelationId: i.GetCorrelationId(),
+		ContextId: i.GetContextId(), CorrelationId: i.GetCorrelationId(), QueueReason: i.GetQueueReason(),
 	}
 }
 
@@ -122,9 +122,11 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 	}
 	answer.MoreEvents = page.More
 	for _, e := range page.Events {
+		question := machine.QuestionOf(e.Detail.Wait).Wire()
 		answer.Events = append(answer.Events, &adminv1.StoredEvent{
 			Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: string(e.Kind), Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),
-			OriginSeq: uint64(e.Origin()),
+			OriginSeq: uint64(e.Origin()), By: e.Detail.By, QuestionMediaType: question.GetMediaType(), QuestionData: question.GetData(),
+			Choices: question.GetChoices(), Approvers: question.GetApprovers(),
 		})
 	}
 	return answer, nil

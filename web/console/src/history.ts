@@ -13,24 +13,28 @@ export interface Step {
   seq: bigint;
   attempt: number;
   atMs: number;
-  /** A status, "input" or "output". */
+  /** A status, "input", "output" or "reset". */
   what: string;
-  /** The reason of a status. */
+  /** The reason of a status, or the principal that has given an input. */
   reason: string;
   events: number;
   bytes: number;
 }
 
-/** An input, a text output or a data output. */
+/** A question, an input, a text output or a data output. */
 export interface Part {
+  /** Where it first appeared. That of a question is its id. */
   seq: bigint;
   kind: string;
   name: string;
   mediaType: string;
-  /** Of a text output. */
+  /** Of a text output or a question. */
   text: string;
-  /** Of the other kinds. */
+  /** Of the other kinds, and the data of a question. */
   data: Uint8Array;
+  /** Of a question. */
+  choices?: readonly string[];
+  approvers?: readonly string[];
 }
 
 /** One attempt. Its times are in milliseconds; 0 means not yet. */
@@ -50,6 +54,14 @@ export interface Attempt {
 const bookkeeping = "application/vnd.aether.a2a+json";
 const decoder = new TextDecoder();
 
+const interrupts = (p: Part): boolean => p.kind === "input" || p.kind === "question";
+
+/** Reports whether an attempt can keep another part, and marks it as truncated otherwise. */
+function hasRoom(a: Attempt): boolean {
+  a.truncated ||= a.parts.length >= maxParts;
+  return a.parts.length < maxParts;
+}
+
 /** Folds the stored events of a task into its timeline and its attempts. */
 export class History {
   readonly steps: Step[] = [];
@@ -64,6 +76,7 @@ export class History {
     if (e.seq <= this.seq) return;
     this.seq = e.seq;
     if (e.kind === "status") this.#status(e);
+    else if (e.kind === "reset") this.#reset(e);
     else if (["input", "text", "data"].includes(e.kind) && e.mediaType !== bookkeeping) this.#content(e);
   }
 
@@ -89,6 +102,18 @@ export class History {
     if (e.name === "running" && a.startedMs === 0) a.startedMs = atMs;
     if (ended.has(e.name)) a.endedMs = atMs;
     this.#step({ seq: e.seq, attempt: a.number, atMs, what: e.name, reason, events: 1, bytes: 0 });
+    if (e.name !== "waiting_input" || !hasRoom(a)) return;
+    const { choices, approvers, questionMediaType: mediaType, questionData: data } = e;
+    a.parts.push({ seq: e.seq, kind: "question", name: "", mediaType, text: reason, data, choices, approvers });
+  }
+
+  /** Drops the output that a reset withdraws within an attempt. The output of an earlier attempt stays on display. */
+  #reset(e: StoredEvent): void {
+    const a = this.attempts.at(-1);
+    if (a?.number !== e.attempt) return;
+    a.parts = a.parts.filter(interrupts);
+    a.truncated &&= a.parts.length >= maxParts;
+    this.#step({ seq: e.seq, attempt: a.number, atMs: Number(e.atMs), what: "reset", reason: "some output was withdrawn", events: 1, bytes: 0 });
   }
 
   #content(e: StoredEvent): void {
@@ -96,16 +121,17 @@ export class History {
     const what = e.kind === "input" ? "input" : "output";
     const last = this.steps.at(-1);
     if (what === "output" && last?.what === what) Object.assign(last, { events: last.events + 1, bytes: last.bytes + e.data.length });
-    else this.#step({ seq: e.seq, attempt: a.number, atMs: Number(e.atMs), what, reason: "", events: 1, bytes: e.data.length });
+    else this.#step({ seq: e.seq, attempt: a.number, atMs: Number(e.atMs), what, reason: e.by, events: 1, bytes: e.data.length });
 
-    // A text output continues until the caller's next input.
-    const open = a.parts.findLast((p) => p.kind === "input" || (p.kind === "text" && p.name === e.name));
+    // Repeated output returns to its first place. A text output continues until the next question or input.
+    const seq = e.originSeq || e.seq;
+    const at = a.parts.findLastIndex((p) => p.seq <= seq) + 1;
+    const open = a.parts.slice(0, at).findLast((p) => interrupts(p) || (p.kind === "text" && p.name === e.name));
     let part = e.kind === "text" && open?.kind === "text" ? open : undefined;
     if (!part) {
-      a.truncated ||= a.parts.length >= maxParts;
-      if (a.parts.length >= maxParts) return;
-      part = { seq: e.seq, kind: e.kind, name: e.name, mediaType: e.mediaType, text: "", data: e.data };
-      a.parts.push(part);
+      if (!hasRoom(a)) return;
+      part = { seq, kind: e.kind, name: e.name, mediaType: e.mediaType, text: "", data: e.data };
+      a.parts.splice(at, 0, part);
     }
     if (e.kind !== "text") return;
     const text = part.text + decoder.decode(e.data);

@@ -49,10 +49,10 @@ test("a deployment is healthy only if little waits and all counts succeed", () =
   assert.deepEqual(found({}, ["b"]), ["red: 1 gateway is not ready"]);
 });
 
-function historyOf(events: readonly (readonly [attempt: number, kind: string, name: string, data?: string])[]): History {
+function historyOf(events: readonly (readonly [attempt: number, kind: string, name: string, data?: string, originSeq?: number])[]): History {
   const history = new History();
-  for (const [i, [attempt, kind, name, data]] of events.entries()) {
-    const event = create(StoredEventSchema, { seq: BigInt(i + 1), atMs: BigInt(i + 1), attempt, kind, name, data: new TextEncoder().encode(data) });
+  for (const [i, [attempt, kind, name, data, origin = 0]] of events.entries()) {
+    const event = create(StoredEventSchema, { seq: BigInt(i + 1), atMs: BigInt(i + 1), attempt, kind, name, originSeq: BigInt(origin), data: new TextEncoder().encode(data) });
     history.add(event);
     history.add(event);
   }
@@ -66,6 +66,14 @@ test("a task's events fold into attempts", () => {
   ]);
   assert.deepEqual(attempts.map((a) => [a.status, a.reason, a.beganMs, a.startedMs, a.endedMs]), [["failed", "the worker was lost", 1, 2, 5], ["completed", "", 5, 6, 12]]);
   assert.deepEqual(attempts.map((a) => a.parts.map((p) => p.text || p.kind)), [["wrong"], ["ab", "x", "input", "c"]]);
+});
+
+test("a reset within an attempt drops its output, and the rest returns to its place around a question", () => {
+  const { attempts } = historyOf([
+    [1, "status", "running"], [1, "text", "", "a"], [1, "status", "waiting_input", "Go on?"], [1, "input", "", "yes"], [1, "status", "running"], [1, "text", "", "b"],
+    [1, "text", "", "wrong"], [1, "reset", ""], [1, "text", "", "a", 2], [1, "text", "", "b", 6], [1, "text", "", "c"],
+  ]);
+  assert.deepEqual(attempts.map((a) => a.parts.map((p) => `${p.kind} ${p.text}`)), [["text a", "question Go on?", "input ", "text bc"]]);
 });
 
 test("a long history is bounded, and says so", () => {

@@ -38,6 +38,14 @@ test("a paused call has no question", () => {
   assert.equal(transcriptOf(status("queued"), status("waiting_input", "maintenance")).question, undefined);
 });
 
+test("a call that sleeps or waits for its children is working", () => {
+  for (const name of ["hibernated", "waiting_dependency"]) {
+    const t = transcriptOf(status("running"), status(name));
+    assert.deepEqual([t.working, t.ended, t.question], [true, false, undefined]);
+  }
+  assert.deepEqual([transcriptOf(status("queued")).started, transcriptOf(status("running"), status("queued")).started], [false, true]);
+});
+
 test("named outputs are joined, and attachments are bounded", () => {
   const data = Array.from({ length: maxAttachments + 1 }, () => ({ kind: "data", mediaType: "application/json", data: bytes("{}") }));
   const output = transcriptOf({ name: "reasoning", data: bytes("a") }, ...data, { name: "reasoning", data: bytes("b") }).passages[1];

@@ -4649,8 +4649,10 @@ type Task struct {
 	PausedAt         int64             `protobuf:"varint,21,opt,name=paused_at,json=pausedAt,proto3" json:"paused_at,omitempty"`
 	ContextId        string            `protobuf:"bytes,22,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
 	CorrelationId    string            `protobuf:"bytes,23,opt,name=correlation_id,json=correlationId,proto3" json:"correlation_id,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// Why a queued call has not started.
+	QueueReason   string `protobuf:"bytes,24,opt,name=queue_reason,json=queueReason,proto3" json:"queue_reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Task) Reset() {
@@ -4840,6 +4842,13 @@ func (x *Task) GetContextId() string {
 func (x *Task) GetCorrelationId() string {
 	if x != nil {
 		return x.CorrelationId
+	}
+	return ""
+}
+
+func (x *Task) GetQueueReason() string {
+	if x != nil {
+		return x.QueueReason
 	}
 	return ""
 }
@@ -5159,11 +5168,18 @@ type StoredEvent struct {
 	// status, text, data, input or reset.
 	Kind string `protobuf:"bytes,3,opt,name=kind,proto3" json:"kind,omitempty"`
 	// The name of the output. For a status event, the status or "paused".
-	Name          string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
-	MediaType     string `protobuf:"bytes,5,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
-	Data          []byte `protobuf:"bytes,6,opt,name=data,proto3" json:"data,omitempty"`
-	AtMs          int64  `protobuf:"varint,7,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
-	OriginSeq     uint64 `protobuf:"varint,8,opt,name=origin_seq,json=originSeq,proto3" json:"origin_seq,omitempty"`
+	Name      string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
+	MediaType string `protobuf:"bytes,5,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
+	Data      []byte `protobuf:"bytes,6,opt,name=data,proto3" json:"data,omitempty"`
+	AtMs      int64  `protobuf:"varint,7,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	OriginSeq uint64 `protobuf:"varint,8,opt,name=origin_seq,json=originSeq,proto3" json:"origin_seq,omitempty"`
+	// Of a question; see aether.v1.Question.
+	QuestionMediaType string   `protobuf:"bytes,9,opt,name=question_media_type,json=questionMediaType,proto3" json:"question_media_type,omitempty"`
+	QuestionData      []byte   `protobuf:"bytes,10,opt,name=question_data,json=questionData,proto3" json:"question_data,omitempty"`
+	Choices           []string `protobuf:"bytes,11,rep,name=choices,proto3" json:"choices,omitempty"`
+	Approvers         []string `protobuf:"bytes,12,rep,name=approvers,proto3" json:"approvers,omitempty"`
+	// Of an input: the user or other principal that replied.
+	By            string `protobuf:"bytes,13,opt,name=by,proto3" json:"by,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5252,6 +5268,41 @@ func (x *StoredEvent) GetOriginSeq() uint64 {
 		return x.OriginSeq
 	}
 	return 0
+}
+
+func (x *StoredEvent) GetQuestionMediaType() string {
+	if x != nil {
+		return x.QuestionMediaType
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetQuestionData() []byte {
+	if x != nil {
+		return x.QuestionData
+	}
+	return nil
+}
+
+func (x *StoredEvent) GetChoices() []string {
+	if x != nil {
+		return x.Choices
+	}
+	return nil
+}
+
+func (x *StoredEvent) GetApprovers() []string {
+	if x != nil {
+		return x.Approvers
+	}
+	return nil
+}
+
+func (x *StoredEvent) GetBy() string {
+	if x != nil {
+		return x.By
+	}
+	return ""
 }
 
 // MoveTaskRequest retries or cancels a task.
@@ -5910,7 +5961,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x06reason\x18\b \x01(\tR\x06reason\x12\x16\n" +
 	"\x06detail\x18\t \x01(\tR\x06detail\x12\x14\n" +
 	"\x05count\x18\n" +
-	" \x01(\x03R\x05count\"\xd6\x06\n" +
+	" \x01(\x03R\x05count\"\xf9\x06\n" +
 	"\x04Task\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12\x16\n" +
@@ -5941,7 +5992,8 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\tpaused_at\x18\x15 \x01(\x03R\bpausedAt\x12\x1d\n" +
 	"\n" +
 	"context_id\x18\x16 \x01(\tR\tcontextId\x12%\n" +
-	"\x0ecorrelation_id\x18\x17 \x01(\tR\rcorrelationId\x1a;\n" +
+	"\x0ecorrelation_id\x18\x17 \x01(\tR\rcorrelationId\x12!\n" +
+	"\fqueue_reason\x18\x18 \x01(\tR\vqueueReason\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xae\x02\n" +
@@ -5971,7 +6023,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\x124\n" +
 	"\x06events\x18\x02 \x03(\v2\x1c.aether.admin.v1.StoredEventR\x06events\x12\x1f\n" +
 	"\vmore_events\x18\x03 \x01(\bR\n" +
-	"moreEvents\"\xc8\x01\n" +
+	"moreEvents\"\xe5\x02\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x12\n" +
@@ -5982,7 +6034,13 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x04data\x18\x06 \x01(\fR\x04data\x12\x13\n" +
 	"\x05at_ms\x18\a \x01(\x03R\x04atMs\x12\x1d\n" +
 	"\n" +
-	"origin_seq\x18\b \x01(\x04R\toriginSeq\"Z\n" +
+	"origin_seq\x18\b \x01(\x04R\toriginSeq\x12.\n" +
+	"\x13question_media_type\x18\t \x01(\tR\x11questionMediaType\x12#\n" +
+	"\rquestion_data\x18\n" +
+	" \x01(\fR\fquestionData\x12\x18\n" +
+	"\achoices\x18\v \x03(\tR\achoices\x12\x1c\n" +
+	"\tapprovers\x18\f \x03(\tR\tapprovers\x12\x0e\n" +
+	"\x02by\x18\r \x01(\tR\x02by\"Z\n" +
 	"\x0fMoveTaskRequest\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
 	"\x06action\x18\x02 \x01(\tR\x06action\x12\x16\n" +

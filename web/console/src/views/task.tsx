@@ -9,7 +9,7 @@ import { addressLink, Facts, itemLink, type Link, none, Page, Related, Status, t
 import { Progress, reportText, useReports } from "../reports.tsx";
 import { href } from "../route.ts";
 import { type Layout, Table } from "../table.tsx";
-import { Empty, Name, Panel, Time, Trouble } from "../ui.tsx";
+import { Badge, Empty, Name, Panel, Time, Trouble } from "../ui.tsx";
 import { duration, statusBadge, TaskAction, toneOf } from "./tasks.tsx";
 
 /** A task with its attempts, its timeline and its output. */
@@ -60,7 +60,7 @@ function Summary({ task: t }: { task: Task }): JSX.Element {
     <div class="stack">
       <Panel title="Summary">
         <Facts facts={[
-          ["Reason", t.error], ["Workspace", itemLink("workspaces", t.workspace)], ["Creator", addressLink(t.creatorActorId)], ["Target", addressLink(t.targetTopic)],
+          ["Reason", t.error], ["Queue reason", t.queueReason], ["Workspace", itemLink("workspaces", t.workspace)], ["Creator", addressLink(t.creatorActorId)], ["Target", addressLink(t.targetTopic)],
           ["Worker", addressLink(t.assignedTo)], ["Attempt", `${t.attempt} of ${Math.max(t.attempt, t.maxAttempts)}`], ["Created", when(t.createdAt)], ["Started", when(t.startedAt)],
           ["Paused", when(t.pausedAt)], ["Worker lost", when(t.disconnectedAt)], ["Ended", when(t.completedAt)], ["Duration", duration(t)],
           ["Parent", itemLink("tasks", t.parentTaskId)], ["On behalf of", t.subjectId], ["Grant", t.authorityGrantId], ["Correlation", t.correlationId],
@@ -93,7 +93,22 @@ function attemptLayout(taskId: string, all: readonly Attempt[]): Layout<Attempt>
   };
 }
 
+/** An operator reads a question, but only its caller or an approver may reply. */
+function QuestionView({ part }: { part: Part }): JSX.Element {
+  const label = `Question ${part.seq}`;
+  return (
+    <div class="stack tight" data-testid="task-question">
+      <p class="label">{label}</p>
+      <Block label={label} text={part.text} />
+      {part.mediaType ? <Payload label={`Data of question ${part.seq}`} bytes={part.data} /> : null}
+      {part.choices?.length ? <p class="buttons">Choices: {[...new Set(part.choices)].map((c) => <Badge key={c} tone="amber"><Name text={line(c, 40)} /></Badge>)}</p> : null}
+      {part.approvers?.length ? <p>Approvers: <Name text={part.approvers.join(", ")} /></p> : null}
+    </div>
+  );
+}
+
 function PartView({ part }: { part: Part }): JSX.Element {
+  if (part.kind === "question") return <QuestionView part={part} />;
   const label = [part.kind === "input" ? "Input" : "Output", part.name, part.mediaType].filter(Boolean).join(" · ");
   return (
     <div class="stack tight" data-testid={part.kind === "input" ? "task-input" : "task-output"}>
@@ -106,7 +121,7 @@ function PartView({ part }: { part: Part }): JSX.Element {
 function Output({ attempt, superseded, loading }: { attempt: Attempt; superseded: boolean; loading: boolean }): JSX.Element {
   return (
     <Panel title={`Output of attempt ${attempt.number}`} aside={superseded ? <span class="note">A later attempt has replaced this output.</span> : null}>
-      {attempt.parts.map((part) => <PartView key={part.seq} part={part} />)}
+      {attempt.parts.map((part) => <PartView key={`${part.seq} ${part.kind}`} part={part} />)}
       {attempt.parts.length === 0 && !loading ? <p class="note">{ended.has(attempt.status) ? "This attempt has no stored output." : "There is no output yet."}</p> : null}
       {loading ? <p class="note" role="status">Loading more events…</p> : null}
       {attempt.truncated ? <p class="note">The output is truncated. <code>gateway tasks show</code> prints all output of the last attempt.</p> : null}
@@ -115,7 +130,7 @@ function Output({ attempt, superseded, loading }: { attempt: Attempt; superseded
 }
 
 function detailOf(step: Step): string {
-  if (step.what === "input") return counted(step.bytes, "byte");
+  if (step.what === "input") return counted(step.bytes, "byte") + (step.reason && ` from ${line(step.reason)}`);
   return step.what === "output" ? `${counted(step.bytes, "byte")} in ${counted(step.events, "event")}` : line(step.reason, 500);
 }
 
