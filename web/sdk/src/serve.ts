@@ -82,6 +82,7 @@ export class Serving {
     }
     for (const turn of this.#busy) turn.run.release({ op: Op.REJECT });
     await Promise.all(this.#running);
+    while (!this.#server && this.#running.size > 0) await Promise.all(this.#running); // borrowed turns
   }
 
   /** The link of a plain call to the handler that makes it, if that is a running handler of this session. */
@@ -166,9 +167,9 @@ export class Serving {
     return turn.execute(server.handler, release, this.failed).finally(release);
   }
 
-  /** The server, if it has a slot for a turn. A borrowed turn runs in the slot of its ancestor. */
+  /** The server, if it has a slot for a turn. A borrowed turn runs in the slot of its ancestor, also during a drain that waits for it. */
   private withRoom(turn: Turn): Server | undefined {
-    const server: Server | undefined = this.#server;
+    const server: Server | undefined = this.#server ?? (turn.borrowed && !turn.run.resumable ? this.#declared : undefined);
     if (server?.resumable !== turn.run.resumable) return undefined; // the turn was assigned to an earlier server
     if (turn.borrowed || this.#busy.size < server.concurrency) return server;
     return [...this.#busy].filter((other: Turn): boolean => !other.borrowed || other.ended).length < server.concurrency ? server : undefined;
