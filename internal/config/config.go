@@ -173,7 +173,7 @@ type Config struct {
 	Topics []topology.Topic
 	Routes []topology.Route
 	Tasks  struct {
-		StartDeadline, GraceWindow, Retention                                       time.Duration
+		StartDeadline, GraceWindow, Retention, MaxAge                               time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64
 		MaxTreeDepth, MaxTreeCalls                                                  int64
 	}

@@ -535,6 +535,12 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Tasks.Retention },
 	},
 	{
+		Name: "tasks.max_age", Type: TypeDuration, Default: "90d", Min: seconds(60), Max: int64(10 * 365 * day),
+		Doc: "The longest time for which a [conversation](../build/conversations.md#retention) that is in use keeps a call after its end. " +
+			"A longer `tasks.retention` takes precedence.",
+		field: func(c *Config) any { return &c.Tasks.MaxAge },
+	},
+	{
 		Name: "tasks.max_tree_depth", Type: TypeInt, Default: "16", Min: 1, Max: 64,
 		Doc:   "The most levels of children below the root of a [tree of calls](../build/trees.md#limits).",
 		field: func(c *Config) any { return &c.Tasks.MaxTreeDepth },

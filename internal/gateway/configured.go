@@ -25,7 +25,7 @@ func Configured(cfg *config.Config) Options {
 			PerSubject: int(cfg.Grants.MaxPerSubject), Lifetime: min(cfg.Grants.Lifetime, cfg.Grants.MaxLifetime), MaxLifetime: cfg.Grants.MaxLifetime,
 		},
 		TaskGrace:     max(cfg.Tasks.GraceWindow, time.Millisecond), // 0 would select the default
-		StartDeadline: cfg.Tasks.StartDeadline, TaskRetention: cfg.Tasks.Retention,
+		StartDeadline: cfg.Tasks.StartDeadline, TaskRetention: cfg.Tasks.Retention, TaskMaxAge: cfg.Tasks.MaxAge,
 		MaxTreeDepth: int(cfg.Tasks.MaxTreeDepth), MaxTreeCalls: int(cfg.Tasks.MaxTreeCalls),
 		StartAttempts: int32(cfg.Tasks.StartAttempts), StartBudgets: orchestrator.Budgets{
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),

@@ -76,6 +76,8 @@ type Options struct {
 	// TaskGrace is how long a disconnected worker may take to reconnect, StartDeadline how long a
 	// launched one may take to connect, and TaskRetention how long finished tasks are kept.
 	TaskGrace, StartDeadline, TaskRetention time.Duration
+	// TaskMaxAge is how long a conversation can keep a finished call; 0 selects the default.
+	TaskMaxAge time.Duration
 	// MaxTreeDepth and MaxTreeCalls limit a tree of calls; 0 selects the default.
 	MaxTreeDepth, MaxTreeCalls int
 	// Name identifies this gateway to operators; default: the name in its presence.

@@ -19,7 +19,7 @@ func (g *Gateway) startTasks(o Options) {
 		Store: o.Store, Router: g.Router, Rules: g.Router.Rules(), Peers: g.Peers, Presence: o.Presence, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
 		Exists: g.Router.Workspaces().Exists, Creator: g.creator, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
 		Accepting: g.accepting, Reserve: g.Quota.ReserveEvents, Emit: g.Router.Emit,
-		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention,
+		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, MaxAge: o.TaskMaxAge,
 		MaxDepth: o.MaxTreeDepth, MaxTreeCalls: o.MaxTreeCalls,
 	})
 }

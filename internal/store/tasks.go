@@ -148,6 +148,8 @@ type Task struct {
 	// spaces. The next assignment avoids them.
 	Missed string
 	Replay Replay
+	// Gate is set only for a call with a ContextID.
+	Gate Gate
 	// DeadlineAt is when a call fails unless it has ended, or zero.
 	DeadlineAt time.Time
 	// ParentAttempt is the latest attempt of a child's parent that has asked for the child.
@@ -225,6 +227,8 @@ type TaskFilter struct {
 	Owner          string
 	// ConversationOwner is that of [Task].
 	ConversationOwner string `json:",omitempty"`
+	// NotReplaced omits the calls that have left their conversation.
+	NotReplaced bool `json:",omitempty"`
 	// ChildrenOf matches the children of these calls. Attached limits it to those that are open and
 	// not detached.
 	ChildrenOf []string `json:",omitempty"`
@@ -278,6 +282,7 @@ type Tasks interface {
 	CallSteps
 	Trees
 	CallQueues
+	Conversations
 
 	// CreateTask stores a new task with revision 1. It stores nothing and returns the existing
 	// task, with created false, in two cases: the creator or owner has used the idempotency key
@@ -347,8 +352,9 @@ type Tasks interface {
 	// and does not change revisions.
 	BeatTasks(ctx context.Context, beats []TaskBeat) error
 	// ExpireTasks deletes the tasks that ended before a time, and returns their number. It keeps a
-	// child for as long as its parent exists.
-	ExpireTasks(ctx context.Context, before time.Time) (int64, error)
+	// child for as long as its parent exists. It keeps a call for up to linger longer, while a call of
+	// its conversation is open or has ended at or after that time.
+	ExpireTasks(ctx context.Context, before time.Time, linger time.Duration) (int64, error)
 }
 
 // TaskWrite is one write of [Tasks.SaveTasks].

@@ -12,7 +12,8 @@ const (
 	// UsageTaskEvents are output, inputs and status events. The count omits up to [TaskOverhead]
 	// bytes and the last status event of each task that is not running; the task's size covers them.
 	UsageTaskEvents UsageKind = "task_events"
-	// UsageKeys are keys, sets, counters and checkpoints, each with its [KVCharge].
+	// UsageKeys are keys, sets, counters and checkpoints, each with its [KVCharge], and the state of
+	// calls, with each write's [StateEntry.Size].
 	UsageKeys UsageKind = "keys"
 	// UsageCards are cards, each with its [Card.Size].
 	UsageCards UsageKind = "cards"

@@ -66,7 +66,13 @@ func (s *Service) assign(ctx context.Context, r reservation) (delivered bool) {
 		token, launch.TokenHash = s.o.NewToken()
 		in = launch
 	}
+	if w.DefaultPending() {
+		w.StoreDefault(ctx) // if this call is blocked, the default applies to all of its conversation
+	}
 	t, err := s.update(ctx, r.offer.ID, update{input: always(in), cached: r.offer.row})
+	if err == nil && t.Blocked() {
+		err = machine.ErrInvalidTransition
+	}
 	s.logFailure("assigning a task failed", err)
 	delivered = err == nil && s.deliverOrRequeue(ctx, &t, w, token)
 	s.workers.endBusy(w, r.slot, delivered)
@@ -82,7 +88,7 @@ func (s *Service) assign(ctx context.Context, r reservation) (delivered bool) {
 
 // assignInput returns the input that gives a queued task to the worker.
 func (w *Worker) assignInput() machine.AssignWorker {
-	return machine.AssignWorker{To: w.holder(), CallAttempts: w.callAttempts.Load(), Resumable: w.resumable.Load()}
+	return machine.AssignWorker{To: w.holder(), CallAttempts: w.callAttempts.Load(), Resumable: w.resumable.Load(), WhenBusy: w.whenBusy.gate()}
 }
 
 // deliverOrRequeue sends a new assignment, or else returns the task to its queue. token is empty

@@ -27,6 +27,9 @@ func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 	if err := checkLifetime(r.GetCall()); err != nil {
 		return err
 	}
+	if err := draftConversation(r.GetCall(), t); err != nil {
+		return err
+	}
 	s.actor(c).Own(t, nil)
 	return taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: r.GetCall().GetMediaType(), Data: r.GetPayload()}, s.o.Router.MaxPayload())
 }
@@ -90,6 +93,9 @@ func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "lingering must be 0 to %d", MaxTasks)
 	case r.GetMaxAttempts() > machine.MaxAttempts:
 		return wireerr.New(wireerr.InvalidArgument, "max_attempts must be 0 to %d", machine.MaxAttempts)
+	}
+	if err := s.setWhenBusy(w, r); err != nil {
+		return err
 	}
 	w.callAttempts.Store(int32(r.GetMaxAttempts()))
 	w.resumable.Store(r.GetResumable())

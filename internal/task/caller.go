@@ -73,11 +73,13 @@ func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Tas
 	return &t, nil
 }
 
-// storeError converts a store error into an error for the client. Anything but a full quota or
-// invalid text is logged and returned as Unavailable.
+// storeError converts a store error into an error for the client. Anything but a rejection by the
+// quota or by a conversation, or invalid text, is logged and returned as Unavailable.
 func (s *Service) storeError(err error) *wireerr.Error {
-	if full, ok := errors.AsType[*wireerr.Error](err); ok && full.Code == wireerr.QuotaExceeded {
-		return full
+	if rejected, ok := errors.AsType[*wireerr.Error](err); ok {
+		if entry, _ := wireerr.Lookup(rejected.Code); entry.Fault != wireerr.Server {
+			return rejected
+		}
 	}
 	if errors.Is(err, store.ErrText) {
 		return wireerr.New(wireerr.InvalidArgument, "a string is not valid UTF-8 or contains a zero byte")

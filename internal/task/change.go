@@ -185,6 +185,9 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	if effects.Has(machine.ServeTarget) {
 		s.chores.addForBothQueues(chore{kind: choreTarget, id: after.Target})
 	}
+	if after.InConversation() {
+		s.noteConversation(before, after, effects)
+	}
 	if effects.Has(machine.Dispatch) {
 		s.dispatch(after)
 	}

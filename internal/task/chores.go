@@ -23,6 +23,9 @@ const (
 	choreRelease                         // release a task of an ended session
 	choreGrant                           // transfer or revoke a task's grant
 	choreTurn                            // check whether a worker's turn of a call has ended
+	choreArrange                         // admit the blocked calls of a thread
+	choreUsed                            // record a reply as a use of its conversation
+	choreDefault                         // store a worker's when_busy
 	choreParent                          // check whether the parent of a new child has ended
 	choreDeadlines                       // fail the calls whose deadline has passed
 )
@@ -177,6 +180,12 @@ func (s *Service) runChore(ctx context.Context, x chore) {
 		s.adoptNew(ctx)
 	case choreGrant:
 		s.syncGrant(ctx, x.id)
+	case choreArrange:
+		s.logFailure("admitting the calls of a conversation failed", s.arrange(ctx, x.thread()))
+	case choreUsed:
+		s.logFailure("recording the use of a conversation failed", s.o.Store.TouchConversation(ctx, x.thread().ConversationKey))
+	case choreDefault:
+		x.worker.StoreDefault(ctx)
 	case choreTurn:
 		s.checkTurn(ctx, x.worker, x.id, x.turn)
 	case choreRelease:

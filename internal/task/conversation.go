@@ -10,7 +10,6 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -35,6 +34,10 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 			after = bound
 		}
 	}
+	pin, err := s.pinHistory(ctx, c, newest)
+	if err != nil {
+		return nil, s.rejection(err)
+	}
 	limit := int(min(cmp.Or(q.GetLimit(), defaultCalls), maxCalls))
 	calls, err := s.o.Store.Tasks(ctx, f, after, limit+1)
 	if err != nil {
@@ -45,10 +48,10 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 		t := &calls[i]
 		var entry *aetherv1.ConversationEntry
 		if i < limit {
-			if t.Owner == s.actor(c).Owner() && s.roles(c, t) == 0 {
+			if t.Owner == s.actor(c).Owner() && !t.IsChild() && s.roles(c, t) == 0 {
 				continue // a rule hides it
 			}
-			entry, err = s.entry(ctx, t, room)
+			entry, err = s.entry(ctx, t, pin, room)
 			if errors.Is(err, store.ErrNotFound) {
 				continue // it was removed after the listing
 			}
@@ -73,12 +76,9 @@ func (s *Service) conversationOf(ctx context.Context, c *Caller, q *aetherv1.Con
 	switch {
 	case (q.GetContextId() == "") == (q.GetTaskId() == ""):
 		return f, nil, wireerr.New(wireerr.InvalidArgument, "set either context_id or task_id")
-	case len(q.GetContextId()) > machine.MaxText:
-		return f, nil, wireerr.New(wireerr.InvalidArgument, "context_id has %d bytes; the limit is %d", len(q.GetContextId()), machine.MaxText)
 	case q.GetTaskId() == "":
-		workspace, err := s.workspace(c, q.GetWorkspace(), address.Address{})
-		a := s.actor(c)
-		return store.TaskFilter{Owner: a.Owner(), ConversationOwner: a.ConversationOwner(), Workspaces: []string{workspace}, ContextID: q.GetContextId()}, nil, err
+		key, err := s.ownConversation(c, q.GetWorkspace(), q.GetContextId())
+		return callsOf(key), nil, err
 	}
 	t, err := s.visible(ctx, c, q.GetTaskId())
 	if err != nil {
@@ -88,19 +88,23 @@ func (s *Service) conversationOf(ctx context.Context, c *Caller, q *aetherv1.Con
 	if !t.IsCall() || has&machine.Creator == 0 && (has&machine.Assignee == 0 || t.State.Over()) {
 		return f, nil, machine.NoTask()
 	}
-	if t.ContextID == "" {
+	if t.ContextID == "" || t.Gate == store.GateReplaced {
 		return store.TaskFilter{IDs: []string{t.ID}}, t, nil
 	}
-	return store.TaskFilter{Owner: t.Owner, ConversationOwner: t.ConversationOwner, Workspaces: []string{t.Workspace}, ContextID: t.ContextID}, t, nil
+	return callsOf(t.Thread().ConversationKey), t, nil
 }
 
 // entry folds a call into about room bytes. The request is never cut.
-func (s *Service) entry(ctx context.Context, t *store.Task, room int) (*aetherv1.ConversationEntry, error) {
+func (s *Service) entry(ctx context.Context, t *store.Task, pin *pinned, room int) (*aetherv1.ConversationEntry, error) {
 	payload, err := s.o.Store.TaskPayload(ctx, t.ID)
 	if err != nil {
 		return nil, err
 	}
-	folded, err := s.events.Fold(ctx, t, room-len(payload))
+	t, lastSeq, err := s.asPinned(ctx, pin, t)
+	if err != nil {
+		return nil, err
+	}
+	folded, err := s.events.FoldUpTo(ctx, t, lastSeq, room-len(payload))
 	if err != nil {
 		return nil, err
 	}

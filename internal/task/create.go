@@ -99,7 +99,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if created {
 		s.recordStart(c, &stored, to)
 	}
-	if created && !tried {
+	if created && !tried && !stored.Blocked() {
 		s.dispatchNew(ctx, c, r, &stored, response)
 	}
 	describe(&stored, response)

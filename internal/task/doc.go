@@ -24,6 +24,9 @@
 // A call can name the call whose handler makes it (link.go). Such a child is found again by a replay
 // (child.go), and ends with its parent (tree.go) or at its deadline (deadline.go).
 //
+// A call with a context id is stored under the lock of its conversation. It may be blocked there until
+// the earlier calls have ended, and is in no queue meanwhile (conversationgate.go).
+//
 // A launch is a task in a queue whose workers are orchestrators (launch.go). It takes a slot like
 // any other task, until the launched worker connects and becomes its holder (token.go). If an
 // attempt fails and attempts remain, the launch returns to the queue. It waits there for a backoff,

@@ -89,7 +89,7 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	}
 	spec := &machine.Spec{
 		Metadata: r.GetMetadata(), Overrides: r.GetLaunchParamOverrides(), Retry: policy, TokenFor: tokenIdentity(r), Done: done,
-		SeparateLaunch: r.GetSeparateLaunch(), MediaType: r.GetCall().GetMediaType(),
+		SeparateLaunch: r.GetSeparateLaunch(), MediaType: r.GetCall().GetMediaType(), Replaces: r.GetCall().GetReplaces(),
 	}
 	if t.IsCall() {
 		s.stampRoot(c, r, t, spec)

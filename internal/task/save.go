@@ -30,6 +30,9 @@ func yield(ctx context.Context) (resume func()) {
 // requests run one at a time in a session, and they compete with the bulk updates
 // of heartbeats and notifications for row locks.
 func (s *Service) save(ctx context.Context, t store.Task, create bool) (w *store.TaskWrite, err error) {
+	if create && t.InConversation() {
+		return s.createInConversation(ctx, t)
+	}
 	w = &store.TaskWrite{Task: t, Create: create}
 	if t.IsCall() && t.Launch == "" {
 		if err := s.saveTogether(ctx, w); err != nil || w.Done || !create {

@@ -97,6 +97,9 @@ type Options struct {
 	// Retention is how long an ended task is kept, and how long a queued task waits for a
 	// worker before it fails; default 7 days.
 	Retention time.Duration
+	// MaxAge is how long its conversation can keep an ended call, if that is longer than Retention;
+	// default 90 days.
+	MaxAge time.Duration
 	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000.
 	MaxOpen int
 	// MaxDepth limits the levels of a tree below its root; default 16. MaxTreeCalls limits its calls,
@@ -115,6 +118,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.Grace, 30*time.Second, o.Grace <= 0)
 	setDefault(&o.StartDeadline, time.Minute, o.StartDeadline <= 0)
 	setDefault(&o.Retention, 7*24*time.Hour, o.Retention <= 0)
+	setDefault(&o.MaxAge, 90*24*time.Hour, o.MaxAge <= 0)
 	setDefault(&o.MaxOpen, 100_000, o.MaxOpen <= 0)
 	setDefault(&o.MaxDepth, 16, o.MaxDepth <= 0)
 	setDefault(&o.MaxTreeCalls, 1000, o.MaxTreeCalls <= 0)
@@ -156,7 +160,8 @@ type Service struct {
 
 	growing     growingTrees
 	alarm       alarm
-	sweptParent string // where sweepParents continues; only it uses this
+	sweptParent string       // where sweepParents continues; only it uses this
+	sweptThread store.Thread // the same for sweepThreads
 }
 
 // New returns a service that runs until it is closed.

@@ -88,7 +88,7 @@ func (s *Service) outline(t *store.Task) *Snapshot {
 
 // Fill adds the request and the events to an outline. They may be newer than its state.
 func (s *Service) Fill(ctx context.Context, x *Snapshot) *wireerr.Error {
-	entry, err := s.entry(ctx, &x.Task, math.MaxInt) // the events of a task are bounded
+	entry, err := s.entry(ctx, &x.Task, nil, math.MaxInt) // the events of a task are bounded
 	if err != nil {
 		return s.storeError(err)
 	}
@@ -122,6 +122,9 @@ type CallPage struct {
 func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage, *wireerr.Error) {
 	f := store.TaskFilter{
 		Owner: s.actor(c).Owner(), Workspaces: []string{q.Target.Workspace()}, ContextID: q.ContextID, Phase: q.Phase, ChangedAfter: q.ChangedAfter, ByChange: true,
+	}
+	if q.ContextID != "" {
+		f.ConversationOwner = s.actor(c).ConversationOwner() // selects the index of conversations
 	}
 	if q.Target.Prefix() == address.PrefixTaskBroadcast {
 		f.Modes, f.Implementation = []store.TaskMode{store.TaskPool}, q.Target.Implementation()

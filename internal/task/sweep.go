@@ -37,6 +37,7 @@ func (s *Service) jobs() []maintenance.Job {
 		{Name: "fail overdue calls", Every: time.Second, Elected: true, Run: s.sweepDeadlines},
 		{Name: "cancel the children of ended calls", Every: time.Second, Elected: true, Run: s.sweepParents},
 		{Name: "dispatch queued tasks", Every: repairEvery, Elected: true, Run: s.repairCluster},
+		{Name: "admit blocked calls", Every: repairEvery, Elected: true, Run: s.sweepThreads},
 		{Name: "explain queued launches", Every: unclaimedAfter, Elected: true, Run: s.explainUnclaimed},
 		{Name: "expire tasks", Every: time.Minute, AtStart: true, Elected: true, Run: s.expireTasks},
 	}
@@ -195,6 +196,6 @@ func (s *Service) purgeEvents(ctx context.Context) error {
 }
 
 func (s *Service) expireTasks(ctx context.Context) error {
-	_, err := s.o.Store.ExpireTasks(ctx, s.o.Now().Add(-s.o.Retention))
+	_, err := s.o.Store.ExpireTasks(ctx, s.o.Now().Add(-s.o.Retention), max(s.o.MaxAge-s.o.Retention, 0))
 	return err
 }

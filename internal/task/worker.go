@@ -55,7 +55,8 @@ type Worker struct {
 	s              *Service
 	callAttempts   atomic.Int32 // ServeCalls.max_attempts
 	resumable      atomic.Bool  // ServeCalls.resumable
-	claimsPromptly atomic.Bool  // its last claim of a call arrived within ClaimWait
+	whenBusy       callDefault
+	claimsPromptly atomic.Bool // its last claim of a call arrived within ClaimWait
 	// workers.mu guards the remaining fields.
 	slots            map[string]*slot // by task id; bounded by the open tasks of workspaces
 	lanes            [laneCount]capacity

@@ -44,8 +44,22 @@ func (s *frameHandler) callOp(r callRequest) {
 			err = s.concurrently(size, true, do)
 		}
 	case *aetherv1.ServeCalls:
-		do(s.st.Context()) // it does not block
-	case *aetherv1.ConversationQuery, *aetherv1.ReadJournal, *aetherv1.ListQuestions:
+		answer, rejected := s.doCall(s.st.Context(), c, r) // it does not block
+		// After the response, a new when_busy holds on every gateway.
+		confirm := func(ctx context.Context) {
+			c.Worker.StoreDefault(ctx)
+			respond(answer, nil)
+		}
+		if rejected != nil || !c.Worker.DefaultPending() || s.concurrently(size, true, confirm) != nil {
+			respond(answer, rejected)
+		}
+	case *aetherv1.CallStateOperation:
+		if r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_GET || r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_LIST {
+			err = s.enqueue(size, do)
+		} else {
+			err = s.concurrently(size, true, do)
+		}
+	case *aetherv1.ConversationQuery, *aetherv1.ReadJournal, *aetherv1.ListQuestions, *aetherv1.ListConversations:
 		err = s.enqueue(size, do) // that queue waits until the client has read large responses
 	case *aetherv1.AppendTaskEvents:
 		err = s.concurrently(size, false, do)
@@ -84,6 +98,16 @@ func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callR
 		p := &aetherv1.DownstreamMessage_QuestionList{}
 		p.QuestionList, err = tasks.ListQuestions(ctx, c, r)
 		answer.Payload = p
+	case *aetherv1.ListConversations:
+		p := &aetherv1.DownstreamMessage_ConversationList{}
+		p.ConversationList, err = tasks.ListConversations(ctx, c, r)
+		answer.Payload = p
+	case *aetherv1.CallStateOperation:
+		p := &aetherv1.DownstreamMessage_CallState{}
+		p.CallState, err = tasks.CallState(ctx, c, r)
+		answer.Payload = p
+	case *aetherv1.ConversationOperation:
+		return callDone(r), tasks.ChangeConversation(ctx, c, r)
 	case *aetherv1.SaveStep:
 		return callDone(r), tasks.SaveStep(ctx, c, r)
 	case *aetherv1.VoidOutput:

@@ -64,6 +64,12 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.callOp(p.VoidOutput)
 	case *aetherv1.UpstreamMessage_ListQuestions:
 		s.callOp(p.ListQuestions)
+	case *aetherv1.UpstreamMessage_ListConversations:
+		s.callOp(p.ListConversations)
+	case *aetherv1.UpstreamMessage_ConversationOp:
+		s.callOp(p.ConversationOp)
+	case *aetherv1.UpstreamMessage_CallStateOp:
+		s.callOp(p.CallStateOp)
 	case *aetherv1.UpstreamMessage_ProxyHttpRequest, *aetherv1.UpstreamMessage_ProxyHttpResponse,
 		*aetherv1.UpstreamMessage_ProxyHttpBodyChunk, *aetherv1.UpstreamMessage_ProxyHttpControl:
 		s.relayHTTP(frame)

@@ -34,6 +34,9 @@ type Tasks interface {
 	SaveStep(ctx context.Context, c *task.Caller, r *aetherv1.SaveStep) *wireerr.Error
 	VoidOutput(ctx context.Context, c *task.Caller, r *aetherv1.VoidOutput) *wireerr.Error
 	ListQuestions(ctx context.Context, c *task.Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error)
+	ListConversations(ctx context.Context, c *task.Caller, r *aetherv1.ListConversations) (*aetherv1.ConversationList, *wireerr.Error)
+	ChangeConversation(ctx context.Context, c *task.Caller, r *aetherv1.ConversationOperation) *wireerr.Error
+	CallState(ctx context.Context, c *task.Caller, r *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, *wireerr.Error)
 	Reported(p *aetherv1.ProgressReport, workspace string)
 	Forget(session string)
 	Drain()

@@ -97,6 +97,7 @@ var taskColumns = []taskColumn{
 	{"parent_attempt", mutable, func(t *taskRow) any { return &t.ParentAttempt }},
 	{"kept", fixed, func(t *taskRow) any { return &t.kept }},
 	{"precedence", fixed, func(t *taskRow) any { return &t.Precedence }},
+	{"gate", mutable, func(t *taskRow) any { return (*string)(&t.Gate) }},
 }
 
 // readColumns omit the payload, which may be large.

@@ -188,6 +188,9 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.ContextID != "" {
 		q.where = append(q.where, "context_id <> ''")
 	}
+	if f.NotReplaced {
+		q.where = append(q.where, "gate <> 'replaced'")
+	}
 	if f.Active {
 		q.where = append(q.where, "ended_at = 0")
 	}

@@ -29,11 +29,6 @@ const (
 	deleteWaits   = `delete from task_waits where task = $1`
 	selectWaiters = `select task from task_waits where awaited = $1 and task > $2 order by task limit $3`
 
-	expireTasks = `delete from tasks where ended_at > 0 and ended_at < $1 and kept = 0 and id in
-		(select id from tasks where ended_at > 0 and ended_at < $1 and kept = 0 limit $2)`
-	// expireWaits deletes the dependencies of tasks that no longer exist.
-	expireWaits = `delete from task_waits where (task, awaited) in
-		(select w.task, w.awaited from task_waits w left join tasks t on t.id = w.task where t.id is null limit $1)`
 	purgedTasks = `delete from tasks where id in (select id from tasks where workspace = $1 limit $2)
 		and exists (select 1 from workspaces where name = $1 and deleted_at is not null)`
 	purgedTaskCounts = `delete from task_counts where workspace = $1 and not exists (select 1 from tasks where workspace = $1)`
@@ -226,18 +221,6 @@ func (t *Tables) BeatTasks(ctx context.Context, beats []store.TaskBeat) error {
 	return t.raiseTasks(ctx, "record task heartbeats", beatTasks, latest)
 }
 
-// ExpireTasks implements [store.Tasks].
-func (t *Tables) ExpireTasks(ctx context.Context, before time.Time) (int64, error) {
-	total, err := t.expire(ctx, "expire tasks", expireTasks, before)
-	if err != nil {
-		return total, err
-	}
-	return total, t.db.Write(ctx, "expire waits of tasks", func(w Writer) error {
-		_, err := w.Exec(expireWaits, expireBatch)
-		return err
-	})
-}
-
 // purgeTasks removes the tasks of a deleted workspace.
 func (t *Tables) purgeTasks(ctx context.Context, workspace string) (int64, error) {
 	for total := int64(0); ; {
@@ -254,7 +237,10 @@ func (t *Tables) purgeTasks(ctx context.Context, workspace string) (int64, error
 			if _, err := t.PurgeTaskEvents(ctx, math.MaxInt64); err != nil {
 				return total, err
 			}
-			return total, t.db.Write(ctx, "purge a workspace", func(w Writer) error {
+			return total, t.db.Transact(ctx, "purge a workspace", func(w Writer) error {
+				if _, err := w.Exec(purgedDefaults, workspace); err != nil {
+					return err
+				}
 				_, err := w.Exec(purgedTaskCounts, workspace)
 				return err
 			})

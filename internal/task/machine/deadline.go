@@ -105,7 +105,7 @@ func (m *Machine) Extension(t *store.Task, acceptingSince, now time.Time) time.T
 type QueueTimeout struct{}
 
 func (QueueTimeout) apply(c *Change) error {
-	if !ready(&c.Task) || c.now.Sub(c.Task.ChangedAt) < c.m.Retention {
+	if !ready(&c.Task) && !c.Task.Blocked() || c.now.Sub(c.Task.ChangedAt) < c.m.Retention {
 		return ErrUnchanged
 	}
 	return c.move(Fail, "no worker claimed it in time")

@@ -10,6 +10,7 @@
 //   - launch.go: the launch of an offline identity;
 //   - deadline.go: deadlines that have passed;
 //   - lifetime.go: calls whose time is up or whose parent has ended, and children that are made again;
+//   - gate.go: the calls of a conversation that queue behind, interrupt or replace each other;
 //   - wait.go: tasks that wait for a reply, a time or other tasks.
 //
 // states.go has the table of transitions that all of them use.

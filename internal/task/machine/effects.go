@@ -25,6 +25,8 @@ const (
 	CheckBacklog
 	// FailQueued fails the tasks that are queued for the task's target.
 	FailQueued
+	// ArrangeThread admits the calls of the task's conversation that need wait no longer.
+	ArrangeThread
 	// ServeTarget dispatches the tasks that are queued for the task's target.
 	ServeTarget
 	// WakeDependents checks the tasks that wait for a call which has opened or closed a question.

@@ -46,6 +46,8 @@ type AssignWorker struct {
 	To Holder
 	// CallAttempts is the worker's default for a call whose caller has set no retry policy.
 	CallAttempts int32
+	// WhenBusy is the worker's default. A call that was queued without it is blocked instead of assigned.
+	WhenBusy store.Gate
 	// Resumable reports that the worker's handler of calls is resumable.
 	Resumable bool
 }
@@ -54,6 +56,10 @@ func (in AssignWorker) apply(c *Change) error {
 	t := &c.Task
 	if !ready(t) || t.Mode == store.TaskStart {
 		return invalidTransition(Assign, t.State)
+	}
+	if gate := lateGate(t, in.WhenBusy); gate != "" {
+		t.Gate = gate
+		return nil
 	}
 	if err := c.assignReplay(in.Resumable); err != nil {
 		return err

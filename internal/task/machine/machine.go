@@ -62,6 +62,9 @@ func (m *Machine) Step(t *store.Task, in Input, now time.Time) (*Change, error) 
 	if err := c.endLapsed(in); err != nil {
 		return nil, err
 	}
+	if err := c.ensureGate(); err != nil {
+		return nil, err
+	}
 	c.ensureDeadline()
 	if c.Task.Mode == store.TaskStart && c.Task.State == store.TaskQueued {
 		c.Task.Launch = c.Task.Target // it may have released its identity while it waited

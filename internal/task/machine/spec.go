@@ -26,6 +26,8 @@ type Spec struct {
 	SeparateLaunch bool `json:"separate_launch,omitempty"`
 	// MediaType is that of a call's payload.
 	MediaType string `json:"media_type,omitempty"`
+	// Replaces is the call from which on this one replaces its conversation.
+	Replaces string `json:"replaces,omitempty"`
 	// For names the task and attempt that a separate launch was made for.
 	For string `json:"for,omitempty"`
 

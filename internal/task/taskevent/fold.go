@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -44,9 +45,14 @@ func (s *Service) At(ctx context.Context, id string, seq int64) (store.TaskEvent
 // Fold folds the events of a task into at most maxBytes. It omits the output of
 // attempts before t.Attempt, and stops before a later attempt.
 func (s *Service) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folded, error) {
+	return s.FoldUpTo(ctx, t, math.MaxInt64, maxBytes)
+}
+
+// FoldUpTo is [Service.Fold] for the events up to lastSeq.
+func (s *Service) FoldUpTo(ctx context.Context, t *store.Task, lastSeq int64, maxBytes int) (*Folded, error) {
 	f := &Folded{}
 	err := s.each(ctx, t.ID, 0, func(e *store.TaskEvent) bool {
-		if e.Attempt > t.Attempt {
+		if e.Attempt > t.Attempt || e.Seq > lastSeq {
 			return false
 		}
 		if e.Kind == store.EventReset {

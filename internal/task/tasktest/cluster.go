@@ -211,6 +211,20 @@ func (r faultyStore) UpdateTask(_ context.Context, t store.Task) (store.Task, bo
 	return r.write(r.healthy.UpdateTask, t)
 }
 
+func (r faultyStore) CreateCall(ctx context.Context, c store.NewCall, decide store.ThreadDecision) ([]*store.TaskWrite, error) {
+	if r.down() {
+		return nil, ErrDown
+	}
+	return r.healthy.CreateCall(ctx, c, decide)
+}
+
+func (r faultyStore) ChangeThread(ctx context.Context, th store.Thread, decide store.ThreadDecision) ([]*store.TaskWrite, error) {
+	if r.down() {
+		return nil, ErrDown
+	}
+	return r.healthy.ChangeThread(ctx, th, decide)
+}
+
 func (r faultyStore) AssignedTasks(ctx context.Context, identities []string, limit int) ([]store.Task, error) {
 	if r.down() {
 		return nil, ErrDown

@@ -25,6 +25,7 @@ const (
 	byWaits      = "at most 64 ids per task, which its counted wait repeats"
 	byGrants     = "one short reason per grant, which counts"
 	byCounts     = "a count per workspace, partition and 1/64 of the retention"
+	byDefaults   = "at most store.MaxCallDefaults small rows per workspace"
 	noGrowth     = "it adds no bytes that a client chooses"
 )
 
@@ -36,13 +37,14 @@ var exemptTables = map[string]string{
 	"segments": byMessages, "retries": byMessages, "message_ids": byMessages,
 	"members": byTokens, "workspaces": byTokens,
 	"audit": byAudit, "task_waits": byWaits, "task_event_trash": byTasks,
+	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
 	"witnesses": "a small row per commit, which the indexer removes within seconds",
 	"stored":    byCounts, "stored_upto": byDeployment,
 	"task_counts": "the counts of tasks", "kv_accounts": "the counts of keys", "workspace_bytes": "the counts of other kinds",
 }
 
 // countedTables are those whose counts the usage tests of package storetest check.
-var countedTables = []string{"tasks", "task_events", "call_steps", "kv", "cards", "grants"}
+var countedTables = []string{"tasks", "task_events", "call_steps", "call_state", "call_histories", "kv", "cards", "grants"}
 
 // unguardedWrites has the bound of each write of the store that [guarded] does not override.
 var unguardedWrites = map[string]string{
@@ -55,9 +57,11 @@ var unguardedWrites = map[string]string{
 	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses,
 	"AdvanceIndex": byMessages, "ResetIndex": byMessages, "ChangeRetries": byMessages,
 	"CreateWorkspace": byTokens, "LearnMembership": byTokens,
-	"RecordAudit": byAudit,
-	"WaitTask":    byWaits,
-	"SaveStored":  byCounts, "ResetStored": byCounts,
+	"RecordAudit":    byAudit,
+	"SetCallDefault": byDefaults, "RenameConversation": byTasks, "ReadState": byTasks, "ChangeThread": noGrowth, "TouchConversation": noGrowth,
+	"PinHistory": "at most store.MaxPinned ids once per call, which count",
+	"WaitTask":   byWaits,
+	"SaveStored": byCounts, "ResetStored": byCounts,
 	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
 	"DelegateGrants": noGrowth,
 	"RevokeGrants":   byGrants, "RevokeGrantsOf": byGrants,

@@ -64,6 +64,32 @@ func (g guarded) CreateTask(ctx context.Context, t store.Task) (store.Task, bool
 	return first, false, err
 }
 
+// CreateCall admits the retry of a stored request. The store looks for that before it asks for a decision.
+func (g guarded) CreateCall(ctx context.Context, c store.NewCall, decide store.ThreadDecision) ([]*store.TaskWrite, error) {
+	done, rejected := g.m.reserve(ctx, write{c.Task.Workspace, c.Task.Size(), newWork})
+	switch {
+	case rejected == nil:
+		defer done()
+	case c.Task.IdempotencyKey == "":
+		return nil, rejected
+	default:
+		decide = func(*store.ThreadView) ([]*store.TaskWrite, error) { return nil, rejected }
+	}
+	return g.Store.CreateCall(ctx, c, decide)
+}
+
+// WriteState admits every deletion.
+func (g guarded) WriteState(ctx context.Context, call *store.Task, w store.StateWrite, allowed func(*store.Task) error) error {
+	if !w.Delete {
+		done, err := g.m.reserve(ctx, write{call.Workspace, w.Size(), acceptedWork})
+		if err != nil {
+			return err
+		}
+		defer done()
+	}
+	return g.Store.WriteState(ctx, call, w, allowed)
+}
+
 // SaveTasks never waits for the meter, because the writes belong to many workspaces. It leaves a new
 // task that needs a read undone, and its writer then calls CreateTask.
 func (g guarded) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {

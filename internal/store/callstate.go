@@ -1,0 +1,44 @@
+package store
+
+import "context"
+
+// Limits of the state that one call sees.
+const (
+	MaxStateKeys  = 10_000
+	MaxStateBytes = 64 << 20
+)
+
+// StateEntry is a key of a thread's state with its value.
+type StateEntry struct {
+	Key   string
+	Value []byte
+}
+
+// Size returns the bytes that an entry counts for in the storage quota.
+func (e *StateEntry) Size() int64 { return int64(512 + len(e.Key) + len(e.Value)) }
+
+// StateRange selects the keys that start with Prefix and follow After. With Exact it selects only
+// Prefix itself.
+type StateRange struct {
+	Prefix, After string
+	Exact         bool
+}
+
+// StateWrite sets or deletes a key.
+type StateWrite struct {
+	StateEntry
+	Delete bool
+}
+
+// CallState stores the private state of threads. A call without a context id is a thread by itself.
+//
+// A call sees its own writes, and below them those of the calls that had completed when it first
+// used the state. The writes of other calls stay private, and those of a replaced call are deleted.
+type CallState interface {
+	// ReadState returns up to limit entries as a call sees them, in the order of their keys. Those after
+	// the first have at most maxBytes. It returns [ErrNotFound] if the call does not exist.
+	ReadState(ctx context.Context, call *Task, r StateRange, limit, maxBytes int) (entries []StateEntry, more bool, err error)
+	// WriteState stores a write of a call, unless allowed returns an error for the stored call. The call
+	// cannot change in between. A write beyond [MaxStateKeys] or [MaxStateBytes] is [ErrFull].
+	WriteState(ctx context.Context, call *Task, w StateWrite, allowed func(*Task) error) error
+}

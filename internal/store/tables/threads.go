@@ -1,0 +1,307 @@
+package tables
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// The row of a conversation is its lock. A transaction takes it before it admits a call, so two
+// gateways never admit calls of one thread at once. Transitions that only free a thread need no lock.
+
+const (
+	// isConversation and ofConversation take a conversation's key. ofThread takes a thread's.
+	isConversation = `workspace = $1 and owner = $2 and context_id = $3`
+	ofConversation = `workspace = $1 and conversation_owner = $2 and context_id = $3 and owner <> '' and context_id <> ''`
+	ofThread       = ofConversation + ` and implementation = $4 and target = $5 and ended_at = 0`
+	isBlocked      = `gate in ('queue', 'interrupt', 'reject')`
+	threadColumns  = `workspace, conversation_owner, context_id, implementation, target`
+
+	// joinConversation returns the creation time of the new call, which follows the last one whatever
+	// the gateways' clocks show.
+	joinConversation = `insert into conversations (workspace, owner, context_id, title, renamed, used_at, last_at, last_id, state_version)
+		values ($1, $2, $3, $6, 0, $7, $7, $8, 0)
+		on conflict (workspace, owner, context_id) do update set last_id = excluded.last_id,
+			used_at = case when conversations.used_at > excluded.used_at then conversations.used_at else excluded.used_at end,
+			last_at = case when excluded.last_at > conversations.last_at then excluded.last_at
+				when excluded.last_id > conversations.last_id then conversations.last_at else conversations.last_at + 1 end
+		returning last_at, ` + threadDefault
+	threadDefault = `coalesce((select gate from call_defaults d where d.workspace = $1 and d.implementation = $4 and d.target = $5), '')`
+	lockThread    = `select ` + threadDefault + ` from conversations where ` + isConversation
+
+	anyBlocked     = `select 1 from tasks where ` + ofThread + ` and ` + isBlocked + ` limit 1`
+	blockedThreads = `select ` + threadColumns + ` from tasks where ` + isBlocked + ` and (` + threadColumns + `) > ($1, $2, $3, $4, $5)
+		order by ` + threadColumns + ` limit $6`
+
+	// retitle follows the replacement of all calls.
+	retitle = `update conversations set title = $5 where ` + isConversation + ` and renamed = 0
+		and not exists (select 1 from tasks where ` + ofConversation + ` and gate <> 'replaced' and id <> $4)`
+
+	// gateWindow is how many calls of each gate a view has. The admitted calls are one line of
+	// ancestors, and nestedWindow covers them.
+	gateWindow, nestedWindow = 32, 128
+	// threadAttempts bounds the runs of a decision whose calls change concurrently.
+	threadAttempts = 12
+)
+
+var (
+	// selectOpen is one statement, so that it sees each call once.
+	selectOpen = openWindow(`gate = 'admitted'`, nestedWindow) +
+		` union all ` + openWindow(`gate = 'queue'`, gateWindow) +
+		` union all ` + openWindow(`gate = 'interrupt'`, gateWindow) +
+		` union all ` + openWindow(`gate = 'reject'`, gateWindow) +
+		` union all ` + openWindow(`gate = 'released'`, gateWindow) +
+		` union all ` + openWindow(`gate = '' and state in ('queued', 'assigned', 'running')`, gateWindow) +
+		` union all ` + openWindow(`gate = '' and state not in ('queued', 'assigned', 'running')`, gateWindow)
+	// selectNested leaves the rest of the thread's key to the caller, so that it reads the index of roots.
+	selectNested = selectTasks + `where root_id = $1 and root_id <> id and context_id = $2 and gate = 'queue'
+		order by created_at, id limit ` + strconv.Itoa(nestedWindow)
+	selectReplaced = selectTasks + `where ` + ofConversation + ` and gate <> 'replaced'
+		and (created_at, id) >= ((select created_at from tasks where id = $4), $4) order by created_at, id limit ` + strconv.Itoa(store.MaxReplaced+1)
+)
+
+func openWindow(condition string, limit int) string {
+	return `select * from (` + selectTasks + `where ` + ofThread + ` and ` + condition + ` order by created_at, id limit ` + strconv.Itoa(limit) + `) as calls`
+}
+
+// keyArgs returns the arguments of a statement that begins with a conversation's key.
+func keyArgs(key store.ConversationKey, more ...any) []any {
+	return append([]any{key.Workspace, key.Owner, key.ContextID}, more...)
+}
+
+// threadArgs is keyArgs for a thread.
+func threadArgs(th store.Thread, more ...any) []any {
+	return append(keyArgs(th.ConversationKey, th.Implementation, th.Target), more...)
+}
+
+var (
+	// errCallExists and errThreadChanged roll a transaction back.
+	errCallExists    = errors.New("store: the call exists")
+	errThreadChanged = errors.New("store: the calls of a conversation keep changing")
+)
+
+// CreateCall implements [store.Conversations].
+func (t *Tables) CreateCall(ctx context.Context, c store.NewCall, decide store.ThreadDecision) (writes []*store.TaskWrite, err error) {
+	if err := cmp.Or(checkTask(&c.Task), checkTexts(c.Replaces)); err != nil {
+		return nil, err
+	}
+	c.Title = append([]byte{}, c.Title...)
+	again := false
+	err = t.transactThread(ctx, "create a call", func(w Writer) error {
+		call, view := c.Task, &store.ThreadView{}
+		var createdAt int64
+		args := threadArgs(call.Thread(), c.Title, millis(call.CreatedAt), call.ID)
+		if _, err := one(w, joinConversation, args, &createdAt, (*string)(&view.Default)); err != nil {
+			return err
+		}
+		existing, found, err := existingCall(w, &call, again)
+		if again = true; err != nil || found {
+			writes = []*store.TaskWrite{{Task: existing, Create: true, Done: existing.ID == call.ID}}
+			return cmp.Or(err, errCallExists)
+		}
+		call.CreatedAt, view.New = timeOf(createdAt), &call
+		if call.State == store.TaskQueued {
+			call.Gate = cmp.Or(call.Gate, view.Default)
+		}
+		if err := readForNewCall(w, view, c.Replaces); err != nil {
+			return err
+		}
+		if writes, err = applyDecision(w, view, decide); err != nil || len(view.Replaced) == 0 {
+			return err
+		}
+		if _, err := w.Exec(retitle, keyArgs(call.Thread().ConversationKey, call.ID, c.Title)...); err != nil {
+			return err
+		}
+		return deleteStateOf(w, view.Replaced)
+	})
+	if err != nil && !errors.Is(err, errCallExists) {
+		return nil, err
+	}
+	return writes, nil
+}
+
+// existingCall returns the task that has a call's idempotency key. With byID it first looks for the
+// call itself, which an earlier run of the transaction may have stored.
+func existingCall(r Reader, call *store.Task, byID bool) (existing store.Task, found bool, err error) {
+	if byID {
+		existing, found, err = readTask(r, selectTask, call.ID)
+	}
+	if err != nil || found || call.IdempotencyKey == "" {
+		return existing, found, err
+	}
+	return readTask(r, selectByKey, call.Owner, call.Workspace, call.IdempotencyKey)
+}
+
+// readForNewCall completes the view of a new call.
+func readForNewCall(r Reader, view *store.ThreadView, replaces string) (err error) {
+	th := view.New.Thread()
+	if replaces != "" {
+		if view.Replaced, err = readTasks(r, selectReplaced, keyArgs(th.ConversationKey, replaces)...); err != nil {
+			return err
+		}
+		if len(view.Replaced) > 0 && view.Replaced[0].ID != replaces {
+			view.Replaced = nil
+		}
+	}
+	if view.New.Gate == "" {
+		return nil
+	}
+	return readOpen(r, th, view)
+}
+
+// ChangeThread implements [store.Conversations].
+func (t *Tables) ChangeThread(ctx context.Context, th store.Thread, decide store.ThreadDecision) (writes []*store.TaskWrite, err error) {
+	const what = "admit the calls of a conversation"
+	var blocked bool
+	err = t.db.Read(ctx, what, func(r Reader) (err error) {
+		blocked, err = one(r, anyBlocked, threadArgs(th), new(int64))
+		return err
+	})
+	if err != nil || !blocked {
+		return nil, err
+	}
+	err = t.transactThread(ctx, what, func(w Writer) (err error) {
+		view := &store.ThreadView{}
+		if _, err := one(w, lockThread+t.o.ForUpdate, threadArgs(th), (*string)(&view.Default)); err != nil {
+			return err
+		}
+		if err := readOpen(w, th, view); err != nil {
+			return err
+		}
+		writes, err = applyDecision(w, view, decide)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return writes, nil
+}
+
+// transactThread runs a transaction again while a call changes between its read and its write.
+func (t *Tables) transactThread(ctx context.Context, what string, fn func(Writer) error) (err error) {
+	for range threadAttempts {
+		if err = t.db.Transact(ctx, what, fn); !errors.Is(err, errThreadChanged) {
+			break
+		}
+	}
+	return err
+}
+
+// readOpen sets Open and Partial of a view.
+func readOpen(r Reader, th store.Thread, view *store.ThreadView) error {
+	open, err := readTasks(r, selectOpen, threadArgs(th)...)
+	if err != nil {
+		return err
+	}
+	roots := map[string]bool{}
+	view.Partial = len(open) >= gateWindow
+	for i := range open {
+		if call := &open[i]; view.Partial && (call.Gate == store.GateAdmitted || call.State == store.TaskRunning) {
+			roots[call.RootID] = true
+		}
+	}
+	for root := range roots {
+		nested, err := readTasks(r, selectNested, root, th.ContextID)
+		if err != nil {
+			return err
+		}
+		open = append(open, slices.DeleteFunc(nested, func(call store.Task) bool { return call.Thread() != th })...)
+	}
+	slices.SortStableFunc(open, func(a, b store.Task) int { return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), cmp.Compare(a.ID, b.ID)) })
+	view.Open = slices.CompactFunc(open, func(a, b store.Task) bool { return a.ID == b.ID })
+	return nil
+}
+
+// applyDecision stores the writes of a decision. It returns errThreadChanged if one has a conflict.
+func applyDecision(w Writer, view *store.ThreadView, decide store.ThreadDecision) ([]*store.TaskWrite, error) {
+	writes, err := decide(view)
+	if err != nil || len(writes) == 0 {
+		return nil, err
+	}
+	byID, ids := make(taskWrites, len(writes)), make([]string, 0, len(writes))
+	for _, write := range writes {
+		if err := prepare(write); err != nil {
+			return nil, err
+		}
+		byID[write.Task.ID], ids = write, append(ids, write.Task.ID)
+	}
+	slices.Sort(ids) // concurrent transactions lock in one order
+	if err := w.Pipeline(byID.steps(ids, uuid.NewString())...); err != nil {
+		return nil, err
+	}
+	for _, write := range writes {
+		if !write.Done {
+			return nil, errThreadChanged
+		}
+		finish(write)
+	}
+	return writes, nil
+}
+
+// BlockedThreads implements [store.Conversations].
+func (t *Tables) BlockedThreads(ctx context.Context, after store.Thread, limit int) (threads []store.Thread, more bool, err error) {
+	err = t.db.Read(ctx, "list conversations with blocked calls", func(r Reader) error {
+		threads = nil
+		return r.Query(blockedThreads, threadArgs(after, max(limit, 1)), func(scan Scan) error {
+			var th store.Thread
+			err := scan(&th.Workspace, &th.Owner, &th.ContextID, &th.Implementation, &th.Target)
+			threads = append(threads, th)
+			return err
+		})
+	})
+	if err != nil {
+		return nil, false, err
+	}
+	return slices.Compact(threads), len(threads) >= limit, nil
+}
+
+const (
+	isDefault     = `workspace = $1 and implementation = $2 and target in ('', $3)`
+	countDefaults = `select count(*), count(*) filter (where gate = $4 and set_at > $5) from call_defaults where ` + isDefault
+	deleteDefault = `delete from call_defaults where ` + isDefault
+	upsertDefault = `insert into call_defaults (workspace, implementation, target, gate, set_at) values ($1, $2, $3, $4, $5)
+		on conflict (workspace, implementation, target) do update set gate = excluded.gate, set_at = excluded.set_at`
+	trimDefaults = `delete from call_defaults where workspace = $1 and (implementation, target) in
+		(select implementation, target from call_defaults where workspace = $1 order by set_at desc limit 16 offset $2)`
+	purgedDefaults = `delete from call_defaults where workspace = $1 and exists (select 1 from workspaces where name = $1 and deleted_at is not null)`
+
+	// refreshDefault is the age at which a default is written again, so that one in use is not trimmed.
+	refreshDefault = time.Hour
+)
+
+// SetCallDefault implements [store.Conversations].
+func (t *Tables) SetCallDefault(ctx context.Context, pool store.Pool, identity string, gate store.Gate) error {
+	const what = "store a target's when_busy"
+	if err := checkTexts(pool.Workspace, pool.Implementation, identity); err != nil {
+		return err
+	}
+	targets, now := slices.Compact([]string{"", identity}), t.now()
+	var stored, current int
+	err := t.db.Read(ctx, what, func(r Reader) error {
+		_, err := one(r, countDefaults, []any{pool.Workspace, pool.Implementation, identity, string(gate), now - refreshDefault.Milliseconds()}, &stored, &current)
+		return err
+	})
+	if err != nil || gate == "" && stored == 0 || current == len(targets) {
+		return err
+	}
+	return t.db.Transact(ctx, what, func(w Writer) error {
+		if gate == "" {
+			_, err := w.Exec(deleteDefault, pool.Workspace, pool.Implementation, identity)
+			return err
+		}
+		for _, target := range targets {
+			if _, err := w.Exec(upsertDefault, pool.Workspace, pool.Implementation, target, string(gate), now); err != nil {
+				return err
+			}
+		}
+		_, err := w.Exec(trimDefaults, pool.Workspace, store.MaxCallDefaults)
+		return err
+	})
+}

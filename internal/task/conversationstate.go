@@ -1,0 +1,73 @@
+package task
+
+import (
+	"context"
+	"errors"
+	"strconv"
+	"strings"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// statePage bounds the entries in one response.
+const statePage = 256
+
+// CallState reads or writes the state of a call whose turn the caller holds.
+func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, *wireerr.Error) {
+	if err := s.checkStateOperation(r); err != nil {
+		return nil, err
+	}
+	holds := func(t *store.Task) error {
+		if !t.IsCall() {
+			return machine.NoTask()
+		}
+		return s.machine.MayWrite(s.actor(c), t, r.GetTurn())
+	}
+	t, err := s.read(ctx, r.GetTaskId())
+	if err == nil {
+		err = holds(&t)
+	}
+	if err != nil {
+		return nil, s.rejection(err)
+	}
+	response := &aetherv1.CallStateResponse{RequestId: r.GetRequestId()}
+	switch op := r.GetOp(); op {
+	case aetherv1.CallStateOperation_OP_TYPE_PUT, aetherv1.CallStateOperation_OP_TYPE_DELETE:
+		w := store.StateWrite{StateEntry: store.StateEntry{Key: r.GetKey(), Value: r.GetValue()}, Delete: op == aetherv1.CallStateOperation_OP_TYPE_DELETE}
+		err = s.o.Store.WriteState(ctx, &t, w, holds)
+	default:
+		keys := store.StateRange{Prefix: r.GetKey(), After: r.GetAfter(), Exact: op == aetherv1.CallStateOperation_OP_TYPE_GET}
+		var entries []store.StateEntry
+		entries, response.More, err = s.o.Store.ReadState(ctx, &t, keys, statePage, maxPageBytes)
+		for _, e := range entries {
+			response.Entries = append(response.Entries, &aetherv1.CallStateResponse_Entry{Key: e.Key, Value: e.Value})
+		}
+	}
+	if errors.Is(err, store.ErrFull) {
+		return nil, wireerr.New(wireerr.CallLimit, "the state may have at most %d keys and %d bytes", store.MaxStateKeys, store.MaxStateBytes)
+	}
+	return response, s.rejection(err)
+}
+
+func (s *Service) checkStateOperation(r *aetherv1.CallStateOperation) *wireerr.Error {
+	badKey := func(key string) bool { return len(key) > machine.MaxText || strings.ContainsRune(key, 0) }
+	switch size, limit := len(r.GetValue()), s.o.Router.MaxPayload(); {
+	case r.GetOp() == aetherv1.CallStateOperation_OP_TYPE_UNSPECIFIED || !known(aetherv1.CallStateOperation_OpType_name, int32(r.GetOp())):
+		return wireerr.New(wireerr.InvalidArgument, "op %d of a call's state is unknown", r.GetOp())
+	case r.GetTaskId() == "" || len(r.GetTaskId()) > maxID:
+		return machine.NoTask()
+	case r.GetTurn() == 0:
+		return wireerr.New(wireerr.InvalidArgument, "turn is 0")
+	case r.GetKey() == "" && r.GetOp() != aetherv1.CallStateOperation_OP_TYPE_LIST:
+		return wireerr.New(wireerr.InvalidArgument, "key is empty")
+	case badKey(r.GetKey()) || badKey(r.GetAfter()):
+		return wireerr.New(wireerr.InvalidArgument, "a key must have at most %d bytes and no NUL", machine.MaxText)
+	case size > limit:
+		return wireerr.New(wireerr.PayloadTooLarge, "the value has %d bytes; the limit is %d", size, limit).
+			With("size", strconv.Itoa(size)).With("limit", strconv.Itoa(limit))
+	}
+	return nil
+}

@@ -1,0 +1,245 @@
+package machine
+
+import (
+	"slices"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// The calls of a thread run one at a time, unless they have no gate. Only [Machine.Arrange] admits a
+// call, and the store runs it under the lock of the conversation. Every other input can only release
+// a call or block it again, which needs no lock.
+
+// GateOf returns the gate with which a call starts; it is empty for an unspecified or parallel one.
+func GateOf(w aetherv1.WhenBusy) (store.Gate, *wireerr.Error) {
+	switch w {
+	case aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED, aetherv1.WhenBusy_WHEN_BUSY_PARALLEL:
+		return "", nil
+	case aetherv1.WhenBusy_WHEN_BUSY_QUEUE:
+		return store.GateQueue, nil
+	case aetherv1.WhenBusy_WHEN_BUSY_INTERRUPT:
+		return store.GateInterrupt, nil
+	case aetherv1.WhenBusy_WHEN_BUSY_REJECT:
+		return store.GateReject, nil
+	}
+	return "", wireerr.New(wireerr.InvalidArgument, "when_busy %d is unknown", w)
+}
+
+const busyReason = "an earlier call of its conversation has not ended"
+
+// ensureGate makes the gate of a call follow its state. A blocked call has a deadline, which keeps it
+// out of the queues as a backoff does.
+func (c *Change) ensureGate() error {
+	t := &c.Task
+	if !t.InConversation() {
+		return nil
+	}
+	switch {
+	case t.Gate == "":
+	case t.Gate == store.GateReplaced:
+		if !t.State.Over() {
+			return wireerr.New(wireerr.InvalidArgument, "the call was replaced, so it cannot run again")
+		}
+	case !contends(t):
+		t.Gate = store.GateReleased
+	case t.Gate == store.GateAdmitted:
+	case t.State != store.TaskQueued:
+		return wireerr.New(wireerr.ConversationBusy, busyReason)
+	case t.DueAt.IsZero():
+		if t.Gate == store.GateReleased {
+			t.Gate = store.GateQueue
+		}
+		t.DueAt = c.now.Add(c.m.Retention)
+	}
+	if t.Blocked() && !c.Before.Blocked() || contends(c.Before) && !contends(t) || t.State.Over() && c.moved() {
+		c.extra |= ArrangeThread
+	}
+	return nil
+}
+
+// contends reports whether a call is queued or has a worker.
+func contends(t *store.Task) bool { return !t.State.Over() && !Suspended(t.State) }
+
+// lateGate returns the gate of a queued call that was created before its target had the default
+// whenBusy, or "" if it needs none. A call that has run before only waits.
+func lateGate(t *store.Task, whenBusy store.Gate) store.Gate {
+	switch {
+	case whenBusy == "" || t.Gate != "" || !t.InConversation() || !ready(t):
+		return ""
+	case t.Turn > 0:
+		return store.GateQueue
+	}
+	return whenBusy
+}
+
+// verdict is what [Machine.Arrange] decides about one call.
+type verdict struct {
+	call      *store.Task
+	ancestors []string
+	gate      store.Gate
+	end       Event // 0 leaves the call open
+	why       string
+}
+
+func (v *verdict) apply(c *Change) error {
+	t := &c.Task
+	switch t.Gate = v.gate; {
+	case t.State.Over():
+	case v.end != 0:
+		return c.move(v.end, v.why)
+	case v.gate == store.GateAdmitted:
+		t.DueAt = time.Time{}
+	}
+	return nil
+}
+
+func (v *verdict) contends() bool { return v.end == 0 && contends(v.call) }
+
+// occupies reports whether the call runs, or may start at any moment.
+func (v *verdict) occupies() bool {
+	return v.contends() && (v.gate == store.GateAdmitted || v.call.State != store.TaskQueued)
+}
+
+func (v *verdict) descendsFrom(other *verdict) bool {
+	return slices.Contains(v.ancestors, other.call.ID)
+}
+
+// thread is the open calls of a thread, oldest first.
+type thread []*verdict
+
+// Arrange decides which calls of a thread may run, and which end for the sake of another. It returns
+// the changes of the stored calls, and sets the gate and the deadline of view.New. The error is a
+// [*wireerr.Error] if the new call is rejected.
+func (m *Machine) Arrange(view *store.ThreadView, now time.Time) ([]*Change, error) {
+	replaced, err := replacedBy(view)
+	if err != nil {
+		return nil, err
+	}
+	var calls thread
+	for i := range view.Open {
+		if t := &view.Open[i]; len(replaced) == 0 || precedes(t, replaced[0].call) {
+			calls = append(calls, verdictOf(t, view.Default))
+		}
+	}
+	stored := slices.Concat(replaced, calls)
+	if view.New != nil {
+		calls = append(calls, verdictOf(view.New, ""))
+	}
+	calls.interrupt(view.Partial)
+	calls.admit()
+	if t := view.New; t != nil {
+		own := calls[len(calls)-1]
+		if own.end != 0 {
+			return nil, wireerr.New(wireerr.ConversationBusy, "an earlier call of the conversation has not ended")
+		}
+		if t.Gate = own.gate; t.Blocked() {
+			t.DueAt = now.Add(m.Retention)
+		}
+	}
+	var changes []*Change
+	for _, v := range stored {
+		if v.end == 0 && v.gate == v.call.Gate {
+			continue
+		}
+		c, err := m.Step(v.call, v, now)
+		if err != nil {
+			return nil, err
+		}
+		changes = append(changes, c)
+	}
+	return changes, nil
+}
+
+func verdictOf(t *store.Task, whenBusy store.Gate) *verdict {
+	v := &verdict{call: t, gate: t.Gate}
+	if late := lateGate(t, whenBusy); late != "" {
+		v.gate = late
+	}
+	if t.Link != "" {
+		v.ancestors = SpecOf(t).Ancestors
+	}
+	return v
+}
+
+func precedes(a, b *store.Task) bool {
+	return a.CreatedAt.Before(b.CreatedAt) || a.CreatedAt.Equal(b.CreatedAt) && a.ID < b.ID
+}
+
+// replacedBy returns the verdicts on the calls that a new call replaces, oldest first.
+func replacedBy(view *store.ThreadView) ([]*verdict, error) {
+	if view.New == nil {
+		return nil, nil
+	}
+	spec := SpecOf(view.New)
+	switch {
+	case spec.Replaces != "" && len(view.Replaced) == 0:
+		return nil, wireerr.New(wireerr.NotFound, "replaces: the conversation has no such call")
+	case len(view.Replaced) > store.MaxReplaced:
+		return nil, wireerr.New(wireerr.CallLimit, "replaces: a call can replace at most %d calls", store.MaxReplaced)
+	}
+	all := make([]*verdict, len(view.Replaced))
+	for i := range view.Replaced {
+		t := &view.Replaced[i]
+		if slices.Contains(spec.Ancestors, t.ID) {
+			return nil, wireerr.New(wireerr.InvalidArgument, "replaces: a call cannot replace its own ancestor")
+		}
+		all[i] = &verdict{call: t, gate: store.GateReplaced, end: Cancel, why: "a later call replaced it"}
+	}
+	return all, nil
+}
+
+// interrupt cancels the calls before each interrupting one, which then waits like any other. If the
+// view is partial, the call keeps its gate until a view has no more calls to cancel.
+func (calls thread) interrupt(partial bool) {
+	for i, v := range slices.Backward(calls) {
+		if v.gate != store.GateInterrupt || v.end != 0 {
+			continue
+		}
+		v.gate = store.GateQueue
+		for _, earlier := range calls[:i] {
+			if earlier.end != 0 || v.descendsFrom(earlier) {
+				continue
+			}
+			earlier.end, earlier.why = Cancel, "a later call interrupted it"
+			if partial {
+				v.gate = store.GateInterrupt
+			}
+		}
+	}
+}
+
+// admit admits the blocked calls that wait for no other, and rejects those that must not wait.
+func (calls thread) admit() {
+	for i, v := range calls {
+		switch {
+		case v.end != 0, v.gate != store.GateQueue && v.gate != store.GateReject:
+		case !calls.holdUp(i):
+			v.gate = store.GateAdmitted
+		case v.gate == store.GateReject:
+			v.end, v.why = Reject, busyReason
+		}
+	}
+}
+
+// holdUp reports whether call i must wait: for a call that occupies the thread, or for an earlier one
+// that is queued. Ancestors and descendants do not wait for each other.
+func (calls thread) holdUp(i int) bool {
+	v := calls[i]
+	for k, other := range calls {
+		switch {
+		case k == i, !other.contends(), v.descendsFrom(other), other.descendsFrom(v):
+		case other.occupies(), k < i && !calls.waitsForAncestor(other, v):
+			return true
+		}
+	}
+	return false
+}
+
+// waitsForAncestor reports whether a queued call waits for an ancestor of v. That ancestor may wait for
+// v, so v must go first.
+func (calls thread) waitsForAncestor(queued, v *verdict) bool {
+	return slices.ContainsFunc(calls, func(a *verdict) bool { return a.occupies() && v.descendsFrom(a) && !queued.descendsFrom(a) })
+}
