@@ -198,7 +198,7 @@ func (ch *child) relay(e AnswerEvent) (err error) {
 		return nil
 	}
 	out := ch.parent.out
-	event := &aetherv1.StoredEvent{Name: e.Name, MediaType: e.MediaType, Data: slices.Clone(e.Data), ChildId: ch.id, ChildSeq: e.Seq}
+	event := &aetherv1.StoredEvent{Name: e.Name, MediaType: e.MediaType, Data: slices.Clone(e.Data), ChildId: ch.id, ChildSeq: e.Seq, OriginSeq: e.OriginSeq}
 	switch e.Kind {
 	case EventText:
 		event.Kind = aetherv1.StoredEvent_KIND_TEXT

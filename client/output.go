@@ -129,14 +129,14 @@ func (s *stepOutput) writes() string {
 }
 
 // join appends text to the last buffered event and returns that. It returns nil if the event has
-// another origin or no room. The lock is held.
+// another source, is repeated output, or has no room. The lock is held.
 func (o *output) join(step, child, name string, text []byte, limit int) *aetherv1.StoredEvent {
 	if len(o.events) == 0 {
 		return nil
 	}
 	last := o.events[len(o.events)-1]
 	if last.GetKind() != aetherv1.StoredEvent_KIND_TEXT || last.GetName() != name || last.GetStep() != step || last.GetChildId() != child ||
-		len(last.GetData())+len(text) > limit {
+		last.GetOriginSeq() != 0 || len(last.GetData())+len(text) > limit {
 		return nil
 	}
 	last.Data = append(last.Data, text...)
@@ -181,7 +181,7 @@ func (o *output) relay(e *aetherv1.StoredEvent) error {
 	if err := o.awaitRoom(nil); err != nil {
 		return err
 	}
-	if e.GetKind() == aetherv1.StoredEvent_KIND_TEXT {
+	if e.GetKind() == aetherv1.StoredEvent_KIND_TEXT && e.GetOriginSeq() == 0 {
 		if last := o.join("", e.GetChildId(), e.GetName(), e.GetData(), limit); last != nil {
 			last.ChildSeq = e.GetChildSeq()
 			return nil

@@ -138,6 +138,39 @@ func TestRelayedOutputContinuesAndCanBeWithdrawn(t *testing.T) {
 	})
 }
 
+func TestRelayedOutputKeepsItsPlaceBeforeAQuestion(t *testing.T) {
+	onStage(t, func(s *stage) {
+		r := s.planned()
+		relay := func(seq, origin uint64, text string) {
+			s.wantCode(r.append(&aetherv1.StoredEvent{ChildId: "child", ChildSeq: seq, OriginSeq: origin, Data: []byte(text)}), "")
+		}
+		r.write("", "<")
+		relay(4, 0, "ab") // the child's events 3 and 4
+		s.operate(s.a, person("alice"), replyOp(r.id, r.ask("sure?", nil), "yes"), "")
+		r = s.begin(r.x)
+		relay(8, 0, "c")
+		relay(9, 0, "void")
+		for _, reset := range []uint64{10, 20} {
+			r.void(&aetherv1.VoidOutput{ChildId: "child"})
+			relay(reset+1, 3, "a")
+			relay(reset+2, 4, "b")
+			relay(reset+3, 8, "c")
+		}
+		r.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_COMPLETE}, "")
+		s.wantShown(r.id, "<abc", 2)
+
+		page, err := s.a.Tasks.Conversation(s.t.Context(), person("alice"), &aetherv1.ConversationQuery{TaskId: r.id})
+		s.wantCode(err, "")
+		got := ""
+		for _, e := range page.GetEntries()[0].GetEvents() {
+			got += string(e.GetData()) + "|"
+		}
+		if want := "<ab|sure?|yes|c|"; got != want {
+			s.t.Errorf("the conversation has %q, want %q", got, want)
+		}
+	})
+}
+
 func TestPlainHandlerDoesNotKeepRepeatedOutputOfItsUnfinishedTurn(t *testing.T) {
 	onStage(t, func(s *stage) {
 		x := s.replica(s.a, "planner", false)

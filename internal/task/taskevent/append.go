@@ -127,7 +127,7 @@ func (s *Service) Append(ctx context.Context, id, session string, w Write, holds
 			}
 		}
 		t.session = ""
-		events, err := s.number(&t.task, &t.last, w)
+		events, err := s.number(ctx, &t.task, &t.last, w)
 		switch {
 		case cached && len(events) == 0:
 			continue // only a write proves that the cache is current
@@ -199,7 +199,7 @@ func (s *Service) Prepare(ctx context.Context, t *store.Task, w Write) ([]store.
 		return nil, err
 	}
 	if len(w.Events) > 0 {
-		return s.number(t, &last, w)
+		return s.number(ctx, t, &last, w)
 	}
 	if err := fits(last.Bytes - t.Replay.Repeated); err != nil {
 		return nil, err
@@ -234,7 +234,7 @@ func (s *Service) checkQuota(ctx context.Context, t *store.Task, last *store.Tas
 
 // number builds the rows that follow last, and applies the size limit. It skips the events that
 // an earlier request of the turn has stored, so a retry is idempotent.
-func (s *Service) number(t *store.Task, last *store.TaskEvent, w Write) ([]store.TaskEvent, error) {
+func (s *Service) number(ctx context.Context, t *store.Task, last *store.TaskEvent, w Write) ([]store.TaskEvent, error) {
 	next, events := *last, w.Events
 	if w.Turn != 0 {
 		if uint64(next.Turn) != w.Turn {
@@ -264,6 +264,9 @@ func (s *Service) number(t *store.Task, last *store.TaskEvent, w Write) ([]store
 		rows[i] = next
 	}
 	if err := fits(next.Bytes - t.Replay.Repeated); err != nil {
+		return nil, err
+	}
+	if err := s.placeRelayed(ctx, t, events, rows); err != nil {
 		return nil, err
 	}
 	return rows, nil

@@ -85,7 +85,8 @@ func (f *Folded) dropOutput() {
 // add inserts an event or joins it to the previous one, and reports whether it fits.
 func (f *Folded) add(e *store.TaskEvent, maxBytes int) bool {
 	seq := uint64(cmp.Or(e.Origin(), e.Seq))
-	at, _ := slices.BinarySearchFunc(f.Events, seq, func(x *aetherv1.StoredEvent, seq uint64) int { return cmp.Compare(x.GetSeq(), seq) })
+	// Relayed events can share an origin, so an event goes after those with its seq.
+	at, _ := slices.BinarySearchFunc(f.Events, seq+1, func(x *aetherv1.StoredEvent, seq uint64) int { return cmp.Compare(x.GetSeq(), seq) })
 	var previous *aetherv1.StoredEvent
 	if at > 0 {
 		previous = f.Events[at-1]

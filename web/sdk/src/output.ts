@@ -19,7 +19,7 @@ const maxAppended: number = 256;
 const eventCost: number = 64;
 
 /** An event as a worker writes it. */
-export type Part = Pick<StoredEvent, "kind" | "name" | "mediaType" | "data" | "step" | "childId" | "childSeq">;
+export type Part = Pick<StoredEvent, "kind" | "name" | "mediaType" | "data" | "step" | "childId" | "childSeq"> & { originSeq?: bigint };
 
 /** A buffered event. Text stays a string until it is sent, so that joining is cheap. */
 interface Buffered extends Omit<Part, "kind" | "data"> {
@@ -112,9 +112,9 @@ export class Output {
   }
 
   /** Copies an output event of a child. */
-  relay(childId: string, { kind, name, mediaType, data, seq }: StoredEvent): Promise<void> {
+  relay(childId: string, { kind, name, mediaType, data, seq, originSeq }: StoredEvent): Promise<void> {
     const content: string | Uint8Array = kind === Kind.TEXT ? textOf("", data) : data.slice();
-    if (!this.#closed) this.add({ name, mediaType, content, size: data.length, step: "", childId, childSeq: seq });
+    if (!this.#closed) this.add({ name, mediaType, content, size: data.length, step: "", childId, childSeq: seq, originSeq });
     return this.room();
   }
 
@@ -186,11 +186,11 @@ export class Output {
     }
   }
 
-  /** Buffers an event. Text joins the text before it, if both have the same output and source. */
+  /** Buffers an event. Text joins the text before it, if both have the same output and source and neither is repeated. */
   private add(event: Buffered): void {
     const last: Buffered | Barrier | undefined = this.#events.at(-1);
     if (last && "content" in last && typeof last.content === "string" && typeof event.content === "string" && last.size + event.size <= this.rpc.maxPayload) {
-      if (last.name === event.name && last.mediaType === event.mediaType && last.step === event.step && last.childId === event.childId) {
+      if (last.name === event.name && last.mediaType === event.mediaType && last.step === event.step && last.childId === event.childId && !last.originSeq && !event.originSeq) {
         last.content += event.content;
         last.size += event.size;
         last.childSeq = event.childSeq;

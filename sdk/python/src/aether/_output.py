@@ -30,11 +30,13 @@ class _Piece:
     step: str = ""
     child_id: str = ""
     child_seq: int = 0
+    origin_seq: int = 0
 
     def continues(self, last: "_Piece") -> bool:
-        """Whether both are text of the same output and origin."""
+        """Whether both are text of the same output and source, and neither is repeated."""
         same = self.name == last.name and self.step == last.step and self.child_id == last.child_id
-        return same and not self.media_type and not last.media_type
+        repeated = self.origin_seq or last.origin_seq
+        return same and not repeated and not self.media_type and not last.media_type
 
     def encode(self) -> pb.StoredEvent:
         kind = pb.StoredEvent.KIND_DATA if self.media_type else pb.StoredEvent.KIND_TEXT
@@ -46,6 +48,7 @@ class _Piece:
             step=self.step,
             child_id=self.child_id,
             child_seq=self.child_seq,
+            origin_seq=self.origin_seq,
         )
 
 
@@ -151,7 +154,8 @@ class Output:
         """Copies a child's event after `wait_for_room`. A split could lose a part in a crash."""
         is_data = event.kind == pb.StoredEvent.KIND_DATA
         media_type = event.media_type if is_data else ""
-        self._add(_Piece(event.name, media_type, bytearray(event.data), "", child_id, event.seq))
+        data = bytearray(event.data)
+        self._add(_Piece(event.name, media_type, data, "", child_id, event.seq, event.origin_seq))
 
     async def wait_for_room(self) -> None:
         _fork.check()
