@@ -250,9 +250,7 @@ class Client(View[_client.Client]):
     def serve(self, handler: C, /, **options: Unpack[ServeOptions]) -> C: ...
     @overload
     def serve(self, /, **options: Unpack[ServeOptions]) -> Callable[[C], C]: ...
-    def serve(
-        self, handler: C | None = None, /, **options: Unpack[ServeOptions]
-    ) -> C | Callable[[C], C]:
+    def serve(self, handler: C | None = None, /, **options: Any) -> C | Callable[[C], C]:
         """Registers the call handler, with the options of `aether.Client.serve`."""
 
         def register(handler: C) -> C:
