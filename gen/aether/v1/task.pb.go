@@ -1235,9 +1235,12 @@ type CallAssignment struct {
 	// The call runs in the slot of a waiting ancestor. The worker accepts it beyond its concurrency.
 	Borrowed bool `protobuf:"varint,146,opt,name=borrowed,proto3" json:"borrowed,omitempty"`
 	// The linked parent, or empty.
-	ParentId      string `protobuf:"bytes,147,opt,name=parent_id,json=parentId,proto3" json:"parent_id,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	ParentId string `protobuf:"bytes,147,opt,name=parent_id,json=parentId,proto3" json:"parent_id,omitempty"`
+	// Identifies the owner of the conversation, if that is not the caller or the caller's user: the
+	// replicas of a service, an end user, or a handler and the caller at its root. It is opaque.
+	ConversationScope string `protobuf:"bytes,160,opt,name=conversation_scope,json=conversationScope,proto3" json:"conversation_scope,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *CallAssignment) Reset() {
@@ -1350,6 +1353,13 @@ func (x *CallAssignment) GetBorrowed() bool {
 func (x *CallAssignment) GetParentId() string {
 	if x != nil {
 		return x.ParentId
+	}
+	return ""
+}
+
+func (x *CallAssignment) GetConversationScope() string {
+	if x != nil {
+		return x.ConversationScope
 	}
 	return ""
 }
@@ -2723,11 +2733,12 @@ type TaskInfo struct {
 	// conversation is busy.
 	QueueReason string `protobuf:"bytes,140,opt,name=queue_reason,json=queueReason,proto3" json:"queue_reason,omitempty"`
 	// As in CallAssignment.
-	User          string `protobuf:"bytes,141,opt,name=user,proto3" json:"user,omitempty"`
-	EndUser       string `protobuf:"bytes,142,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
-	DeadlineAtMs  int64  `protobuf:"varint,143,opt,name=deadline_at_ms,json=deadlineAtMs,proto3" json:"deadline_at_ms,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	User              string `protobuf:"bytes,141,opt,name=user,proto3" json:"user,omitempty"`
+	EndUser           string `protobuf:"bytes,142,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
+	DeadlineAtMs      int64  `protobuf:"varint,143,opt,name=deadline_at_ms,json=deadlineAtMs,proto3" json:"deadline_at_ms,omitempty"`
+	ConversationScope string `protobuf:"bytes,160,opt,name=conversation_scope,json=conversationScope,proto3" json:"conversation_scope,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *TaskInfo) Reset() {
@@ -3038,6 +3049,13 @@ func (x *TaskInfo) GetDeadlineAtMs() int64 {
 		return x.DeadlineAtMs
 	}
 	return 0
+}
+
+func (x *TaskInfo) GetConversationScope() string {
+	if x != nil {
+		return x.ConversationScope
+	}
+	return ""
 }
 
 // WaitSpec is what a task waits for, and for how long.
@@ -4089,7 +4107,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"media_type\x18\x01 \x01(\tR\tmediaType\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12\x18\n" +
 	"\achoices\x18\x03 \x03(\tR\achoices\x12\x1c\n" +
-	"\tapprovers\x18\x04 \x03(\tR\tapprovers\"\x82\x03\n" +
+	"\tapprovers\x18\x04 \x03(\tR\tapprovers\"\xb2\x03\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4104,7 +4122,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tresumable\x18\x90\x01 \x01(\bR\tresumable\x12\x17\n" +
 	"\x06replay\x18\x91\x01 \x01(\bR\x06replay\x12\x1b\n" +
 	"\bborrowed\x18\x92\x01 \x01(\bR\bborrowed\x12\x1c\n" +
-	"\tparent_id\x18\x93\x01 \x01(\tR\bparentId\"\xab\x04\n" +
+	"\tparent_id\x18\x93\x01 \x01(\tR\bparentId\x12.\n" +
+	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\"\xab\x04\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4280,7 +4299,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12'\n" +
 	"\x04task\x18\x04 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x05 \x01(\tR\trequestId\"\xae\f\n" +
+	"request_id\x18\x05 \x01(\tR\trequestId\"\xde\f\n" +
 	"\bTaskInfo\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x1b\n" +
 	"\ttask_type\x18\x02 \x01(\tR\btaskType\x12-\n" +
@@ -4330,7 +4349,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\fqueue_reason\x18\x8c\x01 \x01(\tR\vqueueReason\x12\x13\n" +
 	"\x04user\x18\x8d\x01 \x01(\tR\x04user\x12\x1a\n" +
 	"\bend_user\x18\x8e\x01 \x01(\tR\aendUser\x12%\n" +
-	"\x0edeadline_at_ms\x18\x8f\x01 \x01(\x03R\fdeadlineAtMs\x1a;\n" +
+	"\x0edeadline_at_ms\x18\x8f\x01 \x01(\x03R\fdeadlineAtMs\x12.\n" +
+	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xff\x04\n" +

@@ -5600,7 +5600,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1caether/admin/v1/totals.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1caether/admin/v1/totals.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"g\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -6060,7 +6060,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xf9 \n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\x87#\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6116,7 +6116,10 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x0eListTaskQueues\x12&.aether.admin.v1.ListTaskQueuesRequest\x1a'.aether.admin.v1.ListTaskQueuesResponse\x12L\n" +
 	"\aGetTask\x12\x1f.aether.admin.v1.GetTaskRequest\x1a .aether.admin.v1.GetTaskResponse\x12O\n" +
 	"\bMoveTask\x12 .aether.admin.v1.MoveTaskRequest\x1a!.aether.admin.v1.MoveTaskResponse\x12T\n" +
-	"\tWatchTask\x12!.aether.admin.v1.WatchTaskRequest\x1a\".aether.admin.v1.WatchTaskResponse0\x01\x12O\n" +
+	"\tWatchTask\x12!.aether.admin.v1.WatchTaskRequest\x1a\".aether.admin.v1.WatchTaskResponse0\x01\x12R\n" +
+	"\tListCalls\x12!.aether.admin.v1.ListCallsRequest\x1a\".aether.admin.v1.ListCallsResponse\x12X\n" +
+	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12^\n" +
+	"\rListCallSteps\x12%.aether.admin.v1.ListCallStepsRequest\x1a&.aether.admin.v1.ListCallStepsResponse\x12O\n" +
 	"\bOverview\x12 .aether.admin.v1.OverviewRequest\x1a!.aether.admin.v1.OverviewResponse\x12X\n" +
 	"\vOpenConsole\x12#.aether.admin.v1.OpenConsoleRequest\x1a$.aether.admin.v1.OpenConsoleResponseB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
 
@@ -6228,24 +6231,30 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*RevokeGrantRequest)(nil),             // 91: aether.admin.v1.RevokeGrantRequest
 	(*IssueGrantRequest)(nil),              // 92: aether.admin.v1.IssueGrantRequest
 	(*ListTaskQueuesRequest)(nil),          // 93: aether.admin.v1.ListTaskQueuesRequest
-	(*OverviewRequest)(nil),                // 94: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 95: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 96: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 97: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 98: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 99: aether.admin.v1.DeletePoolResponse
-	(*RegisterImplementationResponse)(nil), // 100: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 101: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 102: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 103: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 104: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 105: aether.admin.v1.RemoveCardResponse
-	(*ListGrantsResponse)(nil),             // 106: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 107: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 108: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 109: aether.admin.v1.ListTaskQueuesResponse
-	(*OverviewResponse)(nil),               // 110: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 111: aether.admin.v1.OpenConsoleResponse
+	(*ListCallsRequest)(nil),               // 94: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 95: aether.admin.v1.CancelCallsRequest
+	(*ListCallStepsRequest)(nil),           // 96: aether.admin.v1.ListCallStepsRequest
+	(*OverviewRequest)(nil),                // 97: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 98: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 99: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 100: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 101: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 102: aether.admin.v1.DeletePoolResponse
+	(*RegisterImplementationResponse)(nil), // 103: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 104: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 105: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 106: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 107: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 108: aether.admin.v1.RemoveCardResponse
+	(*ListGrantsResponse)(nil),             // 109: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 110: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 111: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 112: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 113: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 114: aether.admin.v1.CancelCallsResponse
+	(*ListCallStepsResponse)(nil),          // 115: aether.admin.v1.ListCallStepsResponse
+	(*OverviewResponse)(nil),               // 116: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 117: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6326,57 +6335,63 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	70,  // 75: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
 	73,  // 76: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
 	75,  // 77: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	94,  // 78: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	95,  // 79: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 80: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 81: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 82: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 83: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 84: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	96,  // 85: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	97,  // 86: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 87: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 88: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 89: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 90: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 91: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 92: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 93: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 94: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	98,  // 95: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	99,  // 96: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	34,  // 97: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 98: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 99: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 100: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 101: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 102: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 103: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 104: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 105: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 106: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 107: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 108: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 109: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	100, // 110: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	101, // 111: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	102, // 112: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	103, // 113: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	104, // 114: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	105, // 115: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	65,  // 116: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	106, // 117: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	107, // 118: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	108, // 119: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 120: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	109, // 121: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 122: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 123: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 124: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	110, // 125: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	111, // 126: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	80,  // [80:127] is the sub-list for method output_type
-	33,  // [33:80] is the sub-list for method input_type
+	94,  // 78: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	95,  // 79: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	96,  // 80: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	97,  // 81: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	98,  // 82: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 83: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 84: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 85: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 86: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 87: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	99,  // 88: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	100, // 89: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 90: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 91: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 92: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 93: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 94: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 95: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 96: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 97: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	101, // 98: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	102, // 99: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	34,  // 100: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 101: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 102: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 103: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 104: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 105: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 106: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 107: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 108: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 109: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 110: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 111: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 112: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	103, // 113: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	104, // 114: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	105, // 115: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	106, // 116: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	107, // 117: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	108, // 118: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	65,  // 119: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	109, // 120: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	110, // 121: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	111, // 122: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 123: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	112, // 124: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 125: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 126: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 127: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	113, // 128: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	114, // 129: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	115, // 130: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	116, // 131: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	117, // 132: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	83,  // [83:133] is the sub-list for method output_type
+	33,  // [33:83] is the sub-list for method input_type
 	33,  // [33:33] is the sub-list for extension type_name
 	33,  // [33:33] is the sub-list for extension extendee
 	0,   // [0:33] is the sub-list for field type_name
@@ -6388,6 +6403,7 @@ func file_aether_admin_v1_admin_proto_init() {
 		return
 	}
 	file_aether_admin_v1_agents_proto_init()
+	file_aether_admin_v1_calls_proto_init()
 	file_aether_admin_v1_console_proto_init()
 	file_aether_admin_v1_grants_proto_init()
 	file_aether_admin_v1_implementations_proto_init()

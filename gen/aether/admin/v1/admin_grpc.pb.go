@@ -70,6 +70,9 @@ const (
 	Admin_GetTask_FullMethodName                = "/aether.admin.v1.Admin/GetTask"
 	Admin_MoveTask_FullMethodName               = "/aether.admin.v1.Admin/MoveTask"
 	Admin_WatchTask_FullMethodName              = "/aether.admin.v1.Admin/WatchTask"
+	Admin_ListCalls_FullMethodName              = "/aether.admin.v1.Admin/ListCalls"
+	Admin_CancelCalls_FullMethodName            = "/aether.admin.v1.Admin/CancelCalls"
+	Admin_ListCallSteps_FullMethodName          = "/aether.admin.v1.Admin/ListCallSteps"
 	Admin_Overview_FullMethodName               = "/aether.admin.v1.Admin/Overview"
 	Admin_OpenConsole_FullMethodName            = "/aether.admin.v1.Admin/OpenConsole"
 )
@@ -188,6 +191,12 @@ type AdminClient interface {
 	MoveTask(ctx context.Context, in *MoveTaskRequest, opts ...grpc.CallOption) (*MoveTaskResponse, error)
 	// WatchTask streams a task's current state, then its changes and progress reports, until it ends.
 	WatchTask(ctx context.Context, in *WatchTaskRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[WatchTaskResponse], error)
+	// ListCalls lists calls, newest first.
+	ListCalls(ctx context.Context, in *ListCallsRequest, opts ...grpc.CallOption) (*ListCallsResponse, error)
+	// CancelCalls cancels a page of open calls, and with them their trees.
+	CancelCalls(ctx context.Context, in *CancelCallsRequest, opts ...grpc.CallOption) (*CancelCallsResponse, error)
+	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
+	ListCallSteps(ctx context.Context, in *ListCallStepsRequest, opts ...grpc.CallOption) (*ListCallStepsResponse, error)
 	// Overview returns the state of the deployment: gateways, dependencies, sessions and rates.
 	Overview(ctx context.Context, in *OverviewRequest, opts ...grpc.CallOption) (*OverviewResponse, error)
 	// OpenConsole creates a single-use code, valid for five minutes, that passes credentials to a
@@ -671,6 +680,36 @@ func (c *adminClient) WatchTask(ctx context.Context, in *WatchTaskRequest, opts 
 // This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
 type Admin_WatchTaskClient = grpc.ServerStreamingClient[WatchTaskResponse]
 
+func (c *adminClient) ListCalls(ctx context.Context, in *ListCallsRequest, opts ...grpc.CallOption) (*ListCallsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListCallsResponse)
+	err := c.cc.Invoke(ctx, Admin_ListCalls_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) CancelCalls(ctx context.Context, in *CancelCallsRequest, opts ...grpc.CallOption) (*CancelCallsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(CancelCallsResponse)
+	err := c.cc.Invoke(ctx, Admin_CancelCalls_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ListCallSteps(ctx context.Context, in *ListCallStepsRequest, opts ...grpc.CallOption) (*ListCallStepsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListCallStepsResponse)
+	err := c.cc.Invoke(ctx, Admin_ListCallSteps_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) Overview(ctx context.Context, in *OverviewRequest, opts ...grpc.CallOption) (*OverviewResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(OverviewResponse)
@@ -805,6 +844,12 @@ type AdminServer interface {
 	MoveTask(context.Context, *MoveTaskRequest) (*MoveTaskResponse, error)
 	// WatchTask streams a task's current state, then its changes and progress reports, until it ends.
 	WatchTask(*WatchTaskRequest, grpc.ServerStreamingServer[WatchTaskResponse]) error
+	// ListCalls lists calls, newest first.
+	ListCalls(context.Context, *ListCallsRequest) (*ListCallsResponse, error)
+	// CancelCalls cancels a page of open calls, and with them their trees.
+	CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error)
+	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
+	ListCallSteps(context.Context, *ListCallStepsRequest) (*ListCallStepsResponse, error)
 	// Overview returns the state of the deployment: gateways, dependencies, sessions and rates.
 	Overview(context.Context, *OverviewRequest) (*OverviewResponse, error)
 	// OpenConsole creates a single-use code, valid for five minutes, that passes credentials to a
@@ -954,6 +999,15 @@ func (UnimplementedAdminServer) MoveTask(context.Context, *MoveTaskRequest) (*Mo
 }
 func (UnimplementedAdminServer) WatchTask(*WatchTaskRequest, grpc.ServerStreamingServer[WatchTaskResponse]) error {
 	return status.Error(codes.Unimplemented, "method WatchTask not implemented")
+}
+func (UnimplementedAdminServer) ListCalls(context.Context, *ListCallsRequest) (*ListCallsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListCalls not implemented")
+}
+func (UnimplementedAdminServer) CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method CancelCalls not implemented")
+}
+func (UnimplementedAdminServer) ListCallSteps(context.Context, *ListCallStepsRequest) (*ListCallStepsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListCallSteps not implemented")
 }
 func (UnimplementedAdminServer) Overview(context.Context, *OverviewRequest) (*OverviewResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method Overview not implemented")
@@ -1778,6 +1832,60 @@ func _Admin_WatchTask_Handler(srv interface{}, stream grpc.ServerStream) error {
 // This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
 type Admin_WatchTaskServer = grpc.ServerStreamingServer[WatchTaskResponse]
 
+func _Admin_ListCalls_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListCallsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListCalls(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListCalls_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListCalls(ctx, req.(*ListCallsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_CancelCalls_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(CancelCallsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).CancelCalls(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_CancelCalls_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).CancelCalls(ctx, req.(*CancelCallsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ListCallSteps_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListCallStepsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListCallSteps(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListCallSteps_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListCallSteps(ctx, req.(*ListCallStepsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_Overview_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(OverviewRequest)
 	if err := dec(in); err != nil {
@@ -1992,6 +2100,18 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "MoveTask",
 			Handler:    _Admin_MoveTask_Handler,
+		},
+		{
+			MethodName: "ListCalls",
+			Handler:    _Admin_ListCalls_Handler,
+		},
+		{
+			MethodName: "CancelCalls",
+			Handler:    _Admin_CancelCalls_Handler,
+		},
+		{
+			MethodName: "ListCallSteps",
+			Handler:    _Admin_ListCallSteps_Handler,
 		},
 		{
 			MethodName: "Overview",
