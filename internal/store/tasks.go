@@ -190,6 +190,7 @@ type TaskFilter struct {
 	SeenBy   []string
 	Subjects [][2]string
 	// SharedBy adds the calls of these creators that belong to SharedOwner or to one of its end users.
+	// It adds no children, which only the holder of their parent may read.
 	SharedBy    []string `json:",omitempty"`
 	SharedOwner string   `json:",omitempty"`
 	// Around matches the tasks whose creator, worker or target is this identity. Like Creator,
@@ -225,8 +226,8 @@ type TaskFilter struct {
 	GrantID        string
 	RootGrantID    string
 	Owner          string
-	// ConversationOwner is that of [Task].
-	ConversationOwner string `json:",omitempty"`
+	// ConversationOwner and RootCaller are those of [Task].
+	ConversationOwner, RootCaller string `json:",omitempty"`
 	// NotReplaced omits the calls that have left their conversation.
 	NotReplaced bool `json:",omitempty"`
 	// ChildrenOf matches the children of these calls. Attached limits it to those that are open and

@@ -68,7 +68,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 		return nil, nil
 	}
 	spec := machine.SpecOf(t)
-	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType}
+	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType, ConversationScope: machine.ConversationScope(t)}
 	a.User, a.EndUser, a.Traceparent, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, spec.Traceparent, unixMilli(t.DeadlineAt), linkedParent(t)
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
 	if t.Turn == 1 || a.GetResumable() {

@@ -51,6 +51,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 		PausedAt: seconds(t.PausedAt), Priority: aetherv1.TaskPriority(t.Priority), CorrelationId: t.CorrelationID, RootTaskId: t.RootID,
 		Turn: uint64(t.Turn), Call: t.IsCall(), DeadlineAtMs: unixMilli(t.DeadlineAt),
 	}
+	info.ConversationScope = machine.ConversationScope(t)
 	if t.Mode == store.TaskPool {
 		info.TargetTopic = poolAddress(t)
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -30,4 +31,29 @@ func (s *Service) Command(ctx context.Context, id string, command machine.Comman
 		return nil, err
 	}
 	return s.Info(t), nil
+}
+
+// Steps returns up to limit steps of any call, for an operator. They are ordered by name, and begin
+// at first. next is the first name of the next page; empty on the last one.
+func (s *Service) Steps(ctx context.Context, id, first string, limit int, withData bool) (steps []store.CallStep, next string, rejected *wireerr.Error) {
+	if _, rejected := s.Find(ctx, id); rejected != nil {
+		return nil, "", rejected
+	}
+	q := store.StepQuery{TaskID: id, First: first}
+	steps, err := s.o.Store.CallSteps(ctx, q)
+	if err != nil || len(steps) == 0 {
+		return nil, "", s.rejection(err)
+	}
+	var size int64
+	for i := range steps {
+		if size += steps[i].Bytes; i == limit || withData && i > 0 && size > maxPageBytes {
+			steps, next = steps[:i], steps[i].Name
+			break
+		}
+	}
+	if withData {
+		q.Last, q.WithData = steps[len(steps)-1].Name, true
+		steps, err = s.o.Store.CallSteps(ctx, q)
+	}
+	return steps, next, s.rejection(err)
 }

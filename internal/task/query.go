@@ -86,6 +86,8 @@ func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, r
 // Page is a page of a task list.
 type Page struct {
 	Tasks []*aetherv1.TaskInfo
+	// Rows are the same tasks as they are stored.
+	Rows []store.Task
 	// Next is the token of the next page; empty on the last one.
 	Next string
 	// Total counts the tasks of all pages, up to [MaxTotal].
@@ -126,7 +128,7 @@ func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, of
 			page.Next = encodePage(store.TaskPage{CreatedAt: last.CreatedAt, ID: last.ID}, key)
 			break
 		}
-		page.Tasks = append(page.Tasks, info)
+		page.Tasks, page.Rows = append(page.Tasks, info), all[:i+1]
 	}
 	return page, nil
 }

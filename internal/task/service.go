@@ -13,6 +13,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/base/batch"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
@@ -72,6 +73,8 @@ type Options struct {
 	// Creator returns the principal in whose name an operator retries a task, or why it may no
 	// longer act in the workspace; nil: an operator's retry is not checked.
 	Creator func(identity, workspace string) (*acl.Principal, *wireerr.Error)
+	// Removed lists the users whose open calls are cancelled; nil: none. It does not block.
+	Removed func() []workspace.Removal
 	// Accepting reports whether the gateway can accept connections; nil: always.
 	// Deadlines do not expire while it cannot. It does not block.
 	Accepting func() bool
@@ -114,6 +117,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.Now, time.Now, o.Now == nil)
 	setDefault(&o.Logger, slog.New(slog.DiscardHandler), o.Logger == nil)
 	setDefault(&o.Exists, func(string) bool { return true }, o.Exists == nil)
+	setDefault(&o.Removed, func() []workspace.Removal { return nil }, o.Removed == nil)
 	setDefault(&o.Accepting, func() bool { return true }, o.Accepting == nil)
 	setDefault(&o.Grace, 30*time.Second, o.Grace <= 0)
 	setDefault(&o.StartDeadline, time.Minute, o.StartDeadline <= 0)
@@ -162,6 +166,8 @@ type Service struct {
 	alarm       alarm
 	sweptParent string       // where sweepParents continues; only it uses this
 	sweptThread store.Thread // the same for sweepThreads
+
+	removals map[workspace.Removal]removal // only cancelCallsOfRemoved uses it
 }
 
 // New returns a service that runs until it is closed.

@@ -39,6 +39,7 @@ func (s *Service) jobs() []maintenance.Job {
 		{Name: "dispatch queued tasks", Every: repairEvery, Elected: true, Run: s.repairCluster},
 		{Name: "admit blocked calls", Every: repairEvery, Elected: true, Run: s.sweepThreads},
 		{Name: "explain queued launches", Every: unclaimedAfter, Elected: true, Run: s.explainUnclaimed},
+		{Name: "cancel the calls of removed users", Every: time.Second, Elected: true, Run: s.cancelCallsOfRemoved},
 		{Name: "expire tasks", Every: time.Minute, AtStart: true, Elected: true, Run: s.expireTasks},
 	}
 	for i := range jobs {

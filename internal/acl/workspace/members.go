@@ -3,6 +3,7 @@ package workspace
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -25,6 +26,8 @@ type Members struct {
 	mu     sync.RWMutex
 	users  memberships
 	cursor store.Cursor
+	// removals holds the [Removal.Seen] of the users with [store.OverrideOut].
+	removals map[Loss]time.Time
 	// joining counts, by user, the calls of Learn whose new memberships are not yet announced.
 	joining map[string]int
 }
@@ -146,8 +149,12 @@ func (m *Members) apply(base memberships, changes []store.Membership, next store
 			lost = append(lost, Loss{User: c.User, Workspace: c.Workspace})
 		}
 		base.set(c)
+		if who := (Loss{User: c.User, Workspace: c.Workspace}); c.Override == store.OverrideOut {
+			m.removals[who] = m.now()
+		}
 	}
 	m.users, m.cursor = base, next
+	maps.DeleteFunc(m.removals, func(who Loss, _ time.Time) bool { return base[who.User][who.Workspace].Override != store.OverrideOut })
 	m.mu.Unlock()
 	for _, l := range lost {
 		m.registry.reportLoss(l)
@@ -187,6 +194,24 @@ func (m *Members) Barred(user, workspace string) bool {
 	m.mu.RLock()
 	defer m.mu.RUnlock()
 	return m.users[user][workspace].Override == store.OverrideOut
+}
+
+// Removal is a user whom an operator has removed from a workspace.
+type Removal struct {
+	User, Workspace string
+	// Seen is when this gateway loaded the membership's last change.
+	Seen time.Time
+}
+
+// Removals lists the users for which [Members.Barred] holds.
+func (m *Members) Removals() []Removal {
+	m.mu.RLock()
+	defer m.mu.RUnlock()
+	list := make([]Removal, 0, len(m.removals))
+	for who, seen := range m.removals {
+		list = append(list, Removal{who.User, who.Workspace, seen})
+	}
+	return list
 }
 
 // removed is Barred for a name in an envelope. It does not allocate.

@@ -71,7 +71,8 @@ func New(o Options) *Registry {
 		log: cmp.Or(o.Logger, slog.New(slog.DiscardHandler)),
 	}
 	r.members = &Members{
-		now: o.Now, store: o.Members, registry: r, users: memberships{}, joining: map[string]int{}, refreshing: make(chan struct{}, 1),
+		now: o.Now, store: o.Members, registry: r, users: memberships{}, joining: map[string]int{}, removals: map[Loss]time.Time{},
+		refreshing: make(chan struct{}, 1),
 	}
 	if o.Now == nil {
 		r.members.now = time.Now

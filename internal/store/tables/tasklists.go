@@ -86,7 +86,7 @@ func (q *taskQuery) seen(f *store.TaskFilter) {
 	}
 	for _, who := range f.SharedBy { // the creator selects an index
 		endUsers := "cast(" + q.arg(f.SharedOwner+store.EndUserMark) + " as text)"
-		any = append(any, q.identity("creator", who)+" and (owner = "+q.arg(f.SharedOwner)+" or substr(owner, 1, length("+endUsers+")) = "+endUsers+")")
+		any = append(any, q.identity("creator", who)+" and link in ('', 'plain') and (owner = "+q.arg(f.SharedOwner)+" or substr(owner, 1, length("+endUsers+")) = "+endUsers+")")
 	}
 	if len(held) > 0 {
 		isHeld := strings.Join(held, " or ")
@@ -141,6 +141,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	for _, column := range [...][2]string{ // a fixed order lets equal filters share a prepared statement
 		{"task_type", f.Type},
 		{"owner", f.Owner},
+		{"root_caller", f.RootCaller},
 		{"conversation_owner", f.ConversationOwner},
 		{"target", f.Target},
 		{"assigned_to", f.AssignedTo},

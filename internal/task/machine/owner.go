@@ -1,6 +1,8 @@
 package machine
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -20,10 +22,13 @@ import (
 // the forms must never change.
 const rootCallerMark = " "
 
+// OwnerOfUser returns the owner of a user's calls, which is also the prefix of the user's identities.
+func OwnerOfUser(id string) string { return "us::" + id + "::" }
+
 // self returns the actor's identity. For a user it is the prefix of all windows.
 func (a Actor) self() string {
 	if a.Principal.Kind == acl.User {
-		return "us::" + a.Principal.Address.UserID() + "::"
+		return OwnerOfUser(a.Principal.Address.UserID())
 	}
 	return a.Identity
 }
@@ -86,6 +91,15 @@ func (a Actor) Own(t, parent *store.Task) {
 func EndUserOf(t *store.Task) string {
 	_, endUser, _ := strings.Cut(t.Owner, store.EndUserMark)
 	return endUser
+}
+
+// ConversationScope returns the conversation_scope of a call; see aether.v1.CallAssignment.
+func ConversationScope(t *store.Task) string {
+	if owner := t.ConversationOwner; owner == "" || owner == t.Creator || strings.HasPrefix(owner, "us::") {
+		return ""
+	}
+	sum := sha256.Sum256([]byte(t.ConversationOwner))
+	return hex.EncodeToString(sum[:12])
 }
 
 // owns reports whether a call belongs to the actor's pool or service.
