@@ -39,6 +39,9 @@ type Call struct {
 	ID, Caller string
 	// ContextID names the caller's conversation; it may be empty.
 	ContextID string
+	// ConversationScope is an opaque name of the conversation's owner. It is empty if that is the
+	// caller, or the caller's user. Different owners may use the same ContextID.
+	ConversationScope string
 	// Attempt counts from 1.
 	Attempt  int
 	Metadata map[string]string
@@ -81,7 +84,7 @@ func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 	info := a.GetCall()
 	call := &Call{
 		User: info.GetUser(), EndUser: info.GetEndUser(), ParentID: info.GetParentId(), Traceparent: info.GetTraceparent(),
-		Deadline: timeOfMS(info.GetDeadlineAtMs()), turn: t,
+		Deadline: timeOfMS(info.GetDeadlineAtMs()), ConversationScope: info.GetConversationScope(), turn: t,
 		ID: a.GetTaskId(), Caller: info.GetCaller(), ContextID: info.GetContextId(), Attempt: int(a.GetAttempt()), Metadata: a.GetMetadata(),
 		Data: a.GetPayload(), MediaType: info.GetMediaType(), c: c, out: newOutput(c, a.GetTaskId(), a.GetTurn()),
 	}

@@ -169,8 +169,7 @@ func (t *turn) each(ctx context.Context, id string, take func(client.AnswerEvent
 func (t *turn) next(ctx context.Context) (*a2a.SendMessageRequest, error) {
 	r := t.messages[t.link.Sent]
 	// The server sees one client, so each caller gets its own context ids.
-	owner := sha256.Sum256([]byte(address.Owner(t.call.Caller)))
-	t.link.ContextID = cmp.Or(t.link.ContextID, fmt.Sprintf("%x-%s", owner[:12], cmp.Or(t.call.ContextID, t.call.ID)))
+	t.link.ContextID = cmp.Or(t.link.ContextID, ownerOf(t.call.Caller, t.call.ConversationScope)+"-"+cmp.Or(t.call.ContextID, t.call.ID))
 	r.Tenant, r.Message.TaskID, r.Message.ContextID = "", t.link.TaskID, t.link.ContextID
 	r.Message.ReferenceTasks = t.references(ctx, r.Message.ReferenceTasks)
 	r.Config = &a2a.SendMessageConfig{AcceptedOutputModes: cmp.Or(r.Config, &a2a.SendMessageConfig{}).AcceptedOutputModes, ReturnImmediately: true}
@@ -179,11 +178,17 @@ func (t *turn) next(ctx context.Context) (*a2a.SendMessageRequest, error) {
 	return r, t.store(ctx, t.link, t.read)
 }
 
+// ownerOf returns an opaque name for the owner of a call's conversation.
+func ownerOf(caller, scope string) string {
+	sum := sha256.Sum256([]byte(address.Owner(caller)))
+	return cmp.Or(scope, fmt.Sprintf("%x", sum[:12]))
+}
+
 // references returns the server's ids for the caller's own ended calls, and drops all others.
 func (t *turn) references(ctx context.Context, calls []a2a.TaskID) (ids []a2a.TaskID) {
 	for _, call := range calls[:min(len(calls), maxReferences)] {
 		info, err := t.gateway.Task(ctx, string(call))
-		if err != nil || !info.Status.Over() || address.Owner(info.Creator) != address.Owner(t.call.Caller) {
+		if err != nil || !info.Status.Over() || ownerOf(info.Creator, info.ConversationScope) != ownerOf(t.call.Caller, t.call.ConversationScope) {
 			continue
 		}
 		var id a2a.TaskID
