@@ -21,7 +21,7 @@ var kinds = map[wireerr.Code]error{
 	wireerr.Unauthenticated: a2a.ErrUnauthenticated, wireerr.PermissionDenied: a2a.ErrUnauthorized,
 	wireerr.InvalidArgument: a2a.ErrInvalidParams, wireerr.KeyReused: a2a.ErrInvalidParams, wireerr.StaleQuestion: a2a.ErrInvalidParams,
 	wireerr.NotFound: a2a.ErrInvalidRequest, wireerr.PayloadTooLarge: a2a.ErrInvalidRequest, wireerr.OutputTooLarge: a2a.ErrInvalidRequest,
-	wireerr.TurnEnded: a2a.ErrUnsupportedOperation, wireerr.Internal: a2a.ErrInternalError,
+	wireerr.TurnEnded: a2a.ErrUnsupportedOperation, wireerr.ConversationBusy: a2a.ErrUnsupportedOperation, wireerr.Internal: a2a.ErrInternalError,
 }
 
 // rpcCodes are the JSON-RPC codes of the errors that writeError is given. The library keeps its
@@ -55,7 +55,7 @@ func invalid(format string, args ...any) error {
 // sets the HTTP status.
 func (x *agentRequest) failed(err error) error {
 	rejection := httpapi.RejectionOf(err)
-	if code := rejection.Err.Code; !errors.Is(kinds[code], a2a.ErrInvalidParams) && code != wireerr.TurnEnded {
+	if kind := kinds[rejection.Err.Code]; !errors.Is(kind, a2a.ErrInvalidParams) && !errors.Is(kind, a2a.ErrUnsupportedOperation) {
 		x.failure.Store(rejection)
 	}
 	return errorOf(rejection.Err)

@@ -108,6 +108,9 @@ func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLe
 			if state = next.State; transcript.Asks(state) {
 				update.SetMeta(questionKey, u.Event.GetSeq())
 			}
+			if u.Last && !v.withdraw(yield) {
+				return
+			}
 		}
 		if event == nil {
 			continue
@@ -116,4 +119,14 @@ func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLe
 			return
 		}
 	}
+}
+
+// withdraw empties the artifacts that a stream's reader has received, and that are no longer valid.
+func (v *view) withdraw(yield func(a2a.Event, error) bool) bool {
+	for _, update := range v.Artifacts.Withdraw() {
+		if update.TaskID, update.ContextID = v.TaskID, v.ContextID; !yield(update, nil) {
+			return false
+		}
+	}
+	return true
 }

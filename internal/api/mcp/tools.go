@@ -69,7 +69,7 @@ func newTools() http.Handler {
 	})
 	addTool(server, cancelTask, &sdk.Tool{
 		Name: "cancel_task", Title: "Cancel a task", Annotations: &sdk.ToolAnnotations{IdempotentHint: true},
-		Description: "Cancel a task that ask has started. Its output stays readable.",
+		Description: "Cancel a task that ask has started, and the work that its agent has delegated. Its output stays readable.",
 	})
 	// The frontend checks the host and bounds the body.
 	handler := sdk.NewStreamableHTTPHandler(func(*http.Request) *sdk.Server { return server }, &sdk.StreamableHTTPOptions{
@@ -116,6 +116,9 @@ func ask(ctx context.Context, c *httpapi.Caller, in askInput) (*sdk.CallToolResu
 		err = wireerr.New(wireerr.InvalidArgument, "question_id requires task_id")
 	default:
 		id, err = start(ctx, c, in)
+		if err != nil && wireerr.From(err).Code == wireerr.ConversationBusy {
+			err = fmt.Errorf("%w; wait for the earlier task with get_task or stop it with cancel_task, and then ask again", err)
+		}
 	}
 	if err != nil {
 		return nil, taskView{}, err

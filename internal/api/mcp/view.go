@@ -23,17 +23,20 @@ const (
 
 // taskView is the structured result of ask, get_task and cancel_task.
 type taskView struct {
-	TaskID     string            `json:"task_id"`
-	ContextID  string            `json:"context_id,omitempty"`
-	Agent      string            `json:"agent"`
-	State      string            `json:"state" jsonschema:"submitted, working, input_required, auth_required, completed, failed, rejected or cancelled"`
-	Output     string            `json:"output" jsonschema:"The agent's answer so far."`
-	Outputs    map[string]string `json:"outputs,omitempty" jsonschema:"Further text and JSON outputs, by name."`
-	Truncated  bool              `json:"truncated,omitempty" jsonschema:"The task has more output than a result can hold."`
-	Question   string            `json:"question,omitempty" jsonschema:"What the agent asks, in the state input_required."`
-	QuestionID uint64            `json:"question_id,omitempty" jsonschema:"The id of that question, for ask."`
-	Reason     string            `json:"reason,omitempty" jsonschema:"Why the task has failed or was rejected or cancelled."`
-	Next       string            `json:"next,omitempty" jsonschema:"What to do next."`
+	TaskID       string            `json:"task_id"`
+	ContextID    string            `json:"context_id,omitempty"`
+	Agent        string            `json:"agent"`
+	State        string            `json:"state" jsonschema:"submitted, working, input_required, auth_required, completed, failed, rejected or cancelled"`
+	Output       string            `json:"output" jsonschema:"The agent's answer so far."`
+	Outputs      map[string]string `json:"outputs,omitempty" jsonschema:"Further text and JSON outputs, by name."`
+	Truncated    bool              `json:"truncated,omitempty" jsonschema:"The task has more output than a result can hold."`
+	Question     string            `json:"question,omitempty" jsonschema:"What the agent asks, in the state input_required."`
+	QuestionID   uint64            `json:"question_id,omitempty" jsonschema:"The id of that question, for ask."`
+	QuestionData string            `json:"question_data,omitempty" jsonschema:"The details of that question, usually as JSON."`
+	Choices      []string          `json:"choices,omitempty" jsonschema:"The only answers that the question accepts."`
+	Approvers    []string          `json:"approvers,omitempty" jsonschema:"The only users who may answer the question."`
+	Reason       string            `json:"reason,omitempty" jsonschema:"Why the task has failed or was rejected or cancelled."`
+	Next         string            `json:"next,omitempty" jsonschema:"What to do next."`
 }
 
 // show returns a task as a tool's result. Many hosts give the model only the content or only the
@@ -52,6 +55,7 @@ func show(call *httpapi.Call) (*sdk.CallToolResult, taskView) {
 		question := call.Question()
 		view.State, view.Question, view.QuestionID = "input_required", cmp.Or(string(question.GetData()), t.Reason), question.GetSeq()
 		view.Next = fmt.Sprintf("Call ask with task_id %s, question_id %d and the answer as message.", t.ID, view.QuestionID)
+		content = append(content, view.addQuestion(question)...)
 	case t.State == store.TaskWaitingAuthority:
 		view.State, view.Reason, view.Next = "auth_required", t.Reason, "The agent waits for an authorisation. "+poll
 	case t.State == store.TaskCompleted:
@@ -78,6 +82,15 @@ func (v *taskView) summary() string {
 	if v.Question != "" {
 		lines = append(lines, "The agent asks: "+v.Question)
 	}
+	if v.QuestionData != "" {
+		lines = append(lines, "Details: "+v.QuestionData)
+	}
+	if len(v.Choices) > 0 {
+		lines = append(lines, fmt.Sprintf("The answer must be exactly one of %q.", v.Choices))
+	}
+	if len(v.Approvers) > 0 {
+		lines = append(lines, fmt.Sprintf("Only the users %q may answer. If you do not act for one of them, call get_task later.", v.Approvers))
+	}
 	if v.Reason != "" {
 		lines = append(lines, "Reason: "+v.Reason)
 	}
@@ -85,6 +98,18 @@ func (v *taskView) summary() string {
 		lines = append(lines, v.Next)
 	}
 	return strings.Join(lines, "\n")
+}
+
+// addQuestion sets what a question has beside its text, and returns its data as content unless that is text.
+func (v *taskView) addQuestion(status *aetherv1.StoredEvent) []sdk.Content {
+	q := status.GetQuestion()
+	v.Choices, v.Approvers = q.GetChoices(), q.GetApprovers()
+	data := &aetherv1.StoredEvent{Seq: status.GetSeq(), Name: "question", MediaType: q.GetMediaType(), Data: q.GetData()}
+	if len(data.Data) > 0 && !readable(data) {
+		return []sdk.Content{v.binaryPart(data)}
+	}
+	v.QuestionData = string(data.Data)
+	return nil
 }
 
 // addOutput sets the view's outputs from folded events, and returns them as content, the main text first.

@@ -1,12 +1,33 @@
 package mcp
 
 import (
+	"fmt"
+	"strings"
 	"testing"
+
+	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
+
+func TestAQuestionShowsItsDataChoicesAndApprovers(t *testing.T) {
+	t.Parallel()
+	result, view := show(&httpapi.Call{Phase: store.PhaseAsking, Events: []*aetherv1.StoredEvent{{
+		Kind: aetherv1.StoredEvent_KIND_STATUS, Seq: 7, Data: []byte("Pay?"),
+		Question: &aetherv1.Question{MediaType: jsonType, Data: []byte(`{"sum":5}`), Choices: []string{"yes", "no"}, Approvers: []string{"boss"}},
+	}}})
+	if got := fmt.Sprint(view.QuestionID, " ", view.QuestionData, view.Choices, view.Approvers); got != `7 {"sum":5}[yes no] [boss]` {
+		t.Errorf("the structured result has %s", got)
+	}
+	for _, want := range []string{"Pay?", `{"sum":5}`, `["yes" "no"]`, `["boss"]`} {
+		if text := result.Content[0].(*sdk.TextContent).Text; !strings.Contains(text, want) {
+			t.Errorf("the content lacks %s: %s", want, text)
+		}
+	}
+}
 
 func TestAReplacedArtifactIsShownOnce(t *testing.T) {
 	t.Parallel()

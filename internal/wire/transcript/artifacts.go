@@ -3,6 +3,7 @@ package transcript
 import (
 	"maps"
 	"reflect"
+	"slices"
 	"strings"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
@@ -19,9 +20,10 @@ type Artifacts struct {
 	List []*a2a.Artifact
 
 	byID    map[a2a.ArtifactID]*folded
-	note    *ArtifactNote // of the following output; nil for an agent that writes no notes
-	hidden  bool          // the following output repeats a message
-	discard bool          // parts are not kept
+	void    []a2a.ArtifactID // discarded by a reset; bounded by the call's events
+	note    *ArtifactNote    // of the following output; nil for an agent that writes no notes
+	hidden  bool             // the following output repeats a message
+	discard bool             // parts are not kept
 }
 
 type folded struct {
@@ -38,7 +40,22 @@ func (a *Artifacts) DiscardParts() {
 }
 
 // Reset discards all artifacts.
-func (a *Artifacts) Reset() { *a = Artifacts{discard: a.discard} }
+func (a *Artifacts) Reset() {
+	*a = Artifacts{discard: a.discard, void: slices.AppendSeq(a.void, maps.Keys(a.byID))}
+}
+
+// Withdraw returns the updates that empty the discarded artifacts which no later output has replaced.
+// A2A cannot delete an artifact. The updates lack the ids of the task.
+func (a *Artifacts) Withdraw() (updates []*a2a.TaskArtifactUpdateEvent) {
+	slices.Sort(a.void)
+	for _, id := range slices.Compact(a.void) {
+		if a.byID[id] == nil {
+			updates = append(updates, &a2a.TaskArtifactUpdateEvent{Artifact: &a2a.Artifact{ID: id, Parts: a2a.ContentParts{a2a.NewTextPart("")}}})
+		}
+	}
+	a.void = nil
+	return updates
+}
 
 // Note takes a note into account. It returns the update of a note that has no output, or nil.
 func (a *Artifacts) Note(n *Note) *a2a.TaskArtifactUpdateEvent {

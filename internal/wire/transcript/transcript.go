@@ -131,10 +131,30 @@ func (t *Transcript) Status(e *aetherv1.StoredEvent) a2a.TaskStatus {
 		if noted.Message != nil {
 			status.Message = t.own(noted.Message)
 		}
-	case len(e.GetData()) > 0:
+	case len(e.GetData()) > 0 || e.GetQuestion() != nil:
 		status.Message = t.own(&a2a.Message{ID: t.messageID(e.GetSeq()), Role: a2a.MessageRoleAgent, Parts: a2a.ContentParts{decode("", e.GetData())}})
+		addQuestion(status.Message, e.GetQuestion())
 	}
 	return status
+}
+
+// The metadata keys of a question's message.
+const (
+	ChoicesKey   = "aether.choices"
+	ApproversKey = "aether.approvers"
+)
+
+// addQuestion adds a question's data to its message as a part, and its lists as metadata. q may be nil.
+func addQuestion(m *a2a.Message, q *aetherv1.Question) {
+	if q.GetMediaType() != "" {
+		m.Parts = append(m.Parts, decode(q.GetMediaType(), q.GetData()))
+	}
+	if len(q.GetChoices()) > 0 {
+		m.SetMeta(ChoicesKey, q.GetChoices())
+	}
+	if len(q.GetApprovers()) > 0 {
+		m.SetMeta(ApproversKey, q.GetApprovers())
+	}
 }
 
 func (t *Transcript) update(status a2a.TaskStatus) a2a.Event {
