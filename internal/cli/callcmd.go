@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 	"time"
 
@@ -26,6 +25,8 @@ type callCmd struct {
 	Conversation string  `placeholder:"ID" help:"Add the call to this conversation, whose history the agent can read."`
 	Once         string  `placeholder:"KEY" help:"An idempotency key: a repeated command prints the first call's answer."`
 	Attempts     int     `placeholder:"N" help:"The maximum number of attempts (default: that of the agent, usually 1)."`
+	Deadline     string  `placeholder:"D" help:"Fail the call after this time, such as 90s or 2h, whether it is queued, running or waiting."`
+	WhenBusy     string  `default:"" enum:",queue,interrupt,reject,parallel" placeholder:"WHAT" help:"What happens while an earlier call of the conversation is queued or running: queue, interrupt, reject or parallel (default: the agent decides)."`
 	Output       string  `default:"text" enum:"text,json" help:"Output format: text (the answer as it arrives), or json (one object at the end)."`
 	clientFlags
 }
@@ -38,6 +39,10 @@ func (c *callCmd) check() error {
 		return usagef("specify exactly one of --text TEXT and --stdin")
 	case c.Attach != "" && (c.Conversation != "" || c.Once != "" || c.Attempts != 0):
 		return usagef("--conversation, --once and --attempts require --to")
+	case c.Attach != "" && c.Deadline != "":
+		return usagef("--deadline requires --to")
+	case c.WhenBusy != "" && c.Conversation == "":
+		return usagef("--when-busy requires --conversation")
 	case c.Question != nil && (c.Attach == "" || !given):
 		return usagef("--question requires --attach, and --text or --stdin")
 	case c.Question != nil && *c.Question == 0:
@@ -57,6 +62,10 @@ func (c *callCmd) Run(p *program) error {
 		return err
 	}
 	timeout, err := c.timeoutOr(0)
+	if err != nil {
+		return err
+	}
+	options, err := c.options()
 	if err != nil {
 		return err
 	}
@@ -86,7 +95,12 @@ func (c *callCmd) Run(p *program) error {
 		defer cancelClosing()
 		_ = conn.Close(closing)
 	}()
-	answer, err := c.begin(ctx, conn)
+	answer, err := c.begin(ctx, conn, options)
+	if c.Attach != "" && client.CodeOf(err) == client.CodeNotFound {
+		if q := questionOf(ctx, conn, c.Attach); q != nil {
+			return c.approve(ctx, p, to, q)
+		}
+	}
 	if client.CodeOf(err) == client.CodeStaleQuestion {
 		return fmt.Errorf("%w\n`%s call --as %s --attach %s` prints the open question", err, to.name, to.who, c.Attach)
 	}
@@ -108,12 +122,7 @@ func (c *callCmd) Run(p *program) error {
 	case client.CodeCallCancelled:
 		return errors.New("the call was cancelled")
 	case client.CodeNeedsInput:
-		question := ""
-		if id := answer.Question(); id != 0 { // a pause has none
-			question = fmt.Sprint(" --question ", id)
-		}
-		return fmt.Errorf("the agent asks: %s\nreply with `%s call --as %s --attach %s%s --text REPLY`",
-			printable(e.Message), to.name, to.who, answer.ID, question)
+		return askedError(to, answer.ID, cmp.Or(e.Question, &client.Question{Text: e.Message})) // a pause has no question
 	}
 	if ctx.Err() != nil {
 		return fmt.Errorf("stopped reading; the call continues, and `%s call --as %s --attach %s` prints its answer", to.name, to.who, answer.ID)
@@ -135,7 +144,7 @@ func (c *callCmd) findWorkspace(p *program) error {
 	})
 }
 
-func (c *callCmd) begin(ctx context.Context, conn *client.Client) (*client.Answer, error) {
+func (c *callCmd) begin(ctx context.Context, conn *client.Client, options []client.CallOption) (*client.Answer, error) {
 	if c.Attach != "" {
 		answer, err := conn.Attach(ctx, c.Attach)
 		switch {
@@ -147,70 +156,24 @@ func (c *callCmd) begin(ctx context.Context, conn *client.Client) (*client.Answe
 		}
 		return answer, err
 	}
+	return conn.Call(ctx, c.To, c.Text, options...)
+}
+
+// options returns the options of a new call.
+func (c *callCmd) options() ([]client.CallOption, error) {
 	options := []client.CallOption{client.InConversation(c.Conversation), client.WithCallKey(c.Once)}
 	if c.Attempts > 0 {
 		options = append(options, client.WithCallAttempts(c.Attempts))
 	}
-	return conn.Call(ctx, c.To, c.Text, options...)
-}
-
-// printAnswer copies the main output to standard output. A terminal gets no control
-// characters and a final newline; a pipe gets the exact text.
-func printAnswer(ctx context.Context, p *program, answer *client.Answer) error {
-	first := 1 // the attempt whose output is printed first; earlier ones are void
-	if task, err := answer.Task(ctx); err == nil {
-		first = task.Attempt
+	if c.WhenBusy != "" {
+		options = append(options, client.WithWhenBusy(client.WhenBusy(c.WhenBusy)))
 	}
-	terminal, open := isCharDevice(p.stdout), false
-	endLine := func() {
-		if open && terminal {
-			fmt.Fprintln(p.stdout)
+	if c.Deadline != "" {
+		d, err := positiveDuration("--deadline", c.Deadline)
+		if err != nil {
+			return nil, err
 		}
-		open = false
+		options = append(options, client.WithCallDeadline(d))
 	}
-	defer endLine()
-	started := hintWhileQueued(p.stderr)
-	defer started()
-	for e, err := range answer.Events(ctx) {
-		if e.Status != client.TaskQueued {
-			started()
-		}
-		switch {
-		case err != nil:
-			return err
-		case e.Kind == client.EventReset && e.Attempt > first:
-			endLine()
-			fmt.Fprintf(p.stderr, "gateway: attempt %d begins; the earlier output is void\n", e.Attempt)
-		case e.Text != "" && e.Attempt >= first:
-			if open = !strings.HasSuffix(e.Text, "\n"); terminal {
-				e.Text = withoutControls(e.Text)
-			}
-			if _, err := io.WriteString(p.stdout, e.Text); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// printAnswerJSON waits for the end of the answer, and prints it also if the call did not complete.
-func printAnswerJSON(ctx context.Context, p *program, answer *client.Answer) error {
-	text, err := answer.Text(ctx)
-	result := map[string]any{"task_id": answer.ID, "status": answer.Status(), "text": text}
-	if err != nil {
-		result["error"] = err.Error()
-	}
-	if client.CodeOf(err) == client.CodeNeedsInput {
-		result["question_id"] = answer.Question()
-	}
-	return cmp.Or(err, writeJSON(p, result))
-}
-
-func isCharDevice(w io.Writer) bool {
-	f, ok := w.(*os.File)
-	if !ok {
-		return false
-	}
-	info, err := f.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
+	return options, nil
 }

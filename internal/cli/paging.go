@@ -61,7 +61,10 @@ func totalOf(p page) string {
 		return fmt.Sprintf(" of %d", p.GetTotalAddresses())
 	case *adminv1.ListTaskQueuesResponse:
 		return fmt.Sprintf(" of %d", p.GetTotalQueues())
-	case *adminv1.ListTasksResponse:
+	case interface {
+		GetTotal() int64
+		GetTotalExact() bool
+	}:
 		if !p.GetTotalExact() {
 			return fmt.Sprintf(" of at least %d", p.GetTotal())
 		}

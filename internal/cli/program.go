@@ -72,6 +72,7 @@ type commands struct {
 	Workspace workspaceCmd     `cmd:"" help:"Manage workspaces and their members."`
 	Key       keyCmd           `cmd:"" help:"Create, list and revoke API keys."`
 	Rule      ruleCmd          `cmd:"" help:"Manage the access rules that refine the default permissions."`
+	Calls     callsCmd         `cmd:"" help:"List calls, show their trees, and cancel them."`
 	Tasks     tasksCmd         `cmd:"" help:"Create, inspect, retry and cancel tasks."`
 	Grant     grantCmd         `cmd:"" help:"Manage authority grants, which let one principal act on behalf of another."`
 	Agents    agentsCmd        `cmd:"" help:"List the agents that can be called by A2A or MCP, or remove a card."`

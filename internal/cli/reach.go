@@ -111,9 +111,13 @@ func (f *clientFlags) timeoutOr(def time.Duration) (time.Duration, error) {
 	if f.Timeout == "" {
 		return def, nil
 	}
-	d, err := config.ParseDuration(f.Timeout)
+	return positiveDuration("--timeout", f.Timeout)
+}
+
+func positiveDuration(flag, text string) (time.Duration, error) {
+	d, err := config.ParseDuration(text)
 	if err != nil || d <= 0 {
-		return 0, usagef("--timeout: %q is not a positive duration", f.Timeout)
+		return 0, usagef("%s: %q is not a positive duration", flag, text)
 	}
 	return d, nil
 }

@@ -29,6 +29,8 @@ type Tasks interface {
 	Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error)
 	Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error)
 	Command(ctx context.Context, id string, command machine.Command) (*aetherv1.TaskInfo, *wireerr.Error)
+	Steps(ctx context.Context, id, first string, limit int, withData bool) (steps []store.CallStep, next string, err *wireerr.Error)
+	CancelCalls(ctx context.Context, f store.TaskFilter, token, reason string) (cancelled int, next string, err *wireerr.Error)
 }
 
 // statusName is a status as operators write it.
@@ -65,6 +67,23 @@ func taskStatus(err *wireerr.Error) error {
 	return status.Error(err.GRPC(), err.Message)
 }
 
+// statesOf returns the stored states of some statuses.
+func statesOf(statuses []string) (states []store.TaskState, err error) {
+	var names []string
+	for _, state := range machine.States() {
+		names = append(names, statusName(task.Status(state)))
+		if slices.Contains(statuses, statusName(task.Status(state))) {
+			states = append(states, state)
+		}
+	}
+	for _, name := range statuses {
+		if !slices.Contains(names, name) {
+			return nil, status.Errorf(codes.InvalidArgument, "unknown status %.64q; expected one of %s", name, strings.Join(slices.Compact(names), ", "))
+		}
+	}
+	return states, nil
+}
+
 // ListTasks implements the service.
 func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*adminv1.ListTasksResponse, error) {
 	t, err := s.tasks()
@@ -76,17 +95,8 @@ func (s *Service) ListTasks(ctx context.Context, r *adminv1.ListTasksRequest) (*
 		f.Workspaces = []string{r.GetWorkspace()}
 	}
 	f.ByID = len(f.Workspaces) == 0
-	var names []string
-	for _, state := range machine.States() {
-		names = append(names, statusName(task.Status(state)))
-		if slices.Contains(r.GetStatuses(), statusName(task.Status(state))) {
-			f.States = append(f.States, state)
-		}
-	}
-	for _, name := range r.GetStatuses() {
-		if !slices.Contains(names, name) {
-			return nil, status.Errorf(codes.InvalidArgument, "unknown status %.64q; expected one of %s", name, strings.Join(slices.Compact(names), ", "))
-		}
+	if f.States, err = statesOf(r.GetStatuses()); err != nil {
+		return nil, err
 	}
 	page, refusal := t.Page(ctx, f, r.GetPageToken(), 0, pageSize(r.GetPageSize()))
 	if refusal != nil {

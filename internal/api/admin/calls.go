@@ -1,0 +1,140 @@
+package admin
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// callFilter validates and converts a filter.
+func callFilter(p *adminv1.CallFilter) (f store.TaskFilter, err error) {
+	f = store.TaskFilter{Calls: true, Active: p.GetOpen(), ParentID: p.GetAncestorId(), Descendants: true}
+	if f.States, err = statesOf(p.GetStatuses()); err != nil {
+		return f, err
+	}
+	if f.RootCaller, err = rootCallerOf(p.GetUser()); err != nil {
+		return f, err
+	}
+	if p.GetCallId() != "" {
+		f.IDs = []string{p.GetCallId()}
+	}
+	workspace := p.GetWorkspace()
+	if p.GetTarget() != "" {
+		to, err := address.Parse(p.GetTarget())
+		switch prefix := to.Prefix(); {
+		case err != nil:
+			return f, status.Errorf(codes.InvalidArgument, "the target: %v", err)
+		case workspace != "" && workspace != to.Workspace():
+			return f, status.Errorf(codes.InvalidArgument, "the target is not in workspace %.64q", workspace)
+		case prefix == address.PrefixTaskBroadcast:
+			f.Modes, f.Implementation = []store.TaskMode{store.TaskPool}, to.Implementation()
+		case prefix == address.PrefixAgent, prefix == address.PrefixUniqueTask:
+			f.Target = to.String()
+		default:
+			return f, status.Error(codes.InvalidArgument, "the target must be an agent (ag), a unique task (tu) or a pool (tb)")
+		}
+		workspace = to.Workspace()
+	}
+	if f.ByID = workspace == ""; !f.ByID {
+		f.Workspaces = []string{workspace}
+	}
+	return f, nil
+}
+
+// rootCallerOf returns the [store.Task.RootCaller] that an operator means, or "" for all.
+func rootCallerOf(user string) (string, error) {
+	if id, ok := address.ParseUser(address.Owner(strings.TrimSuffix(user, "::*"))); ok {
+		return machine.OwnerOfUser(id), nil
+	}
+	if user == "" || strings.Contains(user, "::") {
+		return user, nil
+	}
+	if err := address.ValidSegment(user); err != nil {
+		return "", status.Errorf(codes.InvalidArgument, "the user: %v", err)
+	}
+	return machine.OwnerOfUser(user), nil
+}
+
+func callMessage(t *store.Task, i *aetherv1.TaskInfo) *adminv1.Call {
+	c := &adminv1.Call{
+		CallId: t.ID, Status: statusName(i.GetStatus()), Workspace: t.Workspace, Target: i.GetTargetTopic(), Caller: t.RootCaller,
+		Worker: t.AssignedTo, ContextId: t.ContextID, Link: string(t.Link), Attempt: t.Attempt, MaxAttempts: t.MaxAttempts,
+		CreatedAt: i.GetCreatedAt(), Reason: cmp.Or(i.GetQueueReason(), t.Reason), StepCount: t.Replay.Steps,
+	}
+	if strings.HasPrefix(c.Caller, "us::") {
+		c.Caller = strings.TrimSuffix(c.Caller, "::")
+	}
+	if t.Link != "" {
+		c.ParentId = t.ParentID
+	}
+	return c
+}
+
+// ListCalls implements the service.
+func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*adminv1.ListCallsResponse, error) {
+	t, err := s.tasks()
+	if err != nil {
+		return nil, err
+	}
+	f, err := callFilter(r.GetFilter())
+	if err != nil {
+		return nil, err
+	}
+	page, rejected := t.Page(ctx, f, r.GetPageToken(), 0, pageSize(r.GetPageSize()))
+	if rejected != nil {
+		return nil, taskStatus(rejected)
+	}
+	response := &adminv1.ListCallsResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < task.MaxTotal}
+	for i, info := range page.Tasks {
+		response.Calls = append(response.Calls, callMessage(&page.Rows[i], info))
+	}
+	return response, nil
+}
+
+// CancelCalls implements the service.
+func (s *Service) CancelCalls(ctx context.Context, r *adminv1.CancelCallsRequest) (*adminv1.CancelCallsResponse, error) {
+	t, err := s.tasks()
+	if err != nil {
+		return nil, err
+	}
+	f, err := callFilter(r.GetFilter())
+	if err != nil {
+		return nil, err
+	}
+	cancelled, next, rejected := t.CancelCalls(ctx, f, r.GetPageToken(), r.GetReason())
+	err = taskStatus(rejected)
+	s.recordAction(ctx, audit.Operate, "calls cancel", fmt.Sprintf("%d calls that match {%v}", cancelled, r.GetFilter()), err)
+	if err != nil {
+		return nil, err
+	}
+	return &adminv1.CancelCallsResponse{Cancelled: int64(cancelled), NextPageToken: next}, nil
+}
+
+// ListCallSteps implements the service.
+func (s *Service) ListCallSteps(ctx context.Context, r *adminv1.ListCallStepsRequest) (*adminv1.ListCallStepsResponse, error) {
+	t, err := s.tasks()
+	if err != nil {
+		return nil, err
+	}
+	steps, next, rejected := t.Steps(ctx, r.GetCallId(), r.GetPageToken(), pageSize(r.GetPageSize()), r.GetIncludeData())
+	if rejected != nil {
+		return nil, taskStatus(rejected)
+	}
+	response := &adminv1.ListCallStepsResponse{NextPageToken: next}
+	for _, x := range steps {
+		response.Steps = append(response.Steps, &adminv1.CallStep{Name: x.Name, Attempt: x.Attempt, Failed: x.Failed, MediaType: x.MediaType, Data: x.Data})
+	}
+	return response, nil
+}

@@ -1,0 +1,203 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+// answerPrinter prints the main output of a call. A terminal gets no control characters and a final
+// newline; a pipe gets the exact text. After a reset it skips the text that it has already printed.
+type answerPrinter struct {
+	p        *program
+	terminal bool
+	// printed is the text since the last notice of void output. Its first valid bytes are valid.
+	printed []byte
+	valid   int
+}
+
+// add prints the next piece of the valid output.
+func (a *answerPrinter) add(text string) error {
+	repeated := min(len(text), len(a.printed)-a.valid)
+	if string(a.printed[a.valid:a.valid+repeated]) != text[:repeated] {
+		if err := a.withdraw(); err != nil {
+			return err
+		}
+		repeated = 0
+	}
+	a.printed, a.valid = append(a.printed, text[repeated:]...), a.valid+len(text)
+	return a.write(text[repeated:])
+}
+
+// withdraw starts again with the valid output, if other output was printed.
+func (a *answerPrinter) withdraw() error {
+	if a.valid == len(a.printed) {
+		return nil
+	}
+	a.endLine()
+	fmt.Fprintln(a.p.stderr, "gateway: the agent withdrew some output; the earlier output is void")
+	a.printed = a.printed[:a.valid]
+	return a.write(string(a.printed))
+}
+
+func (a *answerPrinter) write(text string) error {
+	if a.terminal {
+		text = withoutControls(text)
+	}
+	_, err := io.WriteString(a.p.stdout, text)
+	return err
+}
+
+func (a *answerPrinter) endLine() {
+	if n := len(a.printed); a.terminal && n > 0 && a.printed[n-1] != '\n' {
+		fmt.Fprintln(a.p.stdout)
+	}
+}
+
+// printAnswer copies the main output to standard output.
+func printAnswer(ctx context.Context, p *program, answer *client.Answer) error {
+	out := &answerPrinter{p: p, terminal: isCharDevice(p.stdout)}
+	defer out.endLine()
+	attempt := 1 // the output of earlier attempts is void
+	if task, err := answer.Task(ctx); err == nil {
+		if attempt = task.Attempt; task.Status.Over() {
+			text, err := answer.Text(ctx) // it has no withdrawn output
+			return cmp.Or(out.add(text), err)
+		}
+	}
+	started := hintWhileQueued(p.stderr)
+	defer started()
+	for e, err := range answer.Events(ctx) {
+		if e.Status != client.TaskQueued {
+			started()
+		}
+		switch {
+		case client.CodeOf(err) == client.CodeCallFailed, client.CodeOf(err) == client.CodeNeedsInput:
+			err = cmp.Or(out.withdraw(), err)
+		case err != nil, e.Attempt < attempt:
+		case e.Kind == client.EventReset && e.Attempt > attempt:
+			out.endLine()
+			out.printed, out.valid, attempt = nil, 0, e.Attempt
+			fmt.Fprintf(p.stderr, "gateway: attempt %d begins; the earlier output is void\n", e.Attempt)
+		case e.Kind == client.EventReset:
+			out.valid = 0
+		case e.Text != "":
+			err = out.add(e.Text)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return out.withdraw()
+}
+
+// printAnswerJSON waits for the end of the answer, and prints it also if the call did not complete.
+func printAnswerJSON(ctx context.Context, p *program, answer *client.Answer) error {
+	text, err := answer.Text(ctx)
+	result := map[string]any{"task_id": answer.ID, "status": answer.Status(), "text": text}
+	if err != nil {
+		result["error"] = err.Error()
+	}
+	if e, ok := errors.AsType[*client.Error](err); ok && e.Code == client.CodeNeedsInput {
+		result["question_id"] = answer.Question()
+		addQuestion(result, e.Question)
+	}
+	return cmp.Or(err, writeJSON(p, result))
+}
+
+// addQuestion adds a question, which may be nil, to a JSON result.
+func addQuestion(result map[string]any, q *client.Question) {
+	if q == nil {
+		return
+	}
+	result["question"], result["question_id"] = q.Text, q.ID
+	if len(q.Data) > 0 {
+		result["question_data"] = dataText(q.Data)
+	}
+	if len(q.Choices) > 0 {
+		result["choices"] = q.Choices
+	}
+	if len(q.Approvers) > 0 {
+		result["approvers"] = q.Approvers
+	}
+}
+
+// dataText returns data as text, or its size if it is binary.
+func dataText(data []byte) string {
+	if utf8.Valid(data) {
+		return string(data)
+	}
+	return fmt.Sprintf("(%d bytes)", len(data))
+}
+
+// askedError shows a question, and the command that replies to it.
+func askedError(to *target, call string, q *client.Question) error {
+	lines, question := []string{"the agent asks: " + printable(q.Text)}, ""
+	if len(q.Data) > 0 {
+		lines = append(lines, "data: "+printable(dataText(q.Data)))
+	}
+	if len(q.Choices) > 0 {
+		lines = append(lines, "choices: "+printable(strings.Join(q.Choices, " | ")))
+	}
+	who := to.who
+	if len(q.Approvers) > 0 {
+		lines = append(lines, "approvers: "+printable(strings.Join(q.Approvers, ", ")))
+		if !slices.ContainsFunc(q.Approvers, func(user string) bool { return address.Owner(who) == "us::"+user }) {
+			who = "us::APPROVER::cli"
+		}
+	}
+	if q.ID != 0 {
+		question = fmt.Sprint(" --question ", q.ID)
+	}
+	return fmt.Errorf("%s\nreply with `%s call --as %s --attach %s%s --text REPLY`", strings.Join(lines, "\n"), to.name, who, call, question)
+}
+
+// questionOf returns the open question of a call that the client may answer, or nil.
+func questionOf(ctx context.Context, conn *client.Client, call string) *client.Question {
+	for q, err := range conn.Questions(ctx, "") {
+		if err == nil && q.CallID == call {
+			return q
+		}
+	}
+	return nil
+}
+
+// approve shows a question to one of its approvers, or replies to it. An approver cannot read the call.
+func (c *callCmd) approve(ctx context.Context, p *program, to *target, q *client.Question) error {
+	result := map[string]any{"task_id": q.CallID}
+	addQuestion(result, q)
+	var err error
+	if c.Text == "" && !c.Stdin {
+		err = askedError(to, q.CallID, q)
+	} else {
+		if c.Question != nil {
+			q.ID = *c.Question
+		}
+		if err := q.Reply(ctx, c.Text); err != nil {
+			return to.explain(err)
+		}
+		fmt.Fprintln(p.stderr, "replied; only the caller can read the answer")
+	}
+	if c.Output == "json" {
+		return cmp.Or(err, writeJSON(p, result))
+	}
+	return err
+}
+
+func isCharDevice(w io.Writer) bool {
+	f, ok := w.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := f.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
+}

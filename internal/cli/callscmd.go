@@ -1,0 +1,160 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+)
+
+type callsCmd struct {
+	List   callsListCmd   `cmd:"" help:"List calls, newest first, with the reason why each is queued."`
+	Tree   callsTreeCmd   `cmd:"" help:"Show the tree of a call, with its children and the names of their steps."`
+	Steps  callsStepsCmd  `cmd:"" help:"Show the stored steps of a call, with their results."`
+	Cancel callsCancelCmd `cmd:"" help:"Cancel a call, or all open calls that match, with their trees."`
+}
+
+// callFilterFlags select calls.
+type callFilterFlags struct {
+	User      *string  `placeholder:"USER" help:"Only calls in the trees of this user id, or of this CALLER of the list, such as sv::web#ann."`
+	To        *string  `placeholder:"ADDRESS" help:"Only calls to this agent (ag), unique task (tu) or pool (tb)."`
+	State     []string `keyword:"" aliases:"status" placeholder:"S" help:"Only calls in this state, such as queued, running or waiting_input; repeatable."`
+	Workspace *string  `placeholder:"W" help:"Only calls in this workspace."`
+}
+
+// filter returns the filter of the flags, or that of a call's id if it is not nil. It rejects an empty
+// value, because an unset variable in a script must not select all calls.
+func (f *callFilterFlags) filter(id *string) (*adminv1.CallFilter, error) {
+	if id != nil && (f.User != nil || f.To != nil || f.Workspace != nil || len(f.State) > 0) {
+		return nil, usagef("specify either the id of a call, or --user, --to, --state and --workspace")
+	}
+	var err error
+	value := func(name string, given *string) string {
+		if given == nil {
+			return ""
+		}
+		if *given == "" {
+			err = usagef("%s is empty", name)
+		}
+		return *given
+	}
+	filter := &adminv1.CallFilter{
+		CallId: value("the id of the call", id), User: value("--user", f.User), Target: value("--to", f.To), Workspace: value("--workspace", f.Workspace),
+		Statuses: f.State,
+	}
+	return filter, err
+}
+
+func listCalls(ctx context.Context, o *operator, f *adminv1.CallFilter, limit int) ([]*adminv1.Call, error) {
+	return gather(ctx, o, o.ListCalls, &adminv1.ListCallsRequest{Filter: f}, limit, (*adminv1.ListCallsResponse).GetCalls)
+}
+
+var errNoCall = errors.New("there is no such call")
+
+func findCall(ctx context.Context, o *operator, id string) (*adminv1.Call, error) {
+	calls, err := listCalls(ctx, o, &adminv1.CallFilter{CallId: id}, 1)
+	if err != nil {
+		return nil, err
+	}
+	if len(calls) == 0 {
+		return nil, errNoCall
+	}
+	return calls[0], nil
+}
+
+type callsListCmd struct {
+	callFilterFlags
+	Limit int `default:"100" placeholder:"N" help:"Maximum number of results; 0 means all."`
+	outputFlag
+	adminFlags
+}
+
+// Run lists calls.
+func (c *callsListCmd) Run(p *program) error {
+	f, err := c.filter(nil)
+	if err != nil {
+		return err
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		calls, err := listCalls(ctx, o, f, c.Limit)
+		if err != nil {
+			return err
+		}
+		return table(p, c.Output, calls, []string{"CALL", "STATE", "TO", "CALLER", "PARENT", "ATTEMPT", "CREATED", "REASON"}, func(c *adminv1.Call) []string {
+			return []string{
+				c.GetCallId(), c.GetStatus(), c.GetTarget(), c.GetCaller(), c.GetParentId(), fmt.Sprintf("%d/%d", c.GetAttempt(), c.GetMaxAttempts()),
+				time.Unix(c.GetCreatedAt(), 0).UTC().Format(time.RFC3339), c.GetReason(),
+			}
+		})
+	})
+}
+
+type callsCancelCmd struct {
+	Call *string `arg:"" optional:"" help:"The id of the call (default: all open calls that match)."`
+	callFilterFlags
+	Yes    bool   `help:"Confirm the cancellation of all calls that match. Without it, the command only counts them."`
+	Reason string `default:"cancelled by an operator" placeholder:"WHY" help:"The reason, which the callers receive."`
+	outputFlag
+	adminFlags
+}
+
+// Run cancels calls, and prints their number.
+func (c *callsCancelCmd) Run(p *program) error {
+	f, err := c.filter(c.Call)
+	if err != nil {
+		return err
+	}
+	f.Open = true
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		if c.Call != nil {
+			if _, err := findCall(ctx, o, *c.Call); err != nil {
+				return err
+			}
+		} else if !c.Yes {
+			return askForYes(ctx, o, f)
+		}
+		cancelled, err := cancelCalls(ctx, o, &adminv1.CancelCallsRequest{Filter: f, Reason: c.Reason})
+		switch {
+		case err != nil && cancelled > 0:
+			return fmt.Errorf("cancelled at least %d; repeat the command for the other calls: %w", cancelled, err)
+		case err != nil:
+			return err
+		case c.Output == "json":
+			return writeJSON(p, map[string]any{"cancelled": cancelled})
+		}
+		_, err = fmt.Fprintf(p.stdout, "cancelled %s\n", countOfCalls(cancelled))
+		return err
+	})
+}
+
+// askForYes returns the error that counts the calls of an unconfirmed cancellation.
+func askForYes(ctx context.Context, o *operator, f *adminv1.CallFilter) error {
+	page, err := once(ctx, o, o.ListCalls, &adminv1.ListCallsRequest{Filter: f, PageSize: 1})
+	if err != nil {
+		return err
+	}
+	count := countOfCalls(page.GetTotal())
+	if !page.GetTotalExact() {
+		count = "at least " + count
+	}
+	return usagef("this would cancel %s; add --yes to confirm", count)
+}
+
+func cancelCalls(ctx context.Context, o *operator, r *adminv1.CancelCallsRequest) (cancelled int64, err error) {
+	for {
+		page, err := once(ctx, o, o.CancelCalls, r)
+		cancelled += page.GetCancelled()
+		if r.PageToken = page.GetNextPageToken(); r.PageToken == "" {
+			return cancelled, err
+		}
+	}
+}
+
+func countOfCalls(n int64) string {
+	if n == 1 {
+		return "1 call"
+	}
+	return fmt.Sprintf("%d calls", n)
+}

@@ -1,0 +1,175 @@
+package cli
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
+)
+
+// connectTo connects a client to a gateway of dev, with a token of these flags.
+func connectTo(t *testing.T, g *process, dir string, id client.Identity, flags ...string) *client.Client {
+	t.Helper()
+	token := strings.TrimSpace(succeed(t, nil, append([]string{"token", "create", "--data-dir", dir, "--workspace", "demo"}, flags...)...))
+	c, err := client.Connect(t.Context(), client.Options{Addr: g.grpc, Token: token, Identity: id})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = c.Close(context.Background()) })
+	return c
+}
+
+// servePool serves the pool tb::demo::IMPL until the test ends.
+func servePool(t *testing.T, g *process, dir, impl string, handler client.CallHandler, options ...client.ServeOption) {
+	t.Helper()
+	c := connectTo(t, g, dir, client.AgentReplica("demo", impl), "--kind", "agent", "--impl", impl, "--spec", "*")
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		_ = c.Serve(t.Context(), handler, options...)
+	}()
+	t.Cleanup(func() { <-done })
+}
+
+func mustCall(t *testing.T, c *client.Client, to string) string {
+	t.Helper()
+	answer, err := c.Call(t.Context(), to, "go")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return answer.ID
+}
+
+func TestCallsAreListedAndCancelledByUserTargetAndState(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	ann := connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann")
+	bob := connectTo(t, g, dir, client.User("bob", "tab"), "--kind", "user", "--user", "bob")
+	for _, to := range []string{"tb::demo::typo", "tb::demo::typo", "ag::demo::typo::1"} {
+		mustCall(t, ann, to)
+	}
+	bobs := mustCall(t, bob, "tb::demo::typo")
+	mustCall(t, bob, "tb::demo::other")
+	for filter, want := range map[string]int{
+		"": 5, "--user ann": 3, "--user us::ann": 3, "--user us::ann::cli": 3, "--user an": 0, "--to tb::demo::typo": 3, "--to ag::demo::typo::1": 1,
+		"--user bob --to tb::demo::typo --state queued": 1, "--state running": 0,
+	} {
+		if rows := rowsOf(t, dir, strings.Fields("calls list "+filter)...); len(rows) != want {
+			t.Errorf("%q lists %d calls, want %d", filter, len(rows), want)
+		}
+	}
+	cancel := func(args ...string) []string { return append([]string{"calls", "cancel", "--data-dir", dir}, args...) }
+	failing(t, 2, "this would cancel 2 calls; add --yes", cancel("--user", "ann", "--to", "tb::demo::typo")...)
+	failing(t, 2, "--user is empty", cancel("--user", "", "--yes")...)
+	failing(t, 2, "the id of the call is empty", cancel("", "--yes")...)
+	failing(t, 2, "either the id of a call", cancel(bobs, "--user", "ann")...)
+	failing(t, 2, "must be an agent", cancel("--to", "us::ann::tab", "--yes")...)
+	failing(t, 2, `"lost"`, cancel("--state", "lost", "--yes")...)
+	failing(t, 1, "no such call", cancel("none")...)
+	for _, c := range [][2]string{{"--user ann --to tb::demo::typo --yes", "cancelled 2 calls\n"}, {bobs, "cancelled 1 call\n"}, {bobs, "cancelled 0 calls\n"}} {
+		if out := succeed(t, nil, cancel(strings.Fields(c[0])...)...); out != c[1] {
+			t.Errorf("cancel %s: %q", c[0], out)
+		}
+	}
+
+	succeed(t, nil, "workspace", "members", "demo", "--remove", "bob", "--data-dir", dir)
+	gatewaytest.Eventually(t, "the calls of the removed user are cancelled", func() bool {
+		rows := rowsOf(t, dir, "calls", "list", "--state", "queued")
+		return len(rows) == 1 && rows[0]["caller"] == "us::ann"
+	})
+}
+
+func TestATreeIsShownWithItsStepsAndCancelledAsAWhole(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	children := make(chan string, 2)
+	servePool(t, g, dir, "planner", func(ctx context.Context, call *client.Call) error {
+		if _, err := client.RunStep(ctx, call, "draft", func(context.Context, *client.Call) (string, error) { return "the text", nil }); err != nil {
+			return err
+		}
+		child, err := call.Call(ctx, "tb::demo::typo", "facts")
+		if err == nil {
+			children <- child.ID
+			_, err = child.Text(ctx)
+		}
+		return err
+	}, client.ServeResumable())
+	root := mustCall(t, connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann"), "tb::demo::planner")
+	child := <-children
+	want := regexp.MustCompile(fmt.Sprintf(`^CALL.*\n%s +running +tb::demo::planner.*\n├─ step draft +completed.*\n└─ %s +queued +tb::demo::typo .*\n$`, root, child))
+	for _, which := range []string{root, child, "--user=ann"} {
+		if out := succeed(t, nil, "calls", "tree", which, "--data-dir", dir); !want.MatchString(out) {
+			t.Errorf("the tree of %s:\n%s", which, out)
+		}
+	}
+	if out := succeed(t, nil, "calls", "steps", root, "--data-dir", dir); !strings.Contains(out, `"the text"`) {
+		t.Errorf("the steps:\n%s", out)
+	}
+	succeed(t, nil, "calls", "cancel", root, "--data-dir", dir)
+	gatewaytest.Eventually(t, "the child is cancelled", func() bool { return len(rowsOf(t, dir, "calls", "list", "--state", "cancelled")) == 2 })
+}
+
+func TestCallShowsAQuestionAndItsApproverReplies(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	g := launchDev(t, dir)
+	connectTo(t, g, dir, client.User("boss", "tab"), "--kind", "user", "--user", "boss")
+	servePool(t, g, dir, "bank", func(ctx context.Context, call *client.Call) error {
+		reply, err := call.Ask(ctx, "Pay?", client.AskData(map[string]int{"sum": 5}), client.AskChoices("yes", "no"), client.AskApprovers("boss"))
+		if err == nil {
+			_, err = fmt.Fprint(call, reply.By, " said ", reply.Text)
+		}
+		return err
+	}, client.ServeResumable())
+	as := func(user string, args ...string) []string {
+		return append([]string{"call", "--data-dir", dir, "--as", "us::" + user + "::cli"}, args...)
+	}
+	const question = "the agent asks: Pay?\ndata: {\"sum\":5}\nchoices: yes | no\napprovers: boss\n"
+	failing(t, 1, question, as("ann", "--to", "tb::demo::bank", "--text", "pay")...)
+	id := fmt.Sprint(rowsOf(t, dir, "calls", "list")[0]["call_id"])
+	failing(t, 1, "ERR_PERMISSION_DENIED", as("ann", "--attach", id, "--text", "yes")...)
+	failing(t, 1, "no such task", as("bob", "--attach", id, "--text", "yes")...)
+	failing(t, 1, question, as("boss", "--attach", id)...)
+	failing(t, 1, "ERR_INVALID_ARGUMENT", as("boss", "--attach", id, "--text", "maybe")...)
+	succeed(t, nil, as("boss", "--attach", id, "--text", "yes")...)
+	if out := succeed(t, nil, as("ann", "--attach", id)...); out != "boss said yes" {
+		t.Errorf("the answer: %q", out)
+	}
+
+	offline := func(args ...string) []string {
+		return as("ann", append([]string{"--to", "tb::demo::typo", "--text", "hi"}, args...)...)
+	}
+	failing(t, 1, "deadline", offline("--deadline", "1ms")...)
+	failing(t, 2, "--deadline", offline("--deadline", "0s")...)
+	failing(t, 2, "requires --conversation", offline("--when-busy", "reject")...)
+}
+
+func TestAnAnswerIsPrintedAgainOnlyIfOutputWasWithdrawn(t *testing.T) {
+	t.Parallel()
+	for pieces, want := range map[string]string{
+		"a b / a b c": "abc", "ab / a bc": "abc", "a b / / ab": "ab", "a b / a c": "ab!ac", "a b / a": "ab!a", "a / b / b c": "a!bc",
+	} {
+		var out bytes.Buffer
+		a := &answerPrinter{p: &program{stdout: &out, stderr: &out}}
+		for piece := range strings.FieldsSeq(pieces) {
+			if piece == "/" { // a reset
+				a.valid = 0
+			} else if err := a.add(piece); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := a.withdraw(); err != nil {
+			t.Fatal(err)
+		}
+		if got := regexp.MustCompile("gateway: .*\n").ReplaceAllString(out.String(), "!"); got != want {
+			t.Errorf("%q printed %q, want %q", pieces, got, want)
+		}
+	}
+}

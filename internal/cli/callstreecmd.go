@@ -1,0 +1,189 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+)
+
+type callsTreeCmd struct {
+	Call *string `arg:"" optional:"" help:"The id of any call in the tree (default: the trees of the calls that match)."`
+	callFilterFlags
+	Limit int `default:"20" placeholder:"N" help:"Maximum number of calls that match; 0 means all."`
+	outputFlag
+	adminFlags
+}
+
+// maxTreeCalls bounds the calls that are shown below a root. Only plain calls can exceed it.
+const maxTreeCalls = 2000
+
+// callTree is a call with its steps and its children, oldest first.
+type callTree struct {
+	*adminv1.Call
+	steps    []*adminv1.CallStep
+	children []*callTree
+}
+
+// Run prints trees from their roots.
+func (c *callsTreeCmd) Run(p *program) error {
+	f, err := c.filter(c.Call)
+	if err != nil {
+		return err
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		calls, err := listCalls(ctx, o, f, c.Limit)
+		if err != nil {
+			return err
+		}
+		if c.Call != nil && len(calls) == 0 {
+			return errNoCall
+		}
+		trees, shown := []*callTree{}, map[string]*callTree{}
+		for _, call := range calls {
+			if shown[call.GetCallId()] != nil {
+				continue
+			}
+			root, err := rootOf(ctx, o, call)
+			if err == nil && shown[root.GetCallId()] == nil {
+				err = readTree(ctx, o, root, shown)
+				trees = append(trees, shown[root.GetCallId()])
+			}
+			if err != nil {
+				return err
+			}
+		}
+		if c.Output == "json" {
+			return writeJSON(p, treeObjects(trees))
+		}
+		var rows [][]string
+		for _, tree := range trees {
+			rows = tree.appendRows(rows, "", "")
+		}
+		return printRows(p, []string{"CALL", "STATE", "TO", "REASON"}, rows)
+	})
+}
+
+// rootOf returns the topmost ancestor of a call that retention has kept.
+func rootOf(ctx context.Context, o *operator, call *adminv1.Call) (*adminv1.Call, error) {
+	for call.GetParentId() != "" {
+		parent, err := findCall(ctx, o, call.GetParentId())
+		if errors.Is(err, errNoCall) {
+			break
+		}
+		if err != nil {
+			return nil, err
+		}
+		call = parent
+	}
+	return call, nil
+}
+
+// readTree adds a root and the calls below it to nodes, by id.
+func readTree(ctx context.Context, o *operator, root *adminv1.Call, nodes map[string]*callTree) error {
+	calls, err := listCalls(ctx, o, &adminv1.CallFilter{AncestorId: root.GetCallId()}, maxTreeCalls)
+	if err != nil {
+		return err
+	}
+	if len(calls) == maxTreeCalls {
+		o.cut = fmt.Sprintf("the tree of %s is cut after %d calls\n", root.GetCallId(), maxTreeCalls)
+	}
+	calls = slices.DeleteFunc(calls, func(c *adminv1.Call) bool { return c.GetLink() == "" })
+	for _, call := range append(calls, root) {
+		node := &callTree{Call: call}
+		if nodes[call.GetCallId()] = node; call.GetStepCount() > 0 {
+			if node.steps, err = listSteps(ctx, o, call.GetCallId(), false); err != nil {
+				return err
+			}
+		}
+	}
+	for _, call := range slices.Backward(calls) {
+		if parent := nodes[call.GetParentId()]; parent != nil {
+			parent.children = append(parent.children, nodes[call.GetCallId()])
+		}
+	}
+	return nil
+}
+
+func listSteps(ctx context.Context, o *operator, id string, withData bool) ([]*adminv1.CallStep, error) {
+	return gather(ctx, o, o.ListCallSteps, &adminv1.ListCallStepsRequest{CallId: id, IncludeData: withData}, everything, (*adminv1.ListCallStepsResponse).GetSteps)
+}
+
+func stepState(s *adminv1.CallStep) string {
+	if s.GetFailed() {
+		return "failed"
+	}
+	return "completed"
+}
+
+// appendRows draws a tree. branch precedes its first row, and indent the others.
+func (t *callTree) appendRows(rows [][]string, branch, indent string) [][]string {
+	name := t.GetCallId()
+	if link := t.GetLink(); link != "" && link != "child" {
+		name += " (" + link + ")"
+	}
+	rows = append(rows, []string{branch + name, t.GetStatus(), t.GetTarget(), t.GetReason()})
+	last := len(t.steps) + len(t.children) - 1
+	lines := func(i int) (branch, below string) {
+		if i == last {
+			return indent + "└─ ", indent + "   "
+		}
+		return indent + "├─ ", indent + "│  "
+	}
+	for i, step := range t.steps {
+		branch, _ := lines(i)
+		rows = append(rows, []string{branch + "step " + step.GetName(), stepState(step), "", ""})
+	}
+	for i, child := range t.children {
+		branch, below := lines(len(t.steps) + i)
+		rows = child.appendRows(rows, branch, below)
+	}
+	return rows
+}
+
+func treeObjects(trees []*callTree) []map[string]any {
+	objects := []map[string]any{}
+	for _, t := range trees {
+		steps := []map[string]any{}
+		for _, s := range t.steps {
+			steps = append(steps, map[string]any{"name": s.GetName(), "failed": s.GetFailed()})
+		}
+		o := object(t.Call)
+		o["steps"], o["children"] = steps, treeObjects(t.children)
+		objects = append(objects, o)
+	}
+	return objects
+}
+
+type callsStepsCmd struct {
+	Call string `arg:"" help:"The id of the call."`
+	outputFlag
+	adminFlags
+}
+
+// maxStepText is the number of characters of a result that the table shows.
+const maxStepText = 200
+
+// Run prints steps. Only the JSON output has their whole results.
+func (c *callsStepsCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		steps, err := listSteps(ctx, o, c.Call, true)
+		if err != nil {
+			return err
+		}
+		return table(p, c.Output, steps, []string{"STEP", "STATE", "ATTEMPT", "RESULT"}, func(s *adminv1.CallStep) []string {
+			result := fmt.Sprintf("%.*s", maxStepText, s.GetData())
+			if !utf8.Valid(s.GetData()) || strings.HasSuffix(s.GetMediaType(), "octet-stream") {
+				result = fmt.Sprintf("(%d bytes)", len(s.GetData()))
+			} else if len(result) < len(s.GetData()) {
+				result += "..."
+			}
+			return []string{s.GetName(), stepState(s), strconv.Itoa(int(s.GetAttempt())), result}
+		})
+	})
+}
