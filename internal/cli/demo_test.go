@@ -111,6 +111,7 @@ func eventLines(events []demo.Event) []string {
 		if e.Kind == demo.Good && strings.HasPrefix(e.Text, "replied after ") {
 			e.Text = "replied"
 		}
+		e.Who, _, _ = strings.Cut(e.Who, "::agent-") // the id of a replica
 		line := string(e.Kind)
 		for _, part := range []string{e.Who, e.From, e.To, e.Text} {
 			if part != "" {
@@ -147,6 +148,18 @@ func TestDemo(t *testing.T) {
 		"read | us::alice::demo | A call streams its answer. The gateway stores each piece, so a reload loses nothing.",
 		"good | the stored answer is complete, although its reader disconnected",
 		"left | ag::demo::narrator::1",
+		"scene | A planner calls a sub-agent, which asks the user for approval",
+		"connected | ta::demo::mailer",
+		"connected | ta::demo::planner",
+		"called | us::alice::demo | tb::demo::planner | Announce the sale.",
+		`asked | us::alice::demo | tb::demo::planner | Mail all customers? {"text":"The spring sale starts today."} ["yes" "no"]`,
+		"left | ta::demo::planner",
+		"connected | ta::demo::planner",
+		"replied | us::alice::demo | yes",
+		"read | us::alice::demo | Drafted. Mailed, as approved by alice.",
+		"good | one draft and one mail, although the planner was replaced; `gateway calls tree` shows the calls and their steps",
+		"left | ta::demo::planner",
+		"left | ta::demo::mailer",
 		"scene | Another agent connects",
 		"connected | ag::demo::greeter::1",
 		"scene | The user sends it a message and gets a reply",

@@ -20,6 +20,8 @@ const (
 	Refused   Kind = "refused"   // Who's message to To was rejected; Text is the code and the reason
 	Called    Kind = "called"    // Who's call Text to To was stored
 	Read      Kind = "read"      // Who read Text of an answer
+	Asked     Kind = "asked"     // Who got the question Text through From
+	Replied   Kind = "replied"   // Who replied Text to a question
 	Good      Kind = "good"      // the scene passed
 	Bad       Kind = "bad"       // the scene failed
 )
@@ -60,6 +62,10 @@ func (e Event) Line() string {
 		return fmt.Sprintf("   %s → %s  %q  (call stored%s)", clean(e.Who), clean(e.To), clean(e.Text), took)
 	case Read:
 		return fmt.Sprintf("   %s read %q", clean(e.Who), clean(e.Text))
+	case Asked:
+		return fmt.Sprintf("   %s got a sub-agent's question through %s: %s", clean(e.Who), clean(e.From), clean(e.Text))
+	case Replied:
+		return fmt.Sprintf("   %s replied %q", clean(e.Who), clean(e.Text))
 	case Received:
 		return fmt.Sprintf("   %s got %q from %s%s", clean(e.Who), clean(e.Text), clean(e.From), mention(took+where))
 	case Waited:

@@ -30,6 +30,7 @@ var scenes = []scene{
 	{"Check for a backlog from an earlier run", mailFromLastTime},
 	{"A user connects", func(ctx context.Context, s *stage) error { return s.enterUser(ctx) }},
 	{"The user calls an agent, and reconnects in mid-answer", streamedCall},
+	{"A planner calls a sub-agent, which asks the user for approval", treeWithApproval},
 	{"Another agent connects", agentConnects},
 	{"The user sends it a message and gets a reply", conversation},
 	{"The agent goes offline, and its messages are queued", agentGoesAway},

@@ -61,27 +61,38 @@ func (s *stage) bad(format string, args ...any) {
 	s.tell(Event{Kind: Bad, Text: fmt.Sprintf(format, args...)})
 }
 
-// enter connects a client, and returns and acknowledges its backlog. The client sends a message to
-// itself; when that arrives, the backlog is complete.
-func (s *stage) enter(ctx context.Context, id client.Identity, workspace, token string) (*actor, []*client.Message, error) {
+// connect connects a client.
+func (s *stage) connect(ctx context.Context, id client.Identity, workspace, token string) (*actor, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.o.Timeout)
 	defer cancel()
 	c, err := client.Connect(ctx, client.Options{
 		Addr: s.o.Addr, Identity: id, Workspace: workspace, Token: token, DialOptions: s.o.DialOptions, Name: "gateway-demo",
 	})
 	if err != nil {
-		return nil, nil, fmt.Errorf("%s could not connect: %w", id, err)
+		return nil, fmt.Errorf("%s could not connect: %w", id, err)
 	}
 	a := &actor{c: c, name: c.Address()}
 	s.actors = append(s.actors, a)
 	s.tell(Event{Kind: Connected, Who: a.name})
-	receipt, err := c.Send(ctx, a.name, []byte("backlog check"), client.WithType(client.Control))
+	return a, nil
+}
+
+// enter connects a client, and returns and acknowledges its backlog. The client sends a message to
+// itself; when that arrives, the backlog is complete.
+func (s *stage) enter(ctx context.Context, id client.Identity, workspace, token string) (*actor, []*client.Message, error) {
+	a, err := s.connect(ctx, id, workspace, token)
+	if err != nil {
+		return nil, nil, err
+	}
+	ctx, cancel := context.WithTimeout(ctx, s.o.Timeout)
+	defer cancel()
+	receipt, err := a.c.Send(ctx, a.name, []byte("backlog check"), client.WithType(client.Control))
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s could not check its backlog: %w", a.name, err)
 	}
 	var waiting []*client.Message
 	for {
-		m, err := c.Receive(ctx)
+		m, err := a.c.Receive(ctx)
 		if err != nil {
 			return nil, nil, fmt.Errorf("%s was still waiting for its backlog: %w", a.name, err)
 		}
