@@ -175,7 +175,7 @@ type Config struct {
 	Tasks  struct {
 		StartDeadline, GraceWindow, Retention, MaxAge                               time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64
-		MaxTreeDepth, MaxTreeCalls                                                  int64
+		MaxOpen, MaxTreeDepth, MaxTreeCalls                                         int64
 	}
 	Workspaces struct {
 		AutoCreate bool

@@ -530,6 +530,12 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Tasks.StartsPerImplementation },
 	},
 	{
+		Name: "tasks.max_open", Type: TypeInt, Default: "100000", Min: 1, Max: 100_000_000,
+		Doc: "Open tasks of one workspace. Beyond it, a caller can call while it has fewer queued or waiting calls than a hundredth of " +
+			"this number, until the workspace has twice the number.",
+		field: func(c *Config) any { return &c.Tasks.MaxOpen },
+	},
+	{
 		Name: "tasks.retention", Type: TypeDuration, Default: "7d", Min: seconds(60), Max: int64(10 * 365 * day),
 		Doc:   "How long ended tasks are kept, and how long a task waits for a worker before it fails.",
 		field: func(c *Config) any { return &c.Tasks.Retention },

@@ -55,4 +55,7 @@ type CallQueues interface {
 	NextCalls(ctx context.Context, s CallSelection) (CallHeads, error)
 	// IdleCalls counts the open calls of a root caller that are queued or wait, up to most.
 	IdleCalls(ctx context.Context, workspace, rootCaller string, most int) (int, error)
+	// KnownWorker reports whether one of the identities has the record of a session, or was the worker
+	// of a task. An identity that ends in "::" is a prefix.
+	KnownWorker(ctx context.Context, identities []string) (bool, error)
 }

@@ -67,7 +67,7 @@ func (s *Service) adoptAll(ctx context.Context, list []*Worker) bool {
 	if !s.arriveWithOwnCredential(ctx, by) {
 		return false
 	}
-	tasks, err := s.o.Store.AssignedTasks(ctx, identitiesOf(list), s.o.MaxOpen)
+	tasks, err := s.o.Store.AssignedTasks(ctx, identitiesOf(list), s.openCeiling())
 	if err != nil {
 		s.logFailure("reading the tasks of new workers failed", err)
 		return false

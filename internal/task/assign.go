@@ -116,6 +116,9 @@ func (s *Service) deliver(ctx context.Context, t *store.Task, w *Worker, amend f
 		s.logFailure("reading the input of a task failed", err)
 		return false
 	}
+	if a.GetCall() != nil {
+		a.Call.Borrowed = s.workers.borrowed(w, t)
+	}
 	if amend != nil {
 		amend(a)
 	}
@@ -152,6 +155,9 @@ func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.
 
 // dispatch schedules the assignment of a queued task.
 func (s *Service) dispatch(t *store.Task) {
+	if t.Link != "" && t.Rev > 1 { // a new call waits for the subscription of its parent
+		defer s.chores.add(chore{kind: choreBorrow, id: t.ID})
+	}
 	switch {
 	case t.Launch != "":
 		s.launchQueued.Store(true)

@@ -26,6 +26,8 @@ const (
 	choreArrange                         // admit the blocked calls of a thread
 	choreUsed                            // record a reply as a use of its conversation
 	choreDefault                         // store a worker's when_busy
+	choreBorrow                          // find a free or a borrowed slot for a linked call
+	choreLend                            // lend a slot that was returned
 	choreParent                          // check whether the parent of a new child has ended
 	choreDeadlines                       // fail the calls whose deadline has passed
 )
@@ -166,6 +168,10 @@ func (s *Service) runChore(ctx context.Context, x chore) {
 	case choreWake:
 		s.logFailure("cancelling the children of a call failed", s.cancelChildren(ctx, x.id))
 		s.wakeWaiters(ctx, x.id)
+	case choreBorrow:
+		s.logFailure("finding a slot for a call failed", s.findSlot(ctx, x.id))
+	case choreLend:
+		s.lendAgain(ctx, x.worker, x.id)
 	case choreParent:
 		s.logFailure("checking the parent of a call failed", s.checkParent(ctx, x.id))
 	case choreDeadlines:

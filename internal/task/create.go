@@ -58,7 +58,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		}
 		defer done()
 	}
-	if err := s.checkOpenLimit(ctx, t.Workspace); err != nil {
+	if err := s.checkOpenLimit(ctx, t); err != nil {
 		return err
 	}
 	if r.GetAuthorization() != nil {
@@ -191,20 +191,4 @@ func (s *Service) issueToken(ctx context.Context, c *Caller, t *store.Task, resp
 		return // the task stays queued, and the response has no token
 	}
 	*t, response.TaskToken = stored, token
-}
-
-// checkOpenLimit rejects a new task if its workspace has MaxOpen open tasks.
-func (s *Service) checkOpenLimit(ctx context.Context, workspace string) *wireerr.Error {
-	n, known := s.open.known(workspace, s.o.Now())
-	if !known {
-		var err error
-		if n, err = s.o.Store.OpenTasks(ctx, workspace); err != nil {
-			return s.storeError(err)
-		}
-		s.open.set(workspace, n, s.o.Now())
-	}
-	if n >= s.o.MaxOpen {
-		return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", n)
-	}
-	return nil
 }

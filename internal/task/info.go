@@ -49,7 +49,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 		CreatorActorId: t.Creator, ParentTaskId: t.ParentID, TaskClass: aetherv1.TaskClass(t.Class),
 		DisconnectedAt: seconds(t.DisconnectedAt), GraceWindowMs: s.o.Grace.Milliseconds(), ContextId: t.ContextID,
 		PausedAt: seconds(t.PausedAt), Priority: aetherv1.TaskPriority(t.Priority), CorrelationId: t.CorrelationID, RootTaskId: t.RootID,
-		Turn: uint64(t.Turn), Call: t.IsCall(), DeadlineAtMs: unixMilli(t.DeadlineAt),
+		Turn: uint64(t.Turn), Call: t.IsCall(), QueueReason: s.queueReason(t), DeadlineAtMs: unixMilli(t.DeadlineAt),
 	}
 	info.ConversationScope = machine.ConversationScope(t)
 	if t.Mode == store.TaskPool {

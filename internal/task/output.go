@@ -89,17 +89,28 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 	if err != nil {
 		return nil, s.rejection(err)
 	}
-	if err := s.events.Subscribe(c.Session, r, last, sink, s.readableBy(c)); err != nil {
+	reason, lookUp := s.eventReason(c, t)
+	if lookUp {
+		reason = s.Explain(ctx, t).GetQueueReason()
+	}
+	if err := s.events.Subscribe(c.Session, r, last, withReason(sink, reason), s.readableBy(c)); err != nil {
 		return nil, err
 	}
-	return s.subscribed(r, t, last.Seq), nil
+	return s.subscribed(c, r, t, last.Seq), nil
 }
 
 // SubscribeNew is [Service.SubscribeEvents] for a call that the caller's session has just created.
 // It does not block. It returns nil if the subscription needs the store.
 func (s *Service) SubscribeNew(c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse {
+	if t := s.events.Expected(c.Session, r.GetTaskId()); t != nil {
+		reason, lookUp := s.eventReason(c, t)
+		if lookUp {
+			return nil
+		}
+		sink = withReason(sink, reason)
+	}
 	if t, last := s.events.SubscribeExpected(c.Session, r, sink, s.readableBy(c)); t != nil {
-		return s.subscribed(r, t, last)
+		return s.subscribed(c, r, t, last)
 	}
 	return nil
 }
@@ -108,7 +119,8 @@ func (s *Service) readableBy(c *Caller) func(*store.Task) bool {
 	return func(t *store.Task) bool { return s.roles(c, t) != 0 }
 }
 
-func (s *Service) subscribed(r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {
+func (s *Service) subscribed(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {
+	s.noteWait(c, r, t)
 	response := &aetherv1.SubscribeTaskEventsResponse{RequestId: r.GetRequestId(), LastSeq: uint64(last)}
 	if !r.GetOmitTask() {
 		response.Task = s.Info(t)

@@ -39,7 +39,7 @@ func (s *Service) Query(ctx context.Context, c *Caller, q *aetherv1.TaskQuery) *
 	case aetherv1.TaskQuery_OP_TYPE_GET:
 		var t *store.Task
 		if t, err = s.readable(ctx, c, q.GetTaskId()); err == nil {
-			response.Task = s.Info(t)
+			response.Task = s.Explain(ctx, t)
 		}
 	case aetherv1.TaskQuery_OP_TYPE_LIST:
 		err = s.list(ctx, c, q.GetFilter(), response)
@@ -120,9 +120,9 @@ func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, of
 	}
 	all = all[min(offset, len(all)):]
 	page := &Page{Total: int32(total)}
-	size := 0
+	size, explainer := 0, s.explainer()
 	for i := range all {
-		info := s.Info(&all[i])
+		info := explainer.info(ctx, &all[i])
 		if size += proto.Size(info); i == limit || i > 0 && size > maxPageBytes {
 			last := &all[i-1]
 			page.Next = encodePage(store.TaskPage{CreatedAt: last.CreatedAt, ID: last.ID}, key)

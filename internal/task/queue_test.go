@@ -188,16 +188,7 @@ func TestAnotherUsersCallGetsTheNextFreeSlot(t *testing.T) {
 	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
 		const queued, duration = 2000, 2 * time.Second
 		w, ann := d.server(d.a, echo, oneAtATime()), d.caller(d.b, "ann")
-		last := stored(t, d.Cluster, ann.call(to, "0", "1", "2", "3"))
-		var rest []*store.TaskWrite
-		for i := range queued - 3 {
-			last.ID = fmt.Sprint("z", i)
-			last.TreeID = last.ID
-			rest = append(rest, &store.TaskWrite{Task: last, Create: true})
-		}
-		if err := d.Store.SaveTasks(t.Context(), rest); err != nil || !rest[0].Done {
-			t.Fatal(err)
-		}
+		d.repeatCall(ann.call(to, "0", "1", "2", "3"), queued-3)
 		for i, n := range []*tasktest.Node{d.b, d.a, d.b} {
 			running, began := w.start(), time.Now()
 			d.caller(n, "bob").call(to, "bob")

@@ -103,7 +103,8 @@ type Options struct {
 	// MaxAge is how long its conversation can keep an ended call, if that is longer than Retention;
 	// default 90 days.
 	MaxAge time.Duration
-	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000.
+	// MaxOpen limits the tasks of a workspace that have not ended; default 100,000. Callers with few
+	// calls may exceed it; see [Service.checkOpenLimit].
 	MaxOpen int
 	// MaxDepth limits the levels of a tree below its root; default 16. MaxTreeCalls limits its calls,
 	// with the root; default 1,000.
@@ -149,18 +150,19 @@ type Service struct {
 	// launchQueued is set from when this gateway queues a launch until it serves that queue.
 	launchQueued atomic.Bool
 
-	events     *taskevent.Service
-	creates    batch.Queue[*store.TaskWrite]
-	updates    batch.Queue[*store.TaskWrite]
-	ended      ended
-	workers    workers
-	chores     chores
-	heartbeats heartbeats
-	reports    reports
-	notified   notifiedRevs
-	open       openTasks
-	uptime     uptime
-	unknown    map[store.TaskHold]bool // the last reconcile's holds without a session; only reconcile uses it
+	events      *taskevent.Service
+	creates     batch.Queue[*store.TaskWrite]
+	updates     batch.Queue[*store.TaskWrite]
+	ended       ended
+	workers     workers
+	chores      chores
+	heartbeats  heartbeats
+	reports     reports
+	notified    notifiedRevs
+	open        openTasks
+	fullCallers openTasks // by workspace and root caller; see checkOpenLimit
+	uptime      uptime
+	unknown     map[store.TaskHold]bool // the last reconcile's holds without a session; only reconcile uses it
 
 	growing     growingTrees
 	alarm       alarm
@@ -188,6 +190,10 @@ func New(o Options) *Service {
 	s.o.Peers.Handle(kindCandidate, s.handleCandidate)
 	s.o.Peers.Handle(kindAssign, s.handleAssign)
 	s.o.Peers.Handle(kindRecall, s.handleRecall)
+	s.o.Peers.Handle(kindLend, s.handleLend)
+	s.o.Peers.Handle(kindOccupancy, s.handleOccupancy)
+	s.o.Peers.Handle(kindAwaited, s.handleAwaited)
+	s.o.Peers.Handle(kindRelease, s.handleRelease)
 	s.stops = []func(){
 		s.o.Presence.Listen(kindReported, s.onReportNotice),
 		s.o.Presence.Listen(kindLaunchQueued, func(presence.Notice) { s.chores.add(chore{kind: choreLaunches}) }),

@@ -128,6 +128,7 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	if x == nil {
 		x = w.add(t.ID, t.Workspace, l)
 	}
+	counts = counts && x.lender == nil
 	if x.rev == 0 && t.IsCall() {
 		ws.rotation.served(t, t.ChangedAt.UnixMilli())
 	}
@@ -172,6 +173,7 @@ func (w *Worker) add(id, workspace string, l lane) *slot {
 
 func (ws *workers) remove(w *Worker, x *slot) {
 	delete(w.slots, x.id)
+	w.leaveChain(x)
 	if ws.holders[x.id] == w {
 		delete(ws.holders, x.id)
 	}

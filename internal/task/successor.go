@@ -22,7 +22,7 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 	if err != nil {
 		return nil, s.storeError(err)
 	}
-	if err := s.checkOpenLimit(ctx, t.Workspace); err != nil {
+	if err := s.checkOpenLimit(ctx, &t); err != nil {
 		return nil, err
 	}
 	next := store.Task{

@@ -62,7 +62,7 @@ func (s *Service) flush(ctx context.Context) error {
 // repairLocal is the part of the repair that every gateway does.
 func (s *Service) repairLocal(ctx context.Context) error {
 	s.reconcile(ctx)
-	return errors.Join(s.servePools(ctx), s.sweepDue(ctx, overdueAfter))
+	return errors.Join(s.servePools(ctx), s.sweepWaits(ctx), s.sweepDue(ctx, overdueAfter))
 }
 
 // repairCluster is the part of the repair that the elected gateway does.

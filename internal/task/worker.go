@@ -104,16 +104,17 @@ type slot struct {
 	unstored      *unstored   // of a call that is delivered but not yet stored
 	sent          time.Time   // when the worker got the call's assignment
 	quiet         quiet
-	lane          lane
-	endingTurn    bool // the worker is ending its turn, so the response replaces TurnEnded
-	counts        bool // the slot counts against the limit of its lane
-	busy          bool // a goroutine is assigning or adopting the task
-	announced     bool // the session got the assignment, or needs none
-	wasAnnounced  bool // like announced, but a restore of the database does not reset it
+	loan
+	lane         lane
+	endingTurn   bool // the worker is ending its turn, so the response replaces TurnEnded
+	counts       bool // the slot counts against the limit of its lane
+	busy         bool // a goroutine is assigning or adopting the task
+	announced    bool // the session got the assignment, or needs none
+	wasAnnounced bool // like announced, but a restore of the database does not reset it
 }
 
 // workers indexes this gateway's workers. A goroutine that holds mu may take only the locks of the
-// chores, the rotation and a session's mailbox.
+// chores, the rotation, the subscriptions and a session's mailbox.
 type workers struct {
 	mu         sync.Mutex
 	byIdentity map[string]*Worker              // by identity, until Leave
@@ -247,7 +248,7 @@ func (w *Worker) rank(calls bool) int {
 func (w *Worker) room(mode store.TaskMode, l lane) int {
 	c := &w.lanes[l]
 	switch {
-	case !w.deliveryFailedAt.IsZero() && time.Since(w.deliveryFailedAt) < deliveryPause:
+	case w.paused():
 		return 0
 	case l != laneTasks || c.limit > 0:
 		return c.limit - c.used
@@ -271,6 +272,11 @@ func (w *Worker) declines(mode store.TaskMode, l lane) bool {
 // deliveryPause is how long a worker gets no assignment after a failed delivery. Otherwise the
 // requeued task would return to it at once, in a loop of writes.
 const deliveryPause = time.Second
+
+// paused reports whether a delivery has just failed. The caller holds workers.mu.
+func (w *Worker) paused() bool {
+	return !w.deliveryFailedAt.IsZero() && time.Since(w.deliveryFailedAt) < deliveryPause
+}
 
 func (ws *workers) pause(w *Worker) {
 	ws.mu.Lock()

@@ -8,7 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-var callQueueTests = []test{{"NextCalls", nextCalls}, {"NextCallsOfManyCallers", nextCallsOfManyCallers}, {"IdleCalls", idleCalls}}
+var callQueueTests = []test{{"NextCalls", nextCalls}, {"NextCallsOfManyCallers", nextCallsOfManyCallers}, {"IdleCalls", idleCalls}, {"KnownWorker", knownWorker}}
 
 var workerPool = store.CallQueue{Pool: store.Pool{Workspace: "w", Implementation: "worker"}}
 
@@ -68,6 +68,22 @@ func idleCalls(t *testing.T, b *fixture) {
 	for most, want := range map[int]int{1: 1, 10: 2} {
 		if n, err := b.s.IdleCalls(t.Context(), "w", "a", most); n != want || err != nil {
 			t.Errorf("%d calls of at most %d, %v", n, most, err)
+		}
+	}
+}
+
+func knownWorker(t *testing.T, b *fixture) {
+	done := task(0, "done")
+	done.AssignedTo = "tu::w::worker::1"
+	b.createTask(done)
+	if err := b.s.BeginSession(t.Context(), store.Session{Identity: "ag::w::echo::1", Address: "ag::w::echo::1", Workspace: "w", Epoch: 1}); err != nil {
+		t.Fatal(err)
+	}
+	for identity, want := range map[string]bool{
+		"ag::w::echo::1": true, "ag::w::echo::": true, "tu::w::worker::1": true, "tu::w::worker::": true, "ag::w::echo::2": false, "ag::w::ech::": false,
+	} {
+		if known, err := b.s.KnownWorker(t.Context(), []string{"ta::w::other::", identity}); known != want || err != nil {
+			t.Errorf("%s is known: %v, %v", identity, known, err)
 		}
 	}
 }

@@ -110,3 +110,18 @@ func (t *Tables) IdleCalls(ctx context.Context, workspace, rootCaller string, mo
 	})
 	return int(n), err
 }
+
+// KnownWorker implements [store.CallQueues].
+func (t *Tables) KnownWorker(ctx context.Context, identities []string) (bool, error) {
+	q, found := &taskQuery{}, []string{"null"}
+	for _, who := range identities {
+		found = append(found,
+			"(select identity from marks where "+q.identity("identity", who)+" order by identity limit 1)",
+			"(select assigned_to from tasks where "+q.identity("assigned_to", who)+" order by assigned_to limit 1)")
+	}
+	if err := checkTexts(q.texts...); err != nil {
+		return false, err
+	}
+	names, err := t.texts(ctx, "look up a worker", "select coalesce("+strings.Join(found, ", ")+", '')", q.args...)
+	return len(names) > 0 && names[0] != "", err
+}

@@ -49,6 +49,7 @@ type subscription struct {
 	failure *wireerr.Error    // ends the subscription
 	idle    bool              // it was not served since the last poll
 	removed bool
+	parent  string // see [Service.Await]
 }
 
 // hub holds the subscriptions of a gateway. Its lock is a leaf.

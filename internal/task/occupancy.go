@@ -1,0 +1,192 @@
+package task
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+// The RPCs that examine and end a deadlock.
+const (
+	kindOccupancy = "task.occupancy" // describe the slots of your workers of a queue
+	kindAwaited   = "task.awaited"   // return the children that a call waits for
+	kindRelease   = "task.release"   // ask the worker of a waiting call for its slot
+)
+
+// maxSample bounds the waiters that a gateway reports for a queue, and the children of each.
+const maxSample = 8
+
+// demand is a queue, and whether its call needs a resumable handler.
+type demand struct {
+	Queue     store.CallQueue `json:"queue"`
+	Resumable bool            `json:"resumable,omitempty"`
+}
+
+func demandOf(t *store.Task) demand { return demand{t.Queue(), t.Replay.Required} }
+
+// occupancy describes the workers of a demand. Each of the first three flags implies the one before.
+type occupancy struct {
+	// Online reports a connected worker, Serving one that serves calls, and Fitting one that meets the demand.
+	Online  bool `json:"online,omitempty"`
+	Serving bool `json:"serving,omitempty"`
+	Fitting bool `json:"fitting,omitempty"`
+	// Free reports that such a worker has a free slot. Working also covers a slot whose handler does not wait.
+	Free    bool `json:"free,omitempty"`
+	Working bool `json:"working,omitempty"`
+	// Waiters is a sample of the calls that keep the slots, unless Working. It omits lenders.
+	Waiters []waiter `json:"waiters,omitempty"`
+	// partial reports that a gateway which may have further workers was not heard.
+	partial bool
+}
+
+// waiter is a call whose handler waits for children.
+type waiter struct {
+	ID        string   `json:"id"`
+	Root      string   `json:"root"`
+	Gateway   string   `json:"gateway"`
+	Resumable bool     `json:"resumable,omitempty"`
+	Children  []string `json:"children"`
+}
+
+// rootOf returns a call's farthest known ancestor, or the call itself.
+func rootOf(t *store.Task) string { return append(machine.SpecOf(t).Ancestors, t.ID)[0] }
+
+// eachWorker calls f for the local workers of a queue. The caller holds ws.mu.
+func (ws *workers) eachWorker(q store.CallQueue, f func(*Worker)) {
+	if w := ws.byIdentity[q.Target]; w != nil {
+		f(w)
+	}
+	for w := range ws.pools[q.Pool.Implementation] {
+		if w.serves(q) {
+			f(w)
+		}
+	}
+}
+
+// occupancy describes the local workers of a demand. Without waits, it counts every handler as working.
+func (ws *workers) occupancy(d demand, waits bool) (o occupancy) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	ws.eachWorker(d.Queue, func(w *Worker) {
+		o.Online, o.Serving = true, o.Serving || w.servesCalls()
+		if !w.servesCalls() || !w.fits(d.Resumable) {
+			return
+		}
+		c := &w.lanes[laneCalls]
+		o.Fitting, o.Free = true, o.Free || c.used < c.limit
+		if o.Working = o.Working || o.Free || !waits || c.lingering > 0; o.Working {
+			return
+		}
+		awaited := w.s.events.Awaited(w.Session)
+		for _, id := range slices.Sorted(maps.Keys(w.slots)) {
+			switch x, children := w.slots[id], awaited[id]; {
+			case x.lane != laneCalls || x.borrower != nil:
+			case len(children) == 0 || x.row == nil:
+				o.Working = true
+			case len(o.Waiters) < maxSample:
+				o.Waiters = append(o.Waiters, waiter{id, rootOf(x.row), x.row.HolderGateway, x.row.Replay.Resumable, children[:min(len(children), maxSample)]})
+			}
+		}
+	})
+	if o.Working {
+		o.Waiters = nil
+	}
+	return o
+}
+
+// localOccupancy is [Service.occupancyOf] without the other gateways. It does not block.
+func (s *Service) localOccupancy(d demand, waits bool) occupancy {
+	o := s.workers.occupancy(d, waits)
+	if d.Queue.Target != "" {
+		o.partial = !o.Online && s.presenceOf(d.Queue.Target) != machine.Offline
+	} else {
+		list, certain := s.o.Presence.Instances()
+		o.partial = len(list) > 1 || !certain
+	}
+	return o
+}
+
+// occupancyOf describes the workers of a demand on all gateways.
+func (s *Service) occupancyOf(ctx context.Context, d demand) occupancy {
+	o := s.localOccupancy(d, true)
+	if !o.partial || o.Working {
+		o.partial = false // other workers cannot change the result
+		return o
+	}
+	responses, certain := s.o.Peers.CallAll(ctx, kindOccupancy, encode(d))
+	o = occupancy{partial: !certain}
+	for _, r := range responses {
+		var other occupancy
+		if r.Err != nil || json.Unmarshal(r.Payload, &other) != nil {
+			o.partial = true
+		}
+		o.Online, o.Serving, o.Fitting = o.Online || other.Online, o.Serving || other.Serving, o.Fitting || other.Fitting
+		o.Free, o.Working = o.Free || other.Free, o.Working || other.Working
+		o.Waiters = append(o.Waiters, other.Waiters...)
+	}
+	slices.SortFunc(o.Waiters, func(a, b waiter) int { return cmp.Compare(a.ID, b.ID) })
+	o.Waiters = o.Waiters[:min(len(o.Waiters), maxSample)]
+	return o
+}
+
+func (s *Service) handleOccupancy(_ context.Context, request []byte) []byte {
+	var d demand
+	if json.Unmarshal(request, &d) != nil {
+		return nil
+	}
+	return encode(s.workers.occupancy(d, true))
+}
+
+// awaitedBy returns a sample of the calls that an open call waits for.
+func (s *Service) awaitedBy(ctx context.Context, t *store.Task) (ids []string) {
+	if t.State != store.TaskRunning || t.HolderGateway == "" {
+		ids = machine.Dependencies(t)
+	} else if response, err := s.o.Peers.Call(ctx, t.HolderGateway, kindAwaited, []byte(t.ID)); err != nil || json.Unmarshal(response, &ids) != nil {
+		return nil
+	}
+	return ids[:min(len(ids), maxSample)]
+}
+
+func (s *Service) handleAwaited(_ context.Context, id []byte) []byte {
+	w, _ := s.workers.holderOf(string(id))
+	if w == nil {
+		return nil
+	}
+	children := s.events.Awaited(w.Session)[string(id)]
+	return encode(children[:min(len(children), maxSample)])
+}
+
+// releaseRequest asks for the slot of Parent, if that still waits for Child.
+type releaseRequest struct {
+	Parent string `json:"parent"`
+	Child  string `json:"child"`
+}
+
+func (s *Service) handleRelease(_ context.Context, request []byte) []byte {
+	var q releaseRequest
+	if json.Unmarshal(request, &q) != nil {
+		return nil
+	}
+	if w, t := s.workers.holderOf(q.Parent); t != nil && t.Replay.Resumable && w.Notify != nil && s.events.Awaits(w.Session, q.Child) {
+		w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ReleaseCall{
+			ReleaseCall: &aetherv1.ReleaseCall{TaskId: t.ID, Turn: uint64(t.Turn)},
+		}})
+	}
+	return nil
+}
+
+// holderOf returns the local worker of a call and the last revision that it saw, or nils.
+func (ws *workers) holderOf(id string) (*Worker, *store.Task) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if w := ws.holders[id]; w != nil {
+		return w, w.slots[id].row
+	}
+	return nil, nil
+}

@@ -1,0 +1,98 @@
+package task
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// fewCalls is how many queued or waiting calls a root caller may have in a full workspace.
+func (s *Service) fewCalls() int { return max(s.o.MaxOpen/100, 1) }
+
+// openCeiling bounds the open tasks of a workspace, including the calls of callers with few.
+func (s *Service) openCeiling() int { return 2 * s.o.MaxOpen }
+
+// checkOpenLimit rejects a new task if its workspace has MaxOpen open tasks. Up to the ceiling, it
+// admits the call of a root caller with few, so that one caller cannot lock out the others.
+func (s *Service) checkOpenLimit(ctx context.Context, t *store.Task) *wireerr.Error {
+	n, known := s.open.known(t.Workspace, s.o.Now())
+	if !known {
+		var err error
+		if n, err = s.o.Store.OpenTasks(ctx, t.Workspace); err != nil {
+			return s.storeError(err)
+		}
+		s.open.set(t.Workspace, n, s.o.Now())
+	}
+	switch {
+	case n < s.o.MaxOpen:
+		return nil
+	case !t.IsCall() || n >= s.openCeiling():
+		return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks", s.o.MaxOpen)
+	}
+	// Only a count that rejects is cached, so a caller that keeps trying costs no reads.
+	key := t.Workspace + " " + t.RootCaller
+	if _, full := s.fullCallers.known(key, s.o.Now()); !full {
+		own, err := s.o.Store.IdleCalls(ctx, t.Workspace, t.RootCaller, s.fewCalls())
+		if err != nil {
+			return s.storeError(err)
+		}
+		if own < s.fewCalls() {
+			return nil
+		}
+		s.fullCallers.set(key, own, s.o.Now())
+	}
+	return wireerr.New(wireerr.QuotaExceeded, "the workspace has reached its limit of %d open tasks, and the caller has %d or more queued or waiting calls",
+		s.o.MaxOpen, s.fewCalls())
+}
+
+// openTasks caches each workspace's number of open tasks, and adjusts it for local changes. The
+// count is read again after countEvery. A workspace can therefore exceed MaxOpen by what the
+// other gateways create in that time.
+type openTasks struct {
+	mu sync.Mutex
+	by map[string]*openCount // at most maxCounted; a full map is cleared
+}
+
+type openCount struct {
+	n  int
+	at time.Time
+}
+
+const (
+	countEvery = 2 * time.Second
+	maxCounted = 10_000
+)
+
+func (o *openTasks) add(workspace string)  { o.move(workspace, 1) }
+func (o *openTasks) drop(workspace string) { o.move(workspace, -1) }
+
+func (o *openTasks) move(workspace string, by int) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if c := o.by[workspace]; c != nil {
+		c.n += by
+	}
+}
+
+// known returns the count, if it is not too old.
+func (o *openTasks) known(workspace string, now time.Time) (int, bool) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	c := o.by[workspace]
+	if c == nil || now.Sub(c.at) > countEvery || now.Before(c.at) {
+		return 0, false
+	}
+	return c.n, true
+}
+
+func (o *openTasks) set(workspace string, n int, now time.Time) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if o.by == nil || len(o.by) >= maxCounted {
+		o.by = map[string]*openCount{}
+	}
+	o.by[workspace] = &openCount{n, now}
+}

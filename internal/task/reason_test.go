@@ -1,0 +1,121 @@
+package task_test
+
+import (
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+)
+
+func (r requester) reason(id string) string {
+	r.t.Helper()
+	response := r.Node.Tasks.Query(r.t.Context(), &r.Caller, &aetherv1.TaskQuery{Op: aetherv1.TaskQuery_OP_TYPE_GET, TaskId: id})
+	if !response.GetSuccess() {
+		r.t.Fatal(response.GetError())
+	}
+	return response.GetTask().GetQueueReason()
+}
+
+func (r requester) wantReason(id, part string) {
+	r.t.Helper()
+	if reason := r.reason(id); !strings.Contains(reason, part) {
+		r.t.Errorf("the reason is %q, want one with %q", reason, part)
+	}
+}
+
+func TestQueuedCallAlwaysHasAReason(t *testing.T) {
+	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
+		ann := d.caller(d.b, "ann")
+		first, second := ann.call(to, "first"), ann.call(to, "second")
+		ann.wantReason(second, to+" is unknown")
+		w := d.server(d.a, echo, &aetherv1.ServeCalls{})
+		ann.wantReason(second, "serves no calls")
+		w.End(true)
+
+		w = d.server(d.a, echo, oneAtATime())
+		ann.wantReason(first, "has not begun")
+		running := w.start()
+		if reason := ann.reason(first); reason != "" {
+			t.Errorf("a running call has the reason %q", reason)
+		}
+		ann.wantReason(second, to+" is busy")
+		if _, page := list(t, ann.Session, &aetherv1.TaskFilter{}); page.GetTasks()[0].GetQueueReason() != to+" is busy" {
+			t.Errorf("the list has %v", page.GetTasks())
+		}
+		d.rewrite(second, func(c *store.Task) { c.Replay.Required = true })
+		running.complete()
+		ann.wantReason(second, "needs a resumable handler")
+		w.End(true)
+		ann.wantReason(second, to+" is offline")
+		d.rewrite(second, func(c *store.Task) { c.DueAt = time.Now().Add(time.Hour) })
+		ann.wantReason(second, "next attempt")
+	})
+}
+
+func TestReasonOfACallIncludesThatOfItsLaunch(t *testing.T) {
+	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
+		launcher := &registry{}
+		launcher.set(echoEntry)
+		d.a.Tasks.SetLauncher(launcher)
+		d.b.Tasks.SetLauncher(launcher)
+		ann := d.caller(d.b, "ann")
+		id := ann.call(to, "")
+		ann.wantReason(id, "its launch has not begun")
+		launch := store.Task{Type: task.TypeStart, Mode: store.TaskStart, Workspace: "w", Implementation: "echo", Target: to, Launch: to}
+		if _, _, err := d.a.Tasks.Create(t.Context(), launch); err != nil {
+			t.Fatal(err)
+		}
+		ann.wantReason(id, to+" is launching")
+		time.Sleep(15 * time.Second)
+		ann.wantReason(id, to+" is launching: no orchestrator with profile process")
+	})
+}
+
+// firstBatch is a sink that keeps one batch.
+type firstBatch struct{ batch chan *aetherv1.TaskEventBatch }
+
+func (s firstBatch) Ready() bool                     { return len(s.batch) == 0 }
+func (s firstBatch) Send(b *aetherv1.TaskEventBatch) { s.batch <- b }
+
+// firstEvent makes a call, and returns the data of the first event that its caller reads.
+func (r requester) firstEvent(to string) string {
+	r.t.Helper()
+	id, sink := r.call(to, ""), firstBatch{make(chan *aetherv1.TaskEventBatch, 1)}
+	if _, err := r.Node.Tasks.SubscribeEvents(r.t.Context(), &r.Caller, &aetherv1.SubscribeTaskEvents{TaskId: id, SubscriptionId: id}, sink); err != nil {
+		r.t.Fatal(err)
+	}
+	synctest.Wait()
+	r.Node.Tasks.UnsubscribeEvents(r.Caller.Session, id)
+	return string((<-sink.batch).GetEvents()[0].GetData())
+}
+
+func TestReaderGetsTheReasonInTheQueuedEvent(t *testing.T) {
+	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
+		d.b.Close()
+		ann := d.caller(d.a, "ann")
+		if reason := ann.firstEvent(to); !strings.HasPrefix(reason, to+" is unknown") {
+			t.Errorf("without a worker: %q", reason)
+		}
+		d.server(d.a, echo, oneAtATime()).start()
+		if reason := ann.firstEvent(to); reason != to+" is busy" {
+			t.Errorf("with a busy worker: %q", reason)
+		}
+		if ann.Apps = false; ann.firstEvent(to) != "" {
+			t.Error("a client without the extension got a reason")
+		}
+	})
+}
+
+func TestReasonNamesABusyConversation(t *testing.T) {
+	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
+		w, ann, r := d.server(d.a, echo, &aetherv1.ServeCalls{Concurrency: 2}), d.caller(d.b, "ann"), callTo(to, "")
+		r.ContextId, r.Call.WhenBusy = "chat", aetherv1.WhenBusy_WHEN_BUSY_QUEUE
+		create(t, ann.Session, r)
+		w.start()
+		ann.wantReason(create(t, ann.Session, r), "its conversation is busy")
+	})
+}
