@@ -24,6 +24,10 @@
 // A call can name the call whose handler makes it (link.go). Such a child is found again by a replay
 // (child.go), and ends with its parent (tree.go) or at its deadline (deadline.go).
 //
+// The root callers of a queue take turns (queue.go, rotation.go). A linked call that finds no free slot
+// borrows that of a waiting ancestor (borrow.go, lend.go). If there is none, the service looks for
+// queues that wait for each other (cycle.go). A read derives why a call is queued (reason.go).
+//
 // A call with a context id is stored under the lock of its conversation. It may be blocked there until
 // the earlier calls have ended, and is in no queue meanwhile (conversationgate.go).
 //
