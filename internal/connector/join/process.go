@@ -7,10 +7,10 @@ import (
 	"net"
 	"os"
 	"os/exec"
-	"runtime"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/base/delay"
+	supervised "github.com/aether-gateway/gateway/internal/connector/process"
 )
 
 var errIdle = errors.New("the server is idle")
@@ -34,9 +34,6 @@ func (s *Server) start() *process {
 	p.ctx, p.stop = context.WithCancelCause(context.Background())
 	go func() {
 		defer close(p.done)
-		// Linux ties the parent-death signal to the thread that started the command.
-		runtime.LockOSThread()
-		defer runtime.UnlockOSThread()
 		if err := s.run(p); err != nil {
 			p.err = fmt.Errorf("the server did not start: %w", err)
 			s.o.Logger.Error("the server did not start", "error", err)
@@ -52,20 +49,21 @@ func (s *Server) start() *process {
 func (s *Server) run(p *process) error {
 	cmd := exec.Command(s.o.Command[0], s.o.Command[1:]...)
 	cmd.Env, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = s.o.Env, s.o.Output, s.o.Output, time.Second
-	isolate(cmd)
 	began := time.Now()
-	awaitReady, closePipes, err := s.launch(p.ctx, cmd)
+	group, awaitReady, closePipes, err := s.launch(p.ctx, cmd)
 	if err != nil {
 		return err
 	}
 	defer closePipes()
-	exited := make(chan struct{})
 	go func() {
-		defer close(exited)
-		_ = cmd.Wait() // ProcessState has the outcome
+		<-group.Exited()
 		p.stop(fmt.Errorf("the command ended (%s)", cmd.ProcessState))
 	}()
-	defer s.terminate(cmd.Process, exited)
+	defer func() {
+		if group.Stop(s.o.StopTimeout) {
+			s.o.Logger.Warn("the server did not exit in time and was killed", "after", s.o.StopTimeout)
+		}
+	}()
 	starting, cancel := context.WithTimeoutCause(p.ctx, s.o.StartTimeout, fmt.Errorf("it was not ready within %s", s.o.StartTimeout))
 	defer cancel()
 	done := s.Waiting("the command to become ready", s.o.StartTimeout)
@@ -92,24 +90,28 @@ func (s *Server) run(p *process) error {
 }
 
 // launch starts cmd. It returns the wait for its readiness, and the cleanup of its pipes.
-func (s *Server) launch(ctx context.Context, cmd *exec.Cmd) (awaitReady func(context.Context) error, closePipes func(), err error) {
+func (s *Server) launch(ctx context.Context, cmd *exec.Cmd) (group *supervised.Group, awaitReady func(context.Context) error, closePipes func(), err error) {
 	if s.attach == nil {
-		if s.listens(ctx) {
-			// The connector would take that process for the command.
-			return nil, nil, fmt.Errorf("another process listens at %s", origin(s.o.URL))
+		// The server of a killed connector may still be ending.
+		for deadline := time.Now().Add(supervised.OrphanTimeout); s.listens(ctx); {
+			if time.Now().After(deadline) || !delay.Sleep(ctx, 5*probeInterval) {
+				// The connector would take that process for the command.
+				return nil, nil, nil, fmt.Errorf("another process listens at %s", origin(s.o.URL))
+			}
 		}
-		return s.awaitPort, func() {}, cmd.Start()
+		group, err = supervised.Start(cmd, nil)
+		return group, s.awaitPort, func() {}, err
 	}
 	// The pipes of package exec would close with the exit, and lose the last output.
 	childIn, stdin, err := os.Pipe()
 	if err != nil {
-		return nil, nil, err
+		return nil, nil, nil, err
 	}
 	defer childIn.Close()
 	stdout, childOut, err := os.Pipe()
 	if err != nil {
 		stdin.Close()
-		return nil, nil, err
+		return nil, nil, nil, err
 	}
 	defer childOut.Close()
 	closePipes = func() {
@@ -117,11 +119,11 @@ func (s *Server) launch(ctx context.Context, cmd *exec.Cmd) (awaitReady func(con
 		time.AfterFunc(time.Second, func() { stdout.Close() })
 	}
 	cmd.Stdin, cmd.Stdout = childIn, childOut
-	if err := cmd.Start(); err != nil {
+	if group, err = supervised.Start(cmd, stdin); err != nil {
 		closePipes()
-		return nil, nil, err
+		return nil, nil, nil, err
 	}
-	return func(ctx context.Context) error { return s.attach(ctx, stdin, stdout) }, closePipes, nil
+	return group, func(ctx context.Context) error { return s.attach(ctx, stdin, stdout) }, closePipes, nil
 }
 
 func (s *Server) awaitPort(ctx context.Context) error {
@@ -141,19 +143,4 @@ func (s *Server) listens(ctx context.Context) bool {
 	}
 	conn.Close()
 	return true
-}
-
-// terminate ends a command and the processes that it has started.
-func (s *Server) terminate(p *os.Process, exited <-chan struct{}) {
-	signalGroup(p, false)
-	deadline := time.Now().Add(s.o.StopTimeout)
-	// A wrapper, such as a shell, exits before the server that it has started.
-	for (!isClosed(exited) || groupRuns(p)) && time.Now().Before(deadline) {
-		time.Sleep(probeInterval)
-	}
-	if !isClosed(exited) || groupRuns(p) {
-		s.o.Logger.Warn("the server did not exit in time; killing it", "after", s.o.StopTimeout)
-		signalGroup(p, true)
-	}
-	<-exited
 }

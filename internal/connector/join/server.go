@@ -26,7 +26,7 @@ type ServerOptions struct {
 	Idle time.Duration
 	// StartTimeout is how long the command may take to become ready; default one minute.
 	StartTimeout time.Duration
-	// StopTimeout is the time between SIGTERM and SIGKILL; default 10 seconds.
+	// StopTimeout is the wait after each step of a stop: closing the input, and SIGTERM; default 10 seconds.
 	StopTimeout time.Duration
 	// ResponseTimeout is how long the server may take to begin a response; 0 means no limit.
 	ResponseTimeout time.Duration

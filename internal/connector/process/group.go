@@ -1,0 +1,82 @@
+// Package process runs a command in a process group of its own, and ends the whole group: when it is
+// told to, and when the calling program is killed. It knows no protocol.
+package process
+
+import (
+	"io"
+	"os/exec"
+	"runtime"
+	"time"
+)
+
+// OrphanTimeout is the longest that a group outlives a killed program.
+const OrphanTimeout = 4 * time.Second
+
+const pollInterval = 20 * time.Millisecond
+
+// Group is a running command and the processes that it starts. It must be stopped.
+type Group struct {
+	cmd     *exec.Cmd
+	input   io.Closer
+	exited  chan struct{}
+	dismiss func() // ends the guard
+}
+
+// Start starts cmd and waits for it in the background. input is the writing end of the command's
+// standard input, if the end of that input tells the command to exit; otherwise it is nil.
+func Start(cmd *exec.Cmd, input io.Closer) (*Group, error) {
+	g := &Group{cmd: cmd, input: input, exited: make(chan struct{})}
+	started := make(chan error)
+	go func() {
+		defer close(g.exited)
+		// Linux ties the parent-death signal to the thread that started the command.
+		runtime.LockOSThread()
+		defer runtime.UnlockOSThread()
+		var err error
+		g.dismiss, err = startGuarded(cmd, input != nil)
+		if started <- err; err == nil {
+			_ = cmd.Wait() // ProcessState has the outcome
+		}
+	}()
+	if err := <-started; err != nil {
+		return nil, err
+	}
+	return g, nil
+}
+
+// Exited is closed when the command itself has exited. Its ProcessState is set then.
+func (g *Group) Exited() <-chan struct{} { return g.exited }
+
+// Stop ends the group and waits for it. It closes the input if there is one, then sends SIGTERM, then
+// SIGKILL, and waits for up to patience after each of the first two. It reports whether SIGKILL was
+// needed. It must be called once.
+func (g *Group) Stop(patience time.Duration) (killed bool) {
+	defer g.dismiss()
+	if g.input != nil {
+		// The helpers of a command that has exited do not read the input.
+		_ = g.input.Close() // it may be closed already
+		select {
+		case <-g.exited:
+		case <-time.After(patience):
+		}
+	}
+	signalGroup(g.cmd.Process, false)
+	// A wrapper, such as a shell, exits before the server that it has started.
+	for deadline := time.Now().Add(patience); g.runs() && time.Now().Before(deadline); {
+		time.Sleep(pollInterval)
+	}
+	if killed = g.runs(); killed {
+		signalGroup(g.cmd.Process, true)
+	}
+	<-g.exited
+	return killed
+}
+
+func (g *Group) runs() bool {
+	select {
+	case <-g.exited:
+		return groupRuns(g.cmd.Process)
+	default:
+		return true
+	}
+}

@@ -1,0 +1,16 @@
+//go:build !unix
+
+package process
+
+import (
+	"os"
+	"os/exec"
+)
+
+// Without process groups and SIGTERM, the program kills only the command itself.
+
+func startGuarded(cmd *exec.Cmd, _ bool) (dismiss func(), err error) { return func() {}, cmd.Start() }
+
+func signalGroup(p *os.Process, _ bool) { _ = p.Kill() }
+
+func groupRuns(*os.Process) bool { return false }
