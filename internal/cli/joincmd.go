@@ -11,6 +11,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/connector/join"
 	"github.com/aether-gateway/gateway/internal/connector/mcpjoin"
@@ -29,6 +30,7 @@ type joinCmd struct {
 	PassEnv         []string `placeholder:"NAME" help:"Pass this environment variable to the command, although it may hold a secret of the gateway or the connector. Repeatable."`
 	Command         []string `arg:"" optional:"" help:"After --, the command that starts the server when work arrives."`
 	joinA2AFlags
+	joinMCPFlags
 	clientFlags
 }
 
@@ -45,6 +47,9 @@ type joinProtocol struct {
 }
 
 func (c *joinCmd) protocol() (joinProtocol, error) {
+	if err := c.joinMCPFlags.check(c); err != nil {
+		return joinProtocol{}, err
+	}
 	switch {
 	case c.A2A != "":
 		return c.protocolAt(c.A2A)
@@ -56,7 +61,7 @@ func (c *joinCmd) protocol() (joinProtocol, error) {
 	case c.MCP != "":
 		return joinMCP("--mcp", &mcpjoin.HTTP{}, c.MCP), nil
 	case c.MCPStdio:
-		return joinMCP("--mcp-stdio", &mcpjoin.Stdio{}, ""), nil
+		return joinMCP("--mcp-stdio", &mcpjoin.Stdio{MaxCallers: c.maxCallers()}, ""), nil
 	}
 	return joinProtocol{}, usagef("specify the server's protocol, such as --http URL")
 }
@@ -157,6 +162,11 @@ func (c *joinCmd) server(p *program, protocol joinProtocol, launched bool) (join
 	o.ResponseTimeout, err = config.ParseDuration(c.ResponseTimeout)
 	if err != nil || o.ResponseTimeout < 0 {
 		return o, usagef("--response-timeout: %q is not a duration, such as 45s", c.ResponseTimeout)
+	}
+	if o.FollowRedirects = c.MCP != ""; c.MCPTokenFile != "" {
+		if o.Token, err = input.ReadValue(c.MCPTokenFile, 64<<10); err != nil {
+			return o, fmt.Errorf("--mcp-token-file: %w", err)
+		}
 	}
 	o.Probe = c.HTTP == "" // a tool call or an A2A message can be silent until its result
 	if len(c.Command) > 0 {

@@ -22,8 +22,7 @@ const (
 var errSlowBody = errors.New("front: incomplete body")
 
 // readBody reads a request's whole body within the read timeout.
-func (f *Frontend) readBody(w *writer, r *http.Request, maxPayload int) ([]byte, *wireerr.Error) {
-	limit := int64(2*maxPayload + bodyOverhead)
+func (f *Frontend) readBody(w *writer, r *http.Request, limit int64) ([]byte, *wireerr.Error) {
 	tooLarge := func() *wireerr.Error {
 		return wireerr.New(wireerr.PayloadTooLarge, "the request body exceeds the limit of %d bytes", limit)
 	}

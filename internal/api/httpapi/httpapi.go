@@ -151,6 +151,8 @@ type Route struct {
 	Public bool
 	// Opaque reports that the handler does not decode the body, or charges that itself with [Hold].
 	Opaque bool
+	// MaxBody raises the limit of the body, for a request that is not stored.
+	MaxBody int64
 	// Decoded returns the memory that the handler needs for a stored event, beyond copies of its data. It
 	// may be nil.
 	Decoded func(*aetherv1.StoredEvent) int64
@@ -256,7 +258,7 @@ func (f *Frontend) serve(w http.ResponseWriter, r *http.Request, route Route, ne
 	c.charge, held.claim = held, s.Memory.Claim(c.credential.Source(&c.Principal))
 	defer held.claim.Release()
 	out := &writer{ResponseWriter: w, control: http.NewResponseController(w), timeout: f.o.WriteTimeout, charge: held}
-	body, rejected := f.readBody(out, r, s.Router.MaxPayload())
+	body, rejected := f.readBody(out, r, max(route.MaxBody, int64(2*s.Router.MaxPayload()+bodyOverhead)))
 	if rejected != nil {
 		return rejected
 	}

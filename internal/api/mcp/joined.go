@@ -66,6 +66,9 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 		h.frontend.Reject(w, r, httpapi.Route{Reject: rejectFor(body)}, err)
 		return
 	}
+	early := keepAlive(w, r, body)
+	defer early.finish()
+	w = early
 	response, err := h.send(r, body, to)
 	if offline(err) {
 		if err := httpapi.Hold(ctx, catalogCopies*int64(len(entry.Card.GetDocument()))+budget.JSON(body, catalog.Depth).Overhead); err != nil {

@@ -44,6 +44,7 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case joined.IsZero():
 		h.frontend.Serve(w, r.WithContext(context.WithValue(r.Context(), workspaceKey{}, workspace)), route, h.tools)
 	default:
+		route.MaxBody = catalog.MaxRequest
 		h.frontend.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { h.serveJoined(w, r, joined) }))
 	}
 }

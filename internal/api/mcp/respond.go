@@ -26,11 +26,7 @@ func respond(ctx context.Context, w http.ResponseWriter, request []byte, respons
 	}
 	h := w.Header()
 	copyHeaders(h, response.Header, "Content-Type", "Allow", "Retry-After")
-	// The console has the same origin, so a browser must not run what a server sends.
-	h.Set("Content-Security-Policy", "sandbox")
-	h.Set("X-Content-Type-Options", "nosniff")
-	h.Set("Cache-Control", "no-store")
-	h.Set("X-Accel-Buffering", "no")
+	protect(h)
 	w.WriteHeader(response.StatusCode)
 	var complete bool
 	if mediaType == eventsType {
@@ -44,11 +40,20 @@ func respond(ctx context.Context, w http.ResponseWriter, request []byte, respons
 	}
 }
 
+// protect sets the headers of each response that has a joined server's content.
+func protect(h http.Header) {
+	// The console has the same origin, so a browser must not run what a server sends.
+	h.Set("Content-Security-Policy", "sandbox")
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Cache-Control", "no-store")
+	h.Set("X-Accel-Buffering", "no")
+}
+
 // checkResponse rejects a response that an MCP client would misread.
 func checkResponse(response *http.Response, mediaType string) error {
 	switch status := response.StatusCode; {
 	case status == http.StatusUnauthorized:
-		return httpcall.Errorf(httpcall.Reset, "the joined server asks for a credential, and the gateway passes none on")
+		return httpcall.Errorf(httpcall.Reset, "the joined server asks for a credential; see the connector's --mcp-token-file")
 	case status/100 == 3:
 		return httpcall.Errorf(httpcall.Reset, "the joined server redirects with the status %d; join the URL that it redirects to", status)
 	case status == http.StatusOK && response.Request.Method != http.MethodDelete && response.ContentLength != 0 && mediaType != jsonType && mediaType != eventsType:

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/google/uuid"
+	"github.com/modelcontextprotocol/go-sdk/jsonrpc"
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
@@ -48,6 +49,16 @@ type cancelInput struct {
 	TaskID string `json:"task_id" jsonschema:"The task_id of an earlier result."`
 }
 
+// onlyTools rejects the methods of capabilities that the endpoint does not declare. The library answers them.
+func onlyTools(next sdk.MethodHandler) sdk.MethodHandler {
+	return func(ctx context.Context, method string, req sdk.Request) (sdk.Result, error) {
+		if capability, _, _ := strings.Cut(method, "/"); slices.Contains([]string{"prompts", "resources", "completion", "logging"}, capability) {
+			return nil, &jsonrpc.Error{Code: jsonrpc.CodeMethodNotFound, Message: "the endpoint has only tools"}
+		}
+		return next(ctx, method, req)
+	}
+}
+
 // newTools returns the stateless server of the four tools. Its requests must have passed the frontend.
 func newTools() http.Handler {
 	server := sdk.NewServer(&sdk.Implementation{Name: "aether-gateway", Title: "Aether Gateway", Version: version.Version()}, &sdk.ServerOptions{
@@ -71,6 +82,7 @@ func newTools() http.Handler {
 		Name: "cancel_task", Title: "Cancel a task", Annotations: &sdk.ToolAnnotations{IdempotentHint: true},
 		Description: "Cancel a task that ask has started, and the work that its agent has delegated. Its output stays readable.",
 	})
+	server.AddReceivingMiddleware(onlyTools)
 	// The frontend checks the host and bounds the body.
 	handler := sdk.NewStreamableHTTPHandler(func(*http.Request) *sdk.Server { return server }, &sdk.StreamableHTTPOptions{
 		Stateless: true, JSONResponse: true, DisableLocalhostProtection: true, MaxRequestBodyBytes: -1,

@@ -47,6 +47,9 @@ func (s *Server) start() *process {
 
 // run returns when the command has exited. The error says why it never became ready.
 func (s *Server) run(p *process) error {
+	if s.dial != nil {
+		return s.connect(p)
+	}
 	cmd := exec.Command(s.o.Command[0], s.o.Command[1:]...)
 	cmd.Env, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = s.o.Env, s.o.Output, s.o.Output, time.Second
 	began := time.Now()

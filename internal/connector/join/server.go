@@ -33,6 +33,10 @@ type ServerOptions struct {
 	// Probe extends ResponseTimeout while the server answers other requests. It suits a protocol
 	// whose calls are silent until their result.
 	Probe bool
+	// Token is the bearer token that the server requires; it may be empty.
+	Token string
+	// FollowRedirects repeats a request that the server redirects within its origin with 307 or 308.
+	FollowRedirects bool
 	// Logger may be nil.
 	Logger *slog.Logger
 }
@@ -49,26 +53,30 @@ type Server struct {
 	o         ServerOptions
 	transport *http.Transport
 	attach    func(context.Context, io.WriteCloser, io.ReadCloser) error // nil: wait for the URL's port
+	// parent is set for a child, and dial for a session.
+	parent *Server
+	dial   func(start, life context.Context) (<-chan struct{}, error)
 	// prepared is set after [Connector.Prepare], whose requests have their own time limits.
 	prepared atomic.Bool
 	// exitWait is how long a failed start waits for the command's exit status, and probeTimeout how
 	// long the server's port may take to accept a connection.
 	exitWait, probeTimeout time.Duration
 
-	mu      sync.Mutex
-	closed  bool
-	users   int
-	idleFor uint64 // counts the idle periods, so that a late timer of an earlier one has no effect
-	timer   *time.Timer
-	idled   func()   // may be nil
-	current *process // the last start; may be nil
+	mu       sync.Mutex
+	closed   bool
+	children map[*Server]bool
+	users    int
+	idleFor  uint64 // counts the idle periods, so that a late timer of an earlier one has no effect
+	timer    *time.Timer
+	idled    func()   // may be nil
+	current  *process // the last start; may be nil
 }
 
 // NewServer returns a server whose command is not running yet.
 func NewServer(o ServerOptions) *Server {
 	o.Logger = cmp.Or(o.Logger, slog.New(slog.DiscardHandler))
 	o.StartTimeout, o.StopTimeout = cmp.Or(o.StartTimeout, time.Minute), cmp.Or(o.StopTimeout, 10*time.Second)
-	return &Server{o: o, transport: newTransport(), exitWait: time.Second, probeTimeout: time.Second}
+	return &Server{o: o, children: map[*Server]bool{}, transport: newTransport(), exitWait: time.Second, probeTimeout: time.Second}
 }
 
 // URL returns a copy of the server's URL; nil for a [StdioConnector].
@@ -97,23 +105,14 @@ func (s *Server) Running() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	p := s.current
-	return len(s.o.Command) == 0 || p != nil && isClosed(p.ready) && p.ctx.Err() == nil
+	return !s.startsOnDemand() || p != nil && isClosed(p.ready) && p.ctx.Err() == nil
 }
 
 // Acquire starts the command if necessary, waits until it is ready, and keeps it running until
 // release is called. release may be called twice. Without a command Acquire returns at once.
 func (s *Server) Acquire(ctx context.Context) (release func(), err error) {
-	s.mu.Lock()
-	s.users++
-	s.idleFor++
-	s.mu.Unlock()
-	release = sync.OnceFunc(func() {
-		s.mu.Lock()
-		defer s.mu.Unlock()
-		s.users--
-		s.watchIdle()
-	})
-	if len(s.o.Command) > 0 {
+	release = s.Hold()
+	if s.startsOnDemand() {
 		err = s.awaitReady(ctx)
 	}
 	if err != nil {
@@ -121,6 +120,27 @@ func (s *Server) Acquire(ctx context.Context) (release func(), err error) {
 		return nil, err
 	}
 	return release, nil
+}
+
+func (s *Server) startsOnDemand() bool { return len(s.o.Command) > 0 || s.dial != nil }
+
+// Hold is [Server.Acquire] without the start.
+func (s *Server) Hold() (release func()) {
+	releaseParent := func() {}
+	if s.parent != nil {
+		releaseParent = s.parent.Hold()
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.users++
+	s.idleFor++
+	return sync.OnceFunc(func() {
+		defer releaseParent()
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.users--
+		s.watchIdle()
+	})
 }
 
 func (s *Server) awaitReady(ctx context.Context) error {
@@ -201,7 +221,17 @@ func (s *Server) Close() {
 		s.timer.Stop()
 	}
 	p := s.current
+	var children sync.WaitGroup
+	for child := range s.children {
+		children.Go(child.Close)
+	}
 	s.mu.Unlock()
+	children.Wait()
+	if s.parent != nil {
+		s.parent.mu.Lock()
+		delete(s.parent.children, s)
+		s.parent.mu.Unlock()
+	}
 	if p != nil {
 		p.stop(errClosed)
 		<-p.done

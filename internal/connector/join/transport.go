@@ -66,6 +66,45 @@ type originOnly struct{ s *Server }
 
 // RoundTrip implements [http.RoundTripper].
 func (t originOnly) RoundTrip(req *http.Request) (*http.Response, error) {
+	if t.s.o.Token != "" {
+		req = req.Clone(req.Context())
+		req.Header.Set("Authorization", "Bearer "+t.s.o.Token)
+	}
+	for n := 0; ; n++ {
+		response, err := t.send(req)
+		if err != nil || !t.s.o.FollowRedirects || n == maxRedirects {
+			return response, err
+		}
+		next := redirected(req, response)
+		if next == nil {
+			return response, nil
+		}
+		response.Body.Close()
+		req = next
+	}
+}
+
+const maxRedirects = 3
+
+// redirected returns the request to repeat, or nil unless the redirect keeps the method and the origin.
+func redirected(req *http.Request, response *http.Response) *http.Request {
+	if response.StatusCode != http.StatusTemporaryRedirect && response.StatusCode != http.StatusPermanentRedirect {
+		return nil
+	}
+	to, err := req.URL.Parse(response.Header.Get("Location"))
+	if err != nil || !sameOrigin(to, req.URL) || req.ContentLength != 0 && req.GetBody == nil {
+		return nil
+	}
+	next := req.Clone(req.Context())
+	if next.URL = to; req.ContentLength != 0 {
+		if next.Body, err = req.GetBody(); err != nil {
+			return nil
+		}
+	}
+	return next
+}
+
+func (t originOnly) send(req *http.Request) (*http.Response, error) {
 	if t.s.o.URL == nil || !sameOrigin(req.URL, t.s.o.URL) {
 		if req.Body != nil {
 			req.Body.Close()

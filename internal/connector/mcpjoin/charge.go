@@ -1,10 +1,14 @@
 package mcpjoin
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
+	"io"
 	"net/http"
 
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 	"github.com/aether-gateway/gateway/internal/wire/catalog"
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
@@ -22,8 +26,8 @@ const (
 // forwardCost returns the memory that a request takes beside its body, if it is only passed on.
 func forwardCost(body []byte) int64 { return budget.JSON(body, catalog.Depth).Overhead }
 
-// bridgeCost is forwardCost for a request that the bridge decodes. A tool's arguments stay encoded.
-func bridgeCost(body []byte) int64 {
+// relayCost is forwardCost for a request that a relay decodes. A tool's arguments stay encoded.
+func relayCost(body []byte) int64 {
 	var call struct {
 		Params struct{ Arguments json.RawMessage }
 	}
@@ -33,9 +37,48 @@ func bridgeCost(body []byte) int64 {
 	return 2*int64(len(body)) + budget.JSON(body, budget.AllLevels).Overhead - encoded
 }
 
+// admitting returns a handler that charges each request and its response. The request of next has its
+// body in memory. cost returns the further memory that next needs for it.
+func admitting(next http.Handler, cost func(body []byte) int64) http.Handler {
+	memory := budget.New(0)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		// Any client of the HTTP proxy can call the connector, not only the gateway's MCP endpoint.
+		if r.URL.RequestURI() != "/" {
+			httpcall.Fail(w, httpcall.Errorf(httpcall.Denied, "an MCP connector serves only the path /"))
+			return
+		}
+		claim := memory.Claim(address.Owner(r.Header.Get(client.HTTPCallerHeader)))
+		defer claim.Release()
+		if body, ok := admit(w, r, claim, cost); ok {
+			next.ServeHTTP(chargingWriter{w, claim}, withBody(r, body))
+		}
+	})
+}
+
+// bodyOf returns the body of a request from [withBody], without a copy.
+func bodyOf(r *http.Request) []byte {
+	body, _ := r.Body.(memoryBody)
+	return body.all
+}
+
+type memoryBody struct {
+	io.ReadCloser
+	all []byte
+}
+
+func withBody(r *http.Request, body []byte) *http.Request {
+	r = r.Clone(r.Context())
+	r.Body, r.ContentLength = http.NoBody, int64(len(body))
+	if len(body) > 0 {
+		r.GetBody = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(body)), nil }
+		r.Body = memoryBody{io.NopCloser(bytes.NewReader(body)), body}
+	}
+	return r
+}
+
 // admit reads a request's body and charges its operations, or answers the request and returns false.
 // The gateway charges only its own memory, and a call over the HTTP proxy can have a far larger body.
-func (h *handler) admit(w http.ResponseWriter, r *http.Request, claim *budget.Claim) (body []byte, ok bool) {
+func admit(w http.ResponseWriter, r *http.Request, claim *budget.Claim, cost func([]byte) int64) (body []byte, ok bool) {
 	body, err := claim.ReadAll(http.MaxBytesReader(nil, r.Body, maxBody))
 	rejected, full := errors.AsType[*wireerr.Error](err)
 	if err != nil && !full {
@@ -47,7 +90,7 @@ func (h *handler) admit(w http.ResponseWriter, r *http.Request, claim *budget.Cl
 		operations, rejected = budget.JSON(body, 1).Operations()
 	}
 	if rejected == nil {
-		rejected = claim.Grow(int64(operations)*operationCost + h.cost(body))
+		rejected = claim.Grow(int64(operations)*operationCost + cost(body))
 	}
 	switch {
 	case rejected == nil:

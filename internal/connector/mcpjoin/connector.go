@@ -6,7 +6,9 @@ package mcpjoin
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"time"
 
@@ -19,6 +21,8 @@ import (
 
 // readTimeout bounds the reading of the catalog, once the server is ready.
 const readTimeout = 30 * time.Second
+
+var errSilent = fmt.Errorf("no answer within %s", readTimeout)
 
 // The bounds of a card's summary, which has to fit into 64 KiB. The catalog has the whole texts.
 const (
@@ -35,34 +39,59 @@ type HTTP struct {
 
 	server *join.Server
 	owners *owners
+	relay  *relay // set in place of owners for a server of the HTTP+SSE transport
 }
 
 var _ join.Connector = (*HTTP)(nil)
 
 // Prepare implements [join.Connector].
 func (h *HTTP) Prepare(ctx context.Context, server *join.Server, o *client.Options) error {
-	if err := prepare(ctx, server, join.Forward(server), forwardCost, o); err != nil {
-		return err
-	}
-	h.server, h.owners = server, &owners{next: o.HTTPHandler, ready: make(chan struct{})}
-	o.HTTPHandler = h.owners
-	return nil
-}
-
-// Serve implements [join.Connector].
-func (h *HTTP) Serve(ctx context.Context, c *client.Client, ready func()) error {
-	h.owners.loadKey(ctx, c.Keys(client.KeySpace{}), h.server.Logger())
-	return h.HTTP.Serve(ctx, c, ready)
-}
-
-// prepare reads the catalog of the server behind next, and sets the card and the handler.
-func prepare(ctx context.Context, server *join.Server, next http.Handler, cost func([]byte) int64, o *client.Options) error {
 	release, err := server.Acquire(ctx)
 	if err != nil {
 		return err
 	}
 	defer release()
-	ctx, cancel := context.WithTimeoutCause(ctx, readTimeout, fmt.Errorf("no answer within %s", readTimeout))
+	next := join.Forward(server)
+	stored, err := readCatalog(ctx, server, next)
+	if err != nil {
+		return h.prepareSSE(ctx, server, o, err)
+	}
+	o.Card = cardOf(stored)
+	h.server, h.owners = server, &owners{next: newHandler(stored, server, next), ready: make(chan struct{})}
+	o.HTTPHandler = h.owners
+	return nil
+}
+
+// prepareSSE tries the older transport, as a stock client does. cause is why the current one has failed.
+func (h *HTTP) prepareSSE(ctx context.Context, server *join.Server, o *client.Options, cause error) error {
+	if errors.Is(cause, errSilent) {
+		return cause
+	}
+	probe, cancel := context.WithTimeout(ctx, handshakePatience)
+	_, output, err := dialSSE(probe, probe, server, "")
+	if cancel(); err != nil {
+		return cause
+	}
+	_, _ = io.Copy(io.Discard, output) // until the cancellation has ended it
+	h.relay = sseRelay(server)
+	defer h.relay.seats.shared.server.Stop()
+	server.Logger().Info("the server speaks the HTTP+SSE transport; each caller gets a session of its own")
+	return h.relay.prepare(ctx, o)
+}
+
+// Serve implements [join.Connector].
+func (h *HTTP) Serve(ctx context.Context, c *client.Client, ready func()) error {
+	if h.relay != nil {
+		defer h.relay.close()
+	} else {
+		h.owners.loadKey(ctx, c.Keys(client.KeySpace{}), h.server.Logger())
+	}
+	return h.HTTP.Serve(ctx, c, ready)
+}
+
+// readCatalog reads the catalog of the running server behind next.
+func readCatalog(ctx context.Context, server *join.Server, next http.Handler) (*catalog.Catalog, error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, readTimeout, errSilent)
 	defer cancel()
 	at := "on standard input"
 	if u := server.URL(); u != nil {
@@ -71,13 +100,12 @@ func prepare(ctx context.Context, server *join.Server, next http.Handler, cost f
 	done := server.Waiting("the handshake and the lists of the MCP server "+at, readTimeout)
 	stored, omitted, err := catalog.Read(ctx, next)
 	if done(); err != nil {
-		return fmt.Errorf("the server %s does not answer as an MCP server: %w", at, cmp.Or(context.Cause(ctx), err))
+		return nil, fmt.Errorf("the server %s does not answer as an MCP server: %w", at, cmp.Or(context.Cause(ctx), err))
 	}
 	for _, reason := range omitted {
 		server.Logger().Warn("a list is not stored, so a request for it starts the server", "reason", reason)
 	}
-	o.Card, o.HTTPHandler = cardOf(stored), newHandler(stored, server, next, cost)
-	return nil
+	return stored, nil
 }
 
 // cardOf returns a card that shows the tools as skills.

@@ -1,26 +1,21 @@
 package mcpjoin
 
 import (
-	"bytes"
 	"context"
 	"crypto/sha256"
-	"io"
 	"net/http"
 	"strings"
 	"sync"
 
-	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/connector/join"
-	"github.com/aether-gateway/gateway/internal/wire/address"
-	"github.com/aether-gateway/gateway/internal/wire/budget"
 	"github.com/aether-gateway/gateway/internal/wire/catalog"
 	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 const (
 	// maxBody bounds a request; a larger one is rejected.
-	maxBody = 16 << 20
+	maxBody = catalog.MaxRequest
 	// maxSessions bounds the deferred sessions that have begun. The oldest is forgotten, and begins
 	// again with its next request.
 	maxSessions = 10_000
@@ -30,9 +25,7 @@ const (
 type handler struct {
 	stored *catalog.Catalog
 	server *join.Server
-	next   http.Handler            // starts the server
-	cost   func(body []byte) int64 // the memory that next needs for a request
-	memory *budget.Budget
+	next   http.Handler // starts the server
 
 	mu       sync.Mutex
 	sessions fifo.Map[sessionKey, *session]
@@ -48,23 +41,12 @@ type session struct {
 	id    string
 }
 
-func newHandler(stored *catalog.Catalog, server *join.Server, next http.Handler, cost func([]byte) int64) *handler {
-	return &handler{stored: stored, server: server, next: next, cost: cost, memory: budget.New(0), sessions: fifo.New[sessionKey, *session](maxSessions)}
+func newHandler(stored *catalog.Catalog, server *join.Server, next http.Handler) http.Handler {
+	return admitting(&handler{stored: stored, server: server, next: next, sessions: fifo.New[sessionKey, *session](maxSessions)}, forwardCost)
 }
 
 func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	// Any client of the HTTP proxy can call the connector, not only the gateway's MCP endpoint.
-	if r.URL.RequestURI() != "/" {
-		httpcall.Fail(w, httpcall.Errorf(httpcall.Denied, "an MCP connector serves only the path /"))
-		return
-	}
-	claim := h.memory.Claim(address.Owner(r.Header.Get(client.HTTPCallerHeader)))
-	defer claim.Release()
-	body, ok := h.admit(w, r, claim)
-	if !ok {
-		return
-	}
-	w = chargingWriter{w, claim}
+	body := bodyOf(r)
 	deferred, isDeferred := catalog.ParseDeferred(r.Header.Get(catalog.SessionHeader))
 	if isDeferred && !deferred.BelongsTo(ownerOf(r)) {
 		catalog.NoSession(w)
@@ -80,16 +62,7 @@ func (h *handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		h.serveDeferred(w, r, body, deferred)
 		return
 	}
-	h.next.ServeHTTP(w, withBody(r, body))
-}
-
-func withBody(r *http.Request, body []byte) *http.Request {
-	r = r.Clone(r.Context())
-	r.Body, r.ContentLength = http.NoBody, int64(len(body))
-	if len(body) > 0 {
-		r.Body = io.NopCloser(bytes.NewReader(body))
-	}
-	return r
+	h.next.ServeHTTP(w, r)
 }
 
 func (h *handler) forgetSessions() {

@@ -3,65 +3,171 @@ package mcpjoin
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
-	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+	"github.com/aether-gateway/gateway/internal/base/version"
 )
 
 const (
-	// discoverTimeout is how long server/discover may be unanswered before the server also gets initialize.
-	discoverTimeout = 5 * time.Second
-	// legacyRevision is the last revision that begins with initialize.
-	legacyRevision = "2025-11-25"
+	// handshakePatience is how long one handshake may be unanswered before the server also gets the other.
+	handshakePatience = 5 * time.Second
+	// maxPrepared bounds the resources that a link subscribes to, and maxPages the pages of a list.
+	maxPrepared = 10_000
+	maxPages    = 100
 )
 
-var errLegacy = errors.New("the server needs initialize")
-
-type reply struct {
-	result sdk.Result
-	err    error
+func self() object {
+	return object{"name": encode("aether-gateway-join"), "version": encode(version.Version())}
 }
 
-// handshake returns the middleware for one connect, which start limits.
-//
-// A server that is silent after server/discover is either old or still starting. After patience it
-// therefore gets initialize too, while server/discover stays open. If it accepts initialize, that
-// begins the session. Otherwise its answer to server/discover does.
-func handshake(start context.Context, self *sdk.Implementation, patience time.Duration) sdk.Middleware {
-	return func(next sdk.MethodHandler) sdk.MethodHandler {
-		var initialized *reply // the library sends both methods from one goroutine
-		return func(ctx context.Context, method string, req sdk.Request) (sdk.Result, error) {
-			if method == "initialize" && initialized != nil {
-				return initialized.result, initialized.err
+// ownParams returns the parameters for a request of the connector's own.
+func ownParams(isModern bool) object {
+	if !isModern {
+		return object{}
+	}
+	return object{}.with("_meta", map[string]any{metaVersion: modern, metaClient: self(), metaCapabilities: object{}})
+}
+
+// handshake begins the session in the preferred revision, or else in the other. A server that is silent
+// is either still starting or ignores the method, so the first attempt stays open during the second.
+func (l *link) handshake(ctx context.Context, preferModern bool) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	type outcome struct {
+		modern bool
+		about  object
+		err    error
+	}
+	outcomes := make(chan outcome, 2)
+	try := func(isModern bool) {
+		about, err := l.greet(ctx, isModern)
+		outcomes <- outcome{isModern, about, err}
+	}
+	go try(preferModern)
+	var failures []error
+	for second := time.After(handshakePatience); len(failures) < 2; {
+		select {
+		case <-second:
+		case o := <-outcomes:
+			if o.err == nil {
+				l.modern, l.about = o.modern, o.about
+				return l.begin(ctx)
 			}
-			session, ok := req.GetSession().(*sdk.ClientSession)
-			if !ok || method != "server/discover" || initialized != nil {
-				return next(ctx, method, req)
-			}
-			ctx, cancel := context.WithCancel(ctx)
-			defer cancel()
-			discovered := make(chan reply, 1)
-			go func() {
-				result, err := next(ctx, method, req)
-				discovered <- reply{result, err}
-			}()
-			select {
-			case r := <-discovered:
-				return r.result, r.err
-			case <-time.After(patience):
-			}
-			result, err := next(start, "initialize", &sdk.InitializeRequest{Session: session, Params: &sdk.InitializeParams{
-				ProtocolVersion: legacyRevision, ClientInfo: self, Capabilities: &sdk.ClientCapabilities{},
-			}})
-			if initialized = (&reply{result, err}); err == nil {
-				return nil, errLegacy
-			}
-			select {
-			case r := <-discovered:
-				return r.result, r.err
-			case <-time.After(discoverTimeout):
-				return nil, errLegacy
-			}
+			failures = append(failures, o.err)
+		}
+		if second != nil {
+			second = nil
+			go try(!preferModern)
 		}
 	}
+	if errors.Is(failures[0], failures[1]) {
+		return failures[0]
+	}
+	return errors.Join(failures...)
+}
+
+// greet returns the server's description, in the form of the result of initialize.
+func (l *link) greet(ctx context.Context, isModern bool) (object, error) {
+	if !isModern {
+		// Any host may call later, so the connector declares all that it can pass on.
+		capabilities := map[string]any{"sampling": object{}, "elicitation": map[string]object{"form": {}, "url": {}}}
+		if l.owner != "" {
+			capabilities["roots"] = map[string]bool{"listChanged": true}
+		}
+		return l.ask(ctx, "initialize", object{"protocolVersion": encode(legacy), "capabilities": encode(capabilities), "clientInfo": encode(self())})
+	}
+	found, err := l.ask(ctx, "server/discover", ownParams(true))
+	if err != nil {
+		return nil, err
+	}
+	if !slices.Contains(member[[]string](found, "supportedVersions"), modern) {
+		return nil, errors.New("the server does not have the revision " + modern)
+	}
+	about := found.without("supportedVersions", "resultType", "ttlMs", "cacheScope", "_meta")
+	if about["serverInfo"] = found.child("_meta")[metaServer]; about["serverInfo"] == nil {
+		about["serverInfo"] = encode(map[string]string{"name": "unnamed", "version": ""})
+	}
+	return about, nil
+}
+
+// begin ends the handshake. A server of the modern revision reports changes only on request.
+func (l *link) begin(ctx context.Context) error {
+	if !l.modern {
+		return l.send(ctx, message{Method: "notifications/initialized"})
+	}
+	if filter := offered(l.about, filter{Tools: true, Prompts: true, Resources: true}); filter.Tools || filter.Prompts || filter.Resources {
+		return l.send(ctx, message{ID: encode("lists"), Method: methodListen, Params: ownParams(true).with("notifications", filter)})
+	}
+	return nil
+}
+
+// once runs a setting of the server, unless it has succeeded before.
+func (l *link) once(setting string, run func() error) error {
+	l.mu.Lock()
+	done, full := l.prepared[setting], len(l.prepared) >= maxPrepared
+	l.mu.Unlock()
+	switch {
+	case done:
+		return nil
+	case full:
+		return errorf(codeInvalidParams, "the server has %d subscriptions already", maxPrepared)
+	}
+	err := run()
+	if err == nil {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.prepared[setting] = true
+	}
+	return err
+}
+
+// enableLog asks a server for all its log messages. Each host gets those of its own level.
+func (l *link) enableLog(ctx context.Context) {
+	if !l.modern && l.about.child("capabilities")["logging"] != nil {
+		_ = l.once("log", func() error { // the call proceeds without a log
+			_, err := l.ask(ctx, "logging/setLevel", object{"level": encode("debug")})
+			return err
+		})
+	}
+}
+
+// watch subscribes to a resource for as long as the link lasts.
+func (l *link) watch(ctx context.Context, uri string) error {
+	key := "resource " + digest(uri)
+	return l.once(key, func() error {
+		if l.modern {
+			return l.send(ctx, message{ID: encode(key), Method: methodListen, Params: ownParams(true).with("notifications", filter{URIs: []string{uri}})})
+		}
+		_, err := l.ask(ctx, "resources/subscribe", object{"uri": encode(uri)})
+		return err
+	})
+}
+
+// schemaOf returns a tool's input schema, or nil if the server does not list it.
+func (l *link) schemaOf(ctx context.Context, tool string) object {
+	l.mu.Lock()
+	schemas := l.schemas
+	l.mu.Unlock()
+	if schemas != nil {
+		return schemas[tool]
+	}
+	schemas, params := map[string]object{}, ownParams(l.modern)
+	for range maxPages {
+		page, err := l.ask(ctx, "tools/list", params)
+		if err != nil {
+			return nil
+		}
+		for _, t := range member[[]object](page, "tools") {
+			schemas[t.text("name")] = t.child("inputSchema")
+		}
+		if page.text("nextCursor") == "" {
+			break
+		}
+		params["cursor"] = page["nextCursor"]
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.schemas = schemas
+	return schemas[tool]
 }

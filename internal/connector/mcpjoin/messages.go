@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"log/slog"
 
 	"github.com/modelcontextprotocol/go-sdk/jsonrpc"
@@ -25,25 +24,9 @@ const (
 // session that all callers share. It replaces an invalid or oversized response by an error for its
 // call, and skips other lines, such as a greeting.
 type messageReader struct {
-	io.Closer
 	lines *bufio.Reader
 	limit int
 	log   *slog.Logger
-
-	pending []byte // of the current message
-}
-
-func (m *messageReader) Read(p []byte) (int, error) {
-	for len(m.pending) == 0 {
-		var err error
-		m.pending, err = m.next()
-		if len(m.pending) == 0 && err != nil {
-			return 0, err
-		}
-	}
-	n := copy(p, m.pending)
-	m.pending = m.pending[n:]
-	return n, nil
 }
 
 // next reads one line, and returns the message for it, if there is one.
@@ -103,14 +86,9 @@ func (o *outline) add(piece []byte) {
 
 // failure returns an error response in place of the outlined response, or nil for any other line.
 func (o *outline) failure(cause *httpcall.Error) []byte {
-	message, _ := jsonrpc.DecodeMessage(o.text) // nil if it is invalid
-	response, ok := message.(*jsonrpc.Response)
-	if !ok {
+	var m message
+	if json.Unmarshal(o.text, &m) != nil || m.Version != "2.0" || m.ID == nil || m.Method != "" {
 		return nil
 	}
-	line, err := jsonrpc.EncodeMessage(&jsonrpc.Response{ID: response.ID, Error: rpcError(cause)})
-	if err != nil {
-		return nil
-	}
-	return append(line, '\n')
+	return message{ID: m.ID, Error: failure(cause)}.line()
 }

@@ -1,73 +1,75 @@
 package mcpjoin
 
 import (
-	"bufio"
 	"context"
 	"fmt"
 	"io"
-	"net/http"
-	"sync"
-
-	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/connector/join"
 )
 
-// Stdio joins a server that speaks MCP on its standard input and output. It is that server's only
-// client, and offers it to all callers as a stateless HTTP server. The zero value is ready to use.
+// Stdio joins a server that speaks MCP on its standard input and output, and offers it as a streamable
+// HTTP server. The zero value is ready to use.
 type Stdio struct {
-	join.HTTP // for Serve
+	// MaxCallers gives each caller a process of its own, and bounds their number. With 0, all callers
+	// share one process.
+	MaxCallers int
 
-	server   *join.Server
-	progress progressRoutes
-
-	mu      sync.Mutex
-	session *sdk.ClientSession // of the latest process
-	bridge  http.Handler
+	relay *relay
 }
 
 var _ join.StdioConnector = (*Stdio)(nil)
 
 // Prepare implements [join.Connector].
 func (s *Stdio) Prepare(ctx context.Context, server *join.Server, o *client.Options) error {
-	s.server = server
-	return prepare(ctx, server, http.HandlerFunc(s.serveHTTP), bridgeCost, o)
+	s.relay = newRelay()
+	s.relay.seats = &seats{shared: &seat{server: server}, limit: s.MaxCallers, own: map[string]*seat{}, spawn: func(own *seat, owner string) *join.Server {
+		return server.Child(func(ctx context.Context, stdin io.WriteCloser, stdout io.ReadCloser) error {
+			return s.attach(ctx, own, owner, stdin, stdout)
+		})
+	}}
+	if err := s.relay.prepare(ctx, o); err != nil {
+		return err
+	}
+	if s.MaxCallers == 0 {
+		server.Logger().Info("all callers share one process and its state; --per-caller gives each its own")
+		return nil
+	}
+	server.Stop() // it has served only to read the catalog
+	server.Logger().Info("each caller gets a process of its own", "max_callers", s.MaxCallers)
+	return nil
 }
 
 // Attach implements [join.StdioConnector]. The session ends with the process's output.
 func (s *Stdio) Attach(ctx context.Context, stdin io.WriteCloser, stdout io.ReadCloser) error {
-	self := &sdk.Implementation{Name: "aether-gateway-join", Version: version.Version()}
-	c := sdk.NewClient(self, &sdk.ClientOptions{
-		Capabilities: &sdk.ClientCapabilities{}, ProgressNotificationHandler: s.progress.deliver,
-	})
-	c.AddSendingMiddleware(handshake(ctx, self, discoverTimeout), uncached)
-	options := &sdk.ClientSessionOptions{}
-	s.mu.Lock()
-	if s.session != nil {
-		options.ProtocolVersion = s.session.InitializeResult().ProtocolVersion
-	}
-	s.mu.Unlock()
-	messages := &messageReader{Closer: stdout, lines: bufio.NewReader(stdout), limit: maxMessage, log: s.server.Logger()}
-	session, err := c.Connect(ctx, &sdk.IOTransport{Reader: messages, Writer: stdin, MaxLineLength: -1}, options)
-	if err != nil {
+	return s.attach(ctx, s.relay.seats.shared, "", stdin, stdout)
+}
+
+func (s *Stdio) attach(ctx context.Context, to *seat, owner string, stdin io.Writer, stdout io.Reader) error {
+	if err := to.attach(ctx, stdin, stdout, owner, s.relay.hub, s.relay.seats.shared.server.Logger()); err != nil {
 		return fmt.Errorf("the MCP handshake on standard input and output failed: %w", err)
 	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.session, s.bridge = session, newBridge(session, &s.progress)
 	return nil
 }
 
-func (s *Stdio) serveHTTP(w http.ResponseWriter, r *http.Request) {
-	release, ok := s.server.AcquireFor(w, r)
-	if !ok {
-		return
+// Serve implements [join.Connector].
+func (s *Stdio) Serve(ctx context.Context, c *client.Client, ready func()) error {
+	defer s.relay.close()
+	return join.HTTP{}.Serve(ctx, c, ready)
+}
+
+// prepare reads the handshake and the catalog from the shared seat, and sets the card and the handler.
+func (y *relay) prepare(ctx context.Context, o *client.Options) error {
+	l, release, err := y.seats.acquire(ctx, host{})
+	if err != nil {
+		return err
 	}
 	defer release()
-	s.mu.Lock()
-	bridge := s.bridge
-	s.mu.Unlock()
-	bridge.ServeHTTP(w, r)
+	y.about = l.about
+	if y.stored, err = readCatalog(ctx, y.seats.shared.server, y); err != nil {
+		return err
+	}
+	o.Card, o.HTTPHandler = cardOf(y.stored), admitting(y, relayCost)
+	return nil
 }

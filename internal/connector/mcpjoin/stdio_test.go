@@ -10,10 +10,8 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
-	"time"
 
 	"github.com/modelcontextprotocol/go-sdk/jsonrpc"
-	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -56,14 +54,13 @@ func TestHandshakeWithASilentServer(t *testing.T) {
 						}
 					}
 				}()
-				self := &sdk.Implementation{Name: "test"}
-				client := sdk.NewClient(self, nil)
-				client.AddSendingMiddleware(handshake(ctx, self, 100*time.Millisecond))
-				session, err := client.Connect(ctx, &sdk.IOTransport{Reader: stdout, Writer: stdin}, nil)
+				defer responses.Close()
+				defer requests.Close()
+				l := newLink(stdin, stdout, "", newHub(), slog.New(slog.DiscardHandler))
+				err := l.handshake(ctx, true)
 				got := fmt.Sprint(err)
 				if err == nil {
-					defer session.Close()
-					got = session.InitializeResult().ProtocolVersion
+					got = map[bool]string{true: modern, false: legacy}[l.modern]
 				}
 				if !strings.Contains(got, c.want) {
 					t.Errorf("got %s, want %s", got, c.want)
@@ -74,11 +71,14 @@ func TestHandshakeWithASilentServer(t *testing.T) {
 }
 
 func readMessages(t *testing.T, output string) string {
-	all, err := io.ReadAll(&messageReader{lines: bufio.NewReaderSize(strings.NewReader(output), 16), limit: 200, log: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		t.Fatal(err)
+	t.Helper()
+	var all strings.Builder
+	for m := (&messageReader{lines: bufio.NewReaderSize(strings.NewReader(output), 16), limit: 200, log: slog.New(slog.DiscardHandler)}); ; {
+		line, err := m.next()
+		if all.Write(line); err != nil {
+			return all.String()
+		}
 	}
-	return string(all)
 }
 
 func TestABadLineFailsOnlyItsCall(t *testing.T) {

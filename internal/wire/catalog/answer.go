@@ -16,6 +16,9 @@ const (
 	CodeServer = -32000
 )
 
+// MaxRequest bounds the body of a request to a joined server.
+const MaxRequest = 16 << 20
+
 // Depth is the level to which this package decodes a request.
 const Depth = 2
 
@@ -130,7 +133,7 @@ func (c *Catalog) legacyResult(h http.Header, m *message, owner string) object {
 		result["protocolVersion"] = encode(asked)
 	}
 	if c.Sessions {
-		h.Set(SessionHeader, deferredSession(m.Params, owner))
+		h.Set(SessionHeader, NewDeferred(m.Params, owner))
 	}
 	return result
 }
@@ -144,6 +147,11 @@ func (c *Catalog) modernResult(m *message) object {
 		result["resultType"], result["ttlMs"], result["cacheScope"] = encode("complete"), encode(0), encode("private")
 	}
 	return result
+}
+
+// List returns the stored result for a request, or nil if there is none.
+func (c *Catalog) List(method string, params map[string]json.RawMessage) map[string]json.RawMessage {
+	return c.listResult(&message{Method: method, Params: params})
 }
 
 func (c *Catalog) listResult(m *message) object {

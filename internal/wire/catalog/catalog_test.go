@@ -116,7 +116,7 @@ func TestEndlessListIsOmitted(t *testing.T) {
 // A connector chooses the document, and a caller the body and the session id.
 func FuzzAnswer(f *testing.F) {
 	c, _ := read(f)
-	f.Add(c.Encode(), legacy, request("initialize", "{}"), deferredSession(nil, ""))
+	f.Add(c.Encode(), legacy, request("initialize", "{}"), NewDeferred(nil, ""))
 	f.Add([]byte(`{"initialize":{"capabilities":{"tools":null}},"lists":{"other":[]}}`), "", request("other", "{}"), deferredPrefix)
 	f.Add([]byte(`{"discover":{"capabilities":7}}`), modern, "{", "real")
 	f.Fuzz(func(t *testing.T, document []byte, version, body, session string) {

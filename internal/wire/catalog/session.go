@@ -21,8 +21,14 @@ const (
 	maxDeferredParams = 2 << 10
 )
 
-func deferredSession(params object, owner string) string {
+// NewDeferred returns the id of a new session of an owner, for the parameters of initialize.
+func NewDeferred(params map[string]json.RawMessage, owner string) string {
 	encoded := encode(params)
+	if len(encoded) > maxDeferredParams { // clientInfo can hold icons
+		short := initializeParams()
+		short["capabilities"] = params["capabilities"]
+		encoded = encode(short)
+	}
 	if len(encoded) > maxDeferredParams {
 		encoded = encode(initializeParams())
 	}
@@ -39,6 +45,9 @@ type Deferred struct {
 	params     object
 	nonce, tag string
 }
+
+// Capabilities returns those that the client has declared.
+func (d Deferred) Capabilities() json.RawMessage { return d.params["capabilities"] }
 
 // BelongsTo reports whether the session was issued to an owner. An id of release 0.2.0 names none. A
 // forged id gains nothing, because the connector begins a separate session for each owner.

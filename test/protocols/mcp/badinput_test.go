@@ -65,7 +65,7 @@ func TestBadRequestsGetJSONRPCErrors(t *testing.T) {
 		want("another workspace", g.do(g.user("bob", "bank"), g.request(url, list)), http.StatusForbidden, "ERR_PERMISSION_DENIED")
 		want("foreign origin", g.do(ann, g.request(url, list, "Origin", "https://foreign.example")), http.StatusForbidden, "ERR_PERMISSION_DENIED")
 		want("foreign host", g.do(ann, g.request(url, list, "Host", "foreign.example")), http.StatusForbidden, "ERR_PERMISSION_DENIED")
-		want("oversized", g.do(ann, g.request(url, strings.Repeat(" ", 3<<20), "Expect", "100-continue")), http.StatusRequestEntityTooLarge, "ERR_PAYLOAD_TOO_LARGE")
+		want("oversized", g.do(ann, g.request(url, strings.Repeat(" ", 16<<20+1), "Expect", "100-continue")), http.StatusRequestEntityTooLarge, "ERR_PAYLOAD_TOO_LARGE")
 		for _, rest := range []string{"/other", "/%2E%2E/other", "/..%2Fother"} {
 			want(rest, g.do(ann, g.request(url+rest, list)), http.StatusNotFound, "ERR_NOT_FOUND")
 		}

@@ -47,6 +47,7 @@ func TestOfficialSoftware(t *testing.T) {
 	t.Run("JavaScript client", func(t *testing.T) { testJavaScriptClient(t, nodeProject(dir)) })
 	for revision, stateless := range map[string]string{legacy: "false", modern: "true"} {
 		t.Run("conformance "+revision, func(t *testing.T) {
+			t.Parallel()
 			// The suite sends no credential.
 			g, addr := startGateway(t, "AETHER_AUTH_ANONYMOUS=true"), freeAddr(t)
 			start(t, nil, server, "-http", addr, "-stateless="+stateless)
@@ -55,6 +56,10 @@ func TestOfficialSoftware(t *testing.T) {
 			direct := conformance(t, nodeProject(dir), "http://"+addr, revision)
 			if diff := cmp.Diff(direct, conformance(t, nodeProject(dir), joined, revision)); diff != "" {
 				t.Errorf("the results differ (-direct +joined):\n%s", diff)
+			}
+			stdio, _ := g.join("stdio", "--mcp-stdio", "--per-caller", "--", server)
+			if diff := cmp.Diff(direct, conformance(t, nodeProject(dir), stdio, revision)); diff != "" {
+				t.Errorf("the results differ (-direct +stdio):\n%s", diff)
 			}
 		})
 	}

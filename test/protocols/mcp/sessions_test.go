@@ -63,11 +63,10 @@ func TestSessionBelongsToItsCaller(t *testing.T) {
 	t.Parallel()
 	g := startGateway(t)
 	testSessionOwner(t, g, g)
-	// These endpoints have no session that a caller could take.
 	stdio, _ := g.join("files", serverKinds["stdio"](t)...)
-	for _, url := range []string{stdio, g.url + "/mcp/ws/shop"} {
-		if r := g.do(g.user("ann", "shop"), g.request(url, initialize)); r.status != http.StatusOK || r.header.Get("Mcp-Session-Id") != "" {
-			t.Errorf("%s: %+v", url, r)
-		}
+	g.wantOnlyAnn(stdio, g.do(g.user("ann", "shop"), g.request(stdio, initialize)).header.Get("Mcp-Session-Id"))
+	// This endpoint has no session that a caller could take.
+	if r := g.do(g.user("ann", "shop"), g.request(g.url+"/mcp/ws/shop", initialize)); r.status != http.StatusOK || r.header.Get("Mcp-Session-Id") != "" {
+		t.Errorf("%+v", r)
 	}
 }

@@ -46,12 +46,12 @@ func TestCallersShareNoCachedResult(t *testing.T) {
 	requests, stdin := io.Pipe()
 	stdout, responses := io.Pipe()
 	go servePersonally(requests, responses)
-	s := &Stdio{server: join.NewServer(join.ServerOptions{})}
-	defer s.server.Close()
+	defer stdin.Close()
+	s := &Stdio{relay: newRelay()}
+	s.relay.seats = &seats{shared: &seat{server: join.NewServer(join.ServerOptions{})}}
 	if err := s.Attach(t.Context(), stdin, stdout); err != nil {
 		t.Fatal(err)
 	}
-	defer s.session.Close()
 	for _, method := range []string{"resources/read", "tools/list", "prompts/list", "resources/list", "resources/templates/list"} {
 		for _, caller := range []string{"ann", "bob"} {
 			body := fmt.Sprintf(`{"jsonrpc":"2.0","id":1,"method":%q,"params":{"uri":"test://me"}}`, method)
@@ -59,8 +59,8 @@ func TestCallersShareNoCachedResult(t *testing.T) {
 			r.Header.Set("Content-Type", "application/json")
 			r.Header.Set("Accept", "application/json, text/event-stream")
 			r.Header.Set(client.HTTPCallerHeader, caller)
-			s.serveHTTP(w, r)
-			if got := w.Body.String(); !strings.Contains(got, `"for":"`+caller+`"`) || !strings.Contains(got, `"ttlMs":3600000,"cacheScope":"private"`) {
+			s.relay.ServeHTTP(w, r)
+			if got := w.Body.String(); !strings.Contains(got, `"for":"`+caller+`"`) || !strings.Contains(got, `"ttlMs":3600000`) || !strings.Contains(got, `"cacheScope":"private"`) {
 				t.Errorf("%s of %s: %s", method, caller, got)
 			}
 		}

@@ -1,0 +1,126 @@
+package mcp
+
+import (
+	"bytes"
+	"encoding/json"
+	"net/http"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/wire/catalog"
+)
+
+// headPatience is how long a call may be without a response head before the gateway begins the stream.
+const headPatience = 5 * time.Second
+
+// earlyStream keeps a call alive while its server starts or is silent, because a proxy cuts an idle
+// request. It begins an event stream, and turns the response that follows into events.
+type earlyStream struct {
+	http.ResponseWriter
+	request []byte
+	header  http.Header
+	stop    func() // ends the keep-alives; after it, begun does not change
+	begun   bool
+
+	status int
+	body   bodyKind
+}
+
+// bodyKind is how a response continues a stream that has begun.
+type bodyKind int
+
+const (
+	asIs bodyKind = iota
+	asEvent
+	discarded
+)
+
+// keepAlive wraps the response to a request. The caller must call finish.
+func keepAlive(w http.ResponseWriter, r *http.Request, body []byte) *earlyStream {
+	s := &earlyStream{ResponseWriter: w, request: body, header: http.Header{}}
+	answered := make(chan struct{})
+	var keeper sync.WaitGroup
+	s.stop = sync.OnceFunc(func() {
+		close(answered)
+		keeper.Wait()
+	})
+	keeper.Go(func() {
+		for wait := headPatience; ; wait = httpapi.KeepAlive {
+			select {
+			case <-answered:
+				return
+			case <-time.After(wait):
+			}
+			if !s.begun && !mayStream(r, body) {
+				return
+			} else if !s.begun {
+				s.begun = true
+				w.Header().Set("Content-Type", eventsType)
+				protect(w.Header())
+			}
+			_, _ = w.Write([]byte(": keep-alive\n\n")) // a failure recurs at the response
+			_ = http.NewResponseController(w).Flush()
+		}
+	})
+	return s
+}
+
+// mayStream reports whether a request is a call that needs no header of the server's response.
+func mayStream(r *http.Request, body []byte) bool {
+	var m struct {
+		ID     json.RawMessage
+		Method string
+	}
+	return strings.Contains(strings.Join(r.Header.Values("Accept"), ","), eventsType) &&
+		json.Unmarshal(body, &m) == nil && m.ID != nil && m.Method != "" && m.Method != "initialize"
+}
+
+func (s *earlyStream) Header() http.Header {
+	if s.stop(); s.begun {
+		return s.header
+	}
+	return s.ResponseWriter.Header()
+}
+
+func (s *earlyStream) WriteHeader(status int) {
+	if s.stop(); !s.begun {
+		s.ResponseWriter.WriteHeader(status)
+		return
+	}
+	switch s.status = status; {
+	case strings.HasPrefix(s.header.Get("Content-Type"), jsonType):
+		s.body = asEvent
+		_, _ = s.ResponseWriter.Write([]byte("event: message\ndata: ")) // a failure recurs at the next write
+	case !strings.HasPrefix(s.header.Get("Content-Type"), eventsType):
+		s.body = discarded
+	}
+}
+
+func (s *earlyStream) Write(p []byte) (int, error) {
+	switch s.stop(); s.body {
+	case discarded:
+		return len(p), nil
+	case asEvent: // JSON has line breaks only as white space
+		p = bytes.ReplaceAll(bytes.ReplaceAll(p, []byte("\n"), []byte(" ")), []byte("\r"), []byte(" "))
+	case asIs:
+	}
+	return s.ResponseWriter.Write(p)
+}
+
+// Unwrap is for [http.ResponseController].
+func (s *earlyStream) Unwrap() http.ResponseWriter { return s.ResponseWriter }
+
+func (s *earlyStream) finish() {
+	var last []byte
+	switch s.stop(); s.body {
+	case discarded:
+		last, _ = catalog.Failure(s.request, "UPSTREAM_RESET", "the joined server responded with "+http.StatusText(s.status))
+		last = append([]byte("event: message\ndata: "), last...)
+	case asEvent:
+	case asIs:
+		return
+	}
+	_, _ = s.ResponseWriter.Write(append(last, "\n\n"...)) // fails only if the caller has hung up
+}

@@ -1,0 +1,53 @@
+package mcpjoin
+
+import (
+	"net/http"
+	"slices"
+	"sync"
+)
+
+// modernStatuses are the HTTP statuses that the modern revision gives to errors.
+var modernStatuses = map[int]int{
+	codeNoMethod: http.StatusNotFound, codeInvalidParams: http.StatusBadRequest, codeHeaderMismatch: http.StatusBadRequest,
+	codeMissingCapability: http.StatusBadRequest, codeRevision: http.StatusBadRequest,
+}
+
+// stream is the response to one HTTP request. The operations of a batch share it.
+type stream struct {
+	mu    sync.Mutex
+	w     http.ResponseWriter
+	begun bool
+}
+
+// write adds text to the event stream. After a failure, the request's context ends.
+func (s *stream) write(text []byte) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.begun {
+		s.begun = true
+		s.w.Header().Set("Content-Type", "text/event-stream")
+		s.w.WriteHeader(http.StatusOK)
+	}
+	if _, err := s.w.Write(text); err == nil {
+		_ = http.NewResponseController(s.w).Flush() // the next write fails too
+	}
+}
+
+func (s *stream) event(m message) {
+	s.write(slices.Concat([]byte("event: message\ndata: "), m.line(), []byte("\n")))
+}
+
+// fail sends an error with an HTTP status, or as an event if the stream has begun.
+func (s *stream) fail(status int, m message) {
+	if m.ID == nil {
+		m.ID = encode(nil)
+	}
+	if s.begun {
+		s.event(m)
+		return
+	}
+	s.begun = true
+	s.w.Header().Set("Content-Type", "application/json")
+	s.w.WriteHeader(status)
+	_, _ = s.w.Write(m.line()) // fails only if the caller has hung up
+}
