@@ -26,7 +26,9 @@ func NewDeferred(params map[string]json.RawMessage, owner string) string {
 	encoded := encode(params)
 	if len(encoded) > maxDeferredParams { // clientInfo can hold icons
 		short := initializeParams()
-		short["capabilities"] = params["capabilities"]
+		if capabilities := params["capabilities"]; capabilities != nil {
+			short["capabilities"] = capabilities
+		}
 		encoded = encode(short)
 	}
 	if len(encoded) > maxDeferredParams {
