@@ -12,6 +12,9 @@ var modernStatuses = map[int]int{
 	codeMissingCapability: http.StatusBadRequest, codeRevision: http.StatusBadRequest,
 }
 
+// retryField tells a host how many milliseconds to wait before it reopens a stream that has ended.
+const retryField = "retry: 1000\n"
+
 // stream is the response to one HTTP request. The operations of a batch share it.
 type stream struct {
 	mu    sync.Mutex
@@ -27,6 +30,7 @@ func (s *stream) write(text []byte) {
 		s.begun = true
 		s.w.Header().Set("Content-Type", "text/event-stream")
 		s.w.WriteHeader(http.StatusOK)
+		_, _ = s.w.Write([]byte(retryField)) // a failure recurs below
 	}
 	if _, err := s.w.Write(text); err == nil {
 		_ = http.NewResponseController(s.w).Flush() // the next write fails too
