@@ -14,7 +14,7 @@ import (
 const cancelLimit = time.Second
 
 func (l *calls) open() []store.Task {
-	return l.openTasks(func(t store.Task) bool { return t.ContextID != "" })
+	return l.openTasks(func(t store.Task) bool { return t.Implementation == "solo" || t.Implementation == "replica" })
 }
 
 func (l *calls) finished() bool {

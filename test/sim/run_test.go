@@ -35,7 +35,7 @@ type workload interface {
 }
 
 var workloads = map[string]func(*run) workload{
-	"messages": newMessages, "probes": newProbes, "tasks": newTasks, "calls": newCalls,
+	"messages": newMessages, "probes": newProbes, "tasks": newTasks, "calls": newCalls, "applications": newApplications,
 }
 
 // plan is what a seed has chosen for a run.
