@@ -104,7 +104,7 @@ func (s *Service) entry(ctx context.Context, t *store.Task, pin *pinned, room in
 	if err != nil {
 		return nil, err
 	}
-	folded, err := s.events.FoldUpTo(ctx, t, lastSeq, room-len(payload))
+	folded, err := s.events.Fold(ctx, t, lastSeq, room-len(payload))
 	if err != nil {
 		return nil, err
 	}

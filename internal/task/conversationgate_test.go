@@ -98,6 +98,27 @@ func TestWaitingCallQueuesAgainWhenItWakes(t *testing.T) {
 	})
 }
 
+func TestCallThatAsksAgainReleasesItsConversation(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		c := servedChat(t, busyQueue)
+		asking := c.say("asking")
+		c.starts("asking")
+		spec := &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_INPUT, TimeoutMs: time.Hour.Milliseconds()}
+		c.work(asking, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, Reason: "sure?", WaitSpec: spec})
+		c.must(c.user, asking, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL})
+		c.retry(asking)
+		if got := c.stored(asking); got.State != store.TaskWaitingInput || got.Blocked() || got.DueAt.IsZero() {
+			t.Errorf("the call is %s with the gate %q and the deadline %v", got.State, got.Gate, got.DueAt)
+		}
+		next := c.say("next")
+		c.starts("next")
+		c.reply(asking)
+		c.starts()
+		c.complete(next)
+		c.starts("asking")
+	})
+}
+
 func TestCallKeepsItsPlaceWhenItsWorkerIsLost(t *testing.T) {
 	tasktest.Virtual(t, func(t *testing.T) {
 		c, serve := newChat(t), &aetherv1.ServeCalls{Concurrency: 8, WhenBusy: busyQueue, MaxAttempts: 2}

@@ -75,7 +75,7 @@ func (s *Service) conversationInfo(ctx context.Context, c *Caller, stored *store
 		ContextId: stored.ContextID, Workspace: stored.Workspace, Target: targetOf(last), LastUsedMs: stored.UsedAt.UnixMilli(),
 		Title: strings.ToValidUTF8(string(stored.Title), ""),
 	}
-	f.Phase = store.PhaseAsking
+	f.Phase, f.ByChange = store.PhaseAsking, true
 	asking, err := s.newestVisible(ctx, c, f)
 	if asking == nil {
 		return info, err

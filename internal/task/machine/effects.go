@@ -46,6 +46,7 @@ func (c *Change) Effects() Effects {
 	}
 	moved := c.moved()
 	add(Dispatch, after.State == store.TaskQueued && after.DueAt.IsZero() && (moved || !before.DueAt.IsZero() || before.Launch != after.Launch))
+	add(ArrangeThread, c.changesThread())
 	add(NotifyCreator, moved && Notifiable(after))
 	add(StopWorker, c.hadWorker() && before.AssignedTo != after.Creator &&
 		(after.State == store.TaskCancelled || before.PausedAt.IsZero() && !after.PausedAt.IsZero()))

@@ -30,22 +30,13 @@ func GateOf(w aetherv1.WhenBusy) (store.Gate, *wireerr.Error) {
 
 const busyReason = "an earlier call of its conversation has not ended"
 
-// ensureGate makes the gate of a call follow its state. A blocked call has a deadline, which keeps it
-// out of the queues as a backoff does.
+// ensureGate blocks a call that returns to the queue, and lets no call start that is not admitted. A
+// blocked call has a deadline, which keeps it out of the queues as a backoff does.
 func (c *Change) ensureGate() error {
-	t := &c.Task
-	if !t.InConversation() {
-		return nil
-	}
-	switch {
-	case t.Gate == "":
+	switch t := &c.Task; {
+	case t.Gate == "", t.Gate == store.GateAdmitted, !contends(t):
 	case t.Gate == store.GateReplaced:
-		if !t.State.Over() {
-			return wireerr.New(wireerr.InvalidArgument, "the call was replaced, so it cannot run again")
-		}
-	case !contends(t):
-		t.Gate = store.GateReleased
-	case t.Gate == store.GateAdmitted:
+		return wireerr.New(wireerr.InvalidArgument, "the call was replaced, so it cannot run again")
 	case t.State != store.TaskQueued:
 		return wireerr.New(wireerr.ConversationBusy, busyReason)
 	case t.DueAt.IsZero():
@@ -54,10 +45,20 @@ func (c *Change) ensureGate() error {
 		}
 		t.DueAt = c.now.Add(c.m.Retention)
 	}
-	if t.Blocked() && !c.Before.Blocked() || contends(c.Before) && !contends(t) || t.State.Over() && c.moved() {
-		c.extra |= ArrangeThread
-	}
 	return nil
+}
+
+// releaseGate lets the other calls of its thread pass a call that is suspended or has ended.
+func releaseGate(t *store.Task) {
+	if t.Gate != "" && t.Gate != store.GateReplaced && !contends(t) {
+		t.Gate = store.GateReleased
+	}
+}
+
+// changesThread reports whether the change may let a blocked call run, or adds one.
+func (c *Change) changesThread() bool {
+	before, t := c.Before, &c.Task
+	return t.InConversation() && (t.Blocked() && !before.Blocked() || contends(before) && !contends(t) || t.State.Over() && c.moved())
 }
 
 // contends reports whether a call is queued or has a worker.

@@ -149,6 +149,7 @@ func (c *Change) AskAgain(question *store.TaskEvent) {
 	}
 	w.TimeoutMS = timeoutAt(w.Timeout, c.now)
 	c.setWait(w)
+	releaseGate(t)
 	t.Turn++
 	markStarted(t, c.now)
 }

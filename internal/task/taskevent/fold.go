@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"math"
 	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -42,14 +41,9 @@ func (s *Service) At(ctx context.Context, id string, seq int64) (store.TaskEvent
 	return pages[0].Events[0], nil
 }
 
-// Fold folds the events of a task into at most maxBytes. It omits the output of
+// Fold folds the events of a task up to lastSeq into at most maxBytes. It omits the output of
 // attempts before t.Attempt, and stops before a later attempt.
-func (s *Service) Fold(ctx context.Context, t *store.Task, maxBytes int) (*Folded, error) {
-	return s.FoldUpTo(ctx, t, math.MaxInt64, maxBytes)
-}
-
-// FoldUpTo is [Service.Fold] for the events up to lastSeq.
-func (s *Service) FoldUpTo(ctx context.Context, t *store.Task, lastSeq int64, maxBytes int) (*Folded, error) {
+func (s *Service) Fold(ctx context.Context, t *store.Task, lastSeq int64, maxBytes int) (*Folded, error) {
 	f := &Folded{}
 	err := s.each(ctx, t.ID, 0, func(e *store.TaskEvent) bool {
 		if e.Attempt > t.Attempt || e.Seq > lastSeq {

@@ -74,6 +74,36 @@ func TestFullWorkspaceGetsNoNewTasks(t *testing.T) {
 	}
 }
 
+func TestConversationOfAFullWorkspaceCannotGrow(t *testing.T) {
+	t.Parallel()
+	ctx := t.Context()
+	s, log := newGuarded(t)
+	create := func(id, key string) ([]*store.TaskWrite, error) {
+		call := newTask(id)
+		call.Owner, call.ConversationOwner, call.ContextID, call.IdempotencyKey = "c", "c", "trip", key
+		return s.CreateCall(ctx, store.NewCall{Task: call}, func(v *store.ThreadView) ([]*store.TaskWrite, error) {
+			return []*store.TaskWrite{{Task: *v.New, Create: true}}, nil
+		})
+	}
+	first, err := create("first", "key")
+	must(t, err)
+	call, allowed := &first[0].Task, func(*store.Task) error { return nil }
+	w := store.StateWrite{StateEntry: store.StateEntry{Key: "notes"}}
+	must(t, s.WriteState(ctx, call, w, allowed))
+	log.messages.Store(2 * limit)
+
+	for _, key := range []string{"", "another key"} {
+		_, err = create("second", key)
+		wantFull(t, "a new call", err)
+	}
+	if retry, err := create("retry", "key"); err != nil || retry[0].Task.ID != "first" {
+		t.Errorf("a retry got %v: %v", retry, err)
+	}
+	wantFull(t, "a write", s.WriteState(ctx, call, w, allowed))
+	w.Delete = true
+	must(t, s.WriteState(ctx, call, w, allowed))
+}
+
 func TestAcceptedTasksCanEnd(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
