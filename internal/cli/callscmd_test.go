@@ -103,7 +103,7 @@ func TestATreeIsShownWithItsStepsAndCancelledAsAWhole(t *testing.T) {
 	}, client.ServeResumable())
 	root := mustCall(t, connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann"), "tb::demo::planner")
 	child := <-children
-	want := regexp.MustCompile(fmt.Sprintf(`^CALL.*\n%s +running +tb::demo::planner.*\n├─ step draft +completed.*\n└─ %s +queued +tb::demo::typo .*\n$`, root, child))
+	want := regexp.MustCompile(fmt.Sprintf(`^CALL.*\n%s +running +tb::demo::planner.*\n├─ step draft +completed.*\n└─ %s +queued +tb::demo::typo +.*unknown.*\n$`, root, child))
 	for _, which := range []string{root, child, "--user=ann"} {
 		if out := succeed(t, nil, "calls", "tree", which, "--data-dir", dir); !want.MatchString(out) {
 			t.Errorf("the tree of %s:\n%s", which, out)
@@ -149,6 +149,10 @@ func TestCallShowsAQuestionAndItsApproverReplies(t *testing.T) {
 	failing(t, 1, "deadline", offline("--deadline", "1ms")...)
 	failing(t, 2, "--deadline", offline("--deadline", "0s")...)
 	failing(t, 2, "requires --conversation", offline("--when-busy", "reject")...)
+	if _, err := connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann").Call(t.Context(), "tb::demo::typo", "first", client.InConversation("c")); err != nil {
+		t.Fatal(err)
+	}
+	failing(t, 1, "ERR_CONVERSATION_BUSY", offline("--conversation", "c", "--when-busy", "reject", "--timeout", "30s")...)
 }
 
 func TestAnAnswerIsPrintedAgainOnlyIfOutputWasWithdrawn(t *testing.T) {
