@@ -5,6 +5,8 @@ import contextlib
 import sys
 import uuid
 
+import pytest
+
 import aether
 from gateway import ROOT, clean_environment
 from proxy import Proxy
@@ -50,6 +52,22 @@ class World:
     async def worker(self, **options):
         token = self.gateway.token(kind="task", workspaces=[self.name], impl="pool")
         return await self.connect(worker=f"{self.name}/pool", token=token, **options)
+
+    async def replica(self, impl="pool", **options):
+        """Connects a member of a pool, with a credential for every specifier of the agent."""
+        token = self.gateway.token(kind="agent", workspaces=[self.name], impl=impl, spec="*")
+        return await self.connect(agent=f"{self.name}/{impl}", token=token, **options)
+
+    async def service(self):
+        """Connects a replica of this workspace's web backend."""
+        token = self.gateway.token(kind="service", workspaces=[self.name], impl=self.name, spec="*")
+        return await self.connect(service=self.name, token=token)
+
+    async def serving(self, handler, impl="bot", **options):
+        """Connects an agent that serves a resumable handler, once its predecessor has left."""
+        agent = await self.agent(impl, wait_for_identity=60)
+        agent.serve(handler, **{"resumable": True} | options)
+        return agent
 
     async def orchestrator(self, impl):
         """Registers an implementation, and connects the orchestrator that launches it."""
@@ -126,6 +144,39 @@ async def texts(client, count):
         message.ack()
         received.append(message.text)
     return received
+
+
+async def crash(client):
+    """Ends a client without a word to the gateway."""
+    client._connection.abort()
+    await client._connection.done.wait()
+
+
+async def asked(answer):
+    """Reads an answer up to its next question, and returns that."""
+    with pytest.raises(aether.InputRequired) as raised:
+        await answer.text()
+    return raised.value
+
+
+async def read_until(answer, text):
+    """Reads an answer until its valid output ends with a text."""
+    async for _ in answer:
+        if answer.partial_text.endswith(text):
+            return
+    raise AssertionError(f"the answer {answer.partial_text!r} never ended with {text!r}")
+
+
+async def kinds(client, answer):
+    """Returns the kinds of all events of a completed call."""
+    return [event.kind async for event in await client.attach(answer.id)]
+
+
+async def until(condition):
+    """Polls an async function until it returns a true value, and returns that."""
+    while not (value := await condition()):  # noqa: ASYNC110 - no event reports the change
+        await asyncio.sleep(0.01)
+    return value
 
 
 async def forever():
