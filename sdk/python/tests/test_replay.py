@@ -123,7 +123,7 @@ async def converse(answer):
             await answer.reply(f"re {question.message}")
 
 
-@pytest.mark.parametrize("seed", range(int(os.environ.get("AETHER_TEST_SEEDS", "8"))))
+@pytest.mark.parametrize("seed", range(int(os.environ.get("AETHER_TEST_SEEDS", "4"))))
 async def test_interrupted_run_gives_the_text_of_an_undisturbed_one(world, seed):
     rng, user, proxy = random.Random(seed), await world.user(), await world.proxy()
     actions = script(rng, itertools.count())

@@ -1,22 +1,15 @@
 """The steps of docs/tutorial.md, typed into two shells."""
 
-import asyncio
-import contextlib
-import os
 import re
-import signal
-import socket
-import sys
-from collections.abc import AsyncIterator
 from pathlib import Path
 
 import pytest
 
-from gateway import ROOT, clean_environment
+from gateway import ROOT
+from shell import free_address, install, lines, terminal
 
 PAGE = (ROOT / "docs/tutorial.md").read_text()
 STEPS = PAGE.partition("\n## ")[2]  # The test's environment replaces the installation.
-DONE = "end of the commands"
 
 # An agent stops after its first word while the file `hold` exists, so no crash comes too late.
 PAUSE = "await asyncio.sleep(1)"
@@ -32,35 +25,10 @@ def blocks(language: str) -> list[str]:
     return re.findall(rf"```{language}\n(.*?)```", STEPS, re.DOTALL)
 
 
-def lines(text: str) -> list[str]:
-    return [line.rstrip() for line in text.splitlines()]
-
-
-class Terminal:
-    def __init__(self, shell: asyncio.subprocess.Process) -> None:
-        self._shell = shell
-        self._output = ""
-
-    def type(self, commands: str) -> None:
-        self._output = ""
-        self._shell.stdin.write(f"{commands}echo '{DONE}'\n".encode())
-
-    async def wait(self, text: str = DONE) -> str:
-        """Waits until the last commands have printed a text, and returns the output before it."""
-        while text not in self._output:
-            data = await self._shell.stdout.read(4096)
-            assert data, self._output
-            self._output += data.decode()
-        return self._output.partition(text)[0]
-
-
 @pytest.fixture
 def checkout(program: str, tmp_path: Path) -> Path:
     """A directory with the built gateway, the Python SDK and the tutorial's files."""
-    for name, target in {"bin/gateway": program, ".venv/bin/python": sys.executable}.items():
-        (tmp_path / name).parent.mkdir(parents=True)
-        (tmp_path / name).write_text(f'#!/bin/sh\nexec "{target}" "$@"\n')
-        (tmp_path / name).chmod(0o700)
+    install(program, tmp_path)
     (tmp_path / "scripts").symlink_to(ROOT / "scripts")
     assert PAUSE in STEPS
     assert COMPOSE in STEPS
@@ -69,32 +37,8 @@ def checkout(program: str, tmp_path: Path) -> Path:
     return tmp_path
 
 
-@contextlib.asynccontextmanager
-async def terminal(directory: Path, addr: str) -> AsyncIterator[Terminal]:
-    shell = await asyncio.create_subprocess_exec(
-        "bash",
-        cwd=directory,
-        env=clean_environment(
-            AETHER_ADDR=addr,
-            AETHER_GRPC_ADDR=addr,
-            AETHER_HTTP_ADDR="127.0.0.1:0",
-            PYTHONPATH=str(ROOT / "sdk/python/src"),
-        ),
-        stdin=asyncio.subprocess.PIPE,
-        stdout=asyncio.subprocess.PIPE,
-        start_new_session=True,
-    )
-    try:
-        yield Terminal(shell)
-    finally:
-        os.killpg(shell.pid, signal.SIGKILL)
-        await shell.communicate(b"")
-
-
 async def test_tutorial(checkout: Path) -> None:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        addr = f"127.0.0.1:{probe.getsockname()[1]}"
+    addr = free_address()
     scripts = iter(blocks("sh"))
     sessions = iter(blocks("console"))
     hold = checkout / "hold"

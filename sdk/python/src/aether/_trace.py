@@ -4,9 +4,15 @@ import sys
 from typing import Any
 
 
+def _module() -> Any:
+    trace = sys.modules.get("opentelemetry.trace")
+    # Another thread may still be importing it, and this function comes last.
+    return trace if hasattr(trace, "use_span") else None
+
+
 def outgoing() -> str:
     """Returns the traceparent of the current span, or ""."""
-    trace: Any = sys.modules.get("opentelemetry.trace")
+    trace = _module()
     if trace is None or not (span := trace.get_current_span().get_span_context()).is_valid:
         return ""
     return f"00-{span.trace_id:032x}-{span.span_id:016x}-{span.trace_flags:02x}"
@@ -14,7 +20,7 @@ def outgoing() -> str:
 
 def enter(traceparent: str) -> None:
     """Makes a call's trace context the current one for the rest of the task."""
-    trace: Any = sys.modules.get("opentelemetry.trace")
+    trace = _module()
     if trace is None or not traceparent:
         return
     # The gateway has checked its form.

@@ -1,0 +1,72 @@
+"""Shells into which a test types the commands of a page."""
+
+import asyncio
+import contextlib
+import os
+import signal
+import socket
+import sys
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+from gateway import ROOT, clean_environment
+
+DONE = "end of the commands"
+
+
+def install(program: str, directory: Path) -> None:
+    """Gives a directory the built gateway and the Python SDK."""
+    for name, target in {"bin/gateway": program, ".venv/bin/python": sys.executable}.items():
+        (directory / name).parent.mkdir(parents=True)
+        (directory / name).write_text(f'#!/bin/sh\nexec "{target}" "$@"\n')
+        (directory / name).chmod(0o700)
+
+
+def free_address() -> str:
+    with socket.socket() as probe:
+        probe.bind(("127.0.0.1", 0))
+        return f"127.0.0.1:{probe.getsockname()[1]}"
+
+
+def lines(text: str) -> list[str]:
+    return [line.rstrip() for line in text.splitlines()]
+
+
+class Terminal:
+    def __init__(self, shell: asyncio.subprocess.Process) -> None:
+        self._shell = shell
+        self._output = ""
+
+    def type(self, commands: str) -> None:
+        self._output = ""
+        self._shell.stdin.write(f"{commands}echo '{DONE}'\n".encode())
+
+    async def wait(self, text: str = DONE) -> str:
+        """Waits until the last commands have printed a text, and returns the output before it."""
+        while text not in self._output:
+            data = await self._shell.stdout.read(4096)
+            assert data, self._output
+            self._output += data.decode()
+        return self._output.partition(text)[0]
+
+
+@contextlib.asynccontextmanager
+async def terminal(directory: Path, addr: str) -> AsyncIterator[Terminal]:
+    shell = await asyncio.create_subprocess_exec(
+        "bash",
+        cwd=directory,
+        env=clean_environment(
+            AETHER_ADDR=addr,
+            AETHER_GRPC_ADDR=addr,
+            AETHER_HTTP_ADDR="127.0.0.1:0",
+            PYTHONPATH=str(ROOT / "sdk/python/src"),
+        ),
+        stdin=asyncio.subprocess.PIPE,
+        stdout=asyncio.subprocess.PIPE,
+        start_new_session=True,
+    )
+    try:
+        yield Terminal(shell)
+    finally:
+        os.killpg(shell.pid, signal.SIGKILL)
+        await shell.communicate(b"")
