@@ -154,7 +154,7 @@ async def test_misuse_is_a_typed_error(world, monkeypatch):
             await call.step("beyond", ran.append, 4)
         raise aether.NeedsInput("Old?")
 
-    with pytest.raises(aether.CallFailed, match="asks with `await call.ask"):
+    with pytest.raises(aether.CallFailed, match="not with needs_input"):
         await (await user.call((await world.serving(handle)).address, "")).text()
     assert ran == [1, 3]
 

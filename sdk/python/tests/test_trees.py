@@ -145,6 +145,20 @@ async def test_new_attempt_makes_only_the_failed_child_again(world, resumable):
     assert errors == [f"the child ID at {worker.address} failed: ValueError: broken"]
 
 
+async def test_error_of_a_task_group_names_the_child(world):
+    user = await world.user()
+
+    async def handle(call):
+        if call.parent_id:
+            raise ValueError("broken")
+        async with asyncio.TaskGroup() as group:
+            group.create_task((await call.call(agent.address, "")).text())
+
+    agent = await world.serving(handle)
+    with pytest.raises(aether.CallFailed, match=f"at {agent.address} failed: ValueError: broken"):
+        await (await user.call(agent.address, "")).text()
+
+
 async def test_question_comes_up_and_the_reply_goes_down(world):
     user, boss = await world.user(), await world.user("boss")
 

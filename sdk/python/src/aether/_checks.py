@@ -162,4 +162,6 @@ def diagnostic(value: object, limit: int = MAX_REASON) -> str:
 def describe(error: BaseException) -> str:
     """Returns the failure reason for a handler's exception: its type and text, no traceback."""
     detail = _text_of(error)
+    if isinstance(error, BaseExceptionGroup):  # Its own text only counts the exceptions.
+        detail = "; ".join(map(describe, error.exceptions))
     return diagnostic(f"{type(error).__name__}: {detail}" if detail else type(error).__name__)
