@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/aether-gateway/gateway/client"
 )
@@ -21,11 +22,13 @@ type cue struct {
 
 // serve starts to serve calls, if the part does that. Closing the client ends it.
 func (a *actor) serve(ctx context.Context, does string) {
-	handler, attempts := a.followCues, 1
+	handler, option := a.followCues, client.ServeAttempts(1)
 	switch does {
 	case "serve":
 	case "serve twice":
-		attempts = 2
+		option = client.ServeAttempts(2)
+	case "approve":
+		handler, option = approve, client.ServeResumable()
 	case "repeat":
 		handler = func(_ context.Context, call *client.Call) error {
 			_, err := call.WriteString(call.Text)
@@ -36,10 +39,29 @@ func (a *actor) serve(ctx context.Context, does string) {
 	}
 	ctx, a.stop = context.WithCancel(context.WithoutCancel(ctx))
 	a.serving.Go(func() {
-		if err := a.c.Serve(ctx, handler, client.ServeAttempts(attempts)); err != nil {
+		if err := a.c.Serve(ctx, handler, option); err != nil {
 			a.note(received{Subject: "serving failed", Text: err.Error()})
 		}
 	})
+}
+
+// approve withdraws a draft, asks with the request as data and as a choice, writes the reply, and sleeps.
+func approve(ctx context.Context, call *client.Call) error {
+	if _, err := call.WriteString("A plan."); err != nil {
+		return err
+	}
+	_, _ = client.RunStep(ctx, call, "draft", func(_ context.Context, call *client.Call) (string, error) { // it always fails
+		_, err := call.WriteString("A wrong draft.")
+		return "", errors.Join(err, errors.New("no model"))
+	})
+	reply, err := call.Ask(ctx, "Send it?", client.AskData(map[string]string{"subject": call.Text}), client.AskChoices(call.Text, "no"))
+	if err != nil {
+		return err
+	}
+	if _, err := call.WriteString(reply.Text); err != nil {
+		return err
+	}
+	return call.Sleep(ctx, time.Hour)
 }
 
 // close cancels the actor's handlers and disconnects it.

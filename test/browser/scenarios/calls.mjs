@@ -146,10 +146,41 @@ scenario('calls: a reply that was typed for one question does not answer the nex
   assert.equal((await agent.turn()).text, 'no');
 });
 
+scenario('calls: a question has its data and buttons for its choices, and a sleeping call is working', async ({ context, page, name }) => {
+  const [agent, markup] = [`tb::${name}::pool`, '<img src=x> **yes**'];
+  await alone.enter(agent, 'approve');
+  const c = await Console.asUser(page, name, name);
+  await c.ask(agent, markup);
+  const call = { id: await c.get('call').getAttribute('data-id') };
+  const asked = [markup, 'A plan.', 'Send it?'];
+  await c.shows(call, 'waiting_input', asked);
+  assert.deepEqual(JSON.parse(await c.get('question').locator('pre').textContent()), { subject: markup });
+  await c.button(markup).click();
+  await c.call(call).and(page.locator('[data-status=hibernated][aria-busy=true]')).waitFor();
+  assert.deepEqual([await c.status(call), await c.button('no').count(), await c.call(call).locator('img').count()], ['Working…', 0, 0]);
+
+  const operator = await Console.asOperator(await context.newPage(), 'tasks');
+  await operator.open(`tasks/${call.id}`);
+  await operator.says('task-question', `Choices: ${markup}no`);
+  await operator.says('timeline', `from ${name}`);
+  assert.deepEqual(await operator.get('task-output').locator('pre').allTextContents(), ['A plan.', markup]);
+});
+
+scenario('calls: the chat and the task view say why a call is queued', async ({ context, page, name }) => {
+  const c = await Console.asUser(page, name, name);
+  await c.ask(`tb::${name}::absent`, 'Are you there?');
+  await c.says('call-status', 'Waiting for the agent: ');
+  const call = { id: await c.get('call').getAttribute('data-id') };
+  const [, reason] = /agent: (.+?)An agent that/.exec(await c.status(call));
+  const operator = await Console.asOperator(await context.newPage(), 'tasks');
+  await operator.open(`tasks/${call.id}`);
+  await operator.page.getByRole('main').getByText(reason).waitFor();
+});
+
 scenario('calls: an offline agent, a new attempt, a failure and a denial are shown', async ({ page, name }) => {
   const c = await Console.asUser(page, name, name);
   await c.ask(`ag::${name}::agent::1`, 'Are you there?');
-  await c.get('call-status').filter({ hasText: 'offline, starting or busy' }).waitFor();
+  await c.get('call-status').filter({ hasText: 'Waiting for the agent' }).waitFor();
   const agent = await Agent.enter(name, 'serve twice');
   const call = await agent.turn();
   await call.write('a wrong start');

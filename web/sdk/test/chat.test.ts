@@ -189,6 +189,24 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     assert.equal(chat.lines.at(-1), "two three (cancelled)");
   });
 
+  test("with replace, a regenerated or edited message takes the place of its call", async () => {
+    const agent = await site.agent("ida");
+    let runs = 0;
+    await agent.serve((call) => call.write(`${call.text}${++runs}`));
+    const open = async (): Promise<Chat> => {
+      const transport = new AetherChatTransport({ session: await site.user("ida"), to: agent.address, replace: true });
+      return new Chat(transport, await transport.history("chat"));
+    };
+    const chat = await open();
+    for (const text of ["a", "b"]) await chat.sendMessage({ text });
+    await chat.regenerate();
+    const reloaded = await open();
+    assert.deepEqual(reloaded.lines, ["a", "a1 (completed)", "b", "b3 (completed)"]);
+    await reloaded.sendMessage({ text: "c", messageId: reloaded.messages[0]?.id ?? "" });
+    await reloaded.regenerate();
+    for (const c of [reloaded, await open()]) assert.deepEqual(c.lines, ["c", "c5 (completed)"]);
+  });
+
   test("named output and data become the same parts in the stream and in the history", async () => {
     const open = await serve("eve", async (call) => {
       await call.write("thinking", { name: "reasoning" });

@@ -52,6 +52,11 @@ export function messageId(callId: string, turn: number): string {
   return `${callId}:${turn}`;
 }
 
+/** The call whose request is a stored user message; undefined for any other message. */
+export function requestedCall(userMessageId: string): string | undefined {
+  return /^(.+):0:user$/.exec(userMessageId)?.[1];
+}
+
 /** The index of a call's last turn. */
 export function lastTurn(call: CallRecord): number {
   return call.messages.filter((m: ChatMessage): boolean => m.role === "caller").length - 1;

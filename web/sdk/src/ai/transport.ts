@@ -10,7 +10,7 @@ import type { Session } from "../session.js";
 import type { Turn } from "./chunks.js";
 import { streamOf } from "./chunks.js";
 import type { CallMessage, CallMetadata } from "./parts.js";
-import { lastTurn, messagesOf } from "./parts.js";
+import { lastTurn, messagesOf, requestedCall } from "./parts.js";
 
 /** The options of {@link AetherChatTransport}. Those of `session.call` apply to each call. */
 export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends Pick<AskOptions, "attempts" | "metadata" | "deadlineMs" | "whenBusy" | "priority" | "endUser"> {
@@ -20,7 +20,12 @@ export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends
   to: string;
   /** Converts a user message into the content of a call. The default joins its text parts, and rejects other parts. */
   content?: (message: M) => Content;
+  /** A regenerated or edited request replaces its call, so that call and the later ones leave the stored conversation. */
+  replace?: boolean;
 }
+
+/** How many of its requests a transport can replace, beside those from `history`. It forgets the oldest. */
+const maxRemembered: number = 1000;
 
 /** The statuses of a call after which a message begins a new one, although it follows a question. */
 const stopped: readonly TaskStatus[] = [TaskStatus.CANCELLED, TaskStatus.FAILED, TaskStatus.REJECTED];
@@ -40,6 +45,7 @@ function plainText({ parts }: UIMessage): string {
 export class AetherChatTransport<M extends UIMessage = CallMessage> implements ChatTransport<M> {
   readonly resumeStreamIsReplay: boolean = true;
   readonly #sending = new Set<Promise<unknown>>(); // calls and replies that the gateway has not confirmed
+  readonly #requests = new Map<string, string>(); // the call of each user message, by the ids of chat and message
 
   constructor(private readonly options: ChatTransportOptions<M>) {}
 
@@ -50,7 +56,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   async sendMessages({ chatId, messages, abortSignal }: Parameters<ChatTransport<M>["sendMessages"]>[0]): Promise<ReadableStream<UIMessageChunk>> {
     const last: M | undefined = messages.at(-1);
     if (last?.role !== "user") throw invalid("the last message is not a user message");
-    const turn: Promise<Turn> = this.send(chatId, (this.options.content ?? plainText)(last), messages.at(-2)?.metadata as CallMetadata | undefined);
+    const turn: Promise<Turn> = this.send(chatId, last.id, (this.options.content ?? plainText)(last), messages.at(-2)?.metadata as CallMetadata | undefined);
     const forget = (): boolean => this.#sending.delete(turn);
     this.#sending.add(turn);
     turn.then(forget, forget); // the stream reports its error
@@ -79,8 +85,8 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     return (await this.calls(chatId, limit, options)).reverse().flatMap(messagesOf);
   }
 
-  private async send(chatId: string, content: Content, previous: CallMetadata | undefined): Promise<Turn> {
-    const { session, to, content: _, ...options } = this.options;
+  private async send(chatId: string, messageId: string, content: Content, previous: CallMetadata | undefined): Promise<Turn> {
+    const { session, to, content: _, replace, ...options } = this.options;
     const [call] = previous?.status === "waiting_input" ? await this.calls(chatId, 1, {}) : [];
     if (call && call.task.taskId === previous?.callId && !stopped.includes(call.task.status)) {
       const answer = await this.attach(call, {});
@@ -89,7 +95,11 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
       await answer.reply(content, { question: paused ? undefined : previous.questionId });
       return { answer, index: lastTurn(call) + 1 };
     }
-    return { answer: await session.call(to, content, { ...options, contextId: chatId }), index: 0 };
+    const request: string = JSON.stringify([chatId, messageId]);
+    const replaces: string | undefined = replace ? (this.#requests.get(request) ?? requestedCall(messageId)) : undefined;
+    const answer: Answer = await session.call(to, content, { ...options, contextId: chatId, ...(replaces && { replaces }) });
+    if (replace && this.#requests.set(request, answer.id).size > maxRemembered) this.#requests.delete(this.#requests.keys().next().value as string);
+    return { answer, index: 0 };
   }
 
   private attach(call: CallRecord, options: CallOptions): Promise<Answer> {
