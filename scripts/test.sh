@@ -198,6 +198,7 @@ bounds)
 	measure driver ./internal/streams/rabbitmq '^(TestBlackHole|TestCutConnections|TestFullConnection)$'
 	measure revocation ./internal/gateway '^TestRevocationThroughPostgres$'
 	measure "token renewal" ./test/conformance '^TestConformance$/^cluster$/^tokenRenewal$'
+	measure "stopped tree" ./test/conformance '^TestConformance$/^cluster$/^stopCancelsTheTree$'
 	measure tracker ./internal/router/delivery/tracker '^TestLeaveIsIndexed$'
 	;;
 setups)

@@ -40,9 +40,10 @@ func startDev(t *testing.T, settings ...string) *deployment {
 }
 
 // startCluster starts two gateways on RabbitMQ, PostgreSQL and Redis.
-func startCluster(t *testing.T) *deployment {
+func startCluster(t *testing.T, settings ...string) *deployment {
 	d := newDeployment(t, "AETHER_STREAMS_PARTITIONS=2", "AETHER_RABBITMQ_STREAM_URL="+testservices.NewVirtualHost(t).URL(),
 		"AETHER_POSTGRES_URL="+testservices.Postgres(t).URL(), "AETHER_REDIS_URL="+testservices.Redis(t).URL())
+	d.env = append(d.env, settings...)
 	runGateway(t, d.env, "migrate", "up")
 	d.startGateway(t, "a", "serve")
 	d.startGateway(t, "b", "serve")
@@ -76,18 +77,20 @@ func (g *gateway) start(t *testing.T) {
 	})
 }
 
-func runGateway(t *testing.T, env []string, args ...string) {
+func runGateway(t *testing.T, env []string, args ...string) string {
 	t.Helper()
-	if out, err := command(t, env, append([]string{testservices.Gateway(t)}, args...)...).CombinedOutput(); err != nil {
+	out, err := command(t, env, append([]string{testservices.Gateway(t)}, args...)...).CombinedOutput()
+	if err != nil {
 		t.Fatalf("gateway %s: %v\n%s", args[0], err, out)
 	}
+	return string(out)
 }
 
-// operate runs a command as an operator.
-func (d *deployment) operate(t *testing.T, args ...string) {
+// operate runs a command as an operator, and returns its output.
+func (d *deployment) operate(t *testing.T, args ...string) string {
 	t.Helper()
 	token := d.mint(t, auth.Claims{Kind: auth.KindOperator, Workspaces: []string{auth.AllWorkspaces}, ExpiresAt: time.Now().Add(time.Hour)})
-	runGateway(t, []string{"AETHER_ADDR=" + d.gateways[0].grpc, "AETHER_TOKEN=" + token}, append(args, "--timeout", "1m")...)
+	return runGateway(t, []string{"AETHER_ADDR=" + d.gateways[0].grpc, "AETHER_TOKEN=" + token}, append(args, "--timeout", "1m")...)
 }
 
 // token returns a token for an identity in a workspace.
@@ -95,7 +98,9 @@ func (d *deployment) token(t *testing.T, identity, workspace string, expires tim
 	c := auth.Claims{Workspaces: []string{workspace}, IssuedAt: time.Now(), ExpiresAt: expires}
 	switch part := strings.Split(identity, "::"); part[0] {
 	case "ag":
-		c.Kind, c.Impl, c.Spec = auth.KindAgent, part[2], part[3]
+		c.Kind, c.Impl, c.Spec = auth.KindAgent, part[2], append(part, "*")[3]
+	case "sv":
+		c.Kind, c.Impl, c.Spec = auth.KindService, part[1], "*"
 	case "ta":
 		c.Kind, c.Impl = auth.KindTask, part[2]
 	case "us":

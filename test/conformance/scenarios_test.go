@@ -1,12 +1,15 @@
 package conformance
 
 import (
+	"fmt"
 	"os"
 	"reflect"
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -20,6 +23,19 @@ type scenario struct {
 	// own gives each run a `gateway dev` of its own, with these settings.
 	own      bool
 	settings []string
+	// scaled runs it on two gateways with the settings of scaledDown.
+	scaled bool
+}
+
+// The limits of scaledDown.
+const (
+	openCalls = 100
+	retention = time.Minute
+)
+
+// scaledDown are the settings for scenarios that would otherwise take days or 100,000 calls.
+var scaledDown = []string{
+	"AETHER_TASKS_GRACE_WINDOW=1s", fmt.Sprint("AETHER_TASKS_RETENTION=", retention), fmt.Sprint("AETHER_TASKS_MAX_OPEN=", openCalls),
 }
 
 var scenarios = []scenario{
@@ -70,6 +86,29 @@ var scenarios = []scenario{
 	{run: retriedTurn, shows: "A retry keeps the output of the finished turns"},
 	{run: deniedReply, shows: "A deny rule stops replies"},
 
+	{run: stopCancelsTheTree, shows: "Cancelling a call stops its tree, but no detached child"},
+	{run: callsKnowTheirParent, shows: "A handler's call has that handler's call as its parent, and its user"},
+	{run: questionOfAChild, shows: "A child's question reaches the user, without repeated text"},
+	{run: relayOfARetriedChild, shows: "Relayed output stays right when the child is retried; a failure names the child"},
+	{run: poolCallsItself, shows: "A full pool whose calls call that pool does not deadlock"},
+	{run: slotIsLentOnlyToDescendants, shows: "A waiting call lends its slot to a grandchild, and not to another call"},
+	{run: drainingWorkerLendsItsSlot, shows: "A closing worker still runs the child that its call waits for"},
+	{run: treesHoldEachOthersSlots, shows: "Resumable trees that hold each other's slots do not deadlock"},
+	{run: deadlines, shows: "A call that is past its deadline never runs"},
+	{run: resumeAfterACrash, shows: "A resumable call continues at the step in which its worker died"},
+	{run: deployAndSleep, shows: "A deploy and a sleep repeat no step and no text"},
+	{run: failedSteps, shows: "A new attempt runs only the failed step again"},
+	{run: approvals, shows: "Questions with data, choices and approvers; the list of questions"},
+	{run: whenBusy, shows: "A busy conversation queues, rejects or interrupts"},
+	{run: finishedHistory, shows: "A history without failed calls, whose roles alternate"},
+	{run: conversationState, shows: "A conversation's state has no trace of failed or replaced calls"},
+	{run: listedConversations, shows: "Listing, renaming and deleting conversations"},
+	{run: conversationsExpireWhole, shows: "A conversation in use keeps its beginning (long tier)", scaled: true},
+	{run: replicasShareKeys, shows: "A replica repeats no sub-call of one that was killed", scaled: true},
+	{run: serviceReplicasShareCalls, shows: "The replicas of a service share calls and conversations, by end user"},
+	{run: callersTakeTurns, shows: "One user's backlog does not delay another user's call"},
+	{run: floodOfOneCaller, shows: "One user's flood blocks no other user, and one command cancels it", scaled: true},
+
 	{run: badArguments, shows: "Invalid or oversized arguments get typed errors, and the session survives"},
 	{run: badOutput, shows: "Split characters are joined; invalid or oversized output gets typed errors"},
 	{run: lateOutput, shows: "Output for a call that the worker has lost gets a typed error"},
@@ -81,7 +120,7 @@ func (s scenario) name() string {
 	return name[strings.LastIndex(name, ".")+1:]
 }
 
-// Select a scenario with -run TestConformance/cluster/NAME/SDK.
+// Select a scenario with -run TestConformance/cluster/NAME/SDK, or scaled in place of cluster.
 func TestConformance(t *testing.T) {
 	testtier.SkipShort(t)
 	t.Parallel()
@@ -89,16 +128,28 @@ func TestConformance(t *testing.T) {
 	for sdk, program := range buildDrivers(t) {
 		drivers[sdk] = program.start(t)
 	}
+	var beside sync.WaitGroup
+	defer beside.Wait()
+	beside.Go(func() {
+		t.Run("scaled", func(t *testing.T) { runScenarios(t, startCluster(t, scaledDown...), drivers, true) })
+	})
 	cluster := startCluster(t)
-	t.Run("cluster", func(t *testing.T) { runScenarios(t, cluster, drivers) })
+	t.Run("cluster", func(t *testing.T) { runScenarios(t, cluster, drivers, false) })
 	if testtier.Long() {
-		t.Run("dev", func(t *testing.T) { runScenarios(t, startDev(t), drivers) })
+		t.Run("dev", func(t *testing.T) { runScenarios(t, startDev(t), drivers, false) })
+	}
+	t.Run("backlog", func(t *testing.T) { backlogDelaysNoOtherUser(t, cluster, drivers) })
+	for _, languages := range [][3]string{{python, typescript, golang}, {typescript, golang, python}, {golang, python, typescript}}[:testtier.Size(1, 3)] {
+		t.Run("kill "+strings.Join(languages[:], " "), func(t *testing.T) { treeSurvivesKills(t, cluster, drivers, languages) })
 	}
 	t.Run("pairs", func(t *testing.T) { runPairs(t, cluster, drivers) })
 }
 
-func runScenarios(t *testing.T, shared *deployment, drivers map[string]*driver) {
+func runScenarios(t *testing.T, shared *deployment, drivers map[string]*driver, scaled bool) {
 	for _, s := range scenarios {
+		if s.scaled != scaled {
+			continue
+		}
 		t.Run(s.name(), func(t *testing.T) {
 			t.Parallel()
 			for _, sdk := range sdks {
