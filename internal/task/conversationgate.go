@@ -3,7 +3,6 @@ package task
 import (
 	"context"
 	"strings"
-	"sync"
 	"sync/atomic"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -125,7 +124,8 @@ func (s *Service) sweepThreads(ctx context.Context) error {
 type callDefault struct {
 	// wanted is nil until the worker serves calls. It is stored if it is the same pointer as stored.
 	wanted, stored atomic.Pointer[store.Gate]
-	storing        sync.Mutex
+	// storing is a lock that is held during the write.
+	storing chan struct{}
 }
 
 func (d *callDefault) gate() store.Gate {
@@ -165,8 +165,12 @@ func (w *Worker) DefaultPending() bool {
 // assignment tries again, and the assignment itself enforces the default.
 func (w *Worker) StoreDefault(ctx context.Context) {
 	d := &w.whenBusy
-	d.storing.Lock()
-	defer d.storing.Unlock()
+	select {
+	case d.storing <- struct{}{}:
+		defer func() { <-d.storing }()
+	case <-ctx.Done():
+		return
+	}
 	gate, identity := d.wanted.Load(), w.Identity
 	if gate == d.stored.Load() {
 		return

@@ -257,3 +257,15 @@ func TestOnlyItsTimeEndsASleep(t *testing.T) {
 		s.wantShown(r.id, "zz", 0)
 	})
 }
+
+func TestPlainHandlerCannotTakeAResumableCall(t *testing.T) {
+	onStage(t, func(s *stage) {
+		r := s.planned()
+		r.step("one", "A", false)
+		r.x.End(false)
+		plain := s.replica(s.b, "planner", false)
+		plain.WantNone(2 * time.Minute)
+		s.operate(s.b, &plain.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: r.id}, wireerr.InvalidArgument)
+		s.begin(s.replica(s.b, "planner", true)).wantJournal("one=A")
+	})
+}

@@ -142,7 +142,7 @@ func (ws *workers) init() {
 
 // register lets a worker hold tasks.
 func (s *Service) register(w *Worker) {
-	w.s, w.slots = s, map[string]*slot{}
+	w.s, w.slots, w.whenBusy.storing = s, map[string]*slot{}, make(chan struct{}, 1)
 	w.lanes[laneTasks].limit, w.lanes[laneLaunches].limit = w.MaxTasks, maxLaunches
 	s.workers.mu.Lock()
 	defer s.workers.mu.Unlock()

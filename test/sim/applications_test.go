@@ -21,9 +21,9 @@ type tree struct {
 	stopAfter, deadline time.Duration
 	created             time.Time
 
-	id      string
-	runs    []*handlerRun
-	read    bool // a window has read it to its end
+	id   string
+	runs []*handlerRun
+	read bool // a window has read it to its end
 }
 
 // handlerRun is one run of a handler in a tree.
