@@ -10,9 +10,11 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -95,9 +97,9 @@ func TestOnlyApproversReplyAndTheySeeNothingElse(t *testing.T) {
 			t.Error("an approver reads the call")
 		}
 		yes := replyOp(r.id, id, "yes")
-		for range 2 {
+		for _, yes.Question = range []uint64{id, id, 0} {
 			if response := s.operate(s.b, bob, yes, ""); response.GetTask() != nil {
-				t.Error("the response shows the call to an approver")
+				t.Errorf("the response to a reply to question %d shows the call to an approver", yes.GetQuestion())
 			}
 		}
 		r = s.begin(r.x)
@@ -247,5 +249,26 @@ func TestReleasedParentWakesWhenItsChildAsks(t *testing.T) {
 		child.ask("pay?", nil)
 		time.Sleep(time.Second)
 		s.wantState(parent.id, store.TaskAssigned)
+	})
+}
+
+func TestApproverCannotContinueTheCallOfADeniedCaller(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		var denied atomic.Bool
+		c := tasktest.NewCluster(t)
+		c.Configure = func(o *task.Options) {
+			o.Creator = func(identity, workspace string) (*acl.Principal, *wireerr.Error) {
+				if denied.Load() && identity == person("alice").Identity {
+					return nil, wireerr.New(wireerr.PermissionDenied, "not a member")
+				}
+				return &person("alice").Principal, nil
+			}
+		}
+		s := &stage{c, t, c.Start("a", 0), c.Start("b", 0)}
+		r := s.planned()
+		id := r.ask("pay?", &aetherv1.Question{Approvers: []string{"bob"}})
+		denied.Store(true)
+		s.operate(s.b, person("bob"), replyOp(r.id, id, "yes"), wireerr.PermissionDenied)
+		s.wantState(r.id, store.TaskWaitingInput)
 	})
 }

@@ -43,7 +43,7 @@ func (o *Operation) apply(c *Change) error {
 		return c.claim(o.By)
 	}
 	if c.byApprover(o) {
-		return c.resume(o, "")
+		return c.asCreator(c.resume(o, ""))
 	}
 	before := c.Before
 	has := c.m.Roles(o.By, before)

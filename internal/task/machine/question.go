@@ -254,7 +254,13 @@ func (in PassedReply) apply(c *Change) error {
 			return err
 		}
 	}
-	if err := c.move(Resume, ""); err != nil {
+	return c.asCreator(c.move(Resume, ""))
+}
+
+// asCreator takes the result of a reply by another than the call's creator. The call continues in the
+// creator's name, so the creator must still be allowed to send.
+func (c *Change) asCreator(err error) error {
+	if err != nil {
 		return err
 	}
 	if denied := c.creatorMaySend(); denied != nil {
