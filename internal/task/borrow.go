@@ -27,14 +27,35 @@ func (s *Service) noteWait(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.
 	}
 	s.events.Await(c.Session, r.GetSubscriptionId(), t.ParentID)
 	s.workers.beginWait(c.Worker, t.ParentID, t.ID)
-	if assignable(t) {
+	if assignable(t) || t.Blocked() {
 		s.chores.add(chore{kind: choreBorrow, id: t.ID})
 	}
 }
 
+// admittedBefore returns the calls that keep the conversation of a blocked call busy.
+func (s *Service) admittedBefore(ctx context.Context, t *store.Task) (ids []string, err error) {
+	calls, err := s.o.Store.Tasks(ctx, store.TaskFilter{
+		Workspaces: []string{t.Workspace}, ConversationOwner: t.ConversationOwner, ContextID: t.ContextID, Calls: true, Active: true,
+	}, store.TaskPage{}, MaxPage)
+	for i := range calls {
+		if other := &calls[i]; other.Gate == store.GateAdmitted && other.Thread() == t.Thread() && !slices.Contains(machine.SpecOf(t).Ancestors, other.ID) {
+			ids = append(ids, other.ID)
+		}
+	}
+	return ids, err
+}
+
 // findSlot gives a linked call a free slot or a borrowed one. If there is none, it looks for a cycle.
+// For a blocked call it does so for the call that runs before it.
 func (s *Service) findSlot(ctx context.Context, id string) error {
 	t, err := s.read(ctx, id)
+	if err == nil && t.Blocked() {
+		ahead, err := s.admittedBefore(ctx, &t)
+		for _, id := range ahead {
+			s.chores.add(chore{kind: choreBorrow, id: id})
+		}
+		return err
+	}
 	if err != nil || !assignable(&t) {
 		return err
 	}
@@ -110,6 +131,8 @@ func (s *Service) sweepWaits(ctx context.Context) error {
 		parent    string
 		queue     store.CallQueue
 		resumable bool
+		// blockedIn is the context id of a blocked call.
+		blockedIn string
 	}
 	first := map[siblings]string{}
 	for depth := 0; len(ids) > 0 && depth < maxAncestors; depth++ {
@@ -122,7 +145,11 @@ func (s *Service) sweepWaits(ctx context.Context) error {
 			for i := range calls {
 				t := &calls[i]
 				below = append(below, machine.Dependencies(t)...)
-				if key := (siblings{t.ParentID, t.Queue(), t.Replay.Required}); t.Link != "" && assignable(t) && (first[key] == "" || t.ID < first[key]) {
+				key := siblings{parent: t.ParentID, queue: t.Queue(), resumable: t.Replay.Required}
+				if t.Blocked() {
+					key.blockedIn = t.ContextID
+				}
+				if t.Link != "" && (assignable(t) || t.Blocked()) && (first[key] == "" || t.ID < first[key]) {
 					first[key] = t.ID
 				}
 			}

@@ -94,9 +94,14 @@ func (c *cycleSearch) firstBlocked(ctx context.Context, ids []string) (*store.Ta
 	calls, err := c.s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
 	for i := 0; i < len(calls) && c.succeeded(err); i++ {
 		var on *stuckQueue
-		if t := &calls[i]; t.IsCall() && assignable(t) {
+		switch t := &calls[i]; {
+		case t.IsCall() && assignable(t):
 			on = c.blockedInQueue(ctx, t)
-		} else {
+		case t.Blocked():
+			var ahead []string
+			ahead, err = c.s.admittedBefore(ctx, t)
+			_, on = c.firstBlocked(ctx, ahead)
+		default:
 			_, on = c.firstBlocked(ctx, c.s.awaitedBy(ctx, t))
 		}
 		if on != nil {

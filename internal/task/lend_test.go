@@ -326,3 +326,45 @@ func TestPriorityOfAChildOrdersOnlyTheCallsOfItsUser(t *testing.T) {
 		d.server(d.b, agentB, oneAtATime()).wantRun("bob", "child")
 	})
 }
+
+func TestParentThatWaitsBehindAnUnreadSiblingIsNoDeadlock(t *testing.T) {
+	withDispatching(t, nil, func(_ *testing.T, d *dispatching) {
+		a := d.server(d.a, agentA, &aetherv1.ServeCalls{Concurrency: 1, WhenBusy: aetherv1.WhenBusy_WHEN_BUSY_QUEUE})
+		d.caller(d.a, "ann").call(agentA, "root")
+		root := a.start()
+		inConversation := func(text string) string {
+			r := callTo(agentA, text)
+			r.ContextId, r.Call.Parent = "chat", &aetherv1.CallParent{TaskId: root.GetTaskId(), Turn: root.GetTurn(), Link: aetherv1.CallParent_LINK_CHILD}
+			return create(a.t, a.Session, r)
+		}
+		inConversation("first")
+		a.await(inConversation("second"))
+		a.wantBorrowed("first").complete()
+		a.wantBorrowed("second")
+	})
+}
+
+func TestReleasedParentKeepsItsConversationBusy(t *testing.T) {
+	withForest(t, nil, func(f *forest) {
+		planner := f.serve(f.a, "ag::w::planner::1", true)
+		say := func() string {
+			r := f.callTo(planner.Identity, "book")
+			r.ContextId = "chat"
+			return f.call(f.user, r)
+		}
+		first := say()
+		root := f.run(planner)
+		child := root.call(linkChild, "tb::w::bank", "charge")
+		root.end(aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_DEPENDENCY, DependsOn: []string{child}})
+		second := say()
+		planner.WantNone(time.Minute)
+		f.run(f.serve(f.b, "ag::w::bank::1", false)).complete()
+		for _, want := range []string{first, second} {
+			x := f.run(planner)
+			if x.id != want {
+				f.t.Fatalf("%s runs, want %s", x.id, want)
+			}
+			x.complete()
+		}
+	})
+}

@@ -61,8 +61,12 @@ func (c *Change) changesThread() bool {
 	return t.InConversation() && (t.Blocked() && !before.Blocked() || contends(before) && !contends(t) || t.State.Over() && c.moved())
 }
 
-// contends reports whether a call is queued or has a worker.
-func contends(t *store.Task) bool { return !t.State.Over() && !Suspended(t.State) }
+// contends reports whether a call is queued or has a worker. A resumable call that has released its
+// worker to wait for its children is still at work.
+func contends(t *store.Task) bool {
+	released := t.State == store.TaskWaitingDependency && t.Replay.Required && t.Gate == store.GateAdmitted
+	return released || !t.State.Over() && !Suspended(t.State)
+}
 
 // lateGate returns the gate of a queued call that was created before its target had the default
 // whenBusy, or "" if it needs none. A call that has run before only waits.
