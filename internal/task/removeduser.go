@@ -60,8 +60,9 @@ func (s *Service) cancelPageOf(ctx context.Context, who workspace.Removal, r rem
 	if r.after.ID == "" {
 		r.passAt = s.o.Now()
 	}
-	// With the workspace in the filter, the store would read the tasks of all its users.
-	calls, err := s.o.Store.Tasks(ctx, store.TaskFilter{Creator: machine.OwnerOfUser(who.User), Calls: true, Active: true}, r.after, MaxPage)
+	// The root caller also finds the detached children, which outlive the user's own calls.
+	f := store.TaskFilter{RootCaller: machine.OwnerOfUser(who.User), Workspaces: []string{who.Workspace}, Calls: true, Active: true}
+	calls, err := s.o.Store.Tasks(ctx, f, r.after, MaxPage)
 	if err != nil {
 		return r, err
 	}
@@ -70,7 +71,6 @@ func (s *Service) cancelPageOf(ctx context.Context, who workspace.Removal, r rem
 	} else {
 		r.after, r.done = store.TaskPage{}, r.passAt.Sub(who.Seen) >= removalSettles
 	}
-	calls = slices.DeleteFunc(calls, func(t store.Task) bool { return t.Workspace != who.Workspace })
 	_, err = s.cancelAll(ctx, calls, nil, "the user was removed from the workspace")
 	return r, err
 }

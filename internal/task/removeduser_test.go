@@ -48,7 +48,7 @@ func TestRemovingAUserCancelsTheirCallsAlsoIfTheGatewayDies(t *testing.T) {
 		c.Configure = func(o *task.Options) { o.Removed = func() []workspace.Removal { return *removed.Load() } }
 		first := c.Start("a", 0)
 		queueCallsOf(t, first, "ann", "w", "p", 2)
-		queueCallsOf(t, first, "ann", "other", "p", task.MaxPage) // a whole page precedes her calls in w
+		queueCallsOf(t, first, "ann", "other", "p", task.MaxPage)
 		queueCallsOf(t, first, "anna", "w", "p", 1)
 		first.Kill()
 		removed.Store(&[]workspace.Removal{{User: "ann", Workspace: "w", Seen: time.Now()}})
@@ -87,5 +87,18 @@ func TestCancelCallsPagesThroughTheCallsThatMatch(t *testing.T) {
 		if ann, bob := openCallsOf(t, c, "ann", "w"), openCallsOf(t, c, "bob", "w"); ann != 0 || bob != 1 {
 			t.Errorf("ann has %d open calls, and bob %d", ann, bob)
 		}
+	})
+}
+
+func TestRemovingAUserCancelsTheirDetachedChildren(t *testing.T) {
+	var removed atomic.Pointer[[]workspace.Removal]
+	removed.Store(&[]workspace.Removal{})
+	withForest(t, func(o *task.Options) { o.Removed = func() []workspace.Removal { return *removed.Load() } }, func(f *forest) {
+		root := f.root(f.serve(f.a, "ag::w::planner::1", true))
+		child := root.call(linkDetached, "tb::w::bank", "charge")
+		root.complete()
+		removed.Store(&[]workspace.Removal{{User: f.user.Principal.Address.UserID(), Workspace: "w", Seen: time.Now()}})
+		time.Sleep(time.Minute)
+		f.wantState(store.TaskCancelled, child)
 	})
 }
