@@ -188,7 +188,7 @@ func (c *Change) setWait(w *Wait) {
 	t := &c.Task
 	t.Wait = w.encode()
 	t.DueAt = wakeAt(t, c.now)
-	if w.journaled() || w.Question != nil {
+	if w.journaled() || w.Question != nil || t.IsCall() && w.Timeout > 0 {
 		t.StatusWait = t.Wait
 	}
 }
