@@ -75,6 +75,9 @@ type Replay struct {
 	// Resumable reports that the latest turn runs in such a handler. Required reports that one has
 	// begun the call, so that no other may take it.
 	Resumable, Required bool
+	// Plain reports that another kind of handler has made the call wait. Its later attempts continue
+	// from that turn, so they cannot be replayed.
+	Plain bool
 	// Steps counts the stored steps, and Losses the workers that were lost since the last of them.
 	Steps, Losses int32
 	// Repeated is the size of the output that was repeated without counting against the call's limit.

@@ -44,7 +44,7 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 		return s.storeError(err)
 	}
 	if !first.IsCall() || first.Target != t.Target || first.Implementation != t.Implementation || first.ContextID != t.ContextID ||
-		t.ContextID != "" && first.RootCaller != t.RootCaller ||
+		t.ContextID != "" && first.ConversationOwner != t.ConversationOwner && first.RootCaller != t.RootCaller ||
 		machine.SpecOf(first).MediaType != machine.SpecOf(t).MediaType || !bytes.Equal(payload, t.Payload) {
 		return wireerr.New(wireerr.KeyReused, "the idempotency key was used with another target, payload or conversation")
 	}

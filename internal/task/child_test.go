@@ -230,3 +230,63 @@ func TestConcurrentChildrenFillATreeExactly(t *testing.T) {
 		root.call(linkPlain, "tb::w::bank", "")
 	})
 }
+
+func TestPoolAnswersADetachedChildAfterItsParentHasEnded(t *testing.T) {
+	withForest(t, nil, func(f *forest) {
+		root := f.pooledRoot(f.serve(f.a, "ag::w::planner::1", true))
+		child := root.call(linkDetached, "tb::w::bank", "charge")
+		f.run(f.serve(f.b, "ag::w::bank::1", false)).ask()
+		replica, stranger := f.serve(f.b, "ag::w::planner::2", true), f.serve(f.b, "ag::w::mail::1", true)
+		f.want(f.reply(replica, child), wireerr.NotFound)
+		root.complete()
+		f.want(f.reply(stranger, child), wireerr.NotFound)
+		f.want(f.reply(replica, child), "")
+	})
+}
+
+func TestNewAttemptLeavesAReplacedChildCancelled(t *testing.T) {
+	withForest(t, nil, func(f *forest) {
+		calls := func(x *treeTurn) (first, second string) {
+			a, b := x.request(linkChild, "tb::w::bank", "Paris"), x.request(linkChild, "tb::w::bank", "Rome")
+			a.ContextId, b.ContextId = "trip", "trip"
+			b.Call.Replaces = f.call(x.s, a)
+			return b.GetCall().GetReplaces(), f.call(x.s, b)
+		}
+		root := f.pooledRoot(f.serve(f.a, "ag::w::planner::1", true))
+		calls(root)
+		first, second := calls(root.handOver("ag::w::planner::2"))
+		f.wantState(store.TaskCancelled, first)
+		f.wantState(store.TaskQueued, second)
+	})
+}
+
+func TestRetriedCallOfAPlainHandlerKeepsItsReplyInAResumableOne(t *testing.T) {
+	withForest(t, nil, func(f *forest) {
+		old := f.serve(f.a, "ag::w::planner::1", false)
+		first := f.pooledRoot(old)
+		first.ask()
+		f.want(f.reply(f.user, first.id), "")
+		second := f.run(old)
+		f.want(old.Node.Tasks.ServeCalls(&old.Caller, &aetherv1.ServeCalls{}), "")
+		second.fail()
+		if call := f.run(f.serve(f.b, "ag::w::planner::2", true)).GetCall(); call.GetResumable() || string(call.GetInput().GetData()) != "yes" {
+			f.t.Errorf("the new attempt gets %v", call)
+		}
+	})
+}
+
+func TestPlainCallWithAKeyIsRepeatedForAnotherUser(t *testing.T) {
+	withForest(t, nil, func(f *forest) {
+		planner := f.serve(f.a, "ag::w::planner::1", false)
+		note := func(x *treeTurn) string {
+			r := x.request(aetherv1.CallParent_LINK_UNSPECIFIED, "tb::w::notes", "open")
+			r.ContextId, r.IdempotencyKey = "notes", "open"
+			return f.call(planner, r)
+		}
+		first := note(f.root(planner))
+		f.call(f.serve(f.b, "ag::w::other::1", false), f.callTo(planner.Identity, "root"))
+		if second := note(f.run(planner)); second != first {
+			f.t.Errorf("one key has made the calls %s and %s", first, second)
+		}
+	})
+}

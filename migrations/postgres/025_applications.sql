@@ -7,13 +7,14 @@ alter table tasks
 	add column conversation_owner text collate "C" not null default '',
 	add column resumable          bigint not null default 0,
 	add column needs_resumable    bigint not null default 0,
+	add column plain              bigint not null default 0,
 	add column steps              bigint not null default 0,
 	add column losses             bigint not null default 0,
 	add column repeated_bytes     bigint not null default 0;
 alter type task_insert add attribute tree_id text, add attribute link text, add attribute root_caller text, add attribute conversation_owner text,
-	add attribute resumable bigint, add attribute needs_resumable bigint, add attribute steps bigint, add attribute losses bigint,
+	add attribute resumable bigint, add attribute needs_resumable bigint, add attribute plain bigint, add attribute steps bigint, add attribute losses bigint,
 	add attribute repeated_bytes bigint;
-alter type task_update add attribute resumable bigint, add attribute needs_resumable bigint, add attribute steps bigint, add attribute losses bigint,
+alter type task_update add attribute resumable bigint, add attribute needs_resumable bigint, add attribute plain bigint, add attribute steps bigint, add attribute losses bigint,
 	add attribute repeated_bytes bigint;
 
 update tasks set tree_id = id, root_caller = owner, conversation_owner = owner where owner <> '';
@@ -80,11 +81,11 @@ drop table call_steps;
 drop index tasks_asking;
 drop function step_charged, append_task_event;
 alter table task_events drop column detail;
-alter type task_update drop attribute resumable, drop attribute needs_resumable, drop attribute steps, drop attribute losses, drop attribute repeated_bytes;
+alter type task_update drop attribute resumable, drop attribute needs_resumable, drop attribute plain, drop attribute steps, drop attribute losses, drop attribute repeated_bytes;
 alter type task_insert drop attribute tree_id, drop attribute link, drop attribute root_caller, drop attribute conversation_owner,
-	drop attribute resumable, drop attribute needs_resumable, drop attribute steps, drop attribute losses, drop attribute repeated_bytes;
+	drop attribute resumable, drop attribute needs_resumable, drop attribute plain, drop attribute steps, drop attribute losses, drop attribute repeated_bytes;
 alter table tasks drop column tree_id, drop column link, drop column root_caller, drop column conversation_owner,
-	drop column resumable, drop column needs_resumable, drop column steps, drop column losses, drop column repeated_bytes;
+	drop column resumable, drop column needs_resumable, drop column plain, drop column steps, drop column losses, drop column repeated_bytes;
 
 -- +goose StatementBegin
 create function append_task_event(task text, attempt bigint, kind text, name text, data bytea, at bigint, size bigint)

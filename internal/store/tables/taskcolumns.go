@@ -90,6 +90,7 @@ var taskColumns = []taskColumn{
 	{"conversation_owner", fixed, func(t *taskRow) any { return &t.ConversationOwner }},
 	{"resumable", mutable, func(t *taskRow) any { return &t.Replay.Resumable }},
 	{"needs_resumable", mutable, func(t *taskRow) any { return &t.Replay.Required }},
+	{"plain", mutable, func(t *taskRow) any { return &t.Replay.Plain }},
 	{"steps", mutable, func(t *taskRow) any { return &t.Replay.Steps }},
 	{"losses", mutable, func(t *taskRow) any { return &t.Replay.Losses }},
 	{"repeated_bytes", mutable, func(t *taskRow) any { return &t.Replay.Repeated }},

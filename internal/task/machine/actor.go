@@ -46,10 +46,10 @@ func (a Actor) is(identity string) bool {
 }
 
 // made reports whether the actor counts as a task's creator. A child belongs to its parent, so only the
-// parent's worker does.
+// parent's worker does. A detached child outlives its parent, and then belongs to the parent's pool.
 func (a Actor) made(t *store.Task) bool {
 	if t.IsChild() {
-		return a.is(t.Parent.Worker)
+		return a.is(t.Parent.Worker) || t.Link == store.LinkDetached && t.Parent.Ended && a.owns(t)
 	}
 	return a.is(t.Creator) || a.owns(t)
 }

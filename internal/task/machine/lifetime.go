@@ -102,7 +102,7 @@ func (in CalledAgain) apply(c *Change) error {
 	}
 	t.ParentAttempt = in.ParentAttempt
 	switch {
-	case !t.State.Over() || t.State == store.TaskCompleted:
+	case !t.State.Over() || t.State == store.TaskCompleted || t.Gate == store.GateReplaced:
 		return nil
 	case t.Grant.GrantID != "": // its grant has ended with it
 		return ErrFinal

@@ -25,7 +25,7 @@ func (c *Change) assignReplay(resumableWorker bool) error {
 	if r.Required && !resumableWorker {
 		return fmt.Errorf("%w: the call needs a resumable handler", ErrInvalidTransition)
 	}
-	r.Resumable = r.Required || resumableWorker && c.Task.IsCall() && c.Task.StartedAt.IsZero()
+	r.Resumable = r.Required || resumableWorker && c.Task.IsCall() && c.Task.StartedAt.IsZero() && !r.Plain
 	return nil
 }
 

@@ -172,7 +172,7 @@ func move(t *store.Task, e Event, why string, now time.Time) error {
 		markStarted(t, now)
 		if t.IsCall() { // any process may run its next turn
 			clearHolder(t)
-			t.AssignedTo, t.ResumeTo = "", store.TaskQueued
+			t.AssignedTo, t.ResumeTo, t.Replay.Plain = "", store.TaskQueued, !t.Replay.Required
 		}
 	case Resume:
 		t.ResumeTo, t.PausedAt, t.Wait = "", time.Time{}, ""
