@@ -65,6 +65,7 @@ type serving struct {
 
 	mu     sync.Mutex
 	server *callServer          // nil: the client takes no calls
+	last   *callServer          // it runs borrowed turns until its Serve returns
 	mode   serveMode            // of the last server, so that its stop changes no default
 	turns  map[*callTurn]bool   // all that have not finished
 	latest map[string]*callTurn // of them, by task id
@@ -114,7 +115,7 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 		case <-c.done:
 		}
 	}
-	s.await(c.stopServing(s))
+	s.await(func() []*callTurn { return c.stopServing(s) })
 	if ctx.Err() != nil || c.closing.Load() {
 		return nil
 	}
@@ -122,11 +123,16 @@ func (c *Client) Serve(ctx context.Context, handler CallHandler, opts ...ServeOp
 }
 
 // await waits for the server's handlers, and briefly for their outcomes.
-func (s *callServer) await(turns []*callTurn) {
-	turns = slices.DeleteFunc(turns, func(t *callTurn) bool { return t.server != s })
-	for _, t := range turns {
-		if t.started.Load() {
-			<-t.handled
+// A handler may lend its slot meanwhile, so it asks for the unfinished turns until none runs.
+func (s *callServer) await(unfinished func() []*callTurn) {
+	var turns []*callTurn
+	for waited := true; waited; {
+		turns, waited = slices.DeleteFunc(unfinished(), func(t *callTurn) bool { return t.server != s }), false
+		for _, t := range turns {
+			if t.started.Load() && !isClosed(t.handled) {
+				<-t.handled
+				waited = true
+			}
 		}
 	}
 	timeout := time.NewTimer(reportFor)
@@ -149,7 +155,7 @@ func (sv *serving) start(c *Client, s *callServer) *Error {
 	case sv.server != nil:
 		return refused(CodeInvalidArgument, "Serve is already running")
 	}
-	sv.server, sv.mode = s, s.serveMode
+	sv.server, sv.last, sv.mode = s, s, s.serveMode
 	return nil
 }
 
@@ -177,8 +183,10 @@ func (c *Client) drainCalls() <-chan struct{} {
 	}
 	go func() {
 		defer close(drained)
-		for _, t := range turns {
-			<-t.done
+		for ; len(turns) > 0; turns = c.stopServing(nil) { // borrowed turns begin meanwhile
+			for _, t := range turns {
+				<-t.done
+			}
 		}
 	}()
 	return drained
@@ -293,7 +301,7 @@ func (c *Client) callAssigned(a *aetherv1.TaskAssignment) {
 		}
 		old.end(errTurnEnded())
 	}
-	t := newCallTurn(c, sv.server, a)
+	t := newCallTurn(c, sv.last, a)
 	sv.turns[t], sv.latest[t.call.ID] = true, t
 	go func() {
 		defer sv.finished(t)
@@ -363,12 +371,13 @@ func (t *callTurn) serve() {
 	t.finish(op)
 }
 
-// acquire gives a turn a slot, if its server runs and has a free one.
+// acquire gives a turn a slot, if its server runs and has a free one. A server that drains still
+// takes a borrowed turn, because one of its handlers waits for that.
 func (sv *serving) acquire(t *callTurn) bool {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
 	s := t.server
-	if s == nil || s != sv.server || s.ctx.Err() != nil || t.replay != nil && !s.resumable {
+	if s == nil || s != sv.server && (!t.borrowed || s.resumable) || s.ctx.Err() != nil || t.replay != nil && !s.resumable {
 		return false
 	}
 	if t.borrowed {
