@@ -17,7 +17,7 @@ import (
 const serverArgument = "mcp-server"
 
 // serverTools are the tools of newServer. Its page size spreads them over two pages.
-var serverTools = []string{"crash", "echo", "slow", "whoami"}
+var serverTools = []string{"crash", "echo", "process", "slow", "whoami"}
 
 // serverCommand returns the command of a server. args are "stdio" or an address, and then the
 // options "sessions" and "legacy".
@@ -55,6 +55,7 @@ func newServer(onlyLegacy bool) *sdk.Server {
 		})
 	}
 	add("echo", func(_ context.Context, r *sdk.CallToolRequest) string { return string(r.Params.Arguments) })
+	add("process", func(context.Context, *sdk.CallToolRequest) string { return fmt.Sprint(os.Getpid()) })
 	add("whoami", func(_ context.Context, r *sdk.CallToolRequest) string {
 		caller := r.Params.Meta["aether/caller"]
 		if r.Extra != nil && r.Extra.Header != nil {

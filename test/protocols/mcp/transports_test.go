@@ -1,0 +1,62 @@
+package mcp
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+)
+
+func TestPerCallerGivesEachUserAProcessUpToTheLimit(t *testing.T) {
+	t.Parallel()
+	g := startGateway(t)
+	url, _ := g.join("files", append([]string{"--per-caller", "--max-callers", "2"}, serverKinds["stdio"](t)...)...)
+	process := func(user, revision string) string {
+		return g.host(url, g.user(user, "shop"), revision).call("process", nil).text
+	}
+	ann, bob := process("ann", legacy), process("bob", modern)
+	if secondWindow := process("ann", modern); ann == bob || secondWindow != ann {
+		t.Errorf("ann has the processes %s and %s, and bob has %s", ann, secondWindow, bob)
+	}
+	if r := g.do(g.user("carol", "shop"), g.request(url, toolCall("process"))); !strings.Contains(r.body, "--max-callers") {
+		t.Errorf("a third caller gets %s", r.body)
+	}
+}
+
+func TestArgumentMayExceedTheLargestMessage(t *testing.T) {
+	onEachServer(t, func(t *testing.T, g *gateway, args []string) {
+		url, _ := g.join("files", args...)
+		text := strings.Repeat("x", 2_000_000)
+		if g.host(url, g.user("ann", "shop"), legacy).call("echo", arguments{"text": text}).text != `{"text":"`+text+`"}` {
+			t.Error("the echo differs")
+		}
+	})
+}
+
+func TestProtectedServerJoinsByEachKindOfURL(t *testing.T) {
+	t.Parallel()
+	g, server, mux := startGateway(t), newServer(true), http.NewServeMux()
+	mux.Handle("/mcp", httpServer(server, true))
+	mux.Handle("/sse", sdk.NewSSEHandler(func(*http.Request) *sdk.Server { return server }, nil))
+	mux.Handle("/moved", http.RedirectHandler("/mcp", http.StatusTemporaryRedirect))
+	protected := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.Header.Get("Authorization") != "Bearer for-the-server" {
+			w.WriteHeader(http.StatusUnauthorized)
+			return
+		}
+		mux.ServeHTTP(w, r)
+	}))
+	t.Cleanup(protected.Close)
+	token := filepath.Join(t.TempDir(), "token")
+	must(t, os.WriteFile(token, []byte("for-the-server\r\n"), 0o600))
+	for _, path := range []string{"mcp", "sse", "moved"} {
+		url, _ := g.join(path, "--mcp", protected.URL+"/"+path, "--mcp-token-file", token)
+		h := g.host(url, g.user("ann", "shop"), legacy)
+		h.wantTools()
+		h.wantCaller("ann")
+	}
+}
