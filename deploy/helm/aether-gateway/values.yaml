@@ -61,10 +61,13 @@ podMonitor:
 resources:
   requests: {cpu: 250m, memory: 512Mi}
 
-# Mount the token and the CA of the namespace's default service account. The gateway needs them only to
+# An existing service account; empty is the namespace's default.
+serviceAccountName: ""
+# Mount the token and the CA of the service account. The gateway needs them only to
 # accept Kubernetes as an identity provider.
 automountServiceAccountToken: false
 
+# A variable in extraEnv replaces the chart's variable of that name.
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []

@@ -37,7 +37,7 @@ func TestChartIsValid(t *testing.T) {
 	}
 }
 
-func TestChartSetsThePublicURLAndTheTokenMount(t *testing.T) {
+func TestChartSetsItsVariablesAndTheServiceAccount(t *testing.T) {
 	testtier.Infra(t)
 	const variable = "AETHER_HTTP_PUBLIC_URL"
 	for set, c := range map[string]struct{ has, lacks string }{
@@ -45,6 +45,8 @@ func TestChartSetsThePublicURLAndTheTokenMount(t *testing.T) {
 		"tls.existingSecret=tls,service.httpPort=443":                                {`"https://aether.shop.svc:443"`, "http://aether"},
 		"config.http.public_url=https://agents.example":                              {"https://agents.example", variable},
 		"extraEnv[0].name=" + variable + ",extraEnv[0].value=https://agents.example": {"https://agents.example", "aether.shop.svc"},
+		"extraEnv[0].name=AETHER_OPS_ADDR,extraEnv[0].value=:9465":                   {":9465", ":9464"},
+		"serviceAccountName=gateway":                                                 {`serviceAccountName: "gateway"`, "automountServiceAccountToken: true"},
 		"automountServiceAccountToken=true":                                          {"automountServiceAccountToken: true", "automountServiceAccountToken: false"},
 	} {
 		cmd := helmTemplate(set)

@@ -3,8 +3,22 @@
 {{- fail "more than one gateway needs Redis: set config.redis.url, or replicas=1" }}
 {{- end }}
 {{- $secrets := "/run/secrets/aether" }}
-{{- $publicURL := include "aether.config" (list . "http" "public_url") }}
-{{- range .Values.extraEnv }}{{ if eq .name "AETHER_HTTP_PUBLIC_URL" }}{{ $publicURL = "set" }}{{ end }}{{ end }}
+{{- $env := dict "AETHER_GRPC_ADDR" ":50051" "AETHER_HTTP_ADDR" ":8080" "AETHER_OPS_ADDR" ":9464" "AETHER_SHUTDOWN_TIMEOUT" (printf "%vs" .Values.drain.timeoutSeconds) }}
+{{- if not (include "aether.config" (list . "http" "public_url")) }}
+{{- $_ := set $env "AETHER_HTTP_PUBLIC_URL" (printf "%s://%s.%s.svc:%d" (ternary "http" "https" (empty .Values.tls.existingSecret)) .Release.Name .Release.Namespace (int .Values.service.httpPort)) }}
+{{- end }}
+{{- with .Values.secrets.signingKeys }}
+{{- $_ := set $env "AETHER_JWT_KEY_FILE" (printf "%s/%s" $secrets (join (printf ",%s/" $secrets) .)) }}
+{{- end }}
+{{- range $server, $key := dict "POSTGRES" .Values.secrets.postgresPassword "RABBITMQ" .Values.secrets.rabbitmqPassword "REDIS" .Values.secrets.redisPassword }}
+{{- if $key }}{{ $_ := set $env (printf "AETHER_%s_PASSWORD_FILE" $server) (printf "%s/%s" $secrets $key) }}{{ end }}
+{{- end }}
+{{- if .Values.tls.existingSecret }}
+{{- $_ := merge $env (dict "AETHER_TLS_CERT_FILE" (print $secrets "-tls/tls.crt") "AETHER_TLS_KEY_FILE" (print $secrets "-tls/tls.key")) }}
+{{- end }}
+{{- /* Server-side apply rejects a repeated variable, so extraEnv replaces the chart's own. */}}
+{{- $extra := dict }}
+{{- range .Values.extraEnv }}{{ $_ := set $extra .name true }}{{ end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -46,27 +60,15 @@ spec:
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args: [serve, --config, /etc/aether/gateway.yaml{{ if .Values.migrate }}, --migrate{{ end }}]
           env:
+            {{- if not (hasKey $extra "AETHER_INSTANCE_ID") }}
             - name: AETHER_INSTANCE_ID
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-            - {name: AETHER_GRPC_ADDR, value: ":50051"}
-            - {name: AETHER_HTTP_ADDR, value: ":8080"}
-            - {name: AETHER_OPS_ADDR, value: ":9464"}
-            - {name: AETHER_SHUTDOWN_TIMEOUT, value: {{ .Values.drain.timeoutSeconds }}s}
-            {{- if not $publicURL }}
-            - {name: AETHER_HTTP_PUBLIC_URL, value: {{ printf "%s://%s.%s.svc:%d" (ternary "http" "https" (empty .Values.tls.existingSecret)) .Release.Name .Release.Namespace (int .Values.service.httpPort) | quote }}}
             {{- end }}
-            {{- with .Values.secrets.signingKeys }}
-            - {name: AETHER_JWT_KEY_FILE, value: {{ printf "%s/%s" $secrets (join (printf ",%s/" $secrets) .) | quote }}}
+            {{- range $name, $value := $env }}
+            {{- if not (hasKey $extra $name) }}
+            - {name: {{ $name }}, value: {{ quote $value }}}
             {{- end }}
-            {{- range $server, $key := dict "POSTGRES" .Values.secrets.postgresPassword "RABBITMQ" .Values.secrets.rabbitmqPassword "REDIS" .Values.secrets.redisPassword }}
-            {{- if $key }}
-            - {name: AETHER_{{ $server }}_PASSWORD_FILE, value: {{ printf "%s/%s" $secrets $key | quote }}}
-            {{- end }}
-            {{- end }}
-            {{- if .Values.tls.existingSecret }}
-            - {name: AETHER_TLS_CERT_FILE, value: {{ $secrets }}-tls/tls.crt}
-            - {name: AETHER_TLS_KEY_FILE, value: {{ $secrets }}-tls/tls.key}
             {{- end }}
             {{- with .Values.extraEnv }}{{ toYaml . | nindent 12 }}{{ end }}
           ports:
@@ -119,7 +121,7 @@ spec:
           labelSelector:
             matchLabels:
               {{- include "aether.selector" . | nindent 14 }}
-      {{- range $name, $value := pick .Values "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
+      {{- range $name, $value := pick .Values "serviceAccountName" "imagePullSecrets" "priorityClassName" "nodeSelector" "tolerations" "affinity" }}
       {{- if $value }}
       {{ $name }}: {{ toJson $value }}
       {{- end }}
