@@ -4,7 +4,11 @@ groups:
   - name: aether-gateways
     rules:
       - alert: AetherNoGatewayReady
-        expr: max by (job, namespace) (aether_ready) == 0 or absent(aether_ready)
+        # The second term finds a deployment that has lost all its gateways in the last day.
+        expr: >-
+          max by (job, namespace) (aether_ready) == 0
+          or (max by (job, namespace) (last_over_time(aether_ready[1d])) unless max by (job, namespace) (aether_ready))
+          or absent_over_time(aether_ready[1d])
         for: 1m
         labels: {severity: critical}
         annotations:

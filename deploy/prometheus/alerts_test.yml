@@ -19,8 +19,20 @@ tests:
   - interval: 1m
     input_series:
       - {series: 'aether_ready{job="a", instance="1"}', values: 1x4 stale}
+      - {series: 'aether_ready{job="healthy", instance="3"}', values: 1x20}
     alert_rule_test:
       - {alertname: AetherNoGatewayReady, eval_time: 5m}
+      - alertname: AetherNoGatewayReady
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: a}
+            exp_annotations:
+              summary: No gateway accepts clients.
+              description: Read /readyz on a gateway's ops port. It names the dependency that fails.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="a", instance="1"}', values: 0x20}
+    alert_rule_test:
       - alertname: AetherNoGatewayReady
         eval_time: 7m
         exp_alerts:
