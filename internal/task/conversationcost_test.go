@@ -85,9 +85,6 @@ func TestLongConversationCostsNoMoreRowsOnPostgres(t *testing.T) {
 				return
 			}
 			c.read += plans[0].Plan.rowsRead()
-			if n := plans[0].Plan.rowsRead(); n > 150 {
-				t.Log(n, query[max(0, len(query)-200):])
-			} // DEBUG
 		}}
 		err := migrate.Up(ctx, migrate.Postgres, db)
 		if err == nil {
@@ -112,9 +109,6 @@ func TestLongConversationCostsNoMorePagesOnSQLite(t *testing.T) {
 				t.Error(err)
 			}
 			c.read += float64(pagesRead(t, db) - before)
-			if n := pagesRead(t, db) - before; n > 150 {
-				t.Log(n, query[max(0, len(query)-200):])
-			} // DEBUG
 		}}
 		c.compareConversations(1.5)
 		return nil

@@ -36,7 +36,9 @@ const (
 	threadDefault = `coalesce((select gate from call_defaults d where d.workspace = $1 and d.implementation = $4 and d.target = $5), '')`
 	lockThread    = `select ` + threadDefault + ` from conversations where ` + isConversation
 
-	anyBlocked     = `select 1 from tasks where ` + ofThread + ` and ` + isBlocked + ` limit 1`
+	// anyBlocked has an order, because PostgreSQL otherwise scans the table if it expects many matches.
+	anyBlocked = `select 1 from (select ` + threadColumns + ` from tasks where ` + isBlocked + ` and (` + threadColumns + `) >= ($1, $2, $3, $4, $5)
+		order by ` + threadColumns + ` limit 1) head where (` + threadColumns + `) = ($1, $2, $3, $4, $5)`
 	blockedThreads = `select ` + threadColumns + ` from tasks where ` + isBlocked + ` and (` + threadColumns + `) > ($1, $2, $3, $4, $5)
 		order by ` + threadColumns + ` limit $6`
 
