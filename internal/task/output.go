@@ -89,11 +89,7 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 	if err != nil {
 		return nil, s.rejection(err)
 	}
-	reason, lookUp := s.eventReason(c, t)
-	if lookUp {
-		reason = s.Explain(ctx, t).GetQueueReason()
-	}
-	if err := s.events.Subscribe(c.Session, r, last, withReason(sink, reason), s.readableBy(c)); err != nil {
+	if err := s.events.Subscribe(c.Session, r, last, sink, s.readableBy(c)); err != nil {
 		return nil, err
 	}
 	return s.subscribed(c, r, t, last.Seq), nil
@@ -102,13 +98,6 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 // SubscribeNew is [Service.SubscribeEvents] for a call that the caller's session has just created.
 // It does not block. It returns nil if the subscription needs the store.
 func (s *Service) SubscribeNew(c *Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse {
-	if t := s.events.Expected(c.Session, r.GetTaskId()); t != nil {
-		reason, lookUp := s.eventReason(c, t)
-		if lookUp {
-			return nil
-		}
-		sink = withReason(sink, reason)
-	}
 	if t, last := s.events.SubscribeExpected(c.Session, r, sink, s.readableBy(c)); t != nil {
 		return s.subscribed(c, r, t, last)
 	}

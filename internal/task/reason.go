@@ -9,7 +9,6 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -62,20 +61,6 @@ func (s *Service) describeWorkers(t *store.Task, o occupancy) string {
 	default:
 		return to + " is offline"
 	}
-}
-
-// eventReason returns the reason for the first QUEUED event that a caller reads, or "" if this gateway
-// knows none. It does not block. lookUp reports that the call has no worker, so that the store has a
-// better reason, and that a read delays nothing.
-func (s *Service) eventReason(c *Caller, t *store.Task) (reason string, lookUp bool) {
-	switch {
-	case !c.Apps || !t.IsCall() || t.State != store.TaskQueued:
-		return "", false
-	case !assignable(t):
-		return s.queueReason(t), false
-	}
-	o := s.localOccupancy(demandOf(t), false)
-	return s.describeWorkers(t, o), !o.Online && !o.partial
 }
 
 // explainer looks up the reasons of the calls that one request reads.
@@ -148,28 +133,4 @@ func identitiesFor(t *store.Task) (identities []string) {
 		identities = append(identities, fmt.Sprintf("%s::%s::%s::", p, t.Workspace, t.Implementation))
 	}
 	return identities
-}
-
-// reasonSink gives a reason to a QUEUED event without one that ends the first batch of a subscription.
-// Only the goroutine that serves subscriptions calls it.
-type reasonSink struct {
-	taskevent.Sink
-	reason string // empty after the first batch
-}
-
-func withReason(sink taskevent.Sink, reason string) taskevent.Sink {
-	if reason == "" {
-		return sink
-	}
-	return &reasonSink{sink, reason}
-}
-
-func (r *reasonSink) Send(b *aetherv1.TaskEventBatch) {
-	if events := b.GetEvents(); len(events) > 0 && r.reason != "" {
-		if e := events[len(events)-1]; e.GetStatus() == aetherv1.TaskStatus_TASK_STATUS_QUEUED && len(e.GetData()) == 0 {
-			e.Data = []byte(r.reason)
-		}
-	}
-	r.reason = ""
-	r.Sink.Send(b)
 }

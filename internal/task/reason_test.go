@@ -3,7 +3,6 @@ package task_test
 import (
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -72,41 +71,6 @@ func TestReasonOfACallIncludesThatOfItsLaunch(t *testing.T) {
 		ann.wantReason(id, to+" is launching")
 		time.Sleep(15 * time.Second)
 		ann.wantReason(id, to+" is launching: no orchestrator with profile process")
-	})
-}
-
-// firstBatch is a sink that keeps one batch.
-type firstBatch struct{ batch chan *aetherv1.TaskEventBatch }
-
-func (s firstBatch) Ready() bool                     { return len(s.batch) == 0 }
-func (s firstBatch) Send(b *aetherv1.TaskEventBatch) { s.batch <- b }
-
-// firstEvent makes a call, and returns the data of the first event that its caller reads.
-func (r requester) firstEvent(to string) string {
-	r.t.Helper()
-	id, sink := r.call(to, ""), firstBatch{make(chan *aetherv1.TaskEventBatch, 1)}
-	if _, err := r.Node.Tasks.SubscribeEvents(r.t.Context(), &r.Caller, &aetherv1.SubscribeTaskEvents{TaskId: id, SubscriptionId: id}, sink); err != nil {
-		r.t.Fatal(err)
-	}
-	synctest.Wait()
-	r.Node.Tasks.UnsubscribeEvents(r.Caller.Session, id)
-	return string((<-sink.batch).GetEvents()[0].GetData())
-}
-
-func TestReaderGetsTheReasonInTheQueuedEvent(t *testing.T) {
-	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
-		d.b.Close()
-		ann := d.caller(d.a, "ann")
-		if reason := ann.firstEvent(to); !strings.HasPrefix(reason, to+" is unknown") {
-			t.Errorf("without a worker: %q", reason)
-		}
-		d.server(d.a, echo, oneAtATime()).start()
-		if reason := ann.firstEvent(to); reason != to+" is busy" {
-			t.Errorf("with a busy worker: %q", reason)
-		}
-		if ann.Apps = false; ann.firstEvent(to) != "" {
-			t.Error("a client without the extension got a reason")
-		}
 	})
 }
 

@@ -42,17 +42,6 @@ func (h *hub) changed(t store.Task, events []store.TaskEvent) {
 	h.pass(events)
 }
 
-// Expected returns the call that a session has just created, or nil if the caller must read it.
-func (s *Service) Expected(session, id string) *store.Task {
-	h := &s.hub
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if e := h.expected[id]; e != nil && e.session == session {
-		return e.task
-	}
-	return nil
-}
-
 // SubscribeExpected is [Service.Subscribe] for the first subscription to a call that
 // the session has just created. It returns the task and its last seq, or nil if the
 // caller must read them and use Subscribe.
