@@ -140,7 +140,7 @@ func TestConformance(t *testing.T) {
 	}
 	t.Run("backlog", func(t *testing.T) { backlogDelaysNoOtherUser(t, cluster, drivers) })
 	for _, languages := range [][3]string{{python, typescript, golang}, {typescript, golang, python}, {golang, python, typescript}}[:testtier.Size(1, 3)] {
-		t.Run("kill "+strings.Join(languages[:], " "), func(t *testing.T) { treeSurvivesKills(t, cluster, drivers, languages) })
+		t.Run("kill "+strings.Join(languages[:], " "), func(t *testing.T) { treeSurvivesKills(t, startCluster(t), drivers, languages) })
 	}
 	t.Run("pairs", func(t *testing.T) { runPairs(t, cluster, drivers) })
 }
