@@ -121,6 +121,9 @@ func (c *Caller) followOnce(ctx context.Context, r *aetherv1.SubscribeTaskEvents
 			if b.full != nil {
 				return b.full.Code == wireerr.RateLimited, b.full
 			}
+			if why := c.check(); why != nil { // a removal also cancels the call, and that may arrive first
+				return false, why
+			}
 			more := yieldBatch(b.TaskEventBatch, r, yield)
 			if c.charge.claim.Adjust(-b.cost); !more {
 				return false, nil
