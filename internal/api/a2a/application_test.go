@@ -107,7 +107,7 @@ func TestASleepingCallWorksAndAMessageDoesNotWakeIt(t *testing.T) {
 	}
 	r := ask("wake up", id)
 	r.Config = &a2a.SendMessageConfig{ReturnImmediately: true}
-	if _, err := c.SendMessage(s.Ctx, r); err == nil || !sleeps() {
+	if _, err := c.SendMessage(s.Ctx, r); err != nil || !sleeps() {
 		t.Errorf("a message to a sleeping call: %v", err)
 	}
 }

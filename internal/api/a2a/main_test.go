@@ -39,11 +39,11 @@ func openShop(t *testing.T, options ...gatewaytest.Option) *shop {
 	return connectShop(t, &client.Card{}, httpapi.Options{}, options...).serve()
 }
 
-func (s *shop) serve(options ...client.ServeOption) *shop {
+func (s *shop) serve() *shop {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		_ = s.agent.Serve(s.Ctx, s.answer, options...)
+		_ = s.agent.Serve(s.Ctx, s.answer)
 	}()
 	s.t.Cleanup(func() { <-done })
 	return s

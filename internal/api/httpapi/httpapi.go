@@ -170,7 +170,7 @@ var statuses = map[wireerr.Code]int{
 	wireerr.Unauthenticated: http.StatusUnauthorized, wireerr.PermissionDenied: http.StatusForbidden, wireerr.NotFound: http.StatusNotFound,
 	wireerr.PayloadTooLarge: http.StatusRequestEntityTooLarge, wireerr.OutputTooLarge: http.StatusRequestEntityTooLarge, wireerr.InvalidArgument: http.StatusBadRequest,
 	wireerr.RateLimited: http.StatusTooManyRequests, wireerr.WorkspaceRateLimited: http.StatusTooManyRequests,
-	wireerr.QuotaExceeded: http.StatusTooManyRequests, wireerr.Unavailable: http.StatusServiceUnavailable, wireerr.ConversationBusy: http.StatusConflict,
+	wireerr.QuotaExceeded: http.StatusTooManyRequests, wireerr.Unavailable: http.StatusServiceUnavailable,
 }
 
 // RejectionOf returns an error of this package with its HTTP status.
