@@ -132,8 +132,11 @@ func TestCancelledLaunchClosesItsWorker(t *testing.T) {
 		worker := l.b.MustLaunch(a)
 		l.NoticesLost.Store(true)
 		time.Sleep(5 * time.Second)
-		if _, err := l.a.Tasks.Command(t.Context(), a.GetTaskId(), machine.Command{Event: machine.Cancel}); err != nil || len(worker.Revoked) > 0 {
-			t.Fatalf("%v, or the valid token was revoked", err)
+		if synctest.Wait(); len(worker.Revoked) > 0 {
+			t.Fatal("the valid token was revoked")
+		}
+		if _, err := l.a.Tasks.Command(t.Context(), a.GetTaskId(), machine.Command{Event: machine.Cancel}); err != nil {
+			t.Fatal(err)
 		}
 		select {
 		case <-worker.Revoked:
