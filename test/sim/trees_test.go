@@ -101,7 +101,7 @@ func (l *applications) snapshot() (trees []*tree) {
 func (l *applications) checkEnd(t *tree, root store.Task) {
 	switch {
 	case root.State == store.TaskCompleted, root.State == store.TaskCancelled && t.stopAfter > 0:
-	case root.State == store.TaskFailed && t.deadline > 0 && !root.EndedAt.Before(root.CreatedAt.Add(t.deadline-2*time.Millisecond)):
+	case root.State == store.TaskFailed && t.deadline > 0 && !root.EndedAt.Before(t.created.Add(t.deadline-2*time.Millisecond)):
 	case root.State == store.TaskFailed && strings.Contains(root.Reason, "workers in a row") && !l.timeline.calm(t.created, root.EndedAt, t.to):
 	default:
 		l.violate("a tree ends only by its handler, its user, its deadline or five lost workers", "%s is %s: %s", t.key, root.State, root.Reason)
