@@ -35,8 +35,8 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	if !slices.ContainsFunc(c.Audience, func(a string) bool { return slices.Contains(p.o.Audiences, a) }) {
 		return m, fmt.Errorf("%w: expected one of %q", ErrAudience, p.o.Audiences)
 	}
-	if claim := p.o.Require.unmet(set); claim != "" {
-		return m, fmt.Errorf("%w: the claim %s is missing or has another value", ErrRequirement, claim)
+	if err := p.checkRequirements(set); err != nil {
+		return m, err
 	}
 	all := p.applyRules(set, &m)
 	if c.Kind == "" {
@@ -57,7 +57,7 @@ func (p *Provider) Map(payload []byte) (m Mapping, err error) {
 	switch c.Kind {
 	case KindUser:
 		c.User, err = p.user(set)
-		if err != nil {
+		if err = cmp.Or(err, p.checkScopes(set)); err != nil {
 			return m, err
 		}
 	case KindOperator:

@@ -17,6 +17,9 @@ type ProviderOptions struct {
 	// Audiences are the accepted values of aud, or of client_id or azp in a token
 	// without aud. One is required.
 	Audiences []string
+	// Scopes are the OAuth scopes that clients request. A user's token must have each,
+	// apart from those that only configure a sign-in, such as openid.
+	Scopes []string
 	// Kinds are those that the provider may assert; empty means only users.
 	Kinds []string
 	// UserNamespace separates the provider's users from others; see [UserID].
@@ -84,6 +87,7 @@ func NewProvider(o ProviderOptions) (*Provider, error) {
 	if len(o.Audiences) == 0 || slices.Contains(o.Audiences, "") {
 		add("audiences", errors.New("must not be empty"))
 	}
+	add("scopes", checkScopeNames(o.Scopes))
 	add("kinds", CheckKinds(o.Kinds))
 	if ns := o.UserNamespace; ns != "" && (len(ns) > maxNamespace || UserID("", ns) != ns) {
 		add("user_namespace", fmt.Errorf("must have at most %d bytes, without white space or any of %% : * # >", maxNamespace))

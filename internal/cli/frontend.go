@@ -13,7 +13,7 @@ import (
 func newFrontend(cfg *config.Config, listener net.Addr, web *server.Web) *httpapi.Frontend {
 	publicURL := cmp.Or(cfg.HTTP.PublicURL, webURL(dialable(listener), "", cfg.TLS.CertFile != ""))
 	return httpapi.New(httpapi.Options{
-		PublicURL: publicURL, Challenge: mcpMetadata(cfg, publicURL).Challenge,
+		PublicURL: publicURL, PublicURLIsDefault: cfg.HTTP.PublicURL == "", OtherHosts: cfg.HTTP.OtherHosts, Challenge: mcpMetadata(cfg).Challenge,
 		AllowsOrigin: web.AllowsOrigin, WriteTimeout: cfg.Session.WriteTimeout,
 	})
 }

@@ -3,7 +3,7 @@ package cli
 import (
 	"context"
 	"net/http"
-	"strings"
+	"slices"
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/acl"
@@ -17,13 +17,22 @@ import (
 
 // mountMCP adds the MCP endpoints and their OAuth metadata to the services of the HTTP port.
 func (g *running) mountMCP(services map[string]http.Handler) {
-	metadata := mcpMetadata(g.cfg, g.frontend.PublicURL())
+	metadata := mcpMetadata(g.cfg).Handler(g.frontend)
 	services[mcp.Path] = mcp.New(g.frontend, connectors{g})
 	services[mcp.MetadataPath], services[mcp.MetadataPath+"/"] = metadata, metadata
 }
 
-func mcpMetadata(cfg *config.Config, publicURL string) mcp.Metadata {
-	return mcp.Metadata{PublicURL: strings.TrimRight(publicURL, "/"), Issuers: cfg.AuthorizationServers()}
+// mcpMetadata puts the first provider with scopes before the others. Hosts sign in at the first issuer,
+// which would reject the scopes of another.
+func mcpMetadata(cfg *config.Config) mcp.Metadata {
+	issuers := cfg.AuthorizationServers()
+	for i := range cfg.Auth.Providers {
+		p := &cfg.Auth.Providers[i]
+		if at := slices.Index(issuers, p.Issuer); at >= 0 && len(p.Scopes) > 0 {
+			return mcp.Metadata{Issuers: slices.Concat(issuers[at:at+1], issuers[:at], issuers[at+1:]), Scopes: p.Scopes}
+		}
+	}
+	return mcp.Metadata{Issuers: issuers}
 }
 
 // defaultMaxCallers is the value of --max-callers if it is not given.

@@ -64,7 +64,7 @@ func openProvider(p *config.Provider, keys auth.JWKSOptions) (*auth.Provider, er
 		}
 	}
 	o := auth.ProviderOptions{
-		Keys: keys, Audiences: p.Audiences, Kinds: p.Kinds, Claims: auth.ClaimNames(p.Claims),
+		Keys: keys, Audiences: p.Audiences, Scopes: p.Scopes, Kinds: p.Kinds, Claims: auth.ClaimNames(p.Claims),
 		WorkspacePrefix: p.WorkspacePrefix, Workspaces: p.Workspaces, Require: p.Require,
 	}
 	if p.UserNamespace != nil {

@@ -108,6 +108,9 @@ func (c *Config) checkTLS(add func(key, format string, args ...any)) {
 	if strings.ContainsAny(c.HTTP.PublicURL, "@?#") {
 		add("http.public_url", "must not contain a user, a query or a fragment")
 	}
+	if strings.ContainsAny(strings.Join(c.HTTP.OtherHosts, ""), ":/*@ ") {
+		add("http.other_hosts", "must be host names, without a scheme, a port or a pattern")
+	}
 }
 
 // isEmpty reports whether a string or list key has no value.

@@ -33,6 +33,7 @@ type Config struct {
 		Origins []Origin
 		// PublicURL is empty for the listener's own address.
 		PublicURL   string
+		OtherHosts  Names
 		PublicCards bool
 	}
 	DataDir string

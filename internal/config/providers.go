@@ -23,6 +23,7 @@ const (
 type Provider struct {
 	Issuer    string
 	Audiences []string
+	Scopes    []string
 	// JWKSURL replaces discovery. CAFile and TokenFile are for fetching the keys.
 	JWKSURL, CAFile, TokenFile string
 
@@ -70,6 +71,7 @@ func (p *Provider) options() []option {
 	return []option{
 		{"issuer", &p.Issuer},
 		{"audiences", &p.Audiences},
+		{"scopes", &p.Scopes},
 		{"jwks_url", &p.JWKSURL},
 		{"ca_file", &p.CAFile},
 		{"token_file", &p.TokenFile},

@@ -25,9 +25,15 @@ var table = []Key{
 	},
 	{
 		Name: "http.public_url", Type: TypeURL, Schemes: []string{"https", "http"},
-		Doc: "The URL at which clients reach the HTTP port, such as `https://agents.example.com`; by default, the listener's own address. " +
-			"Agent cards contain it. A2A and MCP requests must have its host, `localhost` or an IP address in their `Host` header.",
+		Doc: "The URL at which clients reach the HTTP port, such as `https://agents.example.com`; by default, the address in each request. " +
+			"Agent cards contain it. A2A and MCP requests must have its host, one of `http.other_hosts`, `localhost` or an IP address in their `Host` header.",
 		field: func(c *Config) any { return &c.HTTP.PublicURL },
+	},
+	{
+		Name: "http.other_hosts", Type: TypeNames,
+		Doc: "Further host names of the HTTP port, such as its name inside a cluster, without a scheme or a port. For a request with one " +
+			"of them, cards and OAuth metadata name that host in place of `http.public_url`, with `https` if `tls.cert_file` is set.",
+		field: func(c *Config) any { return &c.HTTP.OtherHosts },
 	},
 	{
 		Name: "http.public_cards", Type: TypeBool, Default: "false", DevDefault: "true",

@@ -62,7 +62,7 @@ func (s *Server) serveCard(w http.ResponseWriter, r *http.Request, route httpapi
 			err = httpapi.Hold(r.Context(), cardCopies*int64(proto.Size(e.Card))+budget.JSON(e.Card.GetDocument(), budget.AllLevels).Overhead)
 		}
 		if err == nil {
-			body, err = encodeCard(r, cardOf(&e, card.URL(s.frontend.PublicURL(), "a2a", target)))
+			body, err = encodeCard(r, cardOf(&e, card.URL(s.frontend.BaseURL(r), "a2a", target)))
 		}
 		if err != nil {
 			s.frontend.Reject(w, r, route, err)

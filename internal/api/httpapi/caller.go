@@ -139,7 +139,7 @@ func (c *Caller) login(r *http.Request, t auth.Transport) *wireerr.Error {
 			return throttled(wait)
 		}
 	}
-	return wireerr.New(code, "%v", err)
+	return wireerr.New(code, "%v", err).Because(err)
 }
 
 func (c *Caller) bind(ctx context.Context, request auth.Request) (err error) {

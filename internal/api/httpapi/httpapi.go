@@ -35,10 +35,15 @@ const KeepAlive = 15 * time.Second
 type Options struct {
 	// PublicURL is the URL at which clients reach the port. It is required.
 	PublicURL string
+	// OtherHosts are further names of the port, in lower case. A request with one gets URLs with its own host.
+	OtherHosts []string
+	// PublicURLIsDefault reports that no operator has chosen PublicURL. Each request then gets URLs with its own host.
+	PublicURLIsDefault bool
 	// AllowsOrigin reports whether pages of an origin may call a host. Nil allows no page.
 	AllowsOrigin func(origin, host string) bool
-	// Challenge returns the WWW-Authenticate header of a 401 response; default "Bearer".
-	Challenge func(*http.Request) string
+	// Challenge returns the WWW-Authenticate header for a request that is not authenticated, or whose
+	// token lacks a scope; default "Bearer". base is the result of [Frontend.BaseURL].
+	Challenge func(r *http.Request, base string, lacks *auth.ScopeError) string
 	// ReadTimeout is how long a body may take to arrive; default 10 s. WriteTimeout is how long a
 	// client may read nothing; default 60 s.
 	ReadTimeout, WriteTimeout time.Duration
@@ -195,10 +200,10 @@ func SetRetryAfter(h http.Header, delay time.Duration) {
 // Reject answers a request with an error of this package, as [Frontend.Serve] does.
 func (f *Frontend) Reject(w http.ResponseWriter, r *http.Request, route Route, err error) {
 	x := RejectionOf(err)
-	if x.Status == http.StatusUnauthorized {
+	if lacks, _ := errors.AsType[*auth.ScopeError](err); lacks != nil || x.Status == http.StatusUnauthorized {
 		challenge := "Bearer"
 		if f.o.Challenge != nil {
-			challenge = f.o.Challenge(r)
+			challenge = f.o.Challenge(r, f.BaseURL(r), lacks)
 		}
 		w.Header().Set("WWW-Authenticate", challenge)
 	}

@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"net/netip"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/auth"
@@ -12,10 +13,8 @@ import (
 
 // checkSite rejects a foreign host or origin, and answers a browser's preflight request.
 func (f *Frontend) checkSite(w http.ResponseWriter, r *http.Request) (preflight bool, err error) {
-	// A page that rebinds its own name to this address sends that name.
-	host := hostOf(r)
-	if _, notIP := netip.ParseAddr(host); notIP != nil && !auth.IsLoopback(host) && !strings.EqualFold(host, f.host) {
-		return false, wireerr.New(wireerr.PermissionDenied, "the host %.64q is not that of http.public_url", host)
+	if host := hostOf(r); !f.serves(host) {
+		return false, wireerr.New(wireerr.PermissionDenied, "the host %.64q is neither that of http.public_url nor in http.other_hosts", host)
 	}
 	h := w.Header()
 	h.Add("Vary", "Origin")
@@ -34,6 +33,25 @@ func (f *Frontend) checkSite(w http.ResponseWriter, r *http.Request) (preflight 
 	h.Set("Access-Control-Max-Age", "600")
 	w.WriteHeader(http.StatusNoContent)
 	return true, nil
+}
+
+// serves reports whether a host is the gateway's. A page that rebinds its own name to this address sends that name.
+func (f *Frontend) serves(host string) bool {
+	_, notIP := netip.ParseAddr(host)
+	return notIP == nil || auth.IsLoopback(host) || strings.EqualFold(host, f.host) || slices.Contains(f.o.OtherHosts, host)
+}
+
+// BaseURL returns the URL at which a request's client reaches the port, without a final slash.
+func (f *Frontend) BaseURL(r *http.Request) string {
+	host := hostOf(r)
+	other := slices.Contains(f.o.OtherHosts, host) && !strings.EqualFold(host, f.host)
+	if own := other || f.o.PublicURLIsDefault && f.serves(host); !own {
+		return f.o.PublicURL
+	}
+	if r.TLS != nil {
+		return "https://" + r.Host
+	}
+	return "http://" + r.Host
 }
 
 func hostOf(r *http.Request) string { return strings.ToLower((&url.URL{Host: r.Host}).Hostname()) }

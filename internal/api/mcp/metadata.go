@@ -4,6 +4,9 @@ import (
 	"encoding/json"
 	"net/http"
 	"strings"
+
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/auth"
 )
 
 // MetadataPath is where the gateway describes itself as an OAuth protected resource (RFC 9728). The
@@ -12,15 +15,19 @@ const MetadataPath = "/.well-known/oauth-protected-resource"
 
 // Metadata tells hosted clients where to get a token. The gateway is not an authorisation server.
 type Metadata struct {
-	// PublicURL is the gateway's URL, without a final slash.
-	PublicURL string
 	// Issuers are the identity providers. Without any, there is no metadata.
 	Issuers []string
+	// Scopes are those to request from the first issuer.
+	Scopes []string
 }
 
-// ServeHTTP serves MetadataPath and the paths below it. It needs no credential, and answers alike for
+// Handler serves MetadataPath and the paths below it. It needs no credential, and answers alike for
 // workspaces and agents that exist and that do not.
-func (m Metadata) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (m Metadata) Handler(f *httpapi.Frontend) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { m.serve(w, r, f.BaseURL(r)) })
+}
+
+func (m Metadata) serve(w http.ResponseWriter, r *http.Request, base string) {
 	resource := strings.TrimPrefix(r.URL.EscapedPath(), MetadataPath)
 	h := w.Header()
 	h.Set("Access-Control-Allow-Origin", "*")
@@ -36,21 +43,30 @@ func (m Metadata) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	default:
 		h.Set("Content-Type", "application/json")
 		h.Set("Cache-Control", "max-age=300")
-		_ = json.NewEncoder(w).Encode(map[string]any{ // fails only if the client has hung up
-			"resource": m.PublicURL + resource, "resource_name": "Aether Gateway",
+		document := map[string]any{
+			"resource": base + resource, "resource_name": "Aether Gateway",
 			"authorization_servers": m.Issuers, "bearer_methods_supported": []string{"header"},
-		})
+		}
+		if len(m.Scopes) > 0 {
+			document["scopes_supported"] = m.Scopes
+		}
+		_ = json.NewEncoder(w).Encode(document) // fails only if the client has hung up
 	}
 }
 
-// Challenge returns the WWW-Authenticate header for a request that is not authenticated.
-func (m Metadata) Challenge(r *http.Request) string {
+// Challenge implements [httpapi.Options.Challenge].
+func (m Metadata) Challenge(r *http.Request, base string, lacks *auth.ScopeError) string {
 	if len(m.Issuers) == 0 {
 		return "Bearer"
 	}
-	challenge := `Bearer resource_metadata="` + m.PublicURL + MetadataPath + r.URL.EscapedPath() + `"`
-	if r.Header.Get("Authorization") != "" {
+	challenge, scopes := `Bearer resource_metadata="`+base+MetadataPath+r.URL.EscapedPath()+`"`, m.Scopes
+	if lacks != nil {
+		challenge, scopes = challenge+`, error="insufficient_scope"`, lacks.Scopes
+	} else if r.Header.Get("Authorization") != "" {
 		challenge += `, error="invalid_token"`
+	}
+	if len(scopes) > 0 {
+		challenge += `, scope="` + strings.Join(scopes, " ") + `"`
 	}
 	return challenge
 }

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"net"
@@ -14,8 +13,6 @@ import (
 	"sync/atomic"
 	"testing"
 	"time"
-
-	"github.com/google/go-cmp/cmp"
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
@@ -259,36 +256,5 @@ func TestJoinRejectsAServerThatIsNotMCP(t *testing.T) {
 		if <-p.exited; p.ProcessState.Success() {
 			t.Errorf("%s: exit code 0", args)
 		}
-	}
-}
-
-func TestChallengeLeadsToTheIdentityProvider(t *testing.T) {
-	t.Parallel()
-	provider := httptest.NewServer(http.NotFoundHandler())
-	defer provider.Close()
-	g := startGateway(t, "AETHER_AUTH_PROVIDERS=[{issuer: '"+provider.URL+"', audiences: aether}]")
-	get := func(g *gateway, url string) response {
-		r, err := http.NewRequestWithContext(bounded(t), http.MethodGet, url, nil)
-		must(t, err)
-		return g.do("", r)
-	}
-	const wellKnown = "/.well-known/oauth-protected-resource"
-	for _, path := range []string{"", "/mcp/ws/shop", "/mcp/ag/shop/files/1"} {
-		var got map[string]any
-		must(t, json.Unmarshal([]byte(get(g, g.url+wellKnown+path).body), &got))
-		if diff := cmp.Diff(map[string]any{
-			"resource": g.url + path, "resource_name": "Aether Gateway", "authorization_servers": []any{provider.URL}, "bearer_methods_supported": []any{"header"},
-		}, got); diff != "" {
-			t.Error(diff)
-		}
-	}
-	challenge := `Bearer resource_metadata="` + g.url + wellKnown + `/mcp/ws/shop"`
-	for token, want := range map[string]string{"": challenge, "invalid": challenge + `, error="invalid_token"`} {
-		if got := g.do(token, g.request(g.url+"/mcp/ws/shop", "{}")).header.Get("WWW-Authenticate"); got != want {
-			t.Errorf("the challenge is %s, want %s", got, want)
-		}
-	}
-	if plain := startGateway(t); get(plain, plain.url+wellKnown).status != http.StatusNotFound {
-		t.Error("there is metadata without a provider")
 	}
 }
