@@ -3,6 +3,7 @@ package mcp
 import (
 	"bytes"
 	"encoding/json"
+	"maps"
 	"net/http"
 	"strings"
 	"sync"
@@ -16,17 +17,22 @@ import (
 const headPatience = 5 * time.Second
 
 // earlyStream keeps a call alive while its server starts or is silent, because a proxy cuts an idle
-// request. It begins an event stream, and turns the response that follows into events.
+// request. It begins an event stream, and turns the response that follows into events. For a handler
+// that always answers a call with JSON, it sends white space before that JSON instead.
 type earlyStream struct {
 	http.ResponseWriter
-	request []byte
-	header  http.Header
-	stop    func() // ends the keep-alives; after it, begun does not change
-	begun   bool
+	request   []byte
+	mediaType string
+	header    http.Header
+	stop      func() // ends the keep-alives; after it, begun does not change
+	begun     bool
 
 	status int
 	body   bodyKind
 }
+
+// fillers are the keep-alives of each media type.
+var fillers = map[string]string{eventsType: ": keep-alive\n\n", jsonType: "\n"}
 
 // bodyKind is how a response continues a stream that has begun.
 type bodyKind int
@@ -37,9 +43,9 @@ const (
 	discarded
 )
 
-// keepAlive wraps the response to a request. The caller must call finish.
-func keepAlive(w http.ResponseWriter, r *http.Request, body []byte) *earlyStream {
-	s := &earlyStream{ResponseWriter: w, request: body, header: http.Header{}}
+// keepAlive wraps the response to a request. Only an event stream needs the body. The caller must call finish.
+func keepAlive(w http.ResponseWriter, r *http.Request, body []byte, mediaType string) *earlyStream {
+	s := &earlyStream{ResponseWriter: w, request: body, mediaType: mediaType, header: w.Header().Clone()}
 	answered := make(chan struct{})
 	var keeper sync.WaitGroup
 	s.stop = sync.OnceFunc(func() {
@@ -53,18 +59,27 @@ func keepAlive(w http.ResponseWriter, r *http.Request, body []byte) *earlyStream
 				return
 			case <-time.After(wait):
 			}
-			if !s.begun && !mayStream(r, body) {
+			if !s.begun && mediaType == eventsType && !mayStream(r, body) {
 				return
 			} else if !s.begun {
 				s.begun = true
-				w.Header().Set("Content-Type", eventsType)
+				w.Header().Set("Content-Type", mediaType)
 				protect(w.Header())
 			}
-			_, _ = w.Write([]byte(": keep-alive\n\n")) // a failure recurs at the response
+			_, _ = w.Write([]byte(fillers[mediaType])) // a failure recurs at the response
 			_ = http.NewResponseController(w).Flush()
 		}
 	})
 	return s
+}
+
+// keepJSONAlive keeps the calls of a handler alive that answers them with JSON.
+func keepJSONAlive(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		early := keepAlive(w, r, nil, jsonType)
+		defer early.finish()
+		next.ServeHTTP(early, r)
+	})
 }
 
 // mayStream reports whether a request is a call that needs no header of the server's response.
@@ -77,19 +92,17 @@ func mayStream(r *http.Request, body []byte) bool {
 		json.Unmarshal(body, &m) == nil && m.ID != nil && m.Method != "" && m.Method != "initialize"
 }
 
-func (s *earlyStream) Header() http.Header {
-	if s.stop(); s.begun {
-		return s.header
-	}
-	return s.ResponseWriter.Header()
-}
+func (s *earlyStream) Header() http.Header { return s.header }
 
 func (s *earlyStream) WriteHeader(status int) {
-	if s.stop(); !s.begun {
-		s.ResponseWriter.WriteHeader(status)
+	if s.stop(); s.status != 0 {
 		return
 	}
 	switch s.status = status; {
+	case !s.begun:
+		maps.Copy(s.ResponseWriter.Header(), s.header)
+		s.ResponseWriter.WriteHeader(status)
+	case s.mediaType == jsonType:
 	case strings.HasPrefix(s.header.Get("Content-Type"), jsonType):
 		s.body = asEvent
 		_, _ = s.ResponseWriter.Write([]byte("event: message\ndata: ")) // a failure recurs at the next write
@@ -99,7 +112,7 @@ func (s *earlyStream) WriteHeader(status int) {
 }
 
 func (s *earlyStream) Write(p []byte) (int, error) {
-	switch s.stop(); s.body {
+	switch s.WriteHeader(http.StatusOK); s.body {
 	case discarded:
 		return len(p), nil
 	case asEvent: // JSON has line breaks only as white space
@@ -107,6 +120,12 @@ func (s *earlyStream) Write(p []byte) (int, error) {
 	case asIs:
 	}
 	return s.ResponseWriter.Write(p)
+}
+
+// FlushError is for [http.ResponseController].
+func (s *earlyStream) FlushError() error {
+	s.WriteHeader(http.StatusOK)
+	return http.NewResponseController(s.ResponseWriter).Flush()
 }
 
 // Unwrap is for [http.ResponseController].

@@ -66,7 +66,7 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 		h.frontend.Reject(w, r, httpapi.Route{Reject: rejectFor(body)}, err)
 		return
 	}
-	early := keepAlive(w, r, body)
+	early := keepAlive(w, r, body, eventsType)
 	defer early.finish()
 	w = early
 	response, err := h.send(r, body, to)

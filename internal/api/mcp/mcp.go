@@ -31,7 +31,7 @@ type Handler struct {
 
 // New returns a handler. It uses connectors only for requests that f has admitted.
 func New(f *httpapi.Frontend, connectors Connectors) *Handler {
-	return &Handler{frontend: f, connectors: connectors, tools: catalog.JSONErrors(newTools())}
+	return &Handler{frontend: f, connectors: connectors, tools: keepJSONAlive(catalog.JSONErrors(newTools()))}
 }
 
 // ServeHTTP implements [http.Handler].
