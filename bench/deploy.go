@@ -38,6 +38,11 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 	case nameJetStream, nameJetStreamSync:
 		d.sdk, err = d.startJetStream(ctx, system == nameJetStreamSync)
 		return d, err
+	case nameLimit: // the workload starts its server
+		return d, nil
+	case nameDBOS:
+		d.services, err = startDurableServices(s.broker)
+		return d, err
 	case nameRabbitMQ:
 		d.services, err = startDurableServices(s.broker)
 		if err != nil {

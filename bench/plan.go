@@ -115,7 +115,7 @@ var usual = []string{cellOne, cellDefault, cellIDs, cellMany, cellPaced, cellRul
 var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellFleet, cellReturn, cellReturn10x}
 
 // every lists all cells.
-var every = slices.Concat(versusNames, []string{cellOffline, cellOffline10x}, usual, []string{
+var every = slices.Concat(pythonNames(), versusNames, []string{cellOffline, cellOffline10x}, usual, []string{
 	cellSDK, cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellProgress, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys, cellAddresses,
 }, memoryNames)
 
@@ -157,7 +157,7 @@ func plan(o options) []cell {
 		tasksCell(), callsCell(), answersCell(), startsCell(), keysCell(), addressesCell(o, saturated),
 	}
 	// The timed isolated cells run first, while no shared server competes with them.
-	cells = slices.Concat(versusCells(o), offlineCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
+	cells = slices.Concat(pythonCells(o), versusCells(o), offlineCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
 	names := o.cells
 	all := o.everything() && len(names) == 0
 	if len(names) == 0 && !all {

@@ -45,6 +45,7 @@ func bounds(relay, raw []float64) []float64 {
 // sections are all figures, in the order of the report.
 func (r *report) sections() []section {
 	all := []section{
+		{"Calls from Python", aboutPython, r.python()},
 		{"Against NATS JetStream", aboutVersus, r.againstJetStream()},
 		{"Ten times the size", aboutTenfold, r.tenfold()},
 		{"Throughput", "Messages of 256 bytes at saturation. A message counts once it is stored, delivered and confirmed. `bound` is the throughput of `relay` and `raw` in series: 1/(1/relay + 1/raw).", r.throughputs()},

@@ -33,7 +33,7 @@ const (
 // systemNames are all systems.
 var systemNames = []string{
 	nameRelay, nameRaw, nameRabbitMQ, nameBatches, nameSDK, nameEmbedded, nameEmbeddedBatches, nameEmbeddedSDK,
-	namePrepared, nameJetStream, nameJetStreamSync, nameRiver,
+	namePrepared, nameJetStream, nameJetStreamSync, nameRiver, nameLimit, nameDBOS,
 	nameReverseProxy, nameHTTPJoin, nameHTTPTwo, nameHTTPTwoJoin,
 }
 

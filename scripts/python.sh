@@ -5,6 +5,7 @@
 #   scripts/python.sh lint        the generated modules, ruff and mypy
 #   scripts/python.sh test [ARG]  pytest, against the gateway that AETHER_TEST_GATEWAY names or a new build
 #   scripts/python.sh install     only create the environment, and print the path of its interpreter
+#   scripts/python.sh install-bench  the same for the benchmark's environment
 #   scripts/python.sh fmt         format the code
 #   scripts/python.sh generate    compile proto/ into sdk/python/src/aether/proto
 set -eu
@@ -87,6 +88,11 @@ install)
 	environment
 	echo "$venv/bin/python"
 	;;
+install-bench)
+	venv=$root/.cache/python-bench requirements=tools/python-bench.txt
+	environment
+	echo "$venv/bin/python"
+	;;
 fmt)
 	environment
 	"$venv/bin/ruff" check --quiet --fix-only .
@@ -97,5 +103,5 @@ generate)
 	rm -f "$modules"/*_pb2.py "$modules"/*_pb2.pyi
 	cp "$temp"/aether/v1/* "$modules"
 	;;
-*) fail "unknown command $command; use lint, test, install, fmt or generate" ;;
+*) fail "unknown command $command; use lint, test, install, install-bench, fmt or generate" ;;
 esac

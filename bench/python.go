@@ -1,0 +1,176 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"sync"
+	"time"
+)
+
+const (
+	// fromPython is the name of the cells of this file in the flag -cells.
+	fromPython = "python"
+	// nameLimit is a bare gRPC relay in Python with one synced commit, and nameDBOS the library DBOS.
+	nameLimit = "limit"
+	nameDBOS  = "dbos"
+	// ofLimit is the ratio to the limit at which a target against JetStream is also met.
+	ofLimit = 0.8
+	// pythonTimeout bounds one measurement.
+	pythonTimeout = 3 * time.Minute
+)
+
+// pythonWork is a workload of python/workloads.py.
+type pythonWork struct {
+	name, title string // the title has a verb for the size
+	size        int
+	unit        string // of the processor time
+	// target is the first baseline's time divided by the gateway's.
+	baselines []string
+	target    float64
+}
+
+var pythonWorks = []pythonWork{
+	{"token-1", "write to reader, %d answer at 50 tokens/s, p50", 1, "token", []string{nameJetStream}, 0.5},
+	{"token-200", "write to reader, %d answers at 50 tokens/s, p50", 200, "token", []string{nameJetStream}, 0.25},
+	{"first-token", "call to first token, p50 of %d", 500, "call", []string{nameJetStream, nameLimit}, 0.4},
+	{"python-calls", "%d calls of one token, 32 at a time", 3200, "call", []string{nameJetStream, nameLimit}, 0.4},
+	{"messages", "%d messages of 256 B, 256 in flight", 20_000, "message", []string{nameJetStream}, 1.2},
+	{"steps", "%d calls of ten empty steps, 32 at a time", 320, "call", []string{nameDBOS}, 2},
+}
+
+var baselineTitles = map[string]string{nameJetStream: "JetStream", nameLimit: "the limit", nameDBOS: "DBOS"}
+
+func pythonNames() (names []string) {
+	for _, w := range pythonWorks {
+		names = append(names, w.name)
+	}
+	return names
+}
+
+// pythonCells returns a cell for each workload.
+func pythonCells(o options) (cells []cell) {
+	for _, w := range pythonWorks {
+		w.size = shrunk(w.size, o.shrink)
+		c := cell{
+			Name: w.name, Title: fmt.Sprintf(w.title, w.size), Systems: append([]string{nameRabbitMQ, nameEmbedded}, w.baselines...),
+			Shrunk: o.shrink > 1, takes: deployTime + 4*time.Second,
+		}
+		if !c.Shrunk {
+			c.leastRounds = versusRounds
+		}
+		cells = append(cells, isolated(c, w.measure))
+	}
+	return cells
+}
+
+// pythonSetup locates the repository, and an interpreter with the packages of tools/python-bench.txt.
+type pythonSetup struct{ root, interpreter string }
+
+var installPython = sync.OnceValues(func() (p pythonSetup, err error) {
+	if p.root, err = productDir(context.Background()); err == nil {
+		p.interpreter, err = goOutput(exec.Command(filepath.Join(p.root, "scripts", "python.sh"), "install-bench"))
+	}
+	return p, err
+})
+
+// measure starts the workload's processes, and returns the caller's result.
+func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error) {
+	library, addr, roles := d.system, "", []string{"agent", "caller"}
+	var cpu []process
+	switch d.system {
+	case nameLimit:
+		roles = []string{"server", "agent", "caller"}
+	case nameDBOS:
+		addr, roles = d.services.database.URL(), []string{"caller"}
+	case nameRabbitMQ, nameEmbedded:
+		library = "aether"
+		fallthrough
+	default:
+		addr, cpu = d.children[0].addr, []process{{"server", func() int { return d.children[0].pid }}}
+	}
+	var last *child
+	for _, role := range roles {
+		c, err := w.start(ctx, d, library, role, addr)
+		if err != nil {
+			return outcome{}, err
+		}
+		if role == "server" {
+			addr = c.addr
+		}
+		last, cpu = c, append(cpu, process{role, func() int { return c.pid }})
+	}
+	var result struct {
+		Nanoseconds time.Duration
+		Count       uint64
+	}
+	before := usageOf(cpu)
+	_, err := d.stopwatch(ctx, d.system, w.name)(func() error {
+		line, err := last.nextLine(ctx, pythonTimeout)
+		if err != nil {
+			return fmt.Errorf("the caller: %w\n%s", err, tail(last.log))
+		}
+		return json.Unmarshal([]byte(line), &result)
+	})
+	return outcome{Took: result.Nanoseconds, Messages: result.Count, CPU: before.since(cpu)}, err
+}
+
+// start runs python/main.py. A caller has ended its warm-up when start returns.
+func (w pythonWork) start(ctx context.Context, d *deployment, library, role, addr string) (*child, error) {
+	p, err := installPython()
+	if err != nil {
+		return nil, fmt.Errorf("install the Python packages: %w", err)
+	}
+	ready := awaitReady
+	if role == "caller" {
+		ready = func(ctx context.Context, c *child) error {
+			_, err := c.nextLine(ctx, pythonTimeout)
+			return err
+		}
+	}
+	environ := []string{
+		"PYTHONPATH=" + filepath.Join(p.root, "sdk", "python", "src"),
+		"BENCH_ADDR=" + addr, "BENCH_AGENT=" + workspace + "/" + implementation, "AETHER_TOKEN=" + d.token,
+	}
+	return d.childUntil(ctx, ready, role, environ, p.interpreter, filepath.Join(p.root, "bench", "python", "main.py"), library, role, w.name, strconv.Itoa(w.size))
+}
+
+const aboutPython = "The caller and the agent are two Python processes, with the Python SDK or with nats-py. The caller reads live output. " +
+	"The ratio is the baseline's time divided by the gateway's: above 1 the gateway is faster. " +
+	"On JetStream a call is a message with an id in a work queue, and each token and the answer's end is a stored message. JetStream does not sync, and checks no permissions. " +
+	"The limit is a bare gRPC relay in Python, which batches frames and syncs each request to SQLite. A target against JetStream is also met at 0.8 of the limit. " +
+	"DBOS runs its workflows in the caller's process, on the same PostgreSQL setup as the gateway. CPU times omit PostgreSQL and RabbitMQ."
+
+// python returns the figures of the Python cells.
+func (r *report) python() (rows []row) {
+	took := func(o *outcome) float64 { return float64(o.Took) / 1e3 }
+	for _, work := range pythonWorks {
+		c, first := r.cell(work.name), work.baselines[0]
+		for _, b := range backends {
+			var own []row
+			for _, baseline := range work.baselines {
+				ours, theirs := r.rounds(work.name, b.system, took), r.rounds(work.name, baseline, took)
+				w := compare(b.title+": "+c.Title, "µs", ours, baselineTitles[baseline], theirs)
+				w.Ratio, w.Cell, w.System = compare("", "", theirs, "", ours).Ratio, work.name, b.system
+				own = append(own, w)
+			}
+			switch {
+			case len(own) > 1 && own[0].Ratio < work.target && own[1].Ratio >= ofLimit:
+				own[1].Target = c.judged(atLeast(ofLimit))
+			case first != nameDBOS || b.system == nameRabbitMQ: // dev has no PostgreSQL
+				own[0].Target = c.judged(atLeast(work.target))
+			}
+			rows = append(rows, own...)
+			for _, role := range []string{"caller", "agent", "server"} {
+				ours, theirs := r.rounds(work.name, b.system, perMessage(role)), r.rounds(work.name, first, perMessage(role))
+				w := compare("  CPU per "+work.unit+": "+role, "µs", ours, baselineTitles[first], theirs)
+				w.Ratio = compare("", "", theirs, "", ours).Ratio
+				rows = append(rows, w)
+			}
+		}
+	}
+	return rows
+}
