@@ -82,7 +82,7 @@ func (a Actor) Own(t, parent *store.Task) {
 		t.Owner = pool // another worker may run the parent's next turn
 	}
 	// An identity's plain call stays in the conversation that the identity can read by its context id.
-	if t.Owner != a.self() || t.Link != store.LinkPlain {
+	if a.Owner() != a.self() || t.Link != store.LinkPlain {
 		t.ConversationOwner = t.Owner + rootCallerMark + t.RootCaller
 	}
 }
