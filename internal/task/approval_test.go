@@ -2,6 +2,7 @@ package task_test
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -11,6 +12,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -270,5 +272,25 @@ func TestApproverCannotContinueTheCallOfADeniedCaller(t *testing.T) {
 		denied.Store(true)
 		s.operate(s.b, person("bob"), replyOp(r.id, id, "yes"), wireerr.PermissionDenied)
 		s.wantState(r.id, store.TaskWaitingInput)
+	})
+}
+
+func TestReplyThatTheStoreDidNotConfirmIsAudited(t *testing.T) {
+	tasktest.Virtual(t, func(t *testing.T) {
+		c := tasktest.NewCluster(t)
+		log := audit.New(audit.Options{Store: c.Store, Gateway: "a", Origin: "a"})
+		c.Configure = func(o *task.Options) { o.Audit = log }
+		s := &stage{c, t, c.Start("a", 0), c.Start("b", 0)}
+		tree := s.askedTree(&aetherv1.WaitSpec{Key: "pay"})
+		c.ResponsesLost.Store(true)
+		s.operate(s.a, person("alice"), replyOp(tree.runs[0].id, tree.questions[0], "yes"), wireerr.Unavailable)
+		c.ResponsesLost.Store(false)
+		if err := log.Close(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		records, err := c.Store.AuditRecords(t.Context(), store.AuditFilter{}, 100)
+		if !slices.ContainsFunc(records, func(r store.AuditRecord) bool { return r.Action == "reply" && r.Actor == person("alice").Identity }) {
+			t.Errorf("the audit log lacks the reply: %v, %v", records, err)
+		}
 	})
 }

@@ -39,12 +39,17 @@ func opName(op aetherv1.TaskOperation_OpType) string {
 
 // recordRejection records a rejected request in the audit log, unless the server is at fault.
 func (s *Service) recordRejection(c *Caller, action, target string, err *wireerr.Error) {
-	if entry, ok := wireerr.Lookup(err.Code); ok && entry.Fault == wireerr.Server {
+	if serverFault(err) {
 		return
 	}
 	s.o.Audit.Record(audit.Event{
 		Kind: audit.Refusal, Actor: c.Identity, Action: action, Target: target, Outcome: audit.Refused, Reason: string(err.Code), Detail: err.Message,
 	})
+}
+
+func serverFault(err *wireerr.Error) bool {
+	entry, ok := wireerr.Lookup(err.Code)
+	return ok && entry.Fault == wireerr.Server
 }
 
 func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOperation) (*store.Task, *wireerr.Error) {

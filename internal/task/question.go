@@ -36,23 +36,38 @@ func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task
 	}
 	t, err := s.update(ctx, id, u)
 	if errors.Is(err, errAskedBelow) {
+		retry = false
 		if err = s.passDown(ctx, &t, in); err == nil {
 			t, err = s.update(ctx, id, u) // it succeeds without a change if this reply has won
-			retry = false
 		}
 	}
-	switch {
-	case errors.Is(err, errAskedBelow):
-		return nil, wireerr.New(wireerr.StaleQuestion, "the question is closed: the call waits at another question")
-	case err != nil:
-		return nil, s.rejection(err)
-	case !retry && !interjects:
-		s.o.Audit.Record(audit.Event{Kind: audit.Task, Actor: in.By.Identity, Action: "reply", Target: id, Outcome: audit.OK, Detail: replyDetail(in)})
+	if errors.Is(err, errAskedBelow) {
+		return nil, wireerr.New(wireerr.StaleQuestion, "the question is already answered or closed: the call waits at another question")
+	}
+	rejected := s.rejection(err)
+	if !retry && !interjects {
+		s.recordReply(in, rejected)
+	}
+	if rejected != nil {
+		return nil, rejected
 	}
 	if t.Link != "" {
 		s.wakeAbove(ctx, id)
 	}
 	return &t, nil
+}
+
+// recordReply records a permitted reply in the audit log. A write that the store has not confirmed
+// may have taken effect, so such a reply is recorded too.
+func (s *Service) recordReply(in *machine.Operation, err *wireerr.Error) {
+	e := audit.Event{Kind: audit.Task, Actor: in.By.Identity, Action: "reply", Target: in.Request.GetTaskId(), Outcome: audit.OK, Detail: replyDetail(in)}
+	if err != nil {
+		if !serverFault(err) {
+			return // see recordRejection
+		}
+		e.Outcome, e.Reason, e.Detail = audit.Failed, string(err.Code), e.Detail+"; the reply may have been stored"
+	}
+	s.o.Audit.Record(e)
 }
 
 // replyDetail describes a reply for the audit log. It has none of the reply's content.

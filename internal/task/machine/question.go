@@ -208,9 +208,9 @@ func (c *Change) resume(o *Operation, why string) error {
 	case !hasInput && (w.journaled() || t.IsCall() && t.Phase() == store.PhaseAsking && (o.Questions.Replied || QuestionOf(t.Wait).Restricted())):
 		return ErrUnchanged
 	case named != 0 && o.Questions.Open == 0:
-		return wireerr.New(wireerr.InvalidArgument, "question %d is not open: the task is %s", named, StateText(t.State))
+		return wireerr.New(wireerr.InvalidArgument, "question %d is already answered or closed: the task is %s", named, StateText(t.State))
 	case named != 0 && named != o.Questions.Open:
-		return wireerr.New(wireerr.StaleQuestion, "question %d is not open: the call waits at another question", named)
+		return wireerr.New(wireerr.StaleQuestion, "question %d is already answered or closed: the call waits at another question", named)
 	case hasInput && working && r.GetInterject():
 		return nil // the input is stored without a transition
 	case hasInput && working && Suspended(t.State):

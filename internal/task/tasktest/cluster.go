@@ -211,6 +211,12 @@ func (r faultyStore) UpdateTask(_ context.Context, t store.Task) (store.Task, bo
 	return r.write(r.healthy.UpdateTask, t)
 }
 
+func (r faultyStore) UpdateTaskWithEvents(_ context.Context, t store.Task, events []store.TaskEvent) (store.Task, bool, error) {
+	return r.write(func(ctx context.Context, t store.Task) (store.Task, bool, error) {
+		return r.healthy.UpdateTaskWithEvents(ctx, t, events)
+	}, t)
+}
+
 func (r faultyStore) CreateCall(ctx context.Context, c store.NewCall, decide store.ThreadDecision) ([]*store.TaskWrite, error) {
 	if r.down() {
 		return nil, ErrDown
