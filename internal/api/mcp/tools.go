@@ -116,14 +116,7 @@ func ask(ctx context.Context, c *httpapi.Caller, in askInput) (*sdk.CallToolResu
 	case in.QuestionID != nil && (*in.QuestionID == 0 || *in.QuestionID > math.MaxInt64):
 		err = wireerr.New(wireerr.InvalidArgument, "question_id %d is not the id of a question; copy it from the result that asks, or omit it for a new request", *in.QuestionID)
 	case id != "":
-		reply := httpapi.Input{Data: []byte(in.Message)}
-		if in.QuestionID != nil {
-			reply.Question = *in.QuestionID
-		}
-		err = c.Reply(ctx, id, reply)
-		if err != nil && wireerr.From(err).Code == wireerr.StaleQuestion {
-			err = fmt.Errorf("%w; call get_task to read that question, and do not reuse this answer for it", err)
-		}
+		err = reply(ctx, c, in)
 	case in.QuestionID != nil:
 		err = wireerr.New(wireerr.InvalidArgument, "question_id requires task_id")
 	default:

@@ -1,0 +1,46 @@
+package mcp
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// reply answers the question of a task.
+func reply(ctx context.Context, c *httpapi.Caller, in askInput) (err error) {
+	input := httpapi.Input{Data: []byte(in.Message)}
+	if in.QuestionID != nil {
+		input.Question = *in.QuestionID
+	} else if input.Question, err = impliedQuestion(ctx, c, in); err != nil {
+		return err
+	}
+	err = c.Reply(ctx, in.TaskID, input)
+	if err != nil && wireerr.From(err).Code == wireerr.StaleQuestion {
+		err = fmt.Errorf("%w; call get_task to read that question, and do not reuse this answer for it", err)
+	}
+	return err
+}
+
+// impliedQuestion returns the question of a reply without question_id; 0 means the open one.
+//
+// MCP has no idempotency key, so a reply that repeats an earlier one may be a host's retry. It must not
+// approve the next action of a resumable call. Other calls accept it, as in release 0.2.0.
+func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (uint64, error) {
+	call, err := c.Outline(ctx, in.TaskID)
+	if err != nil || !call.Task.Replay.Required || call.Task.State.Over() {
+		return 0, err
+	}
+	if call, err = c.Read(ctx, in.TaskID); err != nil {
+		return 0, err
+	}
+	if slices.ContainsFunc(call.Events, func(e *aetherv1.StoredEvent) bool {
+		return e.GetKind() == aetherv1.StoredEvent_KIND_INPUT && string(e.GetData()) == in.Message
+	}) {
+		return 0, wireerr.New(wireerr.StaleQuestion, "an earlier question already has this answer; call get_task to read the open question, and pass its question_id")
+	}
+	return call.Question().GetSeq(), nil
+}
