@@ -23,6 +23,8 @@ type callsTreeCmd struct {
 // maxTreeCalls bounds the calls that are shown below a root. Only plain calls can exceed it.
 const maxTreeCalls = 2000
 
+var treeColumns = []string{"CALL", "STATE", "TO", "REASON"}
+
 // callTree is a call with its steps and its children, oldest first.
 type callTree struct {
 	*adminv1.Call
@@ -65,8 +67,32 @@ func (c *callsTreeCmd) Run(p *program) error {
 		for _, tree := range trees {
 			rows = tree.appendRows(rows, "", "")
 		}
-		return printRows(p, []string{"CALL", "STATE", "TO", "REASON"}, rows)
+		return printRows(p, treeColumns, rows)
 	})
+}
+
+// treeDrawer returns the function with which the demo draws a tree. It ignores the environment, whose
+// variables may be meant for another gateway.
+func (d *devMode) treeDrawer(addr string) func(context.Context, string) (string, error) {
+	return func(ctx context.Context, id string) (string, error) {
+		var out strings.Builder
+		p := &program{stdout: &out, stderr: &out, defaultTimeout: d.p.defaultTimeout}
+		o, err := (&adminFlags{Addr: addr, TokenFile: d.operator}).operate(ctx, p)
+		if err != nil {
+			return "", err
+		}
+		defer o.close()
+		root, err := findCall(ctx, o, id)
+		if err != nil {
+			return "", err
+		}
+		nodes := map[string]*callTree{}
+		if err := readTree(ctx, o, root, nodes); err != nil {
+			return "", err
+		}
+		err = printRows(p, treeColumns, nodes[id].appendRows(nil, "", ""))
+		return out.String(), err
+	}
 }
 
 // rootOf returns the topmost ancestor of a call that retention has kept.

@@ -202,6 +202,7 @@ func TestDemo(t *testing.T) {
 	g.stderr.wait(t, `ag::demo::archivist::1 got "Please keep this." from us::alice::demo, from its backlog`)
 	g.stderr.wait(t, `ag::demo::archivist::1 got "And this." from us::alice::demo, from its backlog`)
 	g.stderr.wait(t, "✓ 2 messages in the backlog of ag::demo::archivist::1")
+	g.stderr.wait(t, "   └─ step mail")
 	g.stderr.wait(t, "<-c.Done()")
 	if strings.Contains(g.stderr.String(), "✗") {
 		t.Errorf("the second run:\n%s", g.stderr)

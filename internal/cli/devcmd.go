@@ -146,7 +146,7 @@ func (d *devMode) serving(ctx context.Context, g *running, withDemo bool) {
 
 // demoOptions returns the options of the demo.
 func (d *devMode) demoOptions(addr string) demo.Options {
-	return demo.Options{Addr: addr, Out: d.p.stderr, AgentToken: d.agentToken, UserToken: d.userToken, Hold: d.hold}
+	return demo.Options{Addr: addr, Out: d.p.stderr, AgentToken: d.agentToken, UserToken: d.userToken, Tree: d.treeDrawer(addr), Hold: d.hold}
 }
 
 // demo runs the demo. The gateway continues whatever the result.

@@ -22,6 +22,7 @@ const (
 	Read      Kind = "read"      // Who read Text of an answer
 	Asked     Kind = "asked"     // Who got the question Text through From
 	Replied   Kind = "replied"   // Who replied Text to a question
+	Drawn     Kind = "drawn"     // Text is a line of a call's tree
 	Good      Kind = "good"      // the scene passed
 	Bad       Kind = "bad"       // the scene failed
 )

@@ -19,6 +19,8 @@ type Options struct {
 	// AgentToken and UserToken return tokens.
 	AgentToken func(workspace, impl, spec string) (string, error)
 	UserToken  func(user, workspace string) (string, error)
+	// Tree draws the tree of a call, as an operator sees it. It may be nil.
+	Tree func(ctx context.Context, call string) (string, error)
 	// Out receives the output, line by line.
 	Out io.Writer
 	// Timeout bounds each wait; default 10 s.

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync/atomic"
 	"time"
 
@@ -136,10 +137,28 @@ func (s *stage) approve(ctx context.Context, c *campaign, answer *client.Answer)
 		return fmt.Errorf("%s could not read the answer: %w", s.user.name, err)
 	}
 	s.tell(Event{Kind: Read, Who: s.user.name, Text: text})
+	if err := s.drawTree(ctx, answer.ID); err != nil {
+		return err
+	}
 	if drafts, mails := c.drafts.Load(), c.mails.Load(); early == 0 && drafts == 1 && mails == 1 {
 		s.good("one draft and one mail, although the planner was replaced; `gateway calls tree` shows the calls and their steps")
 	} else {
 		s.bad("%d drafts and %d mails, %d of them before the approval", drafts, mails, early)
+	}
+	return nil
+}
+
+// drawTree prints the calls and the steps of a tree.
+func (s *stage) drawTree(ctx context.Context, call string) error {
+	if s.o.Tree == nil {
+		return nil
+	}
+	tree, err := s.o.Tree(ctx, call)
+	if err != nil {
+		return fmt.Errorf("the tree could not be read: %w", err)
+	}
+	for line := range strings.Lines(tree) {
+		s.tell(Event{Kind: Drawn, Text: "  " + strings.TrimRight(line, " \n")})
 	}
 	return nil
 }
