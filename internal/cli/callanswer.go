@@ -57,16 +57,25 @@ func (a *answerPrinter) write(text string) error {
 	return err
 }
 
+// endLine ends an open line. For a pipe it does so on standard error, which may go to the same place.
 func (a *answerPrinter) endLine() {
-	if n := len(a.printed); a.terminal && n > 0 && a.printed[n-1] != '\n' {
+	switch n := len(a.printed); {
+	case n == 0 || a.printed[n-1] == '\n':
+	case a.terminal:
 		fmt.Fprintln(a.p.stdout)
+	default:
+		fmt.Fprintln(a.p.stderr)
 	}
 }
 
 // printAnswer copies the main output to standard output.
-func printAnswer(ctx context.Context, p *program, answer *client.Answer) error {
+func printAnswer(ctx context.Context, p *program, answer *client.Answer) (failure error) {
 	out := &answerPrinter{p: p, terminal: isCharDevice(p.stdout)}
-	defer out.endLine()
+	defer func() {
+		if out.terminal || failure != nil {
+			out.endLine()
+		}
+	}()
 	attempt := 1 // the output of earlier attempts is void
 	if task, err := answer.Task(ctx); err == nil {
 		if attempt = task.Attempt; task.Status.Over() {
@@ -74,7 +83,12 @@ func printAnswer(ctx context.Context, p *program, answer *client.Answer) error {
 			return cmp.Or(out.add(text), err)
 		}
 	}
-	started := hintWhileQueued(p.stderr)
+	started := hintWhileQueued(ctx, p.stderr, func(ctx context.Context) string {
+		if task, err := answer.Task(ctx); err == nil {
+			return task.QueueReason
+		}
+		return ""
+	})
 	defer started()
 	for e, err := range answer.Events(ctx) {
 		if e.Status != client.TaskQueued {
@@ -137,6 +151,15 @@ func dataText(data []byte) string {
 		return string(data)
 	}
 	return fmt.Sprintf("(%d bytes)", len(data))
+}
+
+// cancelledError reports a cancellation. message is its reason, or the SDK's default text.
+func cancelledError(message string) error {
+	const cancelled = "the call was cancelled"
+	if message == cancelled {
+		return errors.New(cancelled)
+	}
+	return fmt.Errorf("%s: %s", cancelled, printable(message))
 }
 
 // askedError shows a question, and the command that replies to it.

@@ -120,7 +120,7 @@ func (c *callCmd) Run(p *program) error {
 	case client.CodeCallFailed:
 		return fmt.Errorf("the call failed: %s", printable(e.Message))
 	case client.CodeCallCancelled:
-		return errors.New("the call was cancelled")
+		return cancelledError(e.Message)
 	case client.CodeNeedsInput:
 		return askedError(to, answer.ID, cmp.Or(e.Question, &client.Question{Text: e.Message})) // a pause has no question
 	}

@@ -1,26 +1,38 @@
 package cli
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"sync"
 	"time"
 )
 
-// queuedHintDelay is how long a call may be queued before the command explains the wait.
-const queuedHintDelay = 2 * time.Second
+// queuedHintInterval is the time between two checks of why a call is queued.
+const queuedHintInterval = 2 * time.Second
 
-// hintWhileQueued explains the wait of a call, unless started is called in time. After started
-// has returned, it writes nothing more.
-func hintWhileQueued(w io.Writer) (started func()) {
-	printed := make(chan struct{})
-	timer := time.AfterFunc(queuedHintDelay, func() {
-		defer close(printed)
-		fmt.Fprintln(w, "gateway: the call is queued; the agent is offline, starting or busy, or does not serve calls")
-	})
-	return sync.OnceFunc(func() {
-		if !timer.Stop() {
-			<-printed
+// hintWhileQueued prints why a call is queued whenever that changes, until started is called. reason
+// returns "" if the gateway gives none. After started has returned, it writes nothing more.
+func hintWhileQueued(ctx context.Context, w io.Writer, reason func(context.Context) string) (started func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	var hints sync.WaitGroup
+	hints.Go(func() {
+		for printed := ""; ; {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(queuedHintInterval):
+			}
+			why := cmp.Or(reason(ctx), printed, "the agent is offline, starting or busy, or does not serve calls")
+			if why != printed && ctx.Err() == nil {
+				printed = why
+				fmt.Fprintln(w, "gateway: the call is queued;", printable(why))
+			}
 		}
 	})
+	return func() {
+		cancel()
+		hints.Wait()
+	}
 }

@@ -149,10 +149,13 @@ func TestCallShowsAQuestionAndItsApproverReplies(t *testing.T) {
 	failing(t, 1, "deadline", offline("--deadline", "1ms")...)
 	failing(t, 2, "--deadline", offline("--deadline", "0s")...)
 	failing(t, 2, "requires --conversation", offline("--when-busy", "reject")...)
-	if _, err := connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann").Call(t.Context(), "tb::demo::typo", "first", client.InConversation("c")); err != nil {
+	queued, err := connectTo(t, g, dir, client.User("ann", "tab"), "--kind", "user", "--user", "ann").Call(t.Context(), "tb::demo::typo", "first", client.InConversation("c"))
+	if err != nil {
 		t.Fatal(err)
 	}
 	failing(t, 1, "ERR_CONVERSATION_BUSY", offline("--conversation", "c", "--when-busy", "reject", "--timeout", "30s")...)
+	succeed(t, nil, "calls", "cancel", "--data-dir", dir, queued.ID, "--reason", "wrong address")
+	failing(t, 1, "wrong address", as("ann", "--attach", queued.ID)...)
 }
 
 func TestAnAnswerIsPrintedAgainOnlyIfOutputWasWithdrawn(t *testing.T) {
@@ -172,7 +175,7 @@ func TestAnAnswerIsPrintedAgainOnlyIfOutputWasWithdrawn(t *testing.T) {
 		if err := a.withdraw(); err != nil {
 			t.Fatal(err)
 		}
-		if got := regexp.MustCompile("gateway: .*\n").ReplaceAllString(out.String(), "!"); got != want {
+		if got := regexp.MustCompile("\ngateway: .*\n").ReplaceAllString(out.String(), "!"); got != want {
 			t.Errorf("%q printed %q, want %q", pieces, got, want)
 		}
 	}
