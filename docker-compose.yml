@@ -1,15 +1,16 @@
 # Aether Gateway with all that it needs: two gateways behind a load balancer, on RabbitMQ,
 # PostgreSQL and Redis.
 #
-#   scripts/secrets.sh deploy/secrets     makes keys and passwords, once
-#   docker compose up --build --wait
+#   docker compose up --wait
 #
-# The gateway is then at 127.0.0.1:50051 (gRPC) and 127.0.0.1:8080 (HTTP). Nothing here encrypts:
-# before other machines may reach it, put something in front that ends TLS.
+# The gateway is then at 127.0.0.1:50051 (gRPC) and 127.0.0.1:8080 (HTTP). Containers in the stack's
+# network use the host name balancer. The stack has no TLS: add it before you expose these ports.
 name: aether
 
 x-gateway: &gateway
   image: aether-gateway:${AETHER_VERSION:-devel}
+  # The service migrate builds the image; no registry has it.
+  pull_policy: never
   restart: unless-stopped
   user: "65532:65532"
   read_only: true
@@ -24,6 +25,8 @@ x-gateway-environment: &gateway-environment
   <<: *postgres-environment
   AETHER_GRPC_ADDR: 0.0.0.0:50051
   AETHER_HTTP_ADDR: 0.0.0.0:8080
+  AETHER_HTTP_PUBLIC_URL: ${AETHER_HTTP_PUBLIC_URL:-http://127.0.0.1:${AETHER_HTTP_PORT:-8080}}
+  AETHER_HTTP_OTHER_HOSTS: balancer,localhost,host.docker.internal
   # Metrics, and readiness with reasons: within the network only.
   AETHER_OPS_ADDR: 0.0.0.0:9464
   AETHER_RABBITMQ_STREAM_URL: rabbitmq-stream://aether@rabbitmq:5552/%2f
@@ -36,12 +39,11 @@ x-gateway-environment: &gateway-environment
 
 x-gateway-service: &gateway-service
   <<: *gateway
-  # The service migrate builds the image; no registry has it.
-  pull_policy: never
   command: ["serve"]
   # Longer than shutdown.timeout, so that every client is told.
   stop_grace_period: 30s
-  secrets: [signing.hs256, postgres_password, rabbitmq_password, redis_password]
+  volumes:
+    - gateway-secrets:/run/secrets
   expose: ["50051", "8080", "9464"]
   # The gateway waits for RabbitMQ and Redis by itself; that they are asked for here keeps its
   # log short.
@@ -56,9 +58,30 @@ x-gateway-service: &gateway-service
     retries: 3
     start_period: 60s
 
+x-after-setup: &after-setup
+  setup: {condition: service_completed_successfully}
+
 services:
+  # Creates the missing keys and passwords in deploy/secrets, and ends. It needs only a shell.
+  setup:
+    image: &haproxy haproxy:3.0-alpine
+    restart: "no"
+    user: "0:0"
+    read_only: true
+    network_mode: none
+    security_opt: ["no-new-privileges:true"]
+    working_dir: /checkout
+    command: ["sh", "scripts/compose-setup.sh", "/volumes"]
+    volumes:
+      - ./scripts:/checkout/scripts:ro
+      - ./deploy:/checkout/deploy
+      - gateway-secrets:/volumes/gateway
+      - postgres-secrets:/volumes/postgres
+      - rabbitmq-secrets:/volumes/rabbitmq
+      - redis-secrets:/volumes/redis
+
   balancer:
-    image: haproxy:3.0-alpine
+    image: *haproxy
     restart: unless-stopped
     read_only: true
     cap_drop: [ALL]
@@ -105,10 +128,30 @@ services:
       context: .
       args:
         VERSION: ${AETHER_VERSION:-devel}
-    restart: on-failure
+    restart: "no"
     command: ["migrate", "up"]
     environment: *postgres-environment
-    secrets: [postgres_password]
+    volumes:
+      - postgres-secrets:/run/secrets
+    depends_on:
+      check-postgres-password: {condition: service_completed_successfully}
+
+  # `up --wait` prints only the name of a service that fails, so the most likely cause has its own.
+  check-postgres-password:
+    image: &postgres postgres:17
+    restart: "no"
+    user: postgres
+    command:
+      - sh
+      - -c
+      - |
+        PGPASSWORD=$$(tr -d '\r\n' </run/secrets/postgres_password) psql --host postgres --username aether --command '' && exit
+        echo "The volumes may be older than deploy/secrets. Restore the earlier secrets, or delete all data: docker compose down --volumes"
+        exit 1
+    # In place of the image's anonymous volume.
+    tmpfs: [/var/lib/postgresql/data]
+    volumes:
+      - postgres-secrets:/run/secrets
     depends_on:
       postgres: {condition: service_healthy}
 
@@ -117,29 +160,31 @@ services:
     restart: unless-stopped
     # The node's data belong to its name.
     hostname: rabbitmq
+    user: rabbitmq
+    # As many open files as the engine allows, up to 65536.
+    command: ["bash", "-c", "ulimit -n 65536 2>/dev/null || ulimit -n hard; exec rabbitmq-server"]
     expose: ["5552"]
     environment:
+      RABBITMQ_CONFIG_FILE: /run/secrets/rabbitmq_user.conf
       # After a restart or an election a stream is away until its last segment has been read, chunk by chunk.
       RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: -osiris max_segment_size_chunks 8192
-    ulimits:
-      nofile: 65536
     volumes:
       - ./deploy/rabbitmq/enabled_plugins:/etc/rabbitmq/enabled_plugins:ro
       - ./deploy/rabbitmq/rabbitmq.conf:/etc/rabbitmq/conf.d/20-aether.conf:ro
       - rabbitmq:/var/lib/rabbitmq
-    secrets:
-      - source: rabbitmq_user.conf
-        target: /etc/rabbitmq/conf.d/30-user.conf
+      - rabbitmq-secrets:/run/secrets
+    depends_on: *after-setup
     stop_grace_period: 60s
     healthcheck:
-      test: ["CMD", "rabbitmq-diagnostics", "--quiet", "check_port_listener", "5552"]
-      interval: 5s
-      timeout: 15s
-      retries: 5
-      start_period: 60s
+      # Finds a listener on port 5552 (0x15B0). rabbitmq-diagnostics would start an Erlang node each time.
+      test: ["CMD", "grep", "-qsE", ":15B0 0+:0000 0A", "/proc/net/tcp", "/proc/net/tcp6"]
+      interval: 2s
+      timeout: 5s
+      retries: 10
+      start_period: 180s
 
   postgres:
-    image: postgres:17
+    image: *postgres
     restart: unless-stopped
     expose: ["5432"]
     environment:
@@ -148,7 +193,8 @@ services:
       POSTGRES_PASSWORD_FILE: /run/secrets/postgres_password
     volumes:
       - postgres:/var/lib/postgresql/data
-    secrets: [postgres_password]
+      - postgres-secrets:/run/secrets
+    depends_on: *after-setup
     stop_grace_period: 60s
     healthcheck:
       # By TCP: while it sets itself up it listens on its socket only.
@@ -165,7 +211,9 @@ services:
     read_only: true
     command: ["redis-server", "/run/secrets/redis.conf", "--save", "", "--appendonly", "no", "--maxmemory-policy", "noeviction"]
     expose: ["6379"]
-    secrets: [redis.conf, redis_password]
+    volumes:
+      - redis-secrets:/run/secrets
+    depends_on: *after-setup
     healthcheck:
       test: ["CMD-SHELL", "REDISCLI_AUTH=$$(cat /run/secrets/redis_password) redis-cli ping | grep -q PONG"]
       interval: 2s
@@ -176,18 +224,8 @@ services:
 volumes:
   rabbitmq:
   postgres:
-
-# Files of deploy/secrets, made by scripts/secrets.sh.
-secrets:
-  signing.hs256:
-    file: ./deploy/secrets/signing.hs256
-  postgres_password:
-    file: ./deploy/secrets/postgres_password
-  rabbitmq_password:
-    file: ./deploy/secrets/rabbitmq_password
-  rabbitmq_user.conf:
-    file: ./deploy/secrets/rabbitmq_user.conf
-  redis_password:
-    file: ./deploy/secrets/redis_password
-  redis.conf:
-    file: ./deploy/secrets/redis.conf
+  # Copies of deploy/secrets. Compose's own secrets would have to exist before the first start.
+  gateway-secrets:
+  postgres-secrets:
+  rabbitmq-secrets:
+  redis-secrets:

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"fmt"
 	"net"
 	"net/url"
 	"os"
@@ -9,6 +10,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -25,7 +27,6 @@ type compose struct {
 	Name     string
 	Services map[string]*service
 	Volumes  map[string]any
-	Secrets  map[string]struct{ File string }
 	Others   map[string]any `yaml:",inline"`
 }
 
@@ -43,8 +44,9 @@ type service struct {
 	Ports       []string
 	Expose      []string
 	Volumes     []string
-	Ulimits     map[string]int
-	Secrets     []secretUse
+	Tmpfs       []string
+	NetworkMode string        `yaml:"network_mode"`
+	WorkingDir  string        `yaml:"working_dir"`
 	DependsOn   dependsOn     `yaml:"depends_on"`
 	StopGrace   time.Duration `yaml:"stop_grace_period"`
 	Build       struct {
@@ -59,16 +61,31 @@ type service struct {
 	}
 }
 
-// secretUse is the name of a secret, and its path in the container.
-type secretUse struct{ Source, Target string }
+const passwordCheck = "check-postgres-password"
 
-func (s *secretUse) UnmarshalYAML(n *yaml.Node) error {
-	if n.Kind == yaml.ScalarNode {
-		s.Source, s.Target = n.Value, "/run/secrets/"+n.Value
-		return nil
+// preparations are the services that only containers need.
+var preparations = []string{"setup", passwordCheck}
+
+// runSetup runs the script of the service setup in a new checkout. It returns the files of each volume.
+func runSetup(t *testing.T, setup *service) map[string][]os.DirEntry {
+	t.Helper()
+	dir := t.TempDir()
+	for _, part := range []string{"scripts", "deploy/rabbitmq"} {
+		if err := os.CopyFS(filepath.Join(dir, part), os.DirFS(root+part)); err != nil {
+			t.Fatal(err)
+		}
 	}
-	type plain secretUse
-	return n.Decode((*plain)(s))
+	cmd := exec.Command(setup.Command[0], setup.Command[1], dir+setup.Command[2])
+	cmd.Dir = dir
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%s: %v\n%s", setup.Command, err, out)
+	}
+	files := map[string][]os.DirEntry{}
+	for _, v := range setup.Volumes {
+		name, path, _ := strings.Cut(v, ":")
+		files[name], _ = os.ReadDir(dir + path) // only the volumes of secrets exist
+	}
+	return files
 }
 
 // dependsOn maps each awaited service to its condition.
@@ -103,7 +120,7 @@ func readFile(t *testing.T, name string) string {
 	return string(data)
 }
 
-var variable = regexp.MustCompile(`\$\{([A-Z_]+):-([^}]*)\}`)
+var variable = regexp.MustCompile(`\$\{([A-Z_]+):-([^{}]*)\}`)
 
 // readCompose reads the file with the defaults of its variables.
 func readCompose(t *testing.T) *compose {
@@ -112,7 +129,10 @@ func readCompose(t *testing.T) *compose {
 	if bare := regexp.MustCompile(`\$\{[A-Za-z_]+\}`).FindString(text); bare != "" {
 		t.Errorf("%s has no default", bare)
 	}
-	dec := yaml.NewDecoder(strings.NewReader(variable.ReplaceAllString(text, "$2")))
+	for variable.MatchString(text) {
+		text = variable.ReplaceAllString(text, "$2")
+	}
+	dec := yaml.NewDecoder(strings.NewReader(text))
 	dec.KnownFields(true)
 	c := &compose{}
 	if err := dec.Decode(c); err != nil {
@@ -241,10 +261,7 @@ func TestComposeIsUnderstood(t *testing.T) {
 func TestComposeIsSafe(t *testing.T) {
 	t.Parallel()
 	c := readCompose(t)
-	made := t.TempDir()
-	if out, err := exec.Command(root+"scripts/secrets.sh", made).CombinedOutput(); err != nil {
-		t.Fatalf("secrets.sh: %v\n%s", err, out)
-	}
+	made := runSetup(t, c.Services["setup"])
 	for name, s := range c.Services {
 		for to := range s.DependsOn {
 			if c.Services[to] == nil {
@@ -256,7 +273,7 @@ func TestComposeIsSafe(t *testing.T) {
 		if _, tag, _ := strings.Cut(s.Image, ":"); tag == "" || tag == "latest" {
 			t.Errorf("%s: the image %s has no version", name, s.Image)
 		}
-		if want := map[bool]string{true: "on-failure", false: "unless-stopped"}[name == "migrate"]; s.Restart != want {
+		if want := map[bool]string{true: "no", false: "unless-stopped"}[name == "migrate" || slices.Contains(preparations, name)]; s.Restart != want {
 			t.Errorf("%s: restart is %q, not %s", name, s.Restart, want)
 		}
 		for _, p := range s.Ports {
@@ -266,22 +283,24 @@ func TestComposeIsSafe(t *testing.T) {
 		}
 		for _, v := range s.Volumes {
 			from, _, _ := strings.Cut(v, ":")
-			if _, err := os.Stat(root + from); strings.HasPrefix(from, "./") && (err != nil || !strings.HasSuffix(v, ":ro")) {
+			if _, err := os.Stat(root + from); strings.HasPrefix(from, "./") && (err != nil || !strings.HasSuffix(v, ":ro") && name+from != "setup./deploy") {
 				t.Errorf("%s: mounts %s: %v", name, v, err)
 			} else if _, declared := c.Volumes[from]; !strings.HasPrefix(from, "./") && !declared {
 				t.Errorf("%s: there is no volume %s", name, from)
 			}
 		}
 		has := map[string]bool{}
-		for _, secret := range s.Secrets {
-			has[secret.Target] = true
-			file := c.Secrets[secret.Source].File
-			base, ok := strings.CutPrefix(file, "./deploy/secrets/")
-			if _, err := os.Stat(filepath.Join(made, base)); !ok || err != nil {
-				t.Errorf("%s: secrets.sh does not make %q for the secret %s", name, file, secret.Source)
+		for _, v := range s.Volumes {
+			for _, file := range made[strings.TrimSuffix(v, ":/run/secrets")] {
+				has["/run/secrets/"+file.Name()] = true
 			}
 		}
 		said := strings.Join(append(append(s.Command, s.Healthcheck.Test...), values(s.Environment)...), " ")
+		for path := range has {
+			if !strings.Contains(said, path) {
+				t.Errorf("%s: it does not need %s", name, path)
+			}
+		}
 		for _, path := range regexp.MustCompile(`/run/secrets/[A-Za-z0-9_.]+`).FindAllString(said, -1) {
 			if !has[path] {
 				t.Errorf("%s: it does not have %s", name, path)
@@ -303,8 +322,8 @@ func TestComposeIsSafe(t *testing.T) {
 		if uid == "" || uid == "0" || uid == "root" || !s.ReadOnly || !slices.Equal(s.CapDrop, []string{"ALL"}) || !slices.Contains(s.SecurityOpt, "no-new-privileges:true") {
 			t.Errorf("%s: has more privileges than it needs: user %q, read only %v, without %v, %v", name, s.User, s.ReadOnly, s.CapDrop, s.SecurityOpt)
 		}
-		if builds := name == "migrate"; builds != (s.Build.Context == ".") || builds == (s.PullPolicy == "never") {
-			t.Errorf("%s: build context %q, pull policy %q; only migrate builds, and the others must not pull", name, s.Build.Context, s.PullPolicy)
+		if builds := name == "migrate"; builds != (s.Build.Context == ".") || s.PullPolicy != "never" {
+			t.Errorf("%s: build context %q, pull policy %q; only migrate builds, and none may pull", name, s.Build.Context, s.PullPolicy)
 		}
 	}
 	for name, s := range c.serving() {
@@ -312,7 +331,8 @@ func TestComposeIsSafe(t *testing.T) {
 			t.Errorf("%s does not wait for the migration: %v", name, s.DependsOn)
 		}
 	}
-	if m := c.Services["migrate"]; !slices.Equal(m.Command, []string{"migrate", "up"}) || m.DependsOn["postgres"] != "service_healthy" {
+	if m := c.Services["migrate"]; !slices.Equal(m.Command, []string{"migrate", "up"}) || m.DependsOn[passwordCheck] != "service_completed_successfully" ||
+		c.Services[passwordCheck].DependsOn["postgres"] != "service_healthy" {
 		t.Errorf("the migration: %q, after %v", m.Command, m.DependsOn)
 	}
 }
@@ -339,7 +359,8 @@ func TestComposeServicesAgree(t *testing.T) {
 		t.Errorf("RabbitMQ advertises %s and is called %s", settings["stream.advertised_host"], mq.Hostname)
 	}
 	stream := settings["stream.listeners.tcp.1"]
-	if stream == "" || settings["stream.advertised_port"] != stream || !slices.Contains(mq.Expose, stream) || mq.Healthcheck.Test[len(mq.Healthcheck.Test)-1] != stream {
+	number, err := strconv.Atoi(stream)
+	if err != nil || settings["stream.advertised_port"] != stream || !slices.Contains(mq.Expose, stream) || !strings.Contains(strings.Join(mq.Healthcheck.Test, " "), fmt.Sprintf(":%04X ", number)) {
 		t.Errorf("RabbitMQ listens at %q, advertises %q, exposes %v and is checked by %q", stream, settings["stream.advertised_port"], mq.Expose, mq.Healthcheck.Test)
 	}
 	if plugins := readFile(t, "deploy/rabbitmq/enabled_plugins"); strings.TrimSpace(plugins) != "[rabbitmq_stream]." {
@@ -393,7 +414,7 @@ func TestComposeServicesAgree(t *testing.T) {
 
 	// The local stack has the same parts.
 	parts := regexp.MustCompile(`(?m)^all="(.*)"$`).FindStringSubmatch(readFile(t, "scripts/local-stack.sh"))
-	if parts == nil || len(strings.Fields(parts[1])) != len(c.Services) {
+	if parts == nil || len(strings.Fields(parts[1])) != len(c.Services)-len(preparations) {
 		t.Fatalf("local-stack.sh has %q", parts)
 	}
 	for _, part := range strings.Fields(parts[1]) {
@@ -427,11 +448,11 @@ func TestDockerfile(t *testing.T) {
 	}
 	build, image := stages[0], stages[1]
 	goVersion := regexp.MustCompile(`(?m)^go (\d+\.\d+)`).FindStringSubmatch(readFile(t, "go.mod"))[1]
-	if from := build["FROM"][0]; !strings.HasPrefix(from, "golang:"+goVersion+"-") || !strings.HasSuffix(from, " AS build") {
+	if from := build["FROM"][0]; !strings.HasPrefix(from, "--platform=${BUILDPLATFORM:-linux} golang:"+goVersion+"-") || !strings.HasSuffix(from, " AS build") {
 		t.Errorf("go.mod wants Go %s, and it is built with %s", goVersion, from)
 	}
 	command := build["RUN"][len(build["RUN"])-1]
-	for _, want := range []string{"CGO_ENABLED=0 go build", "-o /out/gateway ./cmd/gateway", "internal/base/version.version=${VERSION}", "internal/base/version.commit=${COMMIT}"} {
+	for _, want := range []string{"GOARCH=${TARGETARCH} CGO_ENABLED=0 go build", "-o /out/gateway ./cmd/gateway", "internal/base/version.version=${VERSION}", "internal/base/version.commit=${COMMIT}"} {
 		if !strings.Contains(command, want) {
 			t.Errorf("the build lacks %q: %s", want, command)
 		}
