@@ -44,10 +44,12 @@ func TestChartSetsItsVariablesAndTheServiceAccount(t *testing.T) {
 		"replicas=2": {variable + `, value: "http://aether.shop.svc:8080"`, "automountServiceAccountToken: true"},
 		"tls.existingSecret=tls,service.httpPort=443":                                {`"https://aether.shop.svc:443"`, "http://aether"},
 		"config.http.public_url=https://agents.example":                              {"https://agents.example", variable},
-		"extraEnv[0].name=" + variable + ",extraEnv[0].value=https://agents.example": {"https://agents.example", "aether.shop.svc"},
-		"extraEnv[0].name=AETHER_OPS_ADDR,extraEnv[0].value=:9465":                   {":9465", ":9464"},
-		"serviceAccountName=gateway":                                                 {`serviceAccountName: "gateway"`, "automountServiceAccountToken: true"},
-		"automountServiceAccountToken=true":                                          {"automountServiceAccountToken: true", "automountServiceAccountToken: false"},
+		"extraEnv[0].name=" + variable + ",extraEnv[0].value=https://agents.example": {"https://agents.example", "//aether.shop.svc"},
+		"migrate=true":                     {`"aether,aether.shop,aether.shop.svc,aether.shop.svc.cluster.local"`, "other_hosts"},
+		"config.http.other_hosts={inside}": {"- inside", "OTHER_HOSTS"},
+		"extraEnv[0].name=AETHER_OPS_ADDR,extraEnv[0].value=:9465": {":9465", ":9464"},
+		"serviceAccountName=gateway":                               {`serviceAccountName: "gateway"`, "automountServiceAccountToken: true"},
+		"automountServiceAccountToken=true":                        {"automountServiceAccountToken: true", "automountServiceAccountToken: false"},
 	} {
 		cmd := helmTemplate(set)
 		cmd.Args = append(cmd.Args, "--namespace", "shop")

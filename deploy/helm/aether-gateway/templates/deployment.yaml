@@ -7,6 +7,9 @@
 {{- if not (include "aether.config" (list . "http" "public_url")) }}
 {{- $_ := set $env "AETHER_HTTP_PUBLIC_URL" (printf "%s://%s.%s.svc:%d" (ternary "http" "https" (empty .Values.tls.existingSecret)) .Release.Name .Release.Namespace (int .Values.service.httpPort)) }}
 {{- end }}
+{{- if not (include "aether.config" (list . "http" "other_hosts")) }}
+{{- $_ := set $env "AETHER_HTTP_OTHER_HOSTS" (printf "%[1]s,%[1]s.%[2]s,%[1]s.%[2]s.svc,%[1]s.%[2]s.svc.cluster.local" .Release.Name .Release.Namespace) }}
+{{- end }}
 {{- with .Values.secrets.signingKeys }}
 {{- $_ := set $env "AETHER_JWT_KEY_FILE" (printf "%s/%s" $secrets (join (printf ",%s/" $secrets) .)) }}
 {{- end }}
@@ -23,8 +26,10 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   {{- include "aether.metadata" . | nindent 2 }}
+  annotations:
+    aether-gateway/replicas: {{ quote .Values.replicas }}
 spec:
-  replicas: {{ .Values.replicas }}
+  replicas: {{ include "aether.replicas" . }}
   strategy:
     {{- if and $redis (eq .Values.strategy "RollingUpdate") }}
     type: RollingUpdate
