@@ -81,6 +81,9 @@ func (x exchange) forward(ctx context.Context) (object, error) {
 	if x.host.level != "" {
 		l.enableLog(ctx)
 	}
+	if method == "tools/call" && !l.modern && x.hub.hasSubscriber(l.owner) {
+		l.watchLists()
+	}
 	for range maxRounds {
 		c, err := l.open(ctx, x.host, method, params)
 		if err != nil {
@@ -113,6 +116,9 @@ func (x exchange) follow(ctx context.Context, l *link, c *call) (object, error) 
 		switch {
 		case err != nil || d.Method == "":
 			l.close(c)
+			if x.request.Method == "tools/call" && x.hub.hasSubscriber(l.owner) {
+				l.recheckLists()
+			}
 			x.hub.abandon(c.inbox)
 			if d.Error != nil {
 				return nil, d.Error

@@ -143,31 +143,3 @@ func (l *link) watch(ctx context.Context, uri string) error {
 		return err
 	})
 }
-
-// schemaOf returns a tool's input schema, or nil if the server does not list it.
-func (l *link) schemaOf(ctx context.Context, tool string) object {
-	l.mu.Lock()
-	schemas := l.schemas
-	l.mu.Unlock()
-	if schemas != nil {
-		return schemas[tool]
-	}
-	schemas, params := map[string]object{}, ownParams(l.modern)
-	for range maxPages {
-		page, err := l.ask(ctx, "tools/list", params)
-		if err != nil {
-			return nil
-		}
-		for _, t := range member[[]object](page, "tools") {
-			schemas[t.text("name")] = t.child("inputSchema")
-		}
-		if page.text("nextCursor") == "" {
-			break
-		}
-		params["cursor"] = page["nextCursor"]
-	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.schemas = schemas
-	return schemas[tool]
-}

@@ -151,6 +151,18 @@ func (h *hub) broadcast(from *link, owner string, m message, size int) {
 	}
 }
 
+// hasSubscriber reports whether a modern host of an owner listens, or of any if owner is empty.
+func (h *hub) hasSubscriber(owner string) bool {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for l := range h.listeners {
+		if l.id != nil && (owner == "" || owner == l.host.owner) {
+			return true
+		}
+	}
+	return false
+}
+
 // listenerFor returns the stream of one of an owner's sessions that takes a message, or nil.
 func (h *hub) listenerFor(owner string, m message) *inbox {
 	h.mu.Lock()

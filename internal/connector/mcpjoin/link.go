@@ -43,6 +43,9 @@ type link struct {
 	modern bool
 	about  object
 
+	comparing sync.Once
+	toolEnded chan struct{} // holds one signal for any number of tools
+
 	mu        sync.Mutex
 	last      uint64
 	calls     map[string]*call
@@ -66,7 +69,7 @@ func newLink(input io.Writer, output io.Reader, owner string, h *hub, log *slog.
 	l := &link{
 		name: rand.Text(), owner: owner, hub: h, requests: make(chan []byte), control: make(chan []byte, maxControl), done: make(chan struct{}),
 		calls: map[string]*call{}, lingering: map[string]time.Time{}, tasks: fifo.New[string, string](maxTasks),
-		prepared: map[string]bool{}, changed: map[string]bool{},
+		prepared: map[string]bool{}, changed: map[string]bool{}, toolEnded: make(chan struct{}, 1),
 	}
 	go l.read(&messageReader{lines: bufio.NewReader(output), limit: maxMessage, log: log})
 	go func() {
@@ -219,8 +222,7 @@ func (l *link) route(m message, size int) {
 	case m.Method == methodUpdated:
 		l.hub.broadcast(l, l.owner, m, size)
 	case listChanges[m.Method] != "":
-		l.changed[m.Method], l.schemas = true, nil
-		l.hub.broadcast(l, l.owner, m, size)
+		l.listChanged(m, size)
 	case m.Method == methodCancelled:
 		l.hub.withdraw(l, m)
 	default:

@@ -66,7 +66,7 @@ func (y *relay) prepare(ctx context.Context, o *client.Options) error {
 		return err
 	}
 	defer release()
-	y.about = l.about
+	y.about = withListChanges(l.about)
 	if y.stored, err = readCatalog(ctx, y.seats.shared.server, y); err != nil {
 		return err
 	}

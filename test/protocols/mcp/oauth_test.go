@@ -9,6 +9,7 @@ import (
 	"net/http/httptest"
 	"net/url"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -22,6 +23,8 @@ const wellKnown = "/.well-known/oauth-protected-resource"
 type provider struct {
 	url string
 	key ed25519.PrivateKey
+	// grantLess makes the next sign-in grant another scope than the requested one.
+	grantLess atomic.Bool
 }
 
 func startProvider(t *testing.T) *provider {
@@ -37,6 +40,9 @@ func startProvider(t *testing.T) *provider {
 			fmt.Fprint(w, `{"client_id":"host","redirect_uris":["http://127.0.0.1/callback"],"token_endpoint_auth_method":"none"}`)
 		case "/authorize":
 			answer := url.Values{"code": {r.FormValue("scope")}, "state": {r.FormValue("state")}}
+			if p.grantLess.Swap(false) {
+				answer.Set("code", "other")
+			}
 			http.Redirect(w, r, r.FormValue("redirect_uri")+"?"+answer.Encode(), http.StatusFound)
 		case "/token":
 			fmt.Fprintf(w, `{"token_type":"Bearer","access_token":%q}`, p.token(r.FormValue("code")))
