@@ -48,6 +48,10 @@ test-setups: ## Test the release archive, the SDKs' packages, the local stack an
 test-infra: ## Test against proxies, failover setups and third-party software (installs more): ONLY=regexp
 	@scripts/test.sh infra $(if $(ONLY),-run '$(ONLY)')
 
+.PHONY: test-compose
+test-compose: ## Test docker-compose.yml and the image in a copy of the checkout (needs a local Docker engine)
+	@AETHER_TEST_COMPOSE=1 scripts/go.sh test -vet=off -ldflags=-w -count=1 -timeout 1h -v ./test/infra/compose
+
 .PHONY: sim
 sim: ## Run the simulation with random seeds: MINUTES=1; or repeat one: SEED=n RUNS=10; FAULTS=a,b WORKLOADS=a,b
 	@scripts/go.sh test -vet=off -ldflags=-w -count=1 -timeout 0 -v -run '^TestSimulation$$' ./test/sim \

@@ -16,8 +16,9 @@ PAUSE = "await asyncio.sleep(1)"
 HOLD = "while os.path.exists('hold'): await asyncio.sleep(0.01)"
 
 # The test starts no containers. Like them, this gateway has the new key and creates no workspace.
-COMPOSE = "docker compose up --build --wait"
-STACK = """{ AETHER_JWT_KEY_FILE=deploy/secrets/signing.hs256 AETHER_WORKSPACES_AUTO_CREATE=false \\
+COMPOSE = "docker compose up --wait"
+STACK = """scripts/secrets.sh deploy/secrets &&
+    { AETHER_JWT_KEY_FILE=deploy/secrets/signing.hs256 AETHER_WORKSPACES_AUTO_CREATE=false \\
     bin/gateway dev --data-dir stack & }"""
 
 
