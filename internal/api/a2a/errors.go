@@ -1,13 +1,10 @@
 package a2a
 
 import (
-	"bytes"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
-	"unicode"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
 	"github.com/a2aproject/a2a-go/v2/errordetails"
@@ -52,10 +49,10 @@ func invalid(format string, args ...any) error {
 }
 
 // failed returns the A2A error for an error of the frontend. An error that A2A does not define also
-// sets the HTTP status.
+// sets the HTTP status, unless a stream has had an event.
 func (x *agentRequest) failed(err error) error {
 	rejection := httpapi.RejectionOf(err)
-	if kind := kinds[rejection.Err.Code]; !errors.Is(kind, a2a.ErrInvalidParams) && !errors.Is(kind, a2a.ErrUnsupportedOperation) {
+	if kind := kinds[rejection.Err.Code]; !x.streaming.Load() && !errors.Is(kind, a2a.ErrInvalidParams) && !errors.Is(kind, a2a.ErrUnsupportedOperation) {
 		x.failure.Store(rejection)
 	}
 	return errorOf(rejection.Err)
@@ -90,23 +87,6 @@ func writeError(w http.ResponseWriter, isRPC bool, status int, e *a2a.Error) {
 }
 
 const versionHint = `send the header "A2A-Version: 1.0"`
-
-// rejectNewMethod answers a JSON-RPC request for version 0.3 whose method is named as in version 1.0,
-// with a capital letter. It reports whether it did.
-func rejectNewMethod(w http.ResponseWriter, r *http.Request) bool {
-	body, _ := io.ReadAll(r.Body) // the frontend has read it into memory
-	r.Body = io.NopCloser(bytes.NewReader(body))
-	var call struct {
-		ID     json.RawMessage `json:"id"`
-		Method string          `json:"method"`
-	}
-	if json.Unmarshal(body, &call) != nil || call.Method == "" || !unicode.IsUpper(rune(call.Method[0])) {
-		return false
-	}
-	text := fmt.Sprintf("version 0.3 has no method %.64q; %s", call.Method, versionHint)
-	writeJSON(w, http.StatusOK, map[string]any{"jsonrpc": "2.0", "id": call.ID, "error": map[string]any{"code": -32601, "message": text}})
-	return true
-}
 
 func writeJSON(w http.ResponseWriter, status int, body map[string]any) {
 	w.Header().Set("Content-Type", "application/json")

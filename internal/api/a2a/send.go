@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
-	"github.com/a2aproject/a2a-go/v2/a2asrv"
 	"github.com/google/uuid"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -30,6 +29,9 @@ func (handler) SendMessage(ctx context.Context, r *a2a.SendMessageRequest) (a2a.
 	call, err := x.send(ctx, r)
 	if err != nil {
 		return nil, err
+	}
+	if call == nil {
+		return receipt(), nil
 	}
 	id, isNew := call.Task.ID, r.Message.TaskID == ""
 	config := discard(r)
@@ -54,10 +56,13 @@ func (handler) SendMessage(ctx context.Context, r *a2a.SendMessageRequest) (a2a.
 func (handler) SendStreamingMessage(ctx context.Context, r *a2a.SendMessageRequest) iter.Seq2[a2a.Event, error] {
 	return func(yield func(a2a.Event, error) bool) {
 		x := requestOf(ctx)
-		if before, err := x.send(ctx, r); err != nil {
+		switch before, err := x.send(ctx, r); {
+		case err != nil:
 			yield(nil, err)
-		} else {
-			x.stream(ctx, before, discard(r).HistoryLength, yield)
+		case before == nil:
+			yield(receipt(), nil)
+		default:
+			x.stream(ctx, before, discard(r).HistoryLength, false, yield)
 		}
 	}
 }
@@ -73,27 +78,46 @@ func discard(r *a2a.SendMessageRequest) a2a.SendMessageConfig {
 }
 
 // send makes a call, or gives the message to the one that it names. It returns the call as it was
-// at that moment, so that a stream has all later output as updates.
+// at that moment, so that a stream has all later output as updates. An approver gets no call.
 func (x *agentRequest) send(ctx context.Context, r *a2a.SendMessageRequest) (*httpapi.Call, error) {
 	if err := checkRequest(r); err != nil {
 		return nil, err
 	}
+	if r.Message.TaskID != "" {
+		return x.reply(ctx, r)
+	}
+	in, err := x.inputForAgent(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	return x.start(ctx, r, in)
+}
+
+// inputForAgent checks a request against the agent's card, and encodes it.
+func (x *agentRequest) inputForAgent(ctx context.Context, r *a2a.SendMessageRequest) (httpapi.Input, error) {
 	agent, err := agentOf(ctx, x.caller, x.target)
 	if err != nil {
-		return nil, x.failed(err)
+		return httpapi.Input{}, x.failed(err)
 	}
 	joined := agent.Card.GetProtocol() == aetherv1.AgentCard_PROTOCOL_A2A
 	if err := checkModes(r.Message, agent.Card.GetInputModes()); err != nil && !joined { // a joined server decides itself
-		return nil, err
+		return httpapi.Input{}, err
 	}
-	in := httpapi.Input{Name: r.Message.ID, Interject: true}
+	if joined && r.Message.TaskID != "" && x.extensions != "" {
+		r.SetMeta(transcript.ExtensionsKey, x.extensions)
+	}
+	return x.input(r, joined)
+}
+
+func (x *agentRequest) input(r *a2a.SendMessageRequest, whole bool) (in httpapi.Input, err error) {
+	in = httpapi.Input{Name: r.Message.ID, Interject: true}
 	in.Question, err = takeQuestion(r)
 	if err != nil {
-		return nil, err
+		return in, err
 	}
-	in.MediaType, in.Data, err = transcript.EncodeRequest(r, joined)
+	in.MediaType, in.Data, err = transcript.EncodeRequest(r, whole)
 	if err != nil {
-		return nil, invalid("the message cannot be stored: %v", err)
+		return in, invalid("the message cannot be stored: %v", err)
 	}
 	// Some clients reuse a message id, so only the same content counts as a retry.
 	digest := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q %s", x.target, r.Message.ID, r.Message.ContextID, in.MediaType, in.Data))
@@ -101,10 +125,7 @@ func (x *agentRequest) send(ctx context.Context, r *a2a.SendMessageRequest) (*ht
 	if in.Question != 0 {
 		in.Key += fmt.Sprint(":", in.Question)
 	}
-	if r.Message.TaskID == "" {
-		return x.start(ctx, r, in)
-	}
-	return x.reply(ctx, r.Message, in)
+	return in, nil
 }
 
 func (x *agentRequest) start(ctx context.Context, r *a2a.SendMessageRequest, in httpapi.Input) (*httpapi.Call, error) {
@@ -116,10 +137,8 @@ func (x *agentRequest) start(ctx context.Context, r *a2a.SendMessageRequest, in 
 		}
 		metadata[transcript.MetadataKey] = string(encoded)
 	}
-	if call, ok := a2asrv.CallContextFrom(ctx); ok {
-		if extensions, _ := call.ServiceParams().Get(a2a.SvcParamExtensions); len(extensions) > 0 {
-			metadata[transcript.ExtensionsKey] = strings.Join(extensions, ",")
-		}
+	if x.extensions != "" {
+		metadata[transcript.ExtensionsKey] = x.extensions
 	}
 	id, err := x.caller.Start(ctx, httpapi.Request{
 		To: x.target, Type: machine.TypeA2A, Key: in.Key, MediaType: in.MediaType, Data: in.Data, Metadata: metadata,
@@ -135,20 +154,6 @@ func (x *agentRequest) start(ctx context.Context, r *a2a.SendMessageRequest, in 
 	}
 	call.Request = &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: in.MediaType, Data: in.Data}
 	return queuedAgain(call, true), nil
-}
-
-func (x *agentRequest) reply(ctx context.Context, m *a2a.Message, in httpapi.Input) (*httpapi.Call, error) {
-	call, err := x.read(ctx, m.TaskID, x.caller.Read)
-	if err != nil {
-		return nil, err
-	}
-	if m.ContextID != "" && m.ContextID != contextOf(call) {
-		return nil, invalid("the contextId is not that of the task")
-	}
-	if err := x.caller.Reply(ctx, call.Task.ID, in); err != nil {
-		return nil, x.taskFailed(m.TaskID, err)
-	}
-	return queuedAgain(call, false), nil
 }
 
 func checkRequest(r *a2a.SendMessageRequest) error {

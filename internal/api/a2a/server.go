@@ -63,28 +63,43 @@ type agentRequest struct {
 	http.ResponseWriter
 	caller *httpapi.Caller
 	target address.Address
-	// failure, if set, replaces the status of a response that is no event stream.
+	// extensions are those that the request asks for. badStatus is the error of a list's filter.
+	extensions       string
+	badStatus        error
+	isREST, isLegacy bool
+
+	// failure, if set, replaces the status of the response.
 	failure atomic.Pointer[httpapi.Rejection]
-	// snapshot is set while the task at the start of a stream is not written yet.
-	snapshot atomic.Bool
-	started  bool
-	// An HTTP+JSON error repeats its status, so agentRequest replaces the library's body as well.
-	isREST, replaced bool
+	// streaming is set at a stream's first event, and snapshot while that is not written yet.
+	streaming, snapshot atomic.Bool
+	// replaced reports that the library's body is dropped: an HTTP+JSON error repeats its status, and
+	// a failure is no event stream.
+	started, replaced bool
 }
 
 type requestKey struct{}
 
 func requestOf(ctx context.Context) *agentRequest { return ctx.Value(requestKey{}).(*agentRequest) }
 
+func (x *agentRequest) isStream() bool { return x.Header().Get("Content-Type") == "text/event-stream" }
+
+// WriteHeader postpones the header of a stream, which the transport of version 0.3 writes before it
+// calls the handler.
 func (x *agentRequest) WriteHeader(status int) {
-	if failure := x.failure.Load(); failure != nil && x.Header().Get("Content-Type") != "text/event-stream" {
+	if !x.isStream() {
+		x.begin(status)
+	}
+}
+
+func (x *agentRequest) begin(status int) {
+	if failure := x.failure.Load(); failure != nil {
 		status = failure.Status
 		httpapi.SetRetryAfter(x.Header(), failure.Err.RetryAfter)
-		x.replaced = x.isREST
+		x.replaced = x.isREST || x.isStream()
 	}
 	x.started = true
 	if x.replaced {
-		writeError(x.ResponseWriter, false, status, errorOf(x.failure.Load().Err))
+		writeError(x.ResponseWriter, !x.isREST, status, errorOf(x.failure.Load().Err))
 		return
 	}
 	x.ResponseWriter.WriteHeader(status)
@@ -92,7 +107,7 @@ func (x *agentRequest) WriteHeader(status int) {
 
 func (x *agentRequest) Write(p []byte) (int, error) {
 	if !x.started {
-		x.WriteHeader(http.StatusOK)
+		x.begin(http.StatusOK)
 	}
 	if x.replaced {
 		return len(p), nil
@@ -132,22 +147,27 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request, target address
 			a2a.NewError(a2a.ErrUnsupportedContentType, fmt.Sprintf("the content type must be application/json, not %.64q", name)))
 		return
 	}
-	x := &agentRequest{ResponseWriter: w, caller: httpapi.CallerOf(r.Context()), target: target, isREST: rest != ""}
+	x := &agentRequest{ResponseWriter: w, caller: httpapi.CallerOf(r.Context()), target: target, isREST: rest != "", extensions: extensionsOf(r)}
 	r = r.WithContext(log.AttachLogger(context.WithValue(r.Context(), requestKey{}, x), quiet))
 	version := versionOf(r)
 	r.Header.Set(a2a.SvcParamVersion, string(version))
+	r.Header.Add("Accept", "application/json") // so that an error before a stream's first event is a plain response
 	switch {
 	case rest != "" && version != a2a.Version:
 		writeError(w, false, http.StatusBadRequest, a2a.NewError(a2a.ErrVersionNotSupported, fmt.Sprintf("HTTP+JSON is not served in version %.16q; %s", version, versionHint)))
 	case rest != "":
 		path, _ := url.PathUnescape("/" + rest) // the server has parsed it before
 		r.URL = &url.URL{Path: path, RawPath: "/" + rest, RawQuery: r.URL.RawQuery}
+		x.badStatus = checkStatus(r.URL.Query().Get("status"))
 		s.rest.ServeHTTP(x, r)
 	case version == a2av0.Version:
-		if !rejectNewMethod(w, r) {
+		if x.isLegacy = true; !rejectNewMethod(w, readHead(r)) {
 			s.legacy.ServeHTTP(x, r)
 		}
 	default:
+		if params := readHead(r).Params; params != nil {
+			x.badStatus = checkStatus(params.Status)
+		}
 		s.rpc.ServeHTTP(x, r)
 	}
 }

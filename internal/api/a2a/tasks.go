@@ -49,7 +49,7 @@ func (handler) GetTask(ctx context.Context, r *a2a.GetTaskRequest) (*a2a.Task, e
 		return nil, err
 	}
 	x := requestOf(ctx)
-	call, err := x.read(ctx, r.ID, x.caller.Read)
+	call, err := x.read(ctx, r.ID, x.caller.ReadOrApproval)
 	if err != nil {
 		return nil, err
 	}
@@ -60,13 +60,15 @@ func (handler) GetTask(ctx context.Context, r *a2a.GetTaskRequest) (*a2a.Task, e
 func (handler) SubscribeToTask(ctx context.Context, r *a2a.SubscribeToTaskRequest) iter.Seq2[a2a.Event, error] {
 	return func(yield func(a2a.Event, error) bool) {
 		x := requestOf(ctx)
-		switch call, err := x.read(ctx, r.ID, x.caller.Read); {
+		switch call, err := x.read(ctx, r.ID, x.caller.ReadOrApproval); {
 		case err != nil:
 			yield(nil, err)
 		case call.Task.State.Over():
 			yield(nil, a2a.NewError(a2a.ErrUnsupportedOperation, fmt.Sprintf("the task has ended: it is %s; get the task to read its answer", call.Task.State)))
+		case call.Request == nil: // an approver sees only the question
+			yield(viewOf(call).task(nil), nil)
 		default:
-			x.stream(ctx, call, nil, yield)
+			x.stream(ctx, call, nil, true, yield)
 		}
 	}
 }
@@ -103,10 +105,10 @@ func (handler) ListTasks(ctx context.Context, r *a2a.ListTasksRequest) (*a2a.Lis
 	if r.PageSize < 0 || r.PageSize > maxPage {
 		return nil, invalid("pageSize must be 1 to %d", maxPage)
 	}
-	if err := checkHistoryLength(r.HistoryLength); err != nil {
+	x, f := requestOf(ctx), filters[r.Status]
+	if err := cmp.Or(x.badStatus, checkHistoryLength(r.HistoryLength)); err != nil {
 		return nil, err
 	}
-	x, f := requestOf(ctx), filters[r.Status]
 	f.Target, f.ContextID, f.Limit, f.PageToken = x.target, r.ContextID, cmp.Or(r.PageSize, defaultPage), r.PageToken
 	f.Events = r.IncludeArtifacts || r.HistoryLength == nil || *r.HistoryLength > 0
 	if after := r.StatusTimestampAfter; after != nil && after.UnixMilli() > 1 {

@@ -83,17 +83,23 @@ func (v *view) task(historyLength *int) *a2a.Task {
 	}
 }
 
-// stream yields a call as a task, and then its later events until it ends or asks.
-func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLength *int, yield func(a2a.Event, error) bool) {
+// stream yields a call as a task, and then its later events until it ends or asks. A subscription
+// continues across questions. In version 0.3 a question is a final event, so the next one ends it.
+func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLength *int, subscribes bool, yield func(a2a.Event, error) bool) {
 	v := viewOf(call)
 	first := v.task(historyLength)
 	state := first.Status.State
+	x.streaming.Store(true)
 	if x.snapshot.Store(true); !yield(first, nil) {
 		return
 	}
 	v.Artifacts.DiscardParts()
 	call.Request, call.Events, v.History = nil, nil, nil
-	for u, err := range x.caller.Follow(ctx, call.Task.ID, call.LastSeq) {
+	follow := x.caller.Follow
+	if subscribes {
+		follow = x.caller.FollowToEnd
+	}
+	for u, err := range follow(ctx, call.Task.ID, call.LastSeq) {
 		if err != nil {
 			yield(nil, x.taskFailed(v.TaskID, err))
 			return
@@ -102,6 +108,7 @@ func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLe
 		if update, ok := event.(*a2a.TaskStatusUpdateEvent); ok {
 			// A client stops reading at a settled state, so a superseded one is skipped.
 			next := update.Status
+			u.Last = u.Last || subscribes && transcript.Asks(next.State)
 			if !u.Last && (transcript.Settled(next.State) || next.State == state && next.Message == nil && len(update.Metadata) == 0) {
 				continue
 			}
@@ -115,7 +122,7 @@ func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLe
 		if event == nil {
 			continue
 		}
-		if event.SetMeta(seqKey, u.Event.GetSeq()); !yield(event, nil) {
+		if event.SetMeta(seqKey, u.Event.GetSeq()); !yield(event, nil) || u.Last && x.isLegacy {
 			return
 		}
 	}

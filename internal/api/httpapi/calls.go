@@ -137,21 +137,17 @@ func (c *Caller) Read(ctx context.Context, id string) (*Call, error) {
 	return nil, err
 }
 
-// Reply answers a call's question. It is ERR_TURN_ENDED if the call has ended.
-func (c *Caller) Reply(ctx context.Context, id string, in Input) error {
-	return c.operate(ctx, &aetherv1.TaskOperation{
-		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, OperationId: in.Key, Interject: in.Interject, Question: in.Question,
-		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, Name: in.Name, MediaType: in.MediaType, Data: in.Data}},
-	})
-}
-
 // Cancel cancels a call. It is ERR_TURN_ENDED if the call has ended.
 func (c *Caller) Cancel(ctx context.Context, id string) error {
 	return c.operate(ctx, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: id})
 }
 
 func (c *Caller) operate(ctx context.Context, op *aetherv1.TaskOperation) error {
-	if _, err := c.Outline(ctx, op.GetTaskId()); err != nil {
+	_, err := c.Outline(ctx, op.GetTaskId())
+	if IsNotFound(err) && op.GetQuestion() != 0 {
+		_, err = c.Approval(ctx, op.GetTaskId(), op.GetQuestion())
+	}
+	if err != nil {
 		return err
 	}
 	ctx, cancel := forStore(ctx)

@@ -77,6 +77,11 @@ func (s *sink) close() {
 // Follow yields a call's events after a seq, up to one that is Last. That one comes even if its seq
 // is not after the given one. Follow fails when the credential ends or the gateway stops.
 func (c *Caller) Follow(ctx context.Context, id string, after uint64) iter.Seq2[Update, error] {
+	return c.follow(ctx, &aetherv1.SubscribeTaskEvents{TaskId: id, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING})
+}
+
+// FollowToEnd is [Caller.Follow] across the call's questions. Only the end is Last.
+func (c *Caller) FollowToEnd(ctx context.Context, id string, after uint64) iter.Seq2[Update, error] {
 	return c.follow(ctx, &aetherv1.SubscribeTaskEvents{TaskId: id, AfterSeq: after})
 }
 
@@ -104,7 +109,7 @@ func (c *Caller) follow(ctx context.Context, r *aetherv1.SubscribeTaskEvents) it
 // followOnce yields the events of one subscription, and advances r past them. full reports that the
 // error is a lack of memory, which may pass.
 func (c *Caller) followOnce(ctx context.Context, r *aetherv1.SubscribeTaskEvents, yield func(Update, error) bool) (full bool, err error) {
-	r.SubscriptionId, r.Until = uuid.NewString(), aetherv1.SubscribeTaskEvents_UNTIL_WAITING
+	r.SubscriptionId = uuid.NewString()
 	to := &sink{charge: c.charge, batches: make(chan charged, maxBatches+1)}
 	defer to.close()
 	defer c.s.Tasks.UnsubscribeEvents(c.task.Session, r.GetSubscriptionId())
@@ -167,7 +172,7 @@ func (c *Caller) Wait(ctx context.Context, id string, limit time.Duration) (*Cal
 		waiting, cancel = context.WithTimeout(ctx, limit)
 		defer cancel()
 	}
-	for _, err := range c.follow(waiting, &aetherv1.SubscribeTaskEvents{TaskId: id, SkipOutput: true}) {
+	for _, err := range c.follow(waiting, &aetherv1.SubscribeTaskEvents{TaskId: id, SkipOutput: true, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING}) {
 		if err != nil && (waiting.Err() == nil || ctx.Err() != nil) {
 			return nil, err
 		}

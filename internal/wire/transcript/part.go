@@ -123,6 +123,7 @@ const (
 	MessageIDKey = "a2a.message_id"
 	// MetadataKey has the message's metadata as JSON, unless the payload is the whole request.
 	MetadataKey = "a2a.metadata"
-	// ExtensionsKey has the header A2A-Extensions.
+	// ExtensionsKey has the header A2A-Extensions. A further message to a joined server has its own in
+	// the metadata of the stored request.
 	ExtensionsKey = "a2a.extensions"
 )

@@ -1,0 +1,95 @@
+package a2a
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"sync"
+
+	"github.com/a2aproject/a2a-go/v2/a2a"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
+)
+
+// reply gives a message to the call that it names. The call is nil for an approver who is not its caller.
+func (x *agentRequest) reply(ctx context.Context, r *a2a.SendMessageRequest) (*httpapi.Call, error) {
+	m := r.Message
+	call, err := x.caller.Read(ctx, string(m.TaskID))
+	switch {
+	case httpapi.IsNotFound(err):
+		return nil, x.approve(ctx, r)
+	case err != nil:
+		return nil, x.failed(err)
+	case call.Target != x.target:
+		return nil, noTask(m.TaskID)
+	case m.ContextID != "" && m.ContextID != contextOf(call):
+		return nil, invalid("the contextId is not that of the task")
+	}
+	in, err := x.inputForAgent(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	first, err := x.firstDelivery(ctx, m.TaskID, in)
+	if err == nil && first == 0 {
+		// The question was read before the search, so a concurrent duplicate cannot reach a later one.
+		in.Question = cmp.Or(in.Question, call.Question().GetSeq())
+		err = x.caller.Reply(ctx, call.Task.ID, in)
+	}
+	if err != nil {
+		return nil, x.taskFailed(m.TaskID, err)
+	}
+	return queuedAgain(call, false), nil
+}
+
+// approve takes the reply of an approver, who needs no permission to send to the agent.
+func (x *agentRequest) approve(ctx context.Context, r *a2a.SendMessageRequest) error {
+	in, err := x.input(r, false)
+	if err != nil {
+		return err
+	}
+	id := r.Message.TaskID
+	asked := func(question uint64) (*httpapi.Call, error) {
+		return x.read(ctx, id, func(ctx context.Context, id string) (*httpapi.Call, error) {
+			return x.caller.Approval(ctx, id, question)
+		})
+	}
+	call, unseen := asked(in.Question)
+	switch first, err := x.firstDelivery(ctx, id, in); {
+	case err != nil:
+		return x.taskFailed(id, err)
+	case first != 0:
+		_, err := asked(first - 1)
+		return err
+	case unseen != nil:
+		return unseen
+	}
+	in.Question = call.Question().GetSeq()
+	if err := x.caller.Reply(ctx, string(id), in); err != nil {
+		return x.taskFailed(id, err)
+	}
+	return nil
+}
+
+// receipt is all that an approver learns of the call after a reply.
+func receipt() *a2a.Message {
+	return a2a.NewMessage(a2a.MessageRoleAgent, a2a.NewTextPart("The reply was accepted."))
+}
+
+// firstDelivery returns the seq of the input that a message without a question's id repeats, or 0.
+// A retry has the same id and parts; its other members may differ.
+func (x *agentRequest) firstDelivery(ctx context.Context, id a2a.TaskID, in httpapi.Input) (uint64, error) {
+	if in.Question != 0 {
+		return 0, nil
+	}
+	parts := func(mediaType string, data []byte) []byte {
+		encoded, _ := json.Marshal(transcript.DecodeRequest(mediaType, data, "").Message.Parts) // decoded parts always encode
+		return encoded
+	}
+	sent := sync.OnceValue(func() []byte { return parts(in.MediaType, in.Data) })
+	return x.caller.FindInput(ctx, string(id), func(e *aetherv1.StoredEvent) bool {
+		return e.GetName() == in.Name && bytes.Equal(parts(e.GetMediaType(), e.GetData()), sent())
+	})
+}

@@ -1,0 +1,54 @@
+package httpapi
+
+import (
+	"context"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Approval returns a call with nothing but its target and a question of which the caller is an
+// approver. Question 0 is the open one; a named one may be closed. Any other call is ERR_NOT_FOUND.
+func (c *Caller) Approval(ctx context.Context, id string, question uint64) (*Call, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	call, err := c.s.Tasks.Approval(ctx, c.task, id, question)
+	switch {
+	case err != nil:
+		return nil, err
+	case call.Task.Workspace != c.workspace:
+		return nil, wireerr.New(wireerr.NotFound, "there is no such task")
+	}
+	return call, asError(c.charge.hold(c.charge.costOf(call.Events...)))
+}
+
+// ReadOrApproval is [Caller.Read] for the caller's own call, and otherwise [Caller.Approval] for the
+// open question. The result of the latter has no Request.
+func (c *Caller) ReadOrApproval(ctx context.Context, id string) (*Call, error) {
+	call, err := c.Read(ctx, id)
+	if IsNotFound(err) {
+		return c.Approval(ctx, id, 0)
+	}
+	return call, err
+}
+
+// IsNotFound reports whether an error, which may be nil, is ERR_NOT_FOUND.
+func IsNotFound(err error) bool { return err != nil && wireerr.From(err).Code == wireerr.NotFound }
+
+// Reply answers a question of the caller's own call, or one that the caller names as its approver. It is
+// ERR_TURN_ENDED if the caller's own call has ended.
+func (c *Caller) Reply(ctx context.Context, id string, in Input) error {
+	return c.operate(ctx, &aetherv1.TaskOperation{
+		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, OperationId: in.Key, Interject: in.Interject, Question: in.Question,
+		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, Name: in.Name, MediaType: in.MediaType, Data: in.Data}},
+	})
+}
+
+// FindInput returns the seq of the caller's first input to a call that matches, or 0. A reply directly
+// follows its question.
+func (c *Caller) FindInput(ctx context.Context, id string, matches func(*aetherv1.StoredEvent) bool) (uint64, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	seq, err := c.s.Tasks.FindInput(ctx, c.task, id, matches)
+	return seq, asError(err)
+}

@@ -1,0 +1,75 @@
+package task
+
+import (
+	"context"
+	"errors"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Approval returns a call as an approver of one of its questions sees it: the id, the workspace, the
+// target and that question. Question 0 is the open one. For any other caller the call does not exist.
+func (s *Service) Approval(ctx context.Context, c *Caller, id string, question uint64) (*Snapshot, *wireerr.Error) {
+	t, rejected := s.anyCall(ctx, id)
+	if rejected != nil {
+		return nil, rejected
+	}
+	e, err := s.openQuestion(ctx, id)
+	if err == nil && question != 0 && question != uint64(e.Seq) {
+		e, err = s.events.At(ctx, id, int64(min(question, 1<<60)))
+	}
+	if err != nil {
+		return nil, s.rejection(err)
+	}
+	if !s.machine.Approves(s.actor(c), t, machine.QuestionOf(e.Detail.Wait)) {
+		return nil, machine.NoTask()
+	}
+	x := &Snapshot{
+		Task:  store.Task{ID: t.ID, Workspace: t.Workspace, State: store.TaskWaitingInput, Reason: string(e.Data), ChangedAt: e.At},
+		Phase: store.PhaseAsking, Events: []*aetherv1.StoredEvent{taskevent.Wire(&e)}, LastSeq: uint64(e.Seq),
+	}
+	x.Target, _ = machine.WorkerAddress(t)
+	return x, nil
+}
+
+// FindInput returns the seq of the first input that the caller has given to a call and that matches,
+// or 0. Unlike the operation ids of a task, it covers the call's whole life.
+func (s *Service) FindInput(ctx context.Context, c *Caller, id string, matches func(*aetherv1.StoredEvent) bool) (uint64, *wireerr.Error) {
+	t, rejected := s.anyCall(ctx, id)
+	if rejected != nil {
+		return 0, rejected
+	}
+	last, _, err := s.o.Store.LastTaskEvent(ctx, id, store.EventInput)
+	by, hasRole := c.Identity, s.roles(c, t) != 0
+	if c.Principal.Kind == acl.User {
+		by = c.Principal.Address.UserID()
+	}
+	for after, page := int64(0), (store.TaskEventPage{More: true}); err == nil && page.More && after < last.Seq; {
+		page, err = s.events.Read(ctx, id, after)
+		for i := range page.Events {
+			e := &page.Events[i]
+			own := e.Detail.By == by || e.Detail.By == "" && hasRole // older formats name no author
+			if after = e.Seq; e.Kind == store.EventInput && own && matches(taskevent.Wire(e)) {
+				return uint64(e.Seq), nil
+			}
+		}
+	}
+	return 0, s.rejection(err)
+}
+
+// anyCall reads a call without a permission check.
+func (s *Service) anyCall(ctx context.Context, id string) (*store.Task, *wireerr.Error) {
+	if len(id) > maxID {
+		return nil, machine.NoTask()
+	}
+	t, err := s.read(ctx, id)
+	if errors.Is(err, store.ErrText) || err == nil && !t.IsCall() {
+		return nil, machine.NoTask()
+	}
+	return &t, s.rejection(err)
+}
