@@ -127,6 +127,9 @@ func (call *Call) WriteData(name, mediaType string, data []byte) error {
 	return call.out.whole(call.step, &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, Name: name, MediaType: mediaType, Data: slices.Clone(data)})
 }
 
+// Turn counts the times that the gateway has assigned the call to a worker, from 1.
+func (call *Call) Turn() uint64 { return call.out.turn }
+
 // NeedsInput returns the error with which a handler asks the caller a question. After
 // the reply, a handler runs again, possibly in another process, and that costs no
 // attempt. The gateway truncates the question to 16 KiB. A resumable handler uses

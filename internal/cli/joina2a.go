@@ -15,6 +15,7 @@ import (
 type joinA2AFlags struct {
 	PublicCard   bool   `help:"With --a2a: let clients read the card without a credential, if the gateway's http.public_cards allows it."`
 	A2ATimeout   string `name:"a2a-timeout" default:"5m" placeholder:"DURATION" help:"With --a2a: how long a server that answers probes may take to begin its response (default: 5m)."`
+	A2AStall     string `name:"a2a-stall-timeout" default:"1h" placeholder:"DURATION" help:"With --a2a: how long a working task may stay without output or a new status before it fails (default: 1h)."`
 	A2ATokenFile string `name:"a2a-token-file" placeholder:"FILE" help:"With --a2a: a file with the bearer token that the server requires."`
 }
 
@@ -24,6 +25,10 @@ func (f *joinA2AFlags) protocolAt(url string) (joinProtocol, error) {
 	connector.Timeout, err = config.ParseDuration(f.A2ATimeout)
 	if err != nil || connector.Timeout <= 0 {
 		return joinProtocol{}, usagef("--a2a-timeout: %q is not a positive duration", f.A2ATimeout)
+	}
+	connector.StallTimeout, err = config.ParseDuration(f.A2AStall)
+	if err != nil || connector.StallTimeout <= 0 {
+		return joinProtocol{}, usagef("--a2a-stall-timeout: %q is not a positive duration", f.A2AStall)
 	}
 	if f.A2ATokenFile != "" {
 		connector.Token, err = input.ReadValue(f.A2ATokenFile, 64<<10)

@@ -2,7 +2,7 @@
 // each call with a task of the server.
 //
 // Its state is in the stored events of each call, so that a new process continues a call where the
-// last one stopped. It never sends a caller's message twice.
+// last one stopped. It never repeats a message that the server may have accepted.
 package a2ajoin
 
 import (
@@ -16,7 +16,6 @@ import (
 	"github.com/a2aproject/a2a-go/v2/a2aclient"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/base/delay"
 	"github.com/aether-gateway/gateway/internal/connector/join"
 )
 
@@ -38,6 +37,8 @@ type Connector struct {
 	// Patience is the longest that the server may be unreachable, at the start or while it has a
 	// task; default 10 seconds.
 	Patience time.Duration
+	// StallTimeout is how long a working task may stay unchanged before it fails; default 1 hour.
+	StallTimeout time.Duration
 	// Public marks the card as public.
 	Public bool
 	// Token, if set, is the bearer token for the server.
@@ -62,6 +63,7 @@ func (c *Connector) recovery() time.Duration { return min(c.Timeout, c.Patience)
 // Prepare reads the server's card.
 func (c *Connector) Prepare(ctx context.Context, server *join.Server, o *client.Options) error {
 	c.server, c.parked, c.Patience = server, map[string]context.CancelFunc{}, cmp.Or(c.Patience, defaultPatience)
+	c.StallTimeout = cmp.Or(c.StallTimeout, time.Hour)
 	release, err := server.Acquire(ctx)
 	if err != nil {
 		return err
@@ -83,6 +85,7 @@ func (c *Connector) Prepare(ctx context.Context, server *join.Server, o *client.
 // Serve answers calls until ctx ends. The running ones continue until the client is closed.
 func (c *Connector) Serve(ctx context.Context, gateway *client.Client, ready func()) error {
 	c.gateway, c.ctx = gateway, ctx
+	c.restore(ctx)
 	served := make(chan error, 1)
 	go func() {
 		served <- gateway.Serve(context.WithoutCancel(ctx), c.answer, client.ServeConcurrency(concurrency), client.ServeAttempts(attempts))
@@ -93,35 +96,6 @@ func (c *Connector) Serve(ctx context.Context, gateway *client.Client, ready fun
 		return err
 	case <-ctx.Done():
 		return nil
-	}
-}
-
-// park keeps the server running while a call waits for input, until the call's next turn. If the
-// call ends instead, it cancels the server's task.
-func (c *Connector) park(call *client.Call, id a2a.TaskID, release func()) {
-	ctx, cancel := context.WithCancel(c.ctx)
-	c.mu.Lock()
-	c.parked[call.ID] = cancel
-	c.mu.Unlock()
-	go func() {
-		defer release()
-		// The gateway does not notify a worker about a call that it no longer holds.
-		polls := delay.Exponential{First: 250 * time.Millisecond, Max: 10 * time.Second}
-		for n := 0; delay.Sleep(ctx, polls.Delay(n)); n++ {
-			if info, err := c.gateway.Task(ctx, call.ID); client.CodeOf(err) == client.CodeNotFound || err == nil && info.Status.Over() {
-				c.cancel(ctx, call, id)
-				c.unpark(call.ID)
-			}
-		}
-	}()
-}
-
-func (c *Connector) unpark(id string) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if cancel := c.parked[id]; cancel != nil {
-		cancel()
-		delete(c.parked, id)
 	}
 }
 

@@ -51,9 +51,9 @@ type fixture struct {
 	card    a2a.AgentCard
 	handler atomic.Pointer[http.Handler] // of everything but the card
 	timeout time.Duration
-	// patience and query, if set, configure the next connector. patience does not limit its start.
-	patience time.Duration
-	query    string
+	// patience, stall and query, if set, configure the next connector. patience does not limit its start.
+	patience, stall time.Duration
+	query           string
 
 	proceed   chan struct{} // lets one slow task continue
 	cancelled chan struct{}
@@ -162,23 +162,28 @@ func start(t *testing.T, binding string, streaming bool, timeout time.Duration, 
 	return f
 }
 
+// connect waits until the gateway has ended the identity's last session.
+func (f *fixture) connect(o client.Options) (*client.Client, error) {
+	for {
+		if c, err := f.Connect(o); client.CodeOf(err) != client.CodeDuplicateIdentity {
+			return c, err
+		}
+		time.Sleep(20 * time.Millisecond)
+	}
+}
+
 // join runs a connector until leave is called or the test ends.
 func (f *fixture) join() {
 	f.t.Helper()
 	ctx, cancel := context.WithCancel(f.Ctx)
 	ready, done := make(chan *client.Client, 1), make(chan error, 1)
-	connector := &a2ajoin.Connector{Timeout: f.timeout, Patience: testtier.HangGuard, Public: true, Token: "secret"}
+	connector := &a2ajoin.Connector{Timeout: f.timeout, StallTimeout: f.stall, Patience: testtier.HangGuard, Public: true, Token: "secret"}
 	o := join.Options{
 		Connector: connector,
 		Server:    join.ServerOptions{URL: a2atest.Must(join.ParseURL(f.server.URL + f.query))(f.t), Logger: slog.New(slog.NewTextHandler(f.t.Output(), nil))},
 		Connect: func(_ context.Context, o client.Options) (*client.Client, error) {
 			connector.Patience = cmp.Or(f.patience, connector.Patience)
-			for { // until the gateway has ended the session of the last connector
-				if c, err := f.Connect(o); client.CodeOf(err) != client.CodeDuplicateIdentity {
-					return c, err
-				}
-				time.Sleep(20 * time.Millisecond)
-			}
+			return f.connect(o)
 		},
 		Ready: func(c *client.Client) { ready <- c },
 	}
@@ -292,7 +297,7 @@ func TestWhatEachSideSees(t *testing.T) {
 	first, alice := send("alice")
 	_, again := send("alice", first.ID)
 	_, bob := send("bob", first.ID, a2a.TaskID(alice[1]))
-	if first.ContextID != "chat" || alice[1] == string(first.ID) || again[0] != alice[0] || bob[0] == alice[0] || !strings.HasSuffix(bob[0], "-chat") ||
+	if first.ContextID != "chat" || alice[1] == string(first.ID) || again[0] != alice[0] || bob[0] == alice[0] || len(bob[0]) != 36 ||
 		again[2] != "["+alice[1]+"]" || bob[2] != "[]" || bob[3] != "map[k:v]" {
 		t.Errorf("the server saw %q, %q and %q for the task %s in %s", alice, again, bob, first.ID, first.ContextID)
 	}

@@ -66,15 +66,16 @@ func (t *turn) drive(ctx context.Context) error {
 		return fmt.Errorf("%w: %w", errLost, err)
 	case err != nil && !broken, t.outcome != nil:
 		return err
-	case refused && continues && !t.taken:
+	case refused && continues && t.progress.events == 0:
 		// The task may have moved on without the message, such as after an authorisation elsewhere.
 		t.answered = time.Time{}
 		t.notAccepted(err)
-		return t.follow(ctx)
+		return t.follow(ctx, false)
 	case refused:
 		return fmt.Errorf("the A2A server reported an error: %w", err)
 	case t.link.TaskID != "":
-		return t.follow(ctx)
+		t.logCause(t.call, err)
+		return t.follow(ctx, t.streaming && cutByServer(err))
 	case err != nil:
 		return fmt.Errorf("the A2A server did not answer: %w", err)
 	case t.answered.IsZero():
@@ -85,7 +86,7 @@ func (t *turn) drive(ctx context.Context) error {
 
 // send sends the caller's next message, and reads the response. It waits for a server that is offline.
 func (t *turn) send(ctx context.Context) error {
-	r, err := t.next(ctx)
+	ctx, r, err := t.next(ctx)
 	if err != nil {
 		return err
 	}
@@ -95,10 +96,16 @@ func (t *turn) send(ctx context.Context) error {
 		send = func(ctx context.Context) iter.Seq2[a2a.Event, error] { return t.remote.SendStreamingMessage(ctx, r) }
 	}
 	for {
-		if err := t.consume(ctx, send, t.Timeout); !unreachable(err) {
+		switch err = t.consume(ctx, send, t.Timeout); {
+		case t.refusesContext(err):
+			t.proposed, t.link.ContextID, r.Message.ContextID = false, "", ""
+			err = t.note(&transcript.Note{Link: &t.link})
+		case unreachable(err):
+			err = t.awaitServer(ctx)
+		default:
 			return err
 		}
-		if err := t.awaitServer(ctx); err != nil {
+		if err != nil {
 			return err
 		}
 	}
@@ -108,7 +115,7 @@ func (t *turn) send(ctx context.Context) error {
 // unsent, so that a new connector sends it.
 func (t *turn) awaitServer(ctx context.Context) error {
 	unsent := t.link
-	unsent.Sent--
+	unsent.Sent, unsent.Offline = unsent.Sent-1, true
 	waiting := a2a.NewMessage(a2a.MessageRoleAgent, a2a.NewTextPart("The server is offline. The task waits for it."))
 	if err := errors.Join(t.note(&transcript.Note{Link: &unsent}), t.note(&transcript.Note{Status: &a2a.TaskStatus{State: a2a.TaskStateWorking, Message: waiting}})); err != nil {
 		return err
@@ -118,7 +125,7 @@ func (t *turn) awaitServer(ctx context.Context) error {
 			return err
 		}
 		if _, err := t.fetchCard(ctx); err == nil {
-			t.answered = time.Now()
+			t.answered, t.progress.changed = time.Now(), time.Now()
 			return t.store(ctx, t.link, t.read)
 		}
 	}
@@ -135,48 +142,8 @@ func (t *turn) revive(ctx context.Context) error {
 	return nil
 }
 
-// follow reads the server's task, by subscriptions and polls, until its outcome.
-func (t *turn) follow(ctx context.Context) error {
-	id := t.link.TaskID
-	get := once(func(ctx context.Context) (*a2a.Task, error) {
-		return t.remote.GetTask(ctx, &a2a.GetTaskRequest{ID: id})
-	})
-	// A subscription may miss or repeat output at its start, so the outcome comes from a poll.
-	subscribe := func(ctx context.Context) iter.Seq2[a2a.Event, error] {
-		return func(yield func(a2a.Event, error) bool) {
-			for event, err := range t.remote.SubscribeToTask(ctx, &a2a.SubscribeToTaskRequest{ID: id}) {
-				if u, ok := event.(*a2a.TaskStatusUpdateEvent); ok && transcript.Settled(u.Status.State) || !yield(event, err) {
-					return
-				}
-			}
-		}
-	}
-	for seen := time.Now(); ; {
-		err := t.consume(ctx, get, t.recovery())
-		if err == nil && t.outcome == nil {
-			if t.streaming {
-				err = t.consume(ctx, subscribe, t.Timeout)
-			}
-			seen = time.Now()
-		}
-		switch _, broken := errors.AsType[serverError](err); {
-		case t.outcome != nil, err != nil && !broken:
-			return err
-		case errors.Is(err, a2a.ErrTaskNotFound) && time.Since(seen) > retryEvery:
-			return fmt.Errorf("%w: it no longer knows the task's id", errLost)
-		case time.Since(seen) >= t.recovery():
-			return fmt.Errorf("%w: it has not responded for %s: %w", errLost, t.recovery(), err)
-		case !delay.Sleep(ctx, retryEvery):
-			return ctx.Err()
-		}
-		if err := t.revive(ctx); err != nil {
-			return err
-		}
-	}
-}
-
 // consume writes the events of a request to the call, until the outcome, the end of the response, or
-// a silence of the timeout. Meanwhile it passes on the caller's further messages.
+// a silence. The timeout applies to the first event. Meanwhile it passes on the caller's further messages.
 func (t *turn) consume(ctx context.Context, open request, timeout time.Duration) error {
 	type item struct {
 		event a2a.Event
@@ -229,6 +196,7 @@ func (t *turn) consume(ctx context.Context, open request, timeout time.Duration)
 			if err := t.take(next.event); err != nil {
 				return err
 			}
+			timeout = min(t.Timeout, t.StallTimeout)
 			silence.Reset(timeout)
 		}
 		if err := t.interject(ctx); err != nil {
@@ -260,7 +228,7 @@ func guarded(events iter.Seq2[a2a.Event, error]) iter.Seq2[a2a.Event, error] {
 // interject sends the messages that the caller has added to a running task.
 func (t *turn) interject(ctx context.Context) error {
 	for t.link.Sent < len(t.messages) && t.link.TaskID != "" && t.outcome == nil {
-		r, err := t.next(ctx)
+		ctx, r, err := t.next(ctx)
 		if err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
@@ -26,8 +27,8 @@ func taskJSON(state, members string) string {
 
 // scripted starts a JSON-RPC server that answers with what script returns for a method. That is an
 // error or a result with its member's name, or the events of a stream.
-func scripted(t *testing.T, script func(method string, request []byte) []string) *fixture {
-	f := start(t, "JSON-RPC", true, testtier.HangGuard)
+func scripted(t *testing.T, script func(method string, request []byte) []string, options ...func(*fixture)) *fixture {
+	f := start(t, "JSON-RPC", true, testtier.HangGuard, options...)
 	f.handler.Store(new(http.Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body)
 		var call struct{ Method string }
@@ -91,11 +92,15 @@ func TestARefusedReplyFollowsTheServersTask(t *testing.T) {
 	}{"COMPLETED": {a2a.TaskStateCompleted, "paid"}, "AUTH_REQUIRED": {a2a.TaskStateAuthRequired, "paid"}} {
 		t.Run(state, func(t *testing.T) {
 			t.Parallel()
+			var replied atomic.Bool
 			f := scripted(t, func(method string, request []byte) []string {
 				switch {
+				case method == "GetTask" && !replied.Load():
+					return []string{`"result":` + taskJSON("AUTH_REQUIRED", "")}
 				case method == "GetTask":
 					return []string{`"result":` + taskJSON(state, `,"artifacts":[{"artifactId":"a","parts":[{"text":"paid"}]}]`)}
 				case strings.Contains(string(request), "signed in"):
+					replied.Store(true)
 					return []string{`"error":{"code":-32004,"message":"the task takes no message"}`}
 				}
 				return []string{`{"task":` + taskJSON("AUTH_REQUIRED", "") + `}`}

@@ -54,7 +54,7 @@ func wire(kind client.EventKind, mediaType string, data []byte) *aetherv1.Stored
 // read takes a stored event that is newer than the turn's start.
 func (j *journal) read(e *client.AnswerEvent) {
 	if e.Kind == client.EventInput {
-		j.messages = append(j.messages, transcript.DecodeRequest(e.MediaType, e.Data, j.call.ID+"-"+strconv.FormatUint(e.Seq, 10)))
+		j.messages = append(j.messages, transcript.DecodeRequest(e.MediaType, e.Data, derivedID(j.call.ID, strconv.FormatUint(e.Seq, 10))))
 	}
 }
 
@@ -64,7 +64,7 @@ func (j *journal) replay(e *client.AnswerEvent) {
 	case e.Kind == client.EventReset:
 		j.written.Reset()
 	case n != nil:
-		if j.written.Note(n); n.Link != nil && n.Link.ContextID != "" {
+		if j.written.Note(n); n.Link != nil && *n.Link != (transcript.Link{Mark: n.Link.Mark}) {
 			j.link, j.asked = *n.Link, transcript.Link{}
 		}
 		if n.Status != nil && transcript.Asks(n.Status.State) {

@@ -1,11 +1,13 @@
 package a2ajoin
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net"
 	"net/http"
 	"net/url"
@@ -13,7 +15,6 @@ import (
 	"time"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
-	"github.com/a2aproject/a2a-go/v2/a2aclient"
 	"github.com/a2aproject/a2a-go/v2/a2aclient/agentcard"
 	"github.com/a2aproject/a2a-go/v2/a2acompat/a2av0"
 
@@ -31,7 +32,11 @@ const (
 	retryEvery = 250 * time.Millisecond
 )
 
-type callKey struct{}
+type (
+	callKey struct{}
+	// extensionsKey has the extensions of a message, which replace those of its call.
+	extensionsKey struct{}
+)
 
 // forCall makes the requests of a context carry a call's caller and trace.
 func forCall(ctx context.Context, call *client.Call) context.Context {
@@ -43,8 +48,13 @@ func (c *Connector) RoundTrip(r *http.Request) (*http.Response, error) {
 	r = r.Clone(r.Context())
 	if call, ok := r.Context().Value(callKey{}).(*client.Call); ok {
 		r.Header.Set(client.HTTPCallerHeader, call.Caller)
-		for name, key := range map[string]string{"traceparent": "traceparent", "tracestate": "tracestate", a2a.SvcParamExtensions: transcript.ExtensionsKey} {
-			if value := call.Metadata[key]; value != "" && !strings.ContainsFunc(value, func(r rune) bool { return r < ' ' || r > '~' }) {
+		extensions, _ := r.Context().Value(extensionsKey{}).(string)
+		extensions = cmp.Or(extensions, call.Metadata[transcript.ExtensionsKey])
+		for name, value := range map[string]string{
+			"traceparent": call.Metadata["traceparent"], "tracestate": call.Metadata["tracestate"],
+			a2a.SvcParamExtensions: extensions, "X-" + a2a.SvcParamExtensions: extensions, // version 0.3 reads the second
+		} {
+			if value != "" && !strings.ContainsFunc(value, func(r rune) bool { return r < ' ' || r > '~' }) {
 				r.Header.Set(name, value)
 			}
 		}
@@ -64,10 +74,29 @@ func (c *Connector) RoundTrip(r *http.Request) (*http.Response, error) {
 		}
 	}
 	response, err := c.server.Transport().RoundTrip(r)
-	if err == nil {
-		response.Body = http.MaxBytesReader(nil, response.Body, maxResponse)
+	if err != nil {
+		return nil, err
 	}
-	return response, err
+	response.Body = http.MaxBytesReader(nil, response.Body, maxResponse)
+	if r.Header.Get("Accept") == "text/event-stream" && response.StatusCode == http.StatusOK && strings.HasPrefix(response.Header.Get("Content-Type"), "application/json") {
+		return asEvent(response)
+	}
+	return response, nil
+}
+
+// asEvent turns a plain response into a stream of one event. A server of version 0.3 rejects a stream
+// in that way, and the library would drop the error.
+func asEvent(response *http.Response) (*http.Response, error) {
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	if err != nil {
+		return nil, err
+	}
+	if event := bytes.NewBufferString("data: "); json.Compact(event, body) == nil {
+		body = append(event.Bytes(), "\n\n"...)
+	}
+	response.Body = io.NopCloser(bytes.NewReader(body))
+	return response, nil
 }
 
 func (c *Connector) httpClient() *http.Client {
@@ -126,26 +155,6 @@ func parseCard(body []byte) (*a2a.AgentCard, error) {
 		card.SupportedInterfaces = []*a2a.AgentInterface{{URL: old.URL, ProtocolBinding: a2a.TransportProtocolJSONRPC, ProtocolVersion: a2av0.Version}}
 	}
 	return card, err
-}
-
-// dial returns a client for the card's best interface. It takes only the path and the query from
-// the card, so a card cannot direct the connector to another host.
-func (c *Connector) dial(ctx context.Context, card *a2a.AgentCard) (*a2aclient.Client, error) {
-	var endpoints []*a2a.AgentInterface
-	for _, offered := range card.SupportedInterfaces {
-		if offered == nil {
-			continue
-		}
-		if u, err := url.Parse(offered.URL); err == nil {
-			at := c.server.URL()
-			at.Path, at.RawPath, at.RawQuery = u.Path, u.RawPath, u.RawQuery
-			offered.URL = at.String()
-			endpoints = append(endpoints, offered)
-		}
-	}
-	hc := c.httpClient()
-	return a2aclient.NewFromEndpoints(ctx, endpoints, a2aclient.WithDefaultsDisabled(),
-		a2aclient.WithJSONRPCTransport(hc), a2aclient.WithRESTTransport(hc), a2av0.WithJSONRPCTransport(a2av0.JSONRPCTransportConfig{Client: hc}))
 }
 
 // announced returns the card for the gateway. It omits what holds only for the server's own URL.

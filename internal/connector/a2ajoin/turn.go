@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/rand"
-	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -15,9 +13,9 @@ import (
 	"time"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
+	"github.com/google/uuid"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
@@ -26,9 +24,6 @@ var (
 	errNoStart    = errors.New("the A2A server did not start; the connector's log has the reason")
 	errUnreadable = errors.New("the connector cannot read the call")
 )
-
-// maxReferences is how many referenced tasks of a message the server gets.
-const maxReferences = 8
 
 // turn is one run of the handler of a call.
 type turn struct {
@@ -39,20 +34,23 @@ type turn struct {
 	// answered is when this turn last sent a message. The server may report its previous question
 	// for a moment after that.
 	answered time.Time
-	// taken reports that the server has sent an event in this turn.
-	taken bool
+	// proposed reports that the link has a context id which the server has not issued.
+	proposed bool
+	progress progress
+	// last is the latest snapshot of the server's task.
+	last *a2a.Task
 }
 
 // answer is the [client.CallHandler].
 func (c *Connector) answer(ctx context.Context, call *client.Call) error {
 	release, err := c.server.Acquire(ctx)
-	if c.unpark(call.ID); err != nil {
+	if c.unpark(ctx, call.ID); err != nil {
 		return cmp.Or(ctx.Err(), call.Fail(errNoStart.Error()))
 	}
-	t := &turn{Connector: c, journal: journal{call: call}}
+	t := &turn{Connector: c, journal: journal{call: call}, progress: progress{changed: time.Now()}}
 	err = t.run(forCall(ctx, call))
 	if err == nil && transcript.Asks(t.outcome.State) {
-		c.park(call, t.link.TaskID, release)
+		c.park(ctx, call.ID, t.link.TaskID, t.outcome, release)
 		return call.NeedsInput(transcript.Text(t.outcome.Message))
 	}
 	defer release()
@@ -85,7 +83,9 @@ func (t *turn) abandon(ctx context.Context, err error) error {
 	if t.link.TaskID != "" && !errors.Is(err, errLost) {
 		t.cancel(ctx, t.call, t.link.TaskID)
 	}
-	t.logCause(t.call, err)
+	if t.logCause(t.call, err); ctx.Err() == nil {
+		t.server.Logger().Warn("a task failed", "task", t.call.ID, "error", err.Error())
+	}
 	return t.call.Fail(err.Error())
 }
 
@@ -110,13 +110,18 @@ func (t *turn) run(ctx context.Context) error {
 	if !t.call.Resumed {
 		t.messages[0] = transcript.DecodeRequest(t.call.MediaType, t.call.Data, cmp.Or(t.call.Metadata[transcript.MessageIDKey], t.call.ID))
 	}
-	if t.call.Resumed || t.call.Attempt > 1 {
+	if t.call.Turn() > 1 || t.call.Attempt > 1 {
 		if err := t.store(ctx, transcript.Link{}, t.replay); err != nil {
 			return err
 		}
 	}
-	if t.call.Resumed && t.link.Sent <= t.reply {
+	if (t.call.Resumed || t.reply > 0) && t.link.Sent <= t.reply {
 		if err := t.skipToReply(ctx); err != nil {
+			return err
+		}
+	}
+	if t.link.TaskID != "" && t.call.Attempt > 1 { // the conversation's history has only this attempt
+		if err := t.note(&transcript.Note{Link: &t.link}); err != nil {
 			return err
 		}
 	}
@@ -138,18 +143,26 @@ func (t *turn) skipToReply(ctx context.Context) error {
 		t.link.Sent = t.reply
 		return nil
 	}
+	mediaType, data, err := t.firstMessage(ctx)
+	t.link.Sent, t.status = len(t.messages)-1, nil
+	t.messages[t.link.Sent] = transcript.DecodeRequest(mediaType, data, uuid.NewString())
+	return err
+}
+
+// firstMessage returns the payload with which the call began.
+func (t *turn) firstMessage(ctx context.Context) (mediaType string, data []byte, err error) {
+	if !t.call.Resumed {
+		return t.call.MediaType, t.call.Data, nil
+	}
 	history, err := t.call.History(ctx)
 	first := slices.IndexFunc(history, func(m client.ChatMessage) bool { return m.CallID == t.call.ID })
 	if err != nil || first < 0 {
-		return cmp.Or(ctx.Err(), errUnreadable)
+		return "", nil, cmp.Or(ctx.Err(), errUnreadable)
 	}
-	mediaType, data := "", []byte(history[first].Text)
 	if parts := history[first].Parts; len(parts) > 0 {
-		mediaType, data = parts[0].MediaType, parts[0].Data
+		return parts[0].MediaType, parts[0].Data, nil
 	}
-	t.link.Sent, t.status = len(t.messages)-1, nil
-	t.messages[t.link.Sent] = transcript.DecodeRequest(mediaType, data, t.call.ID+"-"+rand.Text())
-	return nil
+	return "", []byte(history[first].Text), nil
 }
 
 // each passes on the events of a call until it ends.
@@ -166,48 +179,37 @@ func (t *turn) each(ctx context.Context, id string, take func(client.AnswerEvent
 }
 
 // next returns the caller's next message with the server's ids, once the call records it as sent.
-func (t *turn) next(ctx context.Context) (*a2a.SendMessageRequest, error) {
+// The context is the one in which to send it.
+func (t *turn) next(ctx context.Context) (context.Context, *a2a.SendMessageRequest, error) {
 	r := t.messages[t.link.Sent]
-	// The server sees one client, so each caller gets its own context ids.
-	t.link.ContextID = cmp.Or(t.link.ContextID, ownerOf(t.call.Caller, t.call.ConversationScope)+"-"+cmp.Or(t.call.ContextID, t.call.ID))
+	if t.link.TaskID == "" {
+		if err := t.chooseContext(ctx, r.Message); err != nil {
+			return nil, nil, err
+		}
+	}
+	var extensions string
+	if encoded, err := json.Marshal(r.Metadata[transcript.ExtensionsKey]); err == nil && json.Unmarshal(encoded, &extensions) == nil {
+		ctx = context.WithValue(ctx, extensionsKey{}, extensions)
+	}
+	delete(r.Metadata, transcript.ExtensionsKey)
 	r.Tenant, r.Message.TaskID, r.Message.ContextID = "", t.link.TaskID, t.link.ContextID
 	r.Message.ReferenceTasks = t.references(ctx, r.Message.ReferenceTasks)
 	r.Config = &a2a.SendMessageConfig{AcceptedOutputModes: cmp.Or(r.Config, &a2a.SendMessageConfig{}).AcceptedOutputModes, ReturnImmediately: true}
-	t.link.Sent++
+	t.link.Sent, t.link.Offline = t.link.Sent+1, false
 	t.answered = time.Now()
-	return r, t.store(ctx, t.link, t.read)
-}
-
-// ownerOf returns an opaque name for the owner of a call's conversation.
-func ownerOf(caller, scope string) string {
-	sum := sha256.Sum256([]byte(address.Owner(caller)))
-	return cmp.Or(scope, fmt.Sprintf("%x", sum[:12]))
-}
-
-// references returns the server's ids for the caller's own ended calls, and drops all others.
-func (t *turn) references(ctx context.Context, calls []a2a.TaskID) (ids []a2a.TaskID) {
-	for _, call := range calls[:min(len(calls), maxReferences)] {
-		info, err := t.gateway.Task(ctx, string(call))
-		if err != nil || !info.Status.Over() || ownerOf(info.Creator, info.ConversationScope) != ownerOf(t.call.Caller, t.call.ConversationScope) {
-			continue
-		}
-		var id a2a.TaskID
-		t.each(ctx, info.ID, func(e client.AnswerEvent) {
-			if n := noteOf(&e); n != nil && n.Link != nil {
-				id = cmp.Or(n.Link.TaskID, id)
-			}
-		})
-		if id != "" {
-			ids = append(ids, id)
-		}
-	}
-	return ids
+	return ctx, r, t.store(ctx, t.link, t.read)
 }
 
 // take writes an event of the server to the call.
 func (t *turn) take(event a2a.Event) error {
-	t.taken = true
+	t.progress.take(event)
 	if m, ok := event.(*a2a.Message); ok {
+		if m.ContextID != "" && m.ContextID != t.link.ContextID {
+			t.link.ContextID = m.ContextID
+			if err := t.note(&transcript.Note{Link: &t.link}); err != nil {
+				return err
+			}
+		}
 		m.ReferenceTasks, m.TaskID, m.ContextID = nil, "", ""
 		t.outcome = &a2a.TaskStatus{State: a2a.TaskStateCompleted}
 		if err := t.note(&transcript.Note{Message: m}); err != nil {
@@ -239,7 +241,7 @@ func (t *turn) take(event a2a.Event) error {
 		if reflect.DeepEqual(changed, t.metadata) {
 			changed = nil
 		}
-		t.metadata = e.Metadata
+		t.metadata, t.last = e.Metadata, e
 		return t.takeStatus(e.Status, changed, true)
 	}
 	return nil

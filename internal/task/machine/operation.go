@@ -45,6 +45,9 @@ func (o *Operation) apply(c *Change) error {
 	if c.byApprover(o) {
 		return c.asCreator(c.resume(o, ""))
 	}
+	if c.withdraws(o) {
+		return c.asCreator(c.move(Resume, ""))
+	}
 	before := c.Before
 	has := c.m.Roles(o.By, before)
 	if denied := has.Permits(op); denied != nil {

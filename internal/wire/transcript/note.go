@@ -51,6 +51,8 @@ type Link struct {
 	ContextID string     `json:"contextId,omitempty"`
 	// Sent counts the caller's messages that may have reached the server. The request is the first.
 	Sent int `json:"sent,omitempty"`
+	// Offline reports that the next message waits for the server. It tells such a link from a bare mark.
+	Offline bool `json:"offline,omitempty"`
 	// Mark identifies the note, so that its writer can wait until it is stored.
 	Mark string `json:"mark,omitempty"`
 }

@@ -1,0 +1,118 @@
+package a2ajoin
+
+import (
+	"context"
+	"encoding/json"
+	"strings"
+	"time"
+
+	"github.com/a2aproject/a2a-go/v2/a2a"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
+)
+
+const (
+	// parkedPrefix begins the keys of the calls that wait for their callers. The gateway lists no such
+	// call for a worker, so a new connector finds them by these keys.
+	parkedPrefix = "aether.a2a.waiting/"
+	parkedTTL    = 90 * 24 * time.Hour
+	// maxPollDelay is the longest time between two polls of a task that waits.
+	maxPollDelay = 10 * time.Second
+)
+
+// parking is a task of the server that waits for its caller.
+type parking struct {
+	TaskID a2a.TaskID    `json:"taskId"`
+	State  a2a.TaskState `json:"state"`
+	// Question is a digest of the question's text.
+	Question string `json:"question"`
+}
+
+// leftFor reports whether a status is no longer the one at which the task was parked.
+func (p parking) leftFor(s a2a.TaskStatus) bool {
+	return s.State != p.State || s.Message != nil && derivedID(transcript.Text(s.Message)) != p.Question
+}
+
+// pollDelay grows with the time since the last change.
+func pollDelay(changed time.Time) time.Duration {
+	return min(max(time.Since(changed)/20, retryEvery), maxPollDelay)
+}
+
+func (c *Connector) keys() *client.Keys {
+	return c.gateway.Keys(client.KeySpace{Scope: client.ScopeWorkspaceExclusive})
+}
+
+// park records that a call waits for its caller, and watches it.
+func (c *Connector) park(ctx context.Context, call string, id a2a.TaskID, status *a2a.TaskStatus, release func()) {
+	p := parking{id, status.State, derivedID(transcript.Text(status.Message))}
+	value, _ := json.Marshal(p) // strings always encode
+	if err := c.keys().Put(ctx, parkedPrefix+call, value, parkedTTL); err != nil {
+		c.server.Logger().Warn("cannot store a waiting task; after a restart only a reply continues it", "task", call, "error", err)
+	}
+	c.watch(call, p, release)
+}
+
+// restore watches the calls that an earlier connector has parked.
+func (c *Connector) restore(ctx context.Context) {
+	for entry, err := range c.keys().List(ctx, parkedPrefix) {
+		var p parking
+		if err != nil {
+			c.server.Logger().Warn("cannot list the waiting tasks; only a reply continues them", "error", err)
+		} else if json.Unmarshal(entry.Value, &p) == nil {
+			c.watch(strings.TrimPrefix(entry.Key, parkedPrefix), p, c.server.Hold())
+		}
+	}
+}
+
+// watch polls both sides of a parked call until its next turn, and then calls release. The gateway does
+// not notify a worker about a call that it no longer holds.
+func (c *Connector) watch(call string, p parking, release func()) {
+	ctx, cancel := context.WithCancel(c.ctx)
+	c.mu.Lock()
+	c.parked[call] = cancel
+	c.mu.Unlock()
+	go func() {
+		defer release()
+		known := &client.Call{ID: call}
+		for began := time.Now(); delay.Sleep(ctx, pollDelay(began)); {
+			info, err := c.gateway.Task(ctx, call)
+			if err == nil {
+				known.Caller, known.Metadata = info.Creator, info.Metadata
+			}
+			switch {
+			case client.CodeOf(err) == client.CodeNotFound || err == nil && info.Status.Over():
+				c.cancel(ctx, known, p.TaskID)
+				c.unpark(c.ctx, call)
+			case err == nil && info.Status == client.TaskWaitingInput && c.movedOn(forCall(ctx, known), p):
+				if _, err := c.gateway.ResumeTask(ctx, call); err != nil && ctx.Err() == nil {
+					c.server.Logger().Warn("cannot withdraw a question that the server no longer asks; retrying", "task", call, "error", err)
+				}
+			}
+		}
+	}()
+}
+
+// movedOn reports whether the server's task has stopped waiting without a message, such as after a sign-in.
+func (c *Connector) movedOn(ctx context.Context, p parking) bool {
+	ctx, cancel := context.WithTimeout(ctx, c.recovery())
+	defer cancel()
+	for event, err := range guarded(c.get(p.TaskID)(ctx)) {
+		if task, ok := event.(*a2a.Task); ok && err == nil && p.leftFor(task.Status) {
+			return true
+		}
+	}
+	return false
+}
+
+func (c *Connector) unpark(ctx context.Context, call string) {
+	c.mu.Lock()
+	cancel := c.parked[call]
+	delete(c.parked, call)
+	c.mu.Unlock()
+	if cancel != nil {
+		cancel()
+		_ = c.keys().Delete(ctx, parkedPrefix+call) // the next connector deletes it otherwise
+	}
+}
