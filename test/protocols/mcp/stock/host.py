@@ -52,7 +52,10 @@ async def transport(target: str, *args: str) -> Any:
     if token := os.environ.get("TOKEN"):
         options = {"headers": {"Authorization": "Bearer " + token}}
     else:
-        user, about = SignIn(), auth.OAuthClientMetadata(redirect_uris=["http://127.0.0.1/callback"])
+        user, about = (
+            SignIn(),
+            auth.OAuthClientMetadata(redirect_uris=["http://127.0.0.1/callback"]),
+        )
         options = {"auth": OAuthClientProvider(target, about, user, user.open, user.code)}
     if target.endswith("/sse"):
         return sse_client(target, **options)
