@@ -3,9 +3,7 @@
 package a2a
 
 import (
-	"crypto/sha256"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -16,26 +14,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
-// install installs the pinned clients, and returns the Python interpreter that has them.
-func install(t *testing.T) (python string) {
-	run(t, nil, "npm", "ci", "--prefix", "clients", "--ignore-scripts", "--silent")
-	pins, err := os.ReadFile("clients/requirements.txt")
-	must(t, err)
-	venv, err := filepath.Abs(fmt.Sprintf("../../../.cache/a2a-python-%.6x", sha256.Sum256(pins)))
-	must(t, err)
-	python = filepath.Join(venv, "bin", "python")
-	if _, err := os.Stat(filepath.Join(venv, "complete")); err != nil {
-		run(t, nil, "python3", "-m", "venv", "--clear", venv)
-		run(t, nil, python, "-m", "pip", "install", "--quiet", "--no-deps", "--no-compile", "-r", "clients/requirements.txt")
-		must(t, os.WriteFile(filepath.Join(venv, "complete"), nil, 0o600))
-	}
-	return python
-}
+// cache has the installed Python packages.
+const cache = "../../../.cache"
 
 func TestOfficialClients(t *testing.T) {
 	testtier.Infra(t)
 	t.Parallel()
-	python, gateway := install(t), testservices.Gateway(t)
+	run(t, nil, "npm", "ci", "--prefix", "clients", "--ignore-scripts", "--silent")
+	python, gateway := testservices.Python(t, cache, "clients/requirements.txt"), testservices.Gateway(t)
 	keyFile := testkey.File(t, testkey.New())
 	env := []string{
 		"AETHER_JWT_KEY_FILE=" + keyFile, "AETHER_OPS_ADDR=off", "AETHER_WORKSPACES_AUTO_CREATE=true", "AETHER_HTTP_PUBLIC_CARDS=true", "AETHER_STREAMS_PARTITIONS=2",
