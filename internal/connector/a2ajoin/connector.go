@@ -10,6 +10,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
@@ -47,6 +48,9 @@ type Connector struct {
 	server    *join.Server
 	remote    *a2aclient.Client
 	streaming bool
+	// namesNoContext is set once the server has answered without a context id. Its conversations need
+	// one from the connector.
+	namesNoContext atomic.Bool
 
 	gateway *client.Client
 	ctx     context.Context // of Serve

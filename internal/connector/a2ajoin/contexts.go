@@ -38,7 +38,7 @@ func ownerOf(caller, scope string) string {
 func (t *turn) chooseContext(ctx context.Context, m *a2a.Message) (err error) {
 	t.link.ContextID, t.proposed = "", false
 	byGateway := t.call.Metadata[transcript.MessageIDKey] != "" && t.call.MediaType == transcript.RequestType && m.ContextID == ""
-	if t.call.ContextID == "" || byGateway {
+	if t.call.ContextID == "" || byGateway && !t.namesNoContext.Load() {
 		return nil
 	}
 	if t.link.ContextID, err = t.knownContext(ctx); err == nil && t.link.ContextID == "" {

@@ -58,6 +58,21 @@ func TestAServerThatIssuesItsOwnContextIDs(t *testing.T) {
 	send("bob", "own1", "own2")
 }
 
+func TestAServerThatNamesNoContextGetsOne(t *testing.T) {
+	t.Parallel()
+	f := scripted(t, func(_ string, request []byte) []string {
+		var r struct{ Params a2a.SendMessageRequest }
+		_ = json.Unmarshal(request, &r)
+		return []string{`{"message":{"messageId":"m","role":"ROLE_AGENT","parts":[{"text":"<` + r.Params.Message.ContextID + `>"}]}}`}
+	})
+	send := func(context string) *a2a.Task {
+		return a2atest.Read(t, f.As("alice").SendStreamingMessage(f.Ctx, askIn(context, "hi")), nil)
+	}
+	want(t, send(""), a2a.TaskStateCompleted, "", "<>")
+	first := send("")
+	want(t, send(first.ContextID), a2a.TaskStateCompleted, "", transcript.Text(first.Status.Message))
+}
+
 func TestAConversationKeepsOnlyAContextIDThatItsServerConfirmed(t *testing.T) {
 	t.Parallel()
 	f := start(t, "JSON-RPC", true, time.Minute)
