@@ -25,6 +25,9 @@ from .errors import Unavailable
 
 log = logging.getLogger("aether")
 
+_ACK_INTERVAL = 0.002
+"""The seconds between the acks of a backlog. A gRPC write costs as much as several deliveries."""
+
 _DEDUPE_WINDOW = 65_536
 _GAP_REASONS = {
     pb.HistoryGap.REASON_RETENTION: "retention",
@@ -72,6 +75,7 @@ class Receiver(Part):
         self._link: Link | None = None
         self._session = 0
         self._acks = AckLog()
+        self._flushed_at = self._held_since = 0.0
         self._adaptive = False
         self._prefetcher = Prefetcher(options.max_unacked)
         self._announced = Prefetch()
@@ -113,7 +117,10 @@ class Receiver(Part):
             self._open.pop(message._key, None)
 
     def outgoing(self, link: Link) -> list[bytes]:
-        frames = self._acks.flush()
+        if self._holds_acks(link):
+            return []
+        if frames := self._acks.flush():
+            self._flushed_at = time.monotonic()
         if self._adaptive and (wanted := self._wanted()) != self._announced:
             # It goes first, so that the gateway does not refill the slots that these frames free.
             frames = frames or [pb.DeliveryAck()]
@@ -121,6 +128,22 @@ class Receiver(Part):
             frames[0].prefetch.SetInParent()
             self._announced = wanted
         return [pb.UpstreamMessage(ack=frame).SerializeToString() for frame in frames]
+
+    def _holds_acks(self, link: Link) -> bool:
+        """Whether acks wait for more, because a quick handler works through a backlog."""
+        recent = time.monotonic() - self._flushed_at < _ACK_INTERVAL
+        if not recent or self._adaptive or self._stopped or self._interrupted:
+            return False
+        if self._inbox.find(bool) is None or not self.consumer.demand().running:
+            return False
+        if self._held_since != self._flushed_at:
+            self._held_since = self._flushed_at
+            self._connection.loop.call_later(_ACK_INTERVAL, self._release_acks, link)
+        return True
+
+    def _release_acks(self, link: Link) -> None:
+        self._held_since = 0.0  # A timer that fires early is set again.
+        link.wake()
 
     def take(self, busy_senders: Container[str] = ()) -> Delivery | None:
         """Hands out the oldest message whose sender is not busy."""
