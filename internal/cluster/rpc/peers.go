@@ -1,6 +1,7 @@
 package rpc
 
 import (
+	"cmp"
 	"context"
 	"log/slog"
 	"math"
@@ -23,6 +24,8 @@ const (
 	maxHandling = 8
 	// maxCachedResponses bounds the responses that are kept for resent requests.
 	maxCachedResponses = 256
+	// frequentScale multiplies both bounds for a frequent kind.
+	frequentScale = 32
 )
 
 var peersProtocol = protocol{
@@ -35,17 +38,25 @@ var peersProtocol = protocol{
 // handler runs once. Peers is safe for concurrent use, and must be closed.
 type Peers struct {
 	endpoint
-	byKind    map[string]Handler
+	byKind map[string]Handler
+	lanes  map[string]*lane // by kind, for those of HandleFrequent
+	shared *lane
+}
+
+// lane holds the running and the answered requests of some kinds.
+type lane struct {
+	limit     int
 	handling  map[requestKey]struct{}
 	responses fifo.Map[requestKey, []byte] // encoded notices
 }
 
+func newLane(handlers, responses int) *lane {
+	return &lane{handlers, map[requestKey]struct{}{}, fifo.New[requestKey, []byte](responses)}
+}
+
 // NewPeers returns the peers of a network that may not have started yet. log may be nil.
 func NewPeers(net Network, log *slog.Logger) *Peers {
-	p := &Peers{
-		byKind: map[string]Handler{}, handling: map[requestKey]struct{}{},
-		responses: fifo.New[requestKey, []byte](maxCachedResponses),
-	}
+	p := &Peers{byKind: map[string]Handler{}, lanes: map[string]*lane{}, shared: newLane(maxHandling, maxCachedResponses)}
 	p.start(peersProtocol, net, log, p.onRequest, p.onResponse)
 	return p
 }
@@ -56,6 +67,14 @@ func (p *Peers) Handle(kind string, h Handler) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.byKind[kind] = h
+}
+
+// HandleFrequent is [Peers.Handle] for a kind that comes with every call. It has larger bounds of its own,
+// so that it does not crowd out other requests.
+func (p *Peers) HandleFrequent(kind string, h Handler) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.byKind[kind], p.lanes[kind] = h, newLane(frequentScale*maxHandling, frequentScale*maxCachedResponses)
 }
 
 // Response is one gateway's response to [Peers.CallAll].
@@ -141,30 +160,31 @@ func (p *Peers) onRequest(n presence.Notice) bool {
 	key := requestKey{n.From, id}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	cached, done := p.responses.Get(key)
-	_, running := p.handling[key]
+	l := cmp.Or(p.lanes[kind], p.shared)
+	cached, done := l.responses.Get(key)
+	_, running := l.handling[key]
 	switch h := p.byKind[kind]; {
 	case done:
 		p.respond(n.From, cached)
-	case running || p.closed || len(p.handling) >= maxHandling:
+	case running || p.closed || len(l.handling) >= l.limit:
 	case h == nil:
 		p.respond(n.From, encodeResponse(id, statusUnsupported, nil))
 	default:
-		p.handling[key] = struct{}{}
-		p.handlers.Go(func() { p.serve(key, h, request) })
+		l.handling[key] = struct{}{}
+		p.handlers.Go(func() { p.serve(l, key, h, request) })
 	}
 	return true
 }
 
-func (p *Peers) serve(key requestKey, h Handler, request []byte) {
+func (p *Peers) serve(l *lane, key requestKey, h Handler, request []byte) {
 	notice := encodeResponse(key.id, statusTooLarge, nil)
 	if payload := h(p.ctx, request); len(payload) <= MaxPayload {
 		notice = encodeResponse(key.id, statusOK, payload)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	delete(p.handling, key)
-	p.responses.Put(key, notice)
+	delete(l.handling, key)
+	l.responses.Put(key, notice)
 	p.respond(key.from, notice)
 }
 

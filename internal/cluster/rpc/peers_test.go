@@ -120,7 +120,7 @@ func TestPeersBoundTheirStateAndFailAfterClose(t *testing.T) {
 		}
 	}
 	b.mu.Lock()
-	if n := b.responses.Len(); n != maxCachedResponses {
+	if n := b.shared.responses.Len(); n != maxCachedResponses {
 		t.Errorf("%d responses are cached", n)
 	}
 	b.mu.Unlock()
@@ -144,6 +144,35 @@ func FuzzDecode(f *testing.F) {
 		}
 		if id, s, payload, ok := decodeResponse(b); ok && !bytes.Equal(encodeResponse(id, s, payload), b) {
 			t.Errorf("the response %x does not survive a round trip", b)
+		}
+	})
+}
+
+func TestFrequentKindDoesNotCrowdOutOthers(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		w, done := &world{}, make(chan error)
+		a, b := w.peers(t, "a"), w.peers(t, "b")
+		b.Handle("greet", greet("b"))
+		b.HandleFrequent("slow", func(context.Context, []byte) []byte {
+			time.Sleep(time.Second)
+			return nil
+		})
+		for range 2 * maxHandling {
+			go func() {
+				_, err := a.Call(t.Context(), "b", "slow", nil)
+				done <- err
+			}()
+		}
+		synctest.Wait()
+		began := time.Now()
+		if _, err := a.Call(t.Context(), "b", "greet", nil); err != nil || time.Since(began) > 0 {
+			t.Errorf("%v after %s", err, time.Since(began))
+		}
+		for range 2 * maxHandling {
+			if err := <-done; err != nil {
+				t.Error(err)
+			}
 		}
 	})
 }
