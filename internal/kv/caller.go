@@ -98,6 +98,9 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 	if scope == aetherv1.KVOperation_SCOPE_UNSPECIFIED {
 		scope = aetherv1.KVOperation_SCOPE_WORKSPACE
 	}
+	if s.o.SharedScopes && scope == aetherv1.KVOperation_SCOPE_WORKSPACE {
+		scope = aetherv1.KVOperation_SCOPE_WORKSPACE_SHARED
+	}
 	scopeName, known := scopeNames[scope]
 	if !known {
 		return pl, wireerr.New(wireerr.InvalidArgument, "scope %d is unknown", scope)
@@ -113,7 +116,9 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 	}
 	switch sp.Scope {
 	case scopeGlobal, scopeWorkspace, scopeUser, scopeUserWorkspace:
-		sp.Implementation = c.implementation()
+		if sp.Scope != scopeGlobal || !s.o.SharedScopes {
+			sp.Implementation = c.implementation()
+		}
 	}
 	switch sp.Scope {
 	case scopeGlobalExclusive, scopeWorkspaceExclusive:

@@ -40,6 +40,8 @@ type Options struct {
 	// Keys and Bytes are the quotas of each workspace, and of each implementation's keys
 	// outside workspaces. Zero means no limit.
 	Keys, Bytes int64
+	// SharedScopes makes all implementations share the scopes GLOBAL and WORKSPACE.
+	SharedScopes bool
 	// CheckpointTTL is the lifetime of a checkpoint that requests the default. Zero means no expiry.
 	CheckpointTTL time.Duration
 	Logger        *slog.Logger

@@ -84,7 +84,7 @@ func (h *HTTP) Serve(ctx context.Context, c *client.Client, ready func()) error 
 	if h.relay != nil {
 		defer h.relay.close()
 	} else {
-		h.owners.loadKey(ctx, c.Keys(client.KeySpace{}), h.server.Logger())
+		h.owners.loadKey(ctx, c.Keys(client.KeySpace{Scope: client.ScopeWorkspaceExclusive}), h.server.Logger())
 	}
 	return h.HTTP.Serve(ctx, c, ready)
 }

@@ -21,7 +21,7 @@ import (
 
 const (
 	eventHeader = "Last-Event-Id"
-	// signingKeyName is where the connectors of an implementation keep their signing key, in the
+	// signingKeyName is where the connectors of an identity keep their signing key, in the
 	// gateway's key-value store. keyTimeout bounds the wait for it.
 	signingKeyName = "aether.mcp.signing-key"
 	keyTimeout     = 10 * time.Second
