@@ -140,7 +140,7 @@ func (s *Service) adopt(ctx context.Context, id string, w *Worker) bool {
 		announced = true
 	case t.Launch != "": // the worker needs it only if arrive could not deliver it
 		announced = x.wasAnnounced || machine.Launching(&t) || s.deliver(ctx, &t, w, nil)
-	case t.State == store.TaskAssigned && t.Mode != store.TaskSelf:
+	case t.State == store.TaskAssigned && (t.Mode != store.TaskSelf || s.wokeWithCheckpoint(ctx, &t)):
 		announced = s.deliver(ctx, &t, w, nil)
 	case w.Instance != "" && w.Instance != t.HolderInstance:
 		announced = s.deliver(ctx, &t, w, func(a *aetherv1.TaskAssignment) { a.Inherited = true })

@@ -47,6 +47,8 @@ type chore struct {
 	why    string
 	calls  bool // for chorePool and choreTarget: the queue of calls, not that of other tasks
 	turn   int64
+	// cancelled is that of the [sessionEnd] of a release.
+	cancelled bool
 }
 
 const (
@@ -195,6 +197,6 @@ func (s *Service) runChore(ctx context.Context, x chore) {
 	case choreTurn:
 		s.checkTurn(ctx, x.worker, x.id, x.turn)
 	case choreRelease:
-		s.release(ctx, x.id, sessionEnd{session: x.worker.Session})
+		s.release(ctx, x.id, sessionEnd{session: x.worker.Session, cancelled: x.cancelled})
 	}
 }

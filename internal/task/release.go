@@ -29,12 +29,19 @@ type sessionEnd struct {
 	// clean means that the client closed the session itself. orphaned means that the session ended
 	// some time ago, without a release.
 	clean, orphaned bool
+	// cancelled is [machine.SessionEnded.Cancelled].
+	cancelled bool
 }
 
 // Release takes the tasks from a worker whose session has ended and whose lease is free. After a
 // clean close it waits for the store, so that the client's next step sees the result. If the store
 // fails, [Service.reconcile] releases the tasks later.
-func (w *Worker) Release(clean bool) {
+func (w *Worker) Release(clean bool) { w.release(clean, false) }
+
+// ReleaseCancelled is [Worker.Release] for a client that may have closed by cancelling its stream.
+func (w *Worker) ReleaseCancelled() { w.release(false, true) }
+
+func (w *Worker) release(clean, cancelled bool) {
 	if w == nil || w.s == nil {
 		return
 	}
@@ -43,7 +50,7 @@ func (w *Worker) Release(clean bool) {
 	slots := s.workers.forget(w)
 	if !clean {
 		for _, x := range slots {
-			release := chore{kind: choreRelease, id: x.id, worker: w}
+			release := chore{kind: choreRelease, id: x.id, worker: w, cancelled: cancelled}
 			if x.lane == laneLaunches {
 				time.AfterFunc(resumeWait, func() { s.chores.add(release) })
 			} else {
@@ -89,7 +96,8 @@ func (ws *workers) failedRelease(session string) (sessionEnd, bool) {
 func (s *Service) release(ctx context.Context, id string, end sessionEnd) bool {
 	_, err := s.update(ctx, id, update{input: func(t *store.Task) (machine.Input, error) {
 		in := machine.SessionEnded{
-			Session: end.session, Clean: end.clean, HadToken: end.token == Token{id, t.Attempt}, GatewayDown: t.HolderGateway != s.o.Presence.Self().ID,
+			Session: end.session, Clean: end.clean, Cancelled: end.cancelled,
+			HadToken: end.token == Token{id, t.Attempt}, GatewayDown: t.HolderGateway != s.o.Presence.Self().ID,
 		}
 		switch {
 		case !machine.Launching(t):

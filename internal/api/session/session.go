@@ -91,6 +91,8 @@ type Session struct {
 	unconfirmed atomic.Bool
 	// closing reports that the client has announced the end of the session.
 	closing atomic.Bool
+	// answered is set by [Session.noteAnswer].
+	answered atomic.Uint64
 	// finalWatermark is the encoded watermark at the session's end, for a successor. The teardown
 	// sets it.
 	finalWatermark atomic.Pointer[[]byte]
@@ -375,10 +377,20 @@ func (s *Session) settleAutoMode(why cause) {
 	case why.closed:
 		s.box.Settle(0, math.MaxInt64, false)
 	case why.cancelled:
+		s.box.SettleOne(s.answered.Load())
 		// The uptime advances only once per watchInterval.
 		s.box.Settle(math.MaxUint64, now-(autoCancelled+watchInterval).Milliseconds(), false)
 	default:
 		s.box.Settle(autoWindow, now-(s.m.o.Keepalive+watchInterval).Milliseconds(), s.blocked())
+	}
+}
+
+// noteAnswer records the first delivery of a launched agent in AUTO mode once the agent sends a message
+// after it. A cancellation then leaves that delivery done, however recent it is. Otherwise an agent that
+// answers and closes within a second would be launched for the same message for ever.
+func (s *Session) noteAnswer() {
+	if !s.hasDeliveryOptions && s.worker != nil && s.worker.Token.Task != "" && s.answered.Load() == 0 {
+		s.answered.Store(s.box.OldestTaken())
 	}
 }
 
@@ -424,6 +436,9 @@ func (s *Session) receive() {
 		if err != nil && !malformed {
 			s.end(s.receiveEnded(err))
 			return
+		}
+		if frame.GetSend() != nil {
+			s.noteAnswer()
 		}
 		if !direct.accept(frame, bad) {
 			return

@@ -234,6 +234,32 @@ func (m *Mailbox) PositionOf(id uint64) (position uint64, known, open bool) {
 	return uint64(r.position), true, true
 }
 
+// OldestTaken returns the id of the oldest delivery that the pump has taken and that is not done, or 0.
+func (m *Mailbox) OldestTaken() uint64 {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for id := m.ledger.first; id <= m.highest; id++ {
+		if m.ledger.at(id).flags&recordDone == 0 {
+			return id
+		}
+	}
+	return 0
+}
+
+// SettleOne marks a result of [Mailbox.OldestTaken] as done in Auto mode, if it was written.
+func (m *Mailbox) SettleOne(id uint64) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.opts.Mode != Auto || id == 0 || id < m.ledger.first {
+		return
+	}
+	if r := m.ledger.at(id); r.flags&recordDone == 0 && r.sentEnd != 0 {
+		m.deliveryArrived(id)
+		m.done(id)
+		m.trim()
+	}
+}
+
 // Settle marks written deliveries as done in Auto mode (delivery rule A). A delivery is done
 // if more than window bytes were written after it, or if it was written at or before the time
 // before, in ms of the gateway's uptime. That time also ends gap notices, in both modes.

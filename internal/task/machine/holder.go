@@ -134,6 +134,9 @@ type SessionEnded struct {
 	Session string
 	// Clean means that the client closed the session itself.
 	Clean bool
+	// Cancelled means that the stream was cancelled by a client that may close in that way. A proxy does
+	// the same, so a launch gets the grace window before it completes.
+	Cancelled bool
 	// HadToken means that the session's credential was the token of this attempt.
 	HadToken bool
 	// GatewayDown means that the session ended with its gateway.
@@ -157,6 +160,8 @@ func (in SessionEnded) apply(c *Change) error {
 		return c.move(Requeue, "its worker disconnected")
 	case in.Clean && Suspended(t.State):
 		t.Launch = ""
+	case in.Cancelled && t.Mode == store.TaskStart && t.State == store.TaskRunning:
+		t.HolderSession = ""
 	}
 	t.HolderGateway = ""
 	return nil

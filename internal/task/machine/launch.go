@@ -172,8 +172,9 @@ func (c *Change) expireLaunch(worker Presence) error {
 	case t.DisconnectedAt.IsZero():
 		t.DueAt = time.Time{}
 		return nil
-	case t.HolderSession == "":
-		return c.move(Complete, "") // only presence saw this worker, so assume a clean end
+	case t.HolderSession == "": // only presence saw this worker, or it cancelled its stream; assume a clean end
+		c.extra |= CheckBacklog
+		return c.move(Complete, "")
 	}
 	return c.failLaunch("the worker disconnected and did not reconnect")
 }

@@ -182,13 +182,16 @@ func (c *Change) await(w *Wait, why string) error {
 	return nil
 }
 
+// HasCheckpoint reports whether a wait, which may be nil, says where its task continues.
+func (w *Wait) HasCheckpoint() bool { return w != nil && (w.CheckpointBy != "" || w.Session != "") }
+
 // setWait stores the wait of a suspended task. The status event gets a copy if it has a question or
-// belongs to the journal.
+// a checkpoint, or belongs to the journal.
 func (c *Change) setWait(w *Wait) {
 	t := &c.Task
 	t.Wait = w.encode()
 	t.DueAt = wakeAt(t, c.now)
-	if w.journaled() || w.Question != nil || t.IsCall() && w.Timeout > 0 {
+	if w.journaled() || w.Question != nil || w.HasCheckpoint() || t.IsCall() && w.Timeout > 0 {
 		t.StatusWait = t.Wait
 	}
 }

@@ -1,0 +1,36 @@
+package task
+
+import (
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+// hibernation returns the wait that names the checkpoint from which a task continues, or nil. That is
+// its last hibernation, also in later attempts, unless the task has completed since.
+func (s *Service) hibernation(ctx context.Context, t *store.Task) (*machine.Wait, error) {
+	if w := machine.DecodeWait(t.Wait); w.HasCheckpoint() { // a new process inherits a hibernated task
+		return w, nil
+	}
+	if t.Turn <= 1 || t.IsCall() {
+		return nil, nil
+	}
+	transitions, err := s.o.Store.LastTransitions(ctx, t.ID)
+	last := map[store.TaskState]int64{}
+	for i := range transitions {
+		last[store.TaskState(transitions[i].Name)] = transitions[i].Seq
+	}
+	if last[store.TaskHibernated] <= last[store.TaskCompleted] {
+		return nil, err
+	}
+	e, err := s.events.At(ctx, t.ID, last[store.TaskHibernated])
+	return machine.DecodeWait(e.Detail.Wait), err
+}
+
+// wokeWithCheckpoint reports whether a self-assigned task needs an assignment, which it otherwise
+// never gets. It does if the store fails, because the assignment then fails and is repeated.
+func (s *Service) wokeWithCheckpoint(ctx context.Context, t *store.Task) bool {
+	w, err := s.hibernation(ctx, t)
+	return err != nil || w.HasCheckpoint()
+}
