@@ -24,6 +24,11 @@ func newTx(ctx context.Context, db *sql.DB) (*Tx, error) {
 	if err != nil {
 		return nil, err
 	}
+	// A statement that changes many indexes would spill its undo journal to a file.
+	if _, err := conn.ExecContext(ctx, "pragma temp_store = memory"); err != nil {
+		_ = conn.Close()
+		return nil, err
+	}
 	return &Tx{conn: conn, stmts: map[string]*sql.Stmt{}}, nil
 }
 
@@ -79,6 +84,7 @@ func (tx *Tx) closeStatements() {
 
 func (tx *Tx) close() {
 	tx.closeStatements()
+	_, _ = tx.conn.ExecContext(context.Background(), "pragma temp_store = default") // a migration may sort a whole table
 	_ = tx.conn.Close()
 }
 
