@@ -59,6 +59,12 @@ func (c *concurrent) leave(size int) {
 	}
 }
 
+func (c *concurrent) running() int {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.n
+}
+
 // settled returns a channel that is closed when no request is running.
 func (c *concurrent) settled() <-chan struct{} {
 	c.mu.Lock()

@@ -2,6 +2,7 @@ package session
 
 import (
 	"errors"
+	"time"
 
 	"google.golang.org/grpc/mem"
 )
@@ -11,6 +12,23 @@ const (
 	maxBatchFrames = 64
 	maxBatchBytes  = 32 << 10
 )
+
+// A session with gatherFrom concurrent requests gets its frames at most every gatherFor.
+const (
+	gatherFrom = 4
+	gatherFor  = 200 * time.Microsecond
+)
+
+// gatherResponses lets the other responses of a group commit join the first one. Each has a goroutine of
+// its own, so the pump would write them one by one, and a Python client pays for every gRPC message.
+func (s *Session) gatherResponses() {
+	if s.batches == nil || s.concurrent.running() < gatherFrom {
+		return
+	}
+	if unread := s.box.Unread(); unread > 0 && unread < maxBatchBytes/8 {
+		time.Sleep(gatherFor)
+	}
+}
 
 // deliverAll writes frames, in batches if the client negotiated them. shared is the number of
 // trailing frames whose bytes other sessions share.

@@ -547,6 +547,7 @@ func (s *Session) pump() {
 			flushing = true
 		default:
 		}
+		s.gatherResponses()
 		took := s.box.Take(&batch)
 		s.heartbeatQueued.Store(false) // before the write, which the client may answer with another heartbeat
 		if tookHTTP := s.http.Take(&relayed); took || tookHTTP {
