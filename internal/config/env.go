@@ -11,7 +11,7 @@ import (
 // clientEnv are the variables that the client commands, the SDKs, the examples and launchers read
 // or set. They configure no gateway.
 var clientEnv = []string{
-	"AETHER_ADDR", "AETHER_URL", "AETHER_CA", "AETHER_CERT", "AETHER_KEY",
+	"AETHER_ADDR", "AETHER_URL", "AETHER_CA", "AETHER_PLAINTEXT", "AETHER_CERT", "AETHER_KEY",
 	"AETHER_TOKEN", "AETHER_TASK_TOKEN", "AETHER_USER_TOKEN", "AETHER_AGENT_TOKEN",
 	"AETHER_IDENTITY", "AETHER_WORKSPACE", "AETHER_IMPLEMENTATION", "AETHER_SPECIFIER",
 }

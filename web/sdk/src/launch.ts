@@ -11,7 +11,7 @@ const local = { grpc: "127.0.0.1:50051", http: "http://127.0.0.1:8080" };
  *   local addresses, because AETHER_ADDR names the gRPC port.
  * - AETHER_TASK_TOKEN, or else AETHER_TOKEN, is the credential.
  * - AETHER_WORKSPACE, AETHER_IMPLEMENTATION and AETHER_SPECIFIER name an agent. Without a specifier they name a pool
- *   worker. If AETHER_IDENTITY is a `tu` address, they name that unique task.
+ *   worker. If AETHER_IDENTITY is a `tu` address, they name that unique task. They default to the parts of AETHER_IDENTITY.
  */
 export function launchOptions(env: Readonly<Record<string, string | undefined>>): Pick<ConnectOptions, "url" | "token" | "worker"> & { agent?: AgentIdentity } {
   const required = (name: string, fallback?: string): string => {
@@ -21,8 +21,16 @@ export function launchOptions(env: Readonly<Record<string, string | undefined>>)
   };
   const urls: string = required("AETHER_URL", (env["AETHER_ADDR"] || local.grpc) === local.grpc ? local.http : undefined);
   const access = { url: urls.split(","), token: env["AETHER_TASK_TOKEN"] || required("AETHER_TOKEN") };
-  const pool = { workspace: required("AETHER_WORKSPACE"), implementation: required("AETHER_IMPLEMENTATION") };
-  const specifier: string | undefined = env["AETHER_SPECIFIER"];
+  const [kind, workspace, implementation, own]: (string | undefined)[] = env["AETHER_IDENTITY"]?.split("::") ?? [];
+  const pool = { workspace: required("AETHER_WORKSPACE", workspace), implementation: required("AETHER_IMPLEMENTATION", implementation) };
+  const specifier: string | undefined = env["AETHER_SPECIFIER"] ?? (kind === "ta" ? undefined : own);
   if (!specifier) return { ...access, worker: pool };
-  return env["AETHER_IDENTITY"]?.startsWith("tu::") ? { ...access, worker: { ...pool, specifier } } : { ...access, agent: { ...pool, specifier } };
+  return kind === "tu" ? { ...access, worker: { ...pool, specifier } } : { ...access, agent: { ...pool, specifier } };
+}
+
+/** Returns the {@link launchOptions} of this process. @internal */
+export function processOptions(): ReturnType<typeof launchOptions> {
+  const { process } = globalThis as { process?: { env?: Record<string, string | undefined> } };
+  if (!process?.env?.["AETHER_IDENTITY"]) throw invalid("connect needs options, unless the program is started with `gateway run`");
+  return launchOptions(process.env);
 }

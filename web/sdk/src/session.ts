@@ -19,6 +19,7 @@ import { TaskOperation_OpType as Op, TaskQuery_OpType } from "./gen/aether/v1/ta
 import { randomId } from "./ids.js";
 import type { Handler } from "./inbox.js";
 import { Inbox } from "./inbox.js";
+import { processOptions } from "./launch.js";
 import type { Link } from "./link.js";
 import { correlationId, replyTo } from "./message.js";
 import type { Message } from "./message.js";
@@ -92,10 +93,12 @@ export interface CloseOptions {
 /**
  * Connects, and resolves when the gateway has accepted the identity. It retries transient failures for
  * `connectTimeoutMs`. A permanent failure, such as an invalid option or token, rejects at once with an {@link
- * AetherError}.
+ * AetherError}. Without options, it uses the environment that `gateway run` has set.
  */
-export function connect(options: ConnectOptions): Promise<Session> {
-  return connectIn(platform(), options);
+export function connect(): Promise<Session>;
+export function connect(options: ConnectOptions): Promise<Session>;
+export async function connect(options?: ConnectOptions): Promise<Session> {
+  return connectIn(platform(), options ?? processOptions());
 }
 
 /** {@link connect} in an environment that tests have made. @internal */

@@ -66,7 +66,7 @@ class Connection:
         _fork.check()
         _options.validate(options)
         self.loop = asyncio.get_running_loop()
-        self.options = options
+        self.options = _options.resolve_transport(options)
         self.identity = _options.resolve_identity(options)
         self.credentials = Credentials(options)
         self.presented: dict[str, str] = {}

@@ -56,6 +56,8 @@ class Identity:
         kind, *segments = check.text("the identity", text, check.MAX_ADDRESS).split("::")
         if kind == "ta" and len(segments) == 3:
             segments.pop()  # A task token, not the client, proves a pool worker's id.
+        elif kind == "tb":
+            kind = "ta"
         check.choice("the prefix of the identity", kind, _SEGMENTS)
         return cls.of(kind, segments, "::")
 

@@ -3,7 +3,8 @@
 import os
 import secrets
 from collections.abc import Awaitable, Callable, Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from pathlib import Path
 from typing import TypeAlias
 
 import grpc
@@ -58,9 +59,9 @@ def encode_filters(filters: Iterable[Filter]) -> list[pb.TopicFilter]:
 
 @dataclass(kw_only=True)
 class Options:
-    """The keyword arguments of `aether.connect`. Set exactly one identity.
+    """The keyword arguments of `aether.connect`. Set at most one identity.
 
-    Durations are in seconds.
+    The default identity is AETHER_IDENTITY, which `gateway run` sets. Durations are in seconds.
     """
 
     agent: str | None = None
@@ -165,8 +166,11 @@ def resolve_identity(options: Options) -> Identity:
         found.append(
             Identity.of("us", check.texts("user", (options.user, window), check.MAX_ADDRESS))
         )
+    if not found and (launched := os.environ.get("AETHER_IDENTITY")):
+        found.append(Identity.parse(launched))
     if len(found) != 1:
-        raise InvalidArgument('set exactly one identity, such as agent="shop/billing/1"')
+        hint = "" if found else ", or start the program with `gateway run`"
+        raise InvalidArgument(f'set exactly one identity, such as agent="shop/billing/1"{hint}')
     identity = found[0]
     for name, misplaced, owner in (
         ("window", options.window is not None and options.user is None, "user="),
@@ -190,6 +194,19 @@ def resolve_addresses(options: Options) -> list[str]:
     if not addresses:
         raise InvalidArgument("addr is empty")
     return [check_address(address) for address in addresses]
+
+
+def resolve_transport(options: Options) -> Options:
+    """Applies a launcher's AETHER_CA or AETHER_PLAINTEXT to the gateway of the environment."""
+    chosen = options.addr is not None or options.tls is not None or options.allow_plaintext
+    if chosen or not os.environ.get("AETHER_IDENTITY"):
+        return options
+    if authority := os.environ.get("AETHER_CA"):
+        try:
+            return replace(options, tls=grpc.ssl_channel_credentials(Path(authority).read_bytes()))
+        except OSError as error:
+            raise InvalidArgument(f"AETHER_CA cannot be read: {error}") from error
+    return replace(options, allow_plaintext=os.environ.get("AETHER_PLAINTEXT") == "true")
 
 
 def validate(options: Options) -> None:
