@@ -34,6 +34,8 @@ export interface CallRecord {
   task: TaskInfo;
   /** They begin with the request, and omit the output of a turn that ran again. */
   messages: ChatMessage[];
+  /** The same content as events in their order, beginning with the request. The SDK always sets it. */
+  events?: readonly AnswerEvent[];
   /** The call exceeds about 2 MiB; `attach` reads all of it. */
   truncated: boolean;
 }
@@ -64,7 +66,8 @@ function recordOf(entry: ConversationEntry): CallRecord {
     messages.push(m);
     return m;
   };
-  for (const e of [entry.request as StoredEvent, ...entry.events].map(eventOf)) {
+  const events: AnswerEvent[] = [entry.request as StoredEvent, ...entry.events].map(eventOf);
+  for (const e of events) {
     if (e.kind === "input") {
       const m: ChatMessage = add("caller", textOf(e.mediaType, e.data), false);
       if (e.mediaType !== "") m.parts.push(e);
@@ -77,7 +80,7 @@ function recordOf(entry: ConversationEntry): CallRecord {
       if (e.kind !== "text" || e.name !== "") m.parts.push(e);
     }
   }
-  return { task, messages, truncated: entry.truncated };
+  return { task, messages, events, truncated: entry.truncated };
 }
 
 /** Returns the messages before the one that the handler of a call is answering, oldest first. */
