@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
@@ -30,6 +31,7 @@ const startTimeout = 30 * time.Second
 type backend struct {
 	driver   streams.Driver
 	store    store.Store
+	files    blob.Store       // nil: no files
 	presence presence.Gateway // nil: no peers
 	boot     router.Boot
 	checks   map[string]ops.Check
@@ -65,6 +67,9 @@ func openEmbedded(ctx context.Context, cfg *config.Config, log *slog.Logger) (_ 
 		return nil, err
 	}
 	b.closers = append(b.closers, file.Close)
+	if b.files, err = blob.OpenDirectory(filepath.Join(cfg.DataDir, devFilesDir)); err != nil {
+		return nil, err
+	}
 	if err := sqlite.Migrate(ctx, file); err != nil {
 		return nil, err
 	}
@@ -97,6 +102,9 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 			err = errors.Join(err, b.close())
 		}
 	}()
+	if err := b.openFiles(cfg.Files.URL); err != nil {
+		return nil, err
+	}
 	if err := settlePasswords(ctx, cfg, log, w); err != nil {
 		return nil, err
 	}

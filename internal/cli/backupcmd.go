@@ -14,7 +14,7 @@ type dataDirFlag struct {
 
 // directory returns the data directory with the files that a backup holds.
 func (f *dataDirFlag) directory(p *program) backup.Directory {
-	return backup.Directory{Path: (&keyFlags{DataDir: f.DataDir}).dataDir(p), Database: devStateFile, Others: []string{devKeyFile, devOperatorFile}}
+	return backup.Directory{Path: (&keyFlags{DataDir: f.DataDir}).dataDir(p), Database: devStateFile, Others: []string{devKeyFile, devOperatorFile}, Files: devFilesDir}
 }
 
 type backupCmd struct {
@@ -24,7 +24,7 @@ type backupCmd struct {
 
 // Help says what a backup holds.
 func (*backupCmd) Help() string {
-	return "The backup holds every message, task and setting that was confirmed before the command began. It also holds the signing key: " +
+	return "The backup holds every message, task, file and setting that was confirmed before the command began. It also holds the signing key: " +
 		"keep it secret. For gateway serve, follow docs/operate/backup.md."
 }
 

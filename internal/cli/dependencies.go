@@ -28,7 +28,7 @@ func dependenciesUp(results []ops.Result) map[string]bool {
 // secrets returns the passwords in the configured URLs, both decoded and as written.
 func secrets(cfg *config.Config) []string {
 	var list []string
-	for _, text := range slices.Concat([]string{cfg.Postgres.URL, cfg.Postgres.DirectURL, cfg.Redis.URL}, cfg.Redis.SentinelURLs, cfg.RabbitMQ.StreamURLs) {
+	for _, text := range slices.Concat([]string{cfg.Postgres.URL, cfg.Postgres.DirectURL, cfg.Redis.URL, cfg.Files.URL}, cfg.Redis.SentinelURLs, cfg.RabbitMQ.StreamURLs) {
 		u, err := config.ParseURL(text)
 		if err != nil || u.User == nil {
 			continue

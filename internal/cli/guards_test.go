@@ -45,6 +45,7 @@ var publicRoutes = map[string]string{
 	"/":                                      "the console's assets, and the exchange of a sign-in code in a small body",
 	"/.well-known/oauth-protected-resource":  "constant metadata",
 	"/.well-known/oauth-protected-resource/": "constant metadata",
+	"/files/":                                "a ticket from a session is the credential; test/files checks it",
 	"/aether.peer":                           "other gateways prove themselves in a handshake, and send no body",
 }
 
@@ -192,6 +193,12 @@ func TestEveryRPCIsGuarded(t *testing.T) {
 		request, _ := proto.Marshal(ofAnn[method]) // empty for an operator's method
 		if got := call(method, "", request); got.Code() != codes.Unauthenticated {
 			t.Errorf("%s without a credential: %v", method, got)
+		}
+		if m.Parent().Name() == "AetherFiles" { // it takes only tickets, and is not served over gRPC-Web
+			if got := call(method, g.operator, request); got.Code() != codes.Unauthenticated {
+				t.Errorf("%s without a ticket: %v", method, got)
+			}
+			continue
 		}
 		web := string(append(binary.BigEndian.AppendUint32([]byte{0}, uint32(len(request))), request...))
 		if got := g.post(t, method, "", "application/grpc-web", web); !m.IsStreamingClient() && !strings.Contains(got, "grpc-status: 16") {

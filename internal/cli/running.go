@@ -27,6 +27,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/delivery/fairqueue"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
@@ -92,6 +93,7 @@ func (g *running) routes() map[string]http.Handler {
 	for _, path := range server.WebPaths {
 		services[path] = g.web
 	}
+	services[file.Path] = http.HandlerFunc(g.web.ServeFiles)
 	g.mountMCP(services)
 	g.mountDirect(services)
 	return services
@@ -110,7 +112,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	}
 	g.tracer = openTracer(ctx, cfg, log)
 	o := gateway.Configured(cfg)
-	o.Driver, o.Store, o.Presence, o.Boot = b.driver, b.store, b.presence, b.boot
+	o.Driver, o.Store, o.Presence, o.Boot, o.FileStore = b.driver, b.store, b.presence, b.boot, b.files
 	o.Verifier, o.TLS, o.Direct, o.Frontend = c.verifier, g.tls, g.direct, g.frontend
 	o.Name, o.Version, o.Logger, o.Tracer, o.State = instanceID(cfg), version.Version(), log, g.tracer, g.state
 	o.Console = &consoleAccess{codes: g.codes, addr: g.httpAddr, tls: g.tls != nil}

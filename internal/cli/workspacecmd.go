@@ -84,14 +84,14 @@ func (c *workspaceUsageCmd) Run(p *program) error {
 		slices.SortStableFunc(all, func(a, b *adminv1.Workspace) int {
 			return cmp.Compare(b.GetStorage().GetTotal(), a.GetStorage().GetTotal())
 		})
-		header := []string{"WORKSPACE", "STORED", "QUOTA", "MESSAGES", "DEAD LETTERS", "TASKS", "TASK EVENTS", "KEYS", "CARDS", "GRANTS"}
+		header := []string{"WORKSPACE", "STORED", "QUOTA", "MESSAGES", "DEAD LETTERS", "TASKS", "TASK EVENTS", "KEYS", "CARDS", "GRANTS", "FILES"}
 		return table(p, c.Output, all, header, func(w *adminv1.Workspace) []string {
 			s := w.GetStorage()
 			row := []string{w.GetName(), byteSize(s.GetTotal()), "none"}
 			if s.GetQuota() > 0 {
 				row[2] = byteSize(s.GetQuota())
 			}
-			for _, bytes := range []int64{s.GetMessages(), s.GetDeadLetters(), s.GetTasks(), s.GetTaskEvents(), s.GetKeys(), s.GetCards(), s.GetGrants()} {
+			for _, bytes := range []int64{s.GetMessages(), s.GetDeadLetters(), s.GetTasks(), s.GetTaskEvents(), s.GetKeys(), s.GetCards(), s.GetGrants(), s.GetFiles()} {
 				row = append(row, byteSize(bytes))
 			}
 			return row

@@ -178,6 +178,11 @@ type Config struct {
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64
 		MaxOpen, MaxTreeDepth, MaxTreeCalls                                         int64
 	}
+	Files struct {
+		// URL has the scheme file or s3, or is empty.
+		URL     string
+		MaxSize Size
+	}
 	Workspaces struct {
 		AutoCreate bool
 	}

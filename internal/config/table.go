@@ -235,6 +235,19 @@ var table = []Key{
 		field: func(c *Config) any { return &c.MaxPayload },
 	},
 	{
+		Name: "files.url", Type: TypeURL, Schemes: []string{"s3", schemeFile}, Only: Serve,
+		Doc: "The store of the files in calls: the absolute path of a directory that all gateways share, or " +
+			"`s3://[KEY:SECRET@]BUCKET[/PREFIX][?endpoint=URL&region=NAME]`. The bucket must exist. The defaults of its parts are `AWS_ACCESS_KEY_ID`, " +
+			"`AWS_SECRET_ACCESS_KEY`, `AWS_ENDPOINT_URL` and `AWS_REGION`; the parameter `credentials=iam` uses the role of the machine or pod. " +
+			"Without this key, `max_payload` limits the content of a call. `dev` keeps files in its data directory.",
+		field: func(c *Config) any { return &c.Files.URL },
+	},
+	{
+		Name: "files.max_size", Type: TypeSize, Default: "100MiB", Min: 1, Max: 5 << 30,
+		Doc:   "The maximum size of a file, and thus of a request, a reply, a data event or a step's result.",
+		field: func(c *Config) any { return &c.Files.MaxSize },
+	},
+	{
 		Name: "rate.messages", Type: TypeInt, Default: "10000", Min: 0, Max: 1_000_000_000,
 		Doc:   "Rate limit per identity in messages per second, across all gateways, with a burst of twice that. 0 is no limit.",
 		field: func(c *Config) any { return &c.Rate.Messages },
@@ -281,7 +294,7 @@ var table = []Key{
 	},
 	{
 		Name: "limits.stored_bytes_per_workspace", Type: TypeSize, Default: "8GiB", DevDefault: "0", Min: 0, Max: 1024 * tib,
-		Doc: "The [storage quota](../guarantees.md#storage-quota) of each workspace: its messages, dead letters, tasks, calls, task events, keys, cards and grants together. " +
+		Doc: "The [storage quota](../guarantees.md#storage-quota) of each workspace: its messages, dead letters, tasks, calls, task events, files, keys, cards and grants together. " +
 			"The gateway rejects a write that does not fit. " +
 			"Keep it well below `streams.retention.max_bytes`, so that one workspace cannot evict another's backlog. 0 is no limit.",
 		field: func(c *Config) any { return &c.Limits.StoredBytesPerWorkspace },

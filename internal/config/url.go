@@ -20,6 +20,9 @@ const (
 // a part of it that could belong to a password.
 func parseURL(s string, schemes []string) (string, error) {
 	s = urlKeywords(strings.TrimSpace(s))
+	if namesDirectory(s, schemes) {
+		return parseDirectoryURL(s)
+	}
 	accepted := strings.Join(schemes, ":// or ")
 	if _, hosts, _ := cutHosts(s); strings.Contains(hosts, ",") && schemes[0] != schemePostgres {
 		return "", errors.New("has several hosts; specify one, such as a DNS name or load balancer that reaches the active server")
@@ -193,7 +196,7 @@ func RedactURL(s string) string {
 		for _, pair := range strings.Split(u.RawQuery, "&") {
 			k, v, _ := strings.Cut(pair, "=")
 			switch k {
-			case "sslmode", "host", "port", "application_name", "connect_timeout", "search_path", "target_session_attrs", "pool_max_conns":
+			case "sslmode", "host", "port", "application_name", "connect_timeout", "search_path", "target_session_attrs", "pool_max_conns", "region":
 			default:
 				v = redacted
 			}

@@ -31,7 +31,7 @@ func Configured(cfg *config.Config) Options {
 			Sender: int(cfg.Tasks.StartsPerSender), Workspace: int(cfg.Tasks.StartsPerWorkspace), Implementation: int(cfg.Tasks.StartsPerImplementation),
 		},
 		PublicCards: cfg.HTTP.PublicCards, AuditRetention: cfg.Audit.Retention,
-		MaxPayload: int(cfg.MaxPayload), CacheBytes: int(cfg.Streams.RecentBytes),
+		MaxPayload: int(cfg.MaxPayload), MaxFileSize: int64(cfg.Files.MaxSize), CacheBytes: int(cfg.Streams.RecentBytes),
 		Retention: cfg.Streams.Retention.MaxAge, RetentionBytes: int64(cfg.Streams.Retention.MaxBytes),
 		Shared: broadcast.Limits{
 			RingMessages: int(cfg.Runtime.Ring.Messages), RingBytes: int(cfg.Runtime.Ring.Bytes),

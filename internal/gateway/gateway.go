@@ -44,10 +44,12 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/retry"
 	"github.com/aether-gateway/gateway/internal/router/topology"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/cache"
 	"github.com/aether-gateway/gateway/internal/streams"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
@@ -82,6 +84,9 @@ type Options struct {
 	MaxOpenTasks int
 	// MaxTreeDepth and MaxTreeCalls limit a tree of calls; 0 selects the default.
 	MaxTreeDepth, MaxTreeCalls int
+	// FileStore has the bytes of files; nil means no files. MaxFileSize limits one, in bytes.
+	FileStore   blob.Store
+	MaxFileSize int64
 	// Name identifies this gateway to operators; default: the name in its presence.
 	Name string
 	// State reports readiness and the last state of each dependency. It may be nil.
@@ -174,6 +179,7 @@ type Gateway struct {
 	Census    *census.Census
 	Audit     *audit.Recorder
 	Tasks     *task.Service
+	Files     *file.Service
 	Limits    *limits.Limiter // nil: nothing is limited
 	Quota     *quota.Meter
 	Buffers   *delivery.Budget // of all sessions; nil: no limit
@@ -240,6 +246,7 @@ func New(o Options) *Gateway {
 	o.Keys.Store, o.Keys.Grants, o.Keys.Logger = o.Store, g.Grants, o.Logger
 	o.Keys.Rules, o.Keys.Members, o.Keys.Spaces = g.Router.Rules(), g.Router.Members(), g.Router.Workspaces()
 	g.KV = kv.New(o.Keys)
+	g.startFiles(o)
 	g.startTasks(o)
 	if o.Workers == nil {
 		o.Workers = g.Tasks
@@ -273,7 +280,7 @@ func New(o Options) *Gateway {
 	g.Maintenance.Add(slices.Concat(g.Audit.Jobs(), g.Trust.Jobs(), g.Grants.Jobs(), g.KV.Jobs())...)
 	g.Server = server.New(server.Options{
 		Sessions: g.Sessions, Logger: o.Logger, KeepaliveTime: o.KeepaliveTime, KeepaliveTimeout: o.KeepaliveTimeout,
-		Reflection: o.Reflection, TLS: o.TLS, Admin: g.Admin, Claim: g.Sessions.Claim,
+		Reflection: o.Reflection, TLS: o.TLS, Admin: g.Admin, Claim: g.Sessions.Claim, Files: g.Files,
 		Gate: &admin.Gate{Verifier: operators, Failures: o.Failures, Refused: g.Audit},
 	})
 	return g

@@ -7,6 +7,8 @@ type CallStep struct {
 	Name, MediaType string
 	Data            []byte
 	Failed          bool
+	// Files is as [EventDetail.Files].
+	Files string
 	// Attempt is that of the call when the step ended.
 	Attempt int32
 	// Bytes is the [CallStep.Size] of a step that was read, with or without its data.
@@ -15,7 +17,7 @@ type CallStep struct {
 
 // Size returns what a step adds to the storage of its workspace.
 func (s *CallStep) Size() int64 {
-	return int64(2*TaskEventOverhead + len(s.Name) + len(s.MediaType) + len(s.Data))
+	return int64(2*TaskEventOverhead + len(s.Name) + len(s.MediaType) + len(s.Data) + len(s.Files))
 }
 
 // StepQuery selects the steps of a call.

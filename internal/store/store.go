@@ -85,6 +85,7 @@ type Store interface {
 	Usage
 	Tasks
 	KV
+	Files
 	// Ping checks that the engine responds.
 	Ping(ctx context.Context) error
 	// Close releases the engine's connections.

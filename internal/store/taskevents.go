@@ -64,6 +64,8 @@ type EventDetail struct {
 	Operation string `json:"operation,omitempty"`
 	// Wait is the [Task.Wait] of a status, if readers or the journal need it.
 	Wait string `json:"wait,omitempty"`
+	// Files describes the event's files, in the encoding of package file.
+	Files string `json:"files,omitempty"`
 }
 
 // Encode returns the stored form, which is empty for the zero value.
@@ -88,7 +90,7 @@ func DecodeEventDetail(text string) (EventDetail, error) {
 // Size returns what an event adds to [TaskEvent.Bytes].
 func (e *TaskEvent) Size() int64 {
 	d := &e.Detail
-	return int64(TaskEventOverhead + len(e.Name) + len(e.MediaType) + len(e.Data) + len(d.Step) + len(d.Child) + len(d.Wait))
+	return int64(TaskEventOverhead + len(e.Name) + len(e.MediaType) + len(e.Data) + len(d.Step) + len(d.Child) + len(d.Wait) + len(d.Files))
 }
 
 // Repeated returns output as it follows a reset again, without a number.

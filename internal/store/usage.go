@@ -19,6 +19,8 @@ const (
 	UsageCards UsageKind = "cards"
 	// UsageGrants are grants, each with its [Grant.Size]. A grant counts for its first workspace.
 	UsageGrants UsageKind = "grants"
+	// UsageFiles are files, each with its [File.Charge], from the announcement of the upload.
+	UsageFiles UsageKind = "files"
 )
 
 // WorkspaceUsage is a workspace's bytes by kind.

@@ -27,11 +27,11 @@ type unstored struct {
 }
 
 // createAssigned stores a new call and gives it to its target. If tried is false, it has stored
-// nothing. That is so if t is no call, has a grant or may have to wait for its conversation, or if the
+// nothing. That is so if t is no call, has a grant or files, or may have to wait for its conversation, or if the
 // target is not connected to this gateway, has not adopted its earlier tasks yet, is full, or has a backlog.
 func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored store.Task, created, tried bool, err error) {
 	w := s.workers.find(t.Target)
-	if w == nil || !t.IsCall() || t.Grant.GrantID != "" || w.needsAdmission(t) || !s.workers.adopted(w) {
+	if w == nil || !t.IsCall() || t.Grant.GrantID != "" || filesOf(t) != "" || w.needsAdmission(t) || !s.workers.adopted(w) {
 		return stored, false, false, nil
 	}
 	x := s.workers.reserve(w, offer{ID: t.ID, Mode: t.Mode, Call: true, New: true})

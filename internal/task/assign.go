@@ -116,6 +116,9 @@ func (s *Service) deliver(ctx context.Context, t *store.Task, w *Worker, amend f
 		s.logFailure("reading the input of a task failed", err)
 		return false
 	}
+	if !w.Files && needsFiles(a.GetCall()) {
+		return s.refuseFiles(ctx, t, w)
+	}
 	if a.GetCall() != nil {
 		a.Call.Borrowed = s.workers.borrowed(w, t)
 	}

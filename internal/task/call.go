@@ -7,6 +7,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -45,7 +46,8 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 	}
 	if !first.IsCall() || first.Target != t.Target || first.Implementation != t.Implementation || first.ContextID != t.ContextID ||
 		t.ContextID != "" && first.ConversationOwner != t.ConversationOwner && first.RootCaller != t.RootCaller ||
-		machine.SpecOf(first).MediaType != machine.SpecOf(t).MediaType || !bytes.Equal(payload, t.Payload) {
+		machine.SpecOf(first).MediaType != machine.SpecOf(t).MediaType || !bytes.Equal(payload, t.Payload) ||
+		file.Fingerprint(filesOf(first)) != file.Fingerprint(filesOf(t)) {
 		return wireerr.New(wireerr.KeyReused, "the idempotency key was used with another target, payload or conversation")
 	}
 	return nil
@@ -71,6 +73,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType, ConversationScope: machine.ConversationScope(t)}
 	a.User, a.EndUser, a.Traceparent, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, spec.Traceparent, unixMilli(t.DeadlineAt), linkedParent(t)
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
+	a.Files = file.Decode(spec.Files, t.ID)
 	if t.Turn == 1 || a.GetResumable() {
 		return a, nil
 	}

@@ -22,6 +22,8 @@ type Caller struct {
 	// Apps, Replica and EndUser are those of [machine.Actor].
 	Apps, Replica bool
 	EndUser       string
+	// Files reports that the client can fetch files.
+	Files bool
 }
 
 // actor returns a caller as the state machine knows it.

@@ -13,6 +13,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -63,6 +64,7 @@ func (s *Service) childKey(ctx context.Context, r *aetherv1.CallRequest, parent,
 	}
 	h := sha256.New()
 	fmt.Fprintf(h, "%s %d %d %q %q %q ", parent.ID, replySeq, r.GetParent().GetOrdinal(), t.Target, t.Implementation, r.GetMediaType())
+	h.Write([]byte(file.Fingerprint(filesOf(t))))
 	h.Write(t.Payload)
 	return "child " + base64.RawURLEncoding.EncodeToString(h.Sum(nil)), nil
 }

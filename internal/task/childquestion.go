@@ -117,6 +117,10 @@ func (s *Service) childQuestionEnd(ctx context.Context, t *store.Task, child *ma
 	if err != nil || reply.Kind != store.EventInput {
 		return machine.ChildQuestionClosed{}, nil, err
 	}
+	// An erased file must not keep the call waiting.
+	if err := s.o.Files.Attach(ctx, t.ID, store.FileOfCall, reply.Detail.Files); err != nil && !isRejection(err) {
+		return nil, nil, err
+	}
 	events, err := s.events.Copy(ctx, t, reply)
 	return machine.ChildQuestionClosed{Operation: reply.Detail.Operation}, events, err
 }

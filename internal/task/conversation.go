@@ -9,6 +9,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -58,6 +59,7 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 			if err != nil {
 				return nil, s.storeError(err)
 			}
+			showFiles(c, entry, q.GetTaskId())
 			room -= proto.Size(entry)
 		}
 		// Only the first entry of a page may be truncated.
@@ -84,14 +86,18 @@ func (s *Service) conversationOf(ctx context.Context, c *Caller, q *aetherv1.Con
 	if err != nil {
 		return f, nil, err
 	}
-	has := s.roles(c, t)
-	if !t.IsCall() || has&machine.Creator == 0 && (has&machine.Assignee == 0 || t.State.Over()) {
+	if !readsConversation(s.roles(c, t), t) {
 		return f, nil, machine.NoTask()
 	}
 	if t.ContextID == "" || t.Gate == store.GateReplaced {
 		return store.TaskFilter{IDs: []string{t.ID}}, t, nil
 	}
 	return callsOf(t.Thread().ConversationKey), t, nil
+}
+
+// readsConversation reports whether roles in a call permit reading the earlier calls of its conversation.
+func readsConversation(has machine.Role, t *store.Task) bool {
+	return t.IsCall() && (has&machine.Creator != 0 || has&machine.Assignee != 0 && !t.State.Over())
 }
 
 // entry folds a call into about room bytes. The request is never cut.
@@ -112,6 +118,7 @@ func (s *Service) entry(ctx context.Context, t *store.Task, pin *pinned, room in
 		Task: s.Info(t), Events: folded.Events, LastSeq: uint64(folded.LastSeq), Truncated: folded.Truncated,
 		Request: &aetherv1.StoredEvent{
 			Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: machine.SpecOf(t).MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(),
+			Files: file.Decode(filesOf(t), t.ID),
 		},
 	}, nil
 }

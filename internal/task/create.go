@@ -43,6 +43,9 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if err != nil {
 		return err
 	}
+	if err := s.draftFiles(ctx, c, r.GetCall(), t); err != nil {
+		return err
+	}
 	if t.IsChild() {
 		earlier, err := s.earlierChild(ctx, r, parent, t)
 		if err != nil {

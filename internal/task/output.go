@@ -25,6 +25,9 @@ func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskE
 	if err := taskevent.CheckOutput(r.GetEvents(), s.o.Router.MaxPayload()); err != nil {
 		return 0, err
 	}
+	if err := s.attachOutput(ctx, c, r); err != nil {
+		return 0, s.rejection(err)
+	}
 	w := taskevent.Write{Turn: r.GetTurn(), Offset: r.GetOffset(), Events: r.GetEvents()}
 	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error { return s.machine.MayWrite(s.actor(c), t, r.GetTurn()) })
 	return uint64(last), s.rejection(err)
@@ -71,6 +74,9 @@ func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.
 		w.By, w.Operation = in.By.Principal.Address.UserID(), in.Digest()
 	default:
 		w.By, w.Operation = in.By.Identity, in.Digest()
+	}
+	if err := s.attachFiles(ctx, in.By, t, store.FileOfCall, w.Events...); err != nil {
+		return nil, err
 	}
 	return s.events.Prepare(ctx, t, w)
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -80,6 +81,8 @@ type Options struct {
 	Accepting func() bool
 	// Reserve is [taskevent.Options.Reserve].
 	Reserve taskevent.Reserve
+	// Files keeps the files of calls; nil: requests with files are rejected.
+	Files *file.Service
 	// Maintenance runs the periodic jobs, and must be closed before the service; nil: none run.
 	Maintenance *maintenance.Runner
 	// Grants checks authority; nil: requests that name a grant are rejected.
@@ -266,7 +269,7 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 	if err := s.initialise(&t); err != nil {
 		return store.Task{}, false, err
 	}
-	w, err := s.save(ctx, t, true)
+	w, err := s.saveNew(ctx, t)
 	if err == nil && w.Done {
 		s.stats.Created.Add(1)
 		s.open.add(t.Workspace)

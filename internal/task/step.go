@@ -6,6 +6,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -20,7 +21,7 @@ func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep)
 	if err := taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: p.GetMediaType(), Data: p.GetData()}, s.o.Router.MaxPayload()); err != nil {
 		return err
 	}
-	step := &store.CallStep{Name: p.GetName(), MediaType: p.GetMediaType(), Data: p.GetData(), Failed: p.GetFailed()}
+	step := &store.CallStep{Name: p.GetName(), Failed: p.GetFailed()}
 	return s.record(ctx, c, r, step, func(t *store.Task, in *machine.Record) ([]store.TaskEvent, error) {
 		stored, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID, First: step.Name, Last: step.Name})
 		switch {
@@ -29,6 +30,11 @@ func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep)
 		case len(stored) > 0 && replays(&stored[0], t):
 			return nil, machine.ErrUnchanged
 		}
+		result := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: p.GetMediaType(), Data: p.GetData(), Files: p.GetFiles()}
+		if err := s.attachFiles(ctx, in.By, t, store.FileOfStep, result); err != nil {
+			return nil, err
+		}
+		step.MediaType, step.Data, step.Files = result.GetMediaType(), result.GetData(), file.Encode(result.GetFiles())
 		in.Step, in.NewStep, step.Attempt = true, len(stored) == 0, t.Attempt
 		if !step.Failed {
 			return nil, nil

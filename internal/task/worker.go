@@ -37,6 +37,8 @@ type Worker struct {
 	MaxTasks int
 	// WantsRunning reports that the client has asked for [aetherv1.RunningTasks]. It needs Notify.
 	WantsRunning bool
+	// Files reports that the client can fetch files.
+	Files bool
 	// Deliver queues a frame for the session. It returns false if the session's queue is full
 	// or the session is ending. It must not block. It is nil if the session takes no
 	// assignments.

@@ -326,8 +326,10 @@ type CallStep struct {
 	// application/json or application/octet-stream; empty if the step failed.
 	MediaType string `protobuf:"bytes,2,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
 	// At most max_payload_bytes. Of a failed step: the text of the error.
-	Data          []byte `protobuf:"bytes,3,opt,name=data,proto3" json:"data,omitempty"`
-	Failed        bool   `protobuf:"varint,4,opt,name=failed,proto3" json:"failed,omitempty"`
+	Data   []byte `protobuf:"bytes,3,opt,name=data,proto3" json:"data,omitempty"`
+	Failed bool   `protobuf:"varint,4,opt,name=failed,proto3" json:"failed,omitempty"`
+	// Extension urn:aether:files. At most one file, which is the content.
+	Files         []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -388,6 +390,13 @@ func (x *CallStep) GetFailed() bool {
 		return x.Failed
 	}
 	return false
+}
+
+func (x *CallStep) GetFiles() []*FileRef {
+	if x != nil {
+		return x.Files
+	}
+	return nil
 }
 
 // EndedWait is a question or a sleep that is over.
@@ -1515,7 +1524,7 @@ var File_aether_v1_application_proto protoreflect.FileDescriptor
 
 const file_aether_v1_application_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/v1/application.proto\x12\taether.v1\x1a\x14aether/v1/task.proto\"x\n" +
+	"\x1baether/v1/application.proto\x12\taether.v1\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/task.proto\"x\n" +
 	"\vReadJournal\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
@@ -1533,13 +1542,14 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x0fnext_page_token\x18\x06 \x01(\tR\rnextPageToken\x1a:\n" +
 	"\fRelayedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"i\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x94\x01\n" +
 	"\bCallStep\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x02 \x01(\tR\tmediaType\x12\x12\n" +
 	"\x04data\x18\x03 \x01(\fR\x04data\x12\x16\n" +
-	"\x06failed\x18\x04 \x01(\bR\x06failed\"K\n" +
+	"\x06failed\x18\x04 \x01(\bR\x06failed\x12)\n" +
+	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"K\n" +
 	"\tEndedWait\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12,\n" +
 	"\x05reply\x18\x02 \x01(\v2\x16.aether.v1.StoredEventR\x05reply\"X\n" +
@@ -1684,27 +1694,29 @@ var file_aether_v1_application_proto_goTypes = []any{
 	(*CallStateResponse)(nil),         // 19: aether.v1.CallStateResponse
 	nil,                               // 20: aether.v1.CallJournal.RelayedEntry
 	(*CallStateResponse_Entry)(nil),   // 21: aether.v1.CallStateResponse.Entry
-	(*StoredEvent)(nil),               // 22: aether.v1.StoredEvent
+	(*FileRef)(nil),                   // 22: aether.v1.FileRef
+	(*StoredEvent)(nil),               // 23: aether.v1.StoredEvent
 }
 var file_aether_v1_application_proto_depIdxs = []int32{
 	4,  // 0: aether.v1.CallJournal.steps:type_name -> aether.v1.CallStep
 	5,  // 1: aether.v1.CallJournal.waits:type_name -> aether.v1.EndedWait
 	6,  // 2: aether.v1.CallJournal.written:type_name -> aether.v1.WrittenOutput
 	20, // 3: aether.v1.CallJournal.relayed:type_name -> aether.v1.CallJournal.RelayedEntry
-	22, // 4: aether.v1.EndedWait.reply:type_name -> aether.v1.StoredEvent
-	4,  // 5: aether.v1.SaveStep.step:type_name -> aether.v1.CallStep
-	13, // 6: aether.v1.QuestionList.questions:type_name -> aether.v1.OpenQuestion
-	22, // 7: aether.v1.OpenQuestion.event:type_name -> aether.v1.StoredEvent
-	16, // 8: aether.v1.ConversationList.conversations:type_name -> aether.v1.ConversationInfo
-	13, // 9: aether.v1.ConversationInfo.question:type_name -> aether.v1.OpenQuestion
-	0,  // 10: aether.v1.ConversationOperation.op:type_name -> aether.v1.ConversationOperation.OpType
-	1,  // 11: aether.v1.CallStateOperation.op:type_name -> aether.v1.CallStateOperation.OpType
-	21, // 12: aether.v1.CallStateResponse.entries:type_name -> aether.v1.CallStateResponse.Entry
-	13, // [13:13] is the sub-list for method output_type
-	13, // [13:13] is the sub-list for method input_type
-	13, // [13:13] is the sub-list for extension type_name
-	13, // [13:13] is the sub-list for extension extendee
-	0,  // [0:13] is the sub-list for field type_name
+	22, // 4: aether.v1.CallStep.files:type_name -> aether.v1.FileRef
+	23, // 5: aether.v1.EndedWait.reply:type_name -> aether.v1.StoredEvent
+	4,  // 6: aether.v1.SaveStep.step:type_name -> aether.v1.CallStep
+	13, // 7: aether.v1.QuestionList.questions:type_name -> aether.v1.OpenQuestion
+	23, // 8: aether.v1.OpenQuestion.event:type_name -> aether.v1.StoredEvent
+	16, // 9: aether.v1.ConversationList.conversations:type_name -> aether.v1.ConversationInfo
+	13, // 10: aether.v1.ConversationInfo.question:type_name -> aether.v1.OpenQuestion
+	0,  // 11: aether.v1.ConversationOperation.op:type_name -> aether.v1.ConversationOperation.OpType
+	1,  // 12: aether.v1.CallStateOperation.op:type_name -> aether.v1.CallStateOperation.OpType
+	21, // 13: aether.v1.CallStateResponse.entries:type_name -> aether.v1.CallStateResponse.Entry
+	14, // [14:14] is the sub-list for method output_type
+	14, // [14:14] is the sub-list for method input_type
+	14, // [14:14] is the sub-list for extension type_name
+	14, // [14:14] is the sub-list for extension extendee
+	0,  // [0:14] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_application_proto_init() }
@@ -1712,6 +1724,7 @@ func file_aether_v1_application_proto_init() {
 	if File_aether_v1_application_proto != nil {
 		return
 	}
+	file_aether_v1_file_proto_init()
 	file_aether_v1_task_proto_init()
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -979,7 +979,9 @@ type CallRequest struct {
 	// questions and fairness, and gives no rights. Only services may set it.
 	EndUser string `protobuf:"bytes,144,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
 	// The W3C trace context. A linked call without one inherits that of its parent.
-	Traceparent   string `protobuf:"bytes,145,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
+	Traceparent string `protobuf:"bytes,145,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
+	// Extension urn:aether:files. At most 32 attachments.
+	Files         []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1061,6 +1063,13 @@ func (x *CallRequest) GetTraceparent() string {
 		return x.Traceparent
 	}
 	return ""
+}
+
+func (x *CallRequest) GetFiles() []*FileRef {
+	if x != nil {
+		return x.Files
+	}
+	return nil
 }
 
 // CallParent names the call whose handler makes a call. The sender must hold that turn.
@@ -1239,8 +1248,10 @@ type CallAssignment struct {
 	// Identifies the owner of the conversation, if that is not the caller or the caller's user: the
 	// replicas of a service, an end user, or a handler and the caller at its root. It is opaque.
 	ConversationScope string `protobuf:"bytes,160,opt,name=conversation_scope,json=conversationScope,proto3" json:"conversation_scope,omitempty"`
-	unknownFields     protoimpl.UnknownFields
-	sizeCache         protoimpl.SizeCache
+	// CallRequest.files.
+	Files         []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallAssignment) Reset() {
@@ -1364,6 +1375,13 @@ func (x *CallAssignment) GetConversationScope() string {
 	return ""
 }
 
+func (x *CallAssignment) GetFiles() []*FileRef {
+	if x != nil {
+		return x.Files
+	}
+	return nil
+}
+
 // StoredEvent is an event in the stored history of a task. Every task has such a history. A client
 // that writes an event sets only kind, name, media_type and data.
 type StoredEvent struct {
@@ -1393,9 +1411,12 @@ type StoredEvent struct {
 	By string `protobuf:"bytes,141,opt,name=by,proto3" json:"by,omitempty"`
 	// Set by a worker on output that is written in a step, or relayed from the event child_seq of a
 	// child. The worker joins only text with the same step and child_id. Readers do not get these.
-	Step          string `protobuf:"bytes,142,opt,name=step,proto3" json:"step,omitempty"`
-	ChildId       string `protobuf:"bytes,143,opt,name=child_id,json=childId,proto3" json:"child_id,omitempty"`
-	ChildSeq      uint64 `protobuf:"varint,144,opt,name=child_seq,json=childSeq,proto3" json:"child_seq,omitempty"`
+	Step     string `protobuf:"bytes,142,opt,name=step,proto3" json:"step,omitempty"`
+	ChildId  string `protobuf:"bytes,143,opt,name=child_id,json=childId,proto3" json:"child_id,omitempty"`
+	ChildSeq uint64 `protobuf:"varint,144,opt,name=child_seq,json=childSeq,proto3" json:"child_seq,omitempty"`
+	// Extension urn:aether:files. An INPUT event has files like a request. A DATA event has at most
+	// one, and the gateway sets its media_type and data to a text placeholder.
+	Files         []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1533,6 +1554,13 @@ func (x *StoredEvent) GetChildSeq() uint64 {
 		return x.ChildSeq
 	}
 	return 0
+}
+
+func (x *StoredEvent) GetFiles() []*FileRef {
+	if x != nil {
+		return x.Files
+	}
+	return nil
 }
 
 // CreateTaskResponse answers a CreateTaskRequest.
@@ -4047,7 +4075,7 @@ var File_aether_v1_task_proto protoreflect.FileDescriptor
 
 const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\"\xae\t\n" +
+	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\"\xae\t\n" +
 	"\x11CreateTaskRequest\x12\x1b\n" +
 	"\ttask_type\x18\x01 \x01(\tR\btaskType\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12F\n" +
@@ -4080,7 +4108,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x8d\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xb8\x02\n" +
 	"\vCallRequest\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x01 \x01(\tR\tmediaType\x12.\n" +
@@ -4090,7 +4118,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\twhen_busy\x18\x8e\x01 \x01(\x0e2\x13.aether.v1.WhenBusyR\bwhenBusy\x12\x1b\n" +
 	"\breplaces\x18\x8f\x01 \x01(\tR\breplaces\x12\x1a\n" +
 	"\bend_user\x18\x90\x01 \x01(\tR\aendUser\x12!\n" +
-	"\vtraceparent\x18\x91\x01 \x01(\tR\vtraceparent\"\xc4\x01\n" +
+	"\vtraceparent\x18\x91\x01 \x01(\tR\vtraceparent\x12)\n" +
+	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"\xc4\x01\n" +
 	"\n" +
 	"CallParent\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x12\n" +
@@ -4107,7 +4136,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"media_type\x18\x01 \x01(\tR\tmediaType\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12\x18\n" +
 	"\achoices\x18\x03 \x03(\tR\achoices\x12\x1c\n" +
-	"\tapprovers\x18\x04 \x03(\tR\tapprovers\"\xb2\x03\n" +
+	"\tapprovers\x18\x04 \x03(\tR\tapprovers\"\xdd\x03\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4123,7 +4152,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x06replay\x18\x91\x01 \x01(\bR\x06replay\x12\x1b\n" +
 	"\bborrowed\x18\x92\x01 \x01(\bR\bborrowed\x12\x1c\n" +
 	"\tparent_id\x18\x93\x01 \x01(\tR\bparentId\x12.\n" +
-	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\"\xab\x04\n" +
+	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x12)\n" +
+	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"\xd6\x04\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4142,7 +4172,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x02by\x18\x8d\x01 \x01(\tR\x02by\x12\x13\n" +
 	"\x04step\x18\x8e\x01 \x01(\tR\x04step\x12\x1a\n" +
 	"\bchild_id\x18\x8f\x01 \x01(\tR\achildId\x12\x1c\n" +
-	"\tchild_seq\x18\x90\x01 \x01(\x04R\bchildSeq\"k\n" +
+	"\tchild_seq\x18\x90\x01 \x01(\x04R\bchildSeq\x12)\n" +
+	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"k\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vKIND_STATUS\x10\x01\x12\r\n" +
@@ -4561,8 +4592,9 @@ var file_aether_v1_task_proto_goTypes = []any{
 	nil,                                       // 47: aether.v1.TaskProgressEvent.MetadataEntry
 	nil,                                       // 48: aether.v1.RunningTasks.TurnsEntry
 	(*AuthorizationContext)(nil),              // 49: aether.v1.AuthorizationContext
-	(*PrincipalRef)(nil),                      // 50: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 51: aether.v1.AuthorityRequestEvent
+	(*FileRef)(nil),                           // 50: aether.v1.FileRef
+	(*PrincipalRef)(nil),                      // 51: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 52: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
@@ -4576,61 +4608,64 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	13, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
 	14, // 9: aether.v1.CallRequest.parent:type_name -> aether.v1.CallParent
 	6,  // 10: aether.v1.CallRequest.when_busy:type_name -> aether.v1.WhenBusy
-	7,  // 11: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
-	17, // 12: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
-	8,  // 13: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
-	3,  // 14: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
-	15, // 15: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
-	4,  // 16: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
-	3,  // 17: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
-	43, // 18: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
-	44, // 19: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
-	1,  // 20: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
-	3,  // 21: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
-	16, // 22: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
-	9,  // 23: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
-	23, // 24: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
-	3,  // 25: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
-	3,  // 26: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
-	1,  // 27: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
-	1,  // 28: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
-	3,  // 29: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	50, // 30: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
-	2,  // 31: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
-	2,  // 32: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
-	27, // 33: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
-	27, // 34: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
-	10, // 35: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
-	28, // 36: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
-	17, // 37: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
-	27, // 38: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
-	3,  // 39: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	45, // 40: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
-	1,  // 41: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
-	28, // 42: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
-	2,  // 43: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
-	20, // 44: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	5,  // 45: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	46, // 46: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	29, // 47: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
-	15, // 48: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
-	29, // 49: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	11, // 50: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	34, // 51: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	35, // 52: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	36, // 53: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	37, // 54: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 55: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 56: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	47, // 57: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 58: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	51, // 59: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	48, // 60: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	61, // [61:61] is the sub-list for method output_type
-	61, // [61:61] is the sub-list for method input_type
-	61, // [61:61] is the sub-list for extension type_name
-	61, // [61:61] is the sub-list for extension extendee
-	0,  // [0:61] is the sub-list for field type_name
+	50, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
+	7,  // 12: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
+	17, // 13: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
+	50, // 14: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
+	8,  // 15: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
+	3,  // 16: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
+	15, // 17: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
+	50, // 18: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
+	4,  // 19: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
+	3,  // 20: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
+	43, // 21: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
+	44, // 22: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
+	1,  // 23: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
+	3,  // 24: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
+	16, // 25: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
+	9,  // 26: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
+	23, // 27: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
+	3,  // 28: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
+	3,  // 29: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
+	1,  // 30: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
+	1,  // 31: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
+	3,  // 32: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
+	51, // 33: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	2,  // 34: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
+	2,  // 35: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
+	27, // 36: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
+	27, // 37: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
+	10, // 38: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
+	28, // 39: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
+	17, // 40: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
+	27, // 41: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
+	3,  // 42: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
+	45, // 43: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	1,  // 44: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
+	28, // 45: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
+	2,  // 46: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
+	20, // 47: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	5,  // 48: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
+	46, // 49: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	29, // 50: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	15, // 51: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
+	29, // 52: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 53: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	34, // 54: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	35, // 55: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	36, // 56: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	37, // 57: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 58: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 59: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	47, // 60: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 61: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	52, // 62: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	48, // 63: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	64, // [64:64] is the sub-list for method output_type
+	64, // [64:64] is the sub-list for method input_type
+	64, // [64:64] is the sub-list for extension type_name
+	64, // [64:64] is the sub-list for extension extendee
+	0,  // [0:64] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -4639,6 +4674,7 @@ func file_aether_v1_task_proto_init() {
 		return
 	}
 	file_aether_v1_authority_proto_init()
+	file_aether_v1_file_proto_init()
 	file_aether_v1_task_proto_msgTypes[21].OneofWrappers = []any{
 		(*TaskEvent_StatusChanged)(nil),
 		(*TaskEvent_Progress)(nil),

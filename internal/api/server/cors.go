@@ -16,7 +16,7 @@ const (
 // cors rejects requests from origins that are not allowed, and answers preflight requests. It
 // reports whether the caller should serve the request. A request without an Origin header does not
 // come from a page, and is served.
-func (w *Web) cors(rw http.ResponseWriter, r *http.Request) bool {
+func (w *Web) cors(rw http.ResponseWriter, r *http.Request, methods string) bool {
 	rw.Header().Add("Vary", "Origin")
 	origins := r.Header.Values("Origin")
 	if len(origins) > 1 || len(origins) == 1 && !w.AllowsOrigin(origins[0], r.Host) {
@@ -32,7 +32,7 @@ func (w *Web) cors(rw http.ResponseWriter, r *http.Request) bool {
 		return true
 	}
 	h := rw.Header()
-	h.Set("Access-Control-Allow-Methods", http.MethodPost)
+	h.Set("Access-Control-Allow-Methods", methods)
 	h.Set("Access-Control-Allow-Headers", allowedHeaders)
 	h.Set("Access-Control-Max-Age", preflightAge)
 	rw.WriteHeader(http.StatusNoContent)

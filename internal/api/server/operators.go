@@ -23,10 +23,11 @@ type Gate interface {
 	Open(ctx context.Context, request auth.Request) (context.Context, context.CancelFunc, error)
 }
 
-// forParticipants are the methods that need no operator. The first three authenticate their callers
+// forParticipants are the methods that need no operator. Those of aether.v1 authenticate their callers
 // themselves, and the others are public. Any other method needs an operator, so a new one fails closed.
 var forParticipants = []string{
 	aetherv1.AetherGateway_Connect_FullMethodName, aetherv1.AetherBrowser_Subscribe_FullMethodName, aetherv1.AetherBrowser_Send_FullMethodName,
+	aetherv1.AetherFiles_Upload_FullMethodName, aetherv1.AetherFiles_Download_FullMethodName,
 	"/grpc.health.v1.Health/", "/grpc.reflection.",
 }
 

@@ -22,6 +22,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/session"
 	"github.com/aether-gateway/gateway/internal/base/bufpool"
 	"github.com/aether-gateway/gateway/internal/base/socket"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
 
@@ -46,6 +47,8 @@ type Options struct {
 	Gate  Gate
 	// Claim returns the claim that holds the large requests of a call; nil sets no limit.
 	Claim func(context.Context, session.Requester) *budget.Claim
+	// Files serves uploads and downloads; if it is nil, the server has none.
+	Files *file.Service
 	// TLS encrypts connections; nil serves in plain text.
 	TLS *tls.Config
 }
@@ -136,6 +139,9 @@ func New(o Options) *Server {
 	services := registrar{s.grpc}
 	aetherv1.RegisterAetherGatewayServer(services, s)
 	services.RegisterService(&browserService, s)
+	if o.Files != nil {
+		aetherv1.RegisterAetherFilesServer(services, fileService{files: o.Files})
+	}
 	if o.Admin != nil {
 		adminv1.RegisterAdminServer(services, o.Admin)
 	}

@@ -77,7 +77,7 @@ func (w *Web) Use(s *Server) { w.server.Store(s) }
 
 // ServeHTTP implements [http.Handler].
 func (w *Web) ServeHTTP(rw http.ResponseWriter, r *http.Request) {
-	if !w.cors(rw, r) {
+	if !w.cors(rw, r, http.MethodPost) {
 		return
 	}
 	if r.Method != http.MethodPost {

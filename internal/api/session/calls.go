@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// callRequest is a request of the extension urn:aether:calls or urn:aether:apps.
+// callRequest is a request of the extension urn:aether:calls, urn:aether:apps or urn:aether:files.
 type callRequest interface {
 	proto.Message
 	GetRequestId() string
@@ -106,6 +106,10 @@ func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callR
 		p := &aetherv1.DownstreamMessage_CallState{}
 		p.CallState, err = tasks.CallState(ctx, c, r)
 		answer.Payload = p
+	case *aetherv1.FileRequest:
+		p := &aetherv1.DownstreamMessage_File{}
+		p.File, err = tasks.File(ctx, c, r)
+		answer.Payload = p
 	case *aetherv1.ConversationOperation:
 		return callDone(r), tasks.ChangeConversation(ctx, c, r)
 	case *aetherv1.SaveStep:
@@ -123,6 +127,12 @@ func callDone(r callRequest) *aetherv1.DownstreamMessage {
 // needsApps reports whether a request belongs to the extension urn:aether:apps.
 func needsApps(m proto.Message) bool {
 	return m.ProtoReflect().Descriptor().ParentFile() == aetherv1.File_aether_v1_application_proto
+}
+
+// needsFiles reports whether a request belongs to the extension urn:aether:files.
+func needsFiles(m proto.Message) bool {
+	_, ok := m.(*aetherv1.FileRequest)
+	return ok
 }
 
 // appendCost is the fraction of a message that an append counts as in the rate limits. A worker

@@ -17,9 +17,10 @@ const (
 	extensionTasks = "urn:aether:tasks"
 	extensionCalls = "urn:aether:calls"
 	extensionApps  = "urn:aether:apps"
+	extensionFiles = "urn:aether:files"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, httpcall.Extension, httpcall.ServerExtension}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionFiles, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

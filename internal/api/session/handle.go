@@ -70,6 +70,8 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.callOp(p.ConversationOp)
 	case *aetherv1.UpstreamMessage_CallStateOp:
 		s.callOp(p.CallStateOp)
+	case *aetherv1.UpstreamMessage_FileRequest:
+		s.callOp(p.FileRequest)
 	case *aetherv1.UpstreamMessage_ProxyHttpRequest, *aetherv1.UpstreamMessage_ProxyHttpResponse,
 		*aetherv1.UpstreamMessage_ProxyHttpBodyChunk, *aetherv1.UpstreamMessage_ProxyHttpControl:
 		s.relayHTTP(frame)

@@ -37,6 +37,7 @@ type Tasks interface {
 	ListConversations(ctx context.Context, c *task.Caller, r *aetherv1.ListConversations) (*aetherv1.ConversationList, *wireerr.Error)
 	ChangeConversation(ctx context.Context, c *task.Caller, r *aetherv1.ConversationOperation) *wireerr.Error
 	CallState(ctx context.Context, c *task.Caller, r *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse, *wireerr.Error)
+	File(ctx context.Context, c *task.Caller, r *aetherv1.FileRequest) (*aetherv1.FileResponse, *wireerr.Error)
 	Reported(p *aetherv1.ProgressReport, workspace string)
 	Forget(session string)
 	Drain()
@@ -53,6 +54,7 @@ func (s *Session) newWorker(init *aetherv1.InitConnection) *task.Worker {
 	if s.negotiated(extensionTasks) {
 		w.MaxTasks = int(min(cmp.Or(init.GetMaxTasks(), task.DefaultMaxTasks), task.MaxTasks))
 		w.WantsRunning = init.GetRunningTasks()
+		w.Files = s.negotiated(extensionFiles)
 	}
 	switch s.kind {
 	case acl.Agent, acl.UniqueTask, acl.Task:
@@ -112,6 +114,7 @@ func (s *Session) taskCaller(request proto.Message) *task.Caller {
 	return &task.Caller{
 		Identity: s.identity, Session: s.id, Principal: s.principal, Implementation: s.claimedID.Implementation, Worker: s.worker,
 		Apps: s.negotiated(extensionApps), Replica: s.kind == acl.Service && s.claimedID.Replica, EndUser: endUserOf(request),
+		Files: s.negotiated(extensionFiles),
 	}
 }
 
@@ -127,6 +130,8 @@ func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bo
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extensions %s and %s", extensionCalls, extensionTasks)
 	case !s.negotiated(extensionApps) && needsApps(m):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionApps)
+	case needsFiles(m) && !s.negotiated(extensionFiles):
+		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionFiles)
 	default:
 		err = cmp.Or(s.sender.Spend(s.principal.Workspace, messageCost(m), size), s.checkEndUser(endUserOf(m)))
 	}

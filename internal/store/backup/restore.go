@@ -44,8 +44,8 @@ func (d Directory) Restore(ctx context.Context, file string) (taken time.Time, e
 		return taken, fmt.Errorf("%s %w: %w", file, ErrInvalid, err)
 	}
 	// The database comes last, so that it is never there without its key.
-	for _, name := range append(slices.Clone(d.Others), d.Database) {
-		if slices.Contains(names, name) {
+	for _, name := range append(slices.Clone(d.Others), d.Files, d.Database) {
+		if names[name] {
 			if err := os.Rename(filepath.Join(work, name), filepath.Join(d.Path, name)); err != nil {
 				return taken, err
 			}
@@ -69,11 +69,12 @@ func (d Directory) prepare() error {
 }
 
 // unpack writes the files of an archive to dir. It accepts only those of a data directory.
-func (d Directory) unpack(r io.Reader, dir string) (names []string, taken time.Time, err error) {
+func (d Directory) unpack(r io.Reader, dir string) (names map[string]bool, taken time.Time, err error) {
 	uncompressed, err := gzip.NewReader(r)
 	if err != nil {
 		return nil, taken, err
 	}
+	names = map[string]bool{}
 	for archive := tar.NewReader(uncompressed); ; {
 		header, err := archive.Next()
 		if errors.Is(err, io.EOF) {
@@ -83,8 +84,14 @@ func (d Directory) unpack(r io.Reader, dir string) (names []string, taken time.T
 			return nil, taken, err
 		}
 		name := header.Name
-		if header.Typeflag != tar.TypeReg || name != d.Database && !slices.Contains(d.Others, name) || slices.Contains(names, name) {
+		if header.Typeflag != tar.TypeReg || name != d.Database && !slices.Contains(d.Others, name) && !d.isFile(name) || names[name] {
 			return nil, taken, fmt.Errorf("it has the unexpected member %.64q", name)
+		}
+		if d.isFile(name) && !names[d.Files] {
+			if err := os.Mkdir(filepath.Join(dir, d.Files), 0o700); err != nil {
+				return nil, taken, err
+			}
+			names[d.Files] = true
 		}
 		_, err = create(filepath.Join(dir, name), func(w io.Writer) error {
 			_, err := io.CopyN(w, archive, header.Size)
@@ -93,13 +100,16 @@ func (d Directory) unpack(r io.Reader, dir string) (names []string, taken time.T
 		if err != nil {
 			return nil, taken, err
 		}
-		names, taken = append(names, name), header.ModTime
+		names[name], taken = true, header.ModTime
 	}
 	if _, err := io.Copy(io.Discard, uncompressed); err != nil { // the checksum is at the end
 		return nil, taken, err
 	}
-	if !slices.Contains(names, d.Database) {
+	if !names[d.Database] {
 		return nil, taken, fmt.Errorf("it has no %s", d.Database)
 	}
-	return names, taken, nil
+	if names[d.Files] {
+		err = sqlitefile.SyncDir(filepath.Join(dir, d.Files))
+	}
+	return names, taken, err
 }

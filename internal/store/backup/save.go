@@ -1,7 +1,7 @@
 // Package backup saves the data directory of gateway dev in one file, and restores it.
 //
 // The file is a gzip-compressed tar archive of a snapshot of the database and of the directory's
-// keys. The package does not back up the servers of gateway serve.
+// keys and files. The package does not back up the servers of gateway serve.
 package backup
 
 import (
@@ -14,6 +14,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
@@ -26,6 +27,8 @@ type Directory struct {
 	// holds if they exist.
 	Database string
 	Others   []string
+	// Files is the name of the subdirectory with the files of calls.
+	Files string
 }
 
 // Save writes a backup to a new file that only its owner can read, and returns its size. A gateway
@@ -47,14 +50,12 @@ func (d Directory) Save(ctx context.Context, file string) (size int64, err error
 	if err := sqlitefile.Snapshot(ctx, database, snapshot); err != nil {
 		return 0, err
 	}
-	members := []string{snapshot}
-	for _, name := range d.Others {
-		if _, err := os.Stat(filepath.Join(d.Path, name)); !errors.Is(err, fs.ErrNotExist) {
-			members = append(members, filepath.Join(d.Path, name))
-		}
+	files, err := d.storedFiles(ctx, snapshot)
+	if err != nil {
+		return 0, fmt.Errorf("listing the files of calls: %w", err)
 	}
 	archive := filepath.Join(work, "archive")
-	if size, err = create(archive, func(w io.Writer) error { return pack(ctx, w, members, taken) }); err != nil {
+	if size, err = create(archive, func(w io.Writer) error { return d.pack(ctx, w, snapshot, slices.Concat(d.Others, files), taken) }); err != nil {
 		return 0, fmt.Errorf("writing the backup: %w", err)
 	}
 	if err := os.Rename(archive, file); err != nil {
@@ -63,14 +64,14 @@ func (d Directory) Save(ctx context.Context, file string) (size int64, err error
 	return size, sqlitefile.SyncDir(filepath.Dir(file))
 }
 
-// pack writes files as an archive. Each gets the time of the backup.
-func pack(ctx context.Context, w io.Writer, paths []string, taken time.Time) error {
+// pack writes the snapshot and the named files that exist as an archive. Each gets the time of the backup.
+func (d Directory) pack(ctx context.Context, w io.Writer, snapshot string, names []string, taken time.Time) error {
 	compressed, err := gzip.NewWriterLevel(w, gzip.BestSpeed)
 	if err != nil {
 		return err
 	}
 	archive := tar.NewWriter(compressed)
-	add := func(path string) error {
+	add := func(name, path string) error {
 		f, err := os.Open(path)
 		if err != nil {
 			return err
@@ -80,15 +81,18 @@ func pack(ctx context.Context, w io.Writer, paths []string, taken time.Time) err
 		if err != nil {
 			return err
 		}
-		header := &tar.Header{Name: filepath.Base(path), Mode: 0o600, Size: info.Size(), ModTime: taken, Format: tar.FormatPAX}
+		header := &tar.Header{Name: name, Mode: 0o600, Size: info.Size(), ModTime: taken, Format: tar.FormatPAX}
 		if err := archive.WriteHeader(header); err != nil {
 			return err
 		}
 		_, err = io.Copy(archive, cancellable{ctx, f})
 		return err
 	}
-	for _, path := range paths {
-		if err := add(path); err != nil {
+	if err := add(d.Database, snapshot); err != nil {
+		return err
+	}
+	for _, name := range names {
+		if err := add(name, filepath.Join(d.Path, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}

@@ -57,6 +57,11 @@ func Verify(ctx context.Context, path string) error {
 	})
 }
 
+// Inspect runs fn on the file at path, which no process has open.
+func Inspect(ctx context.Context, path string, fn func(*sql.Conn) error) error {
+	return withConn(ctx, path, "rw", fn)
+}
+
 // withConn runs fn on a separate connection, which does not change the file's settings.
 func withConn(ctx context.Context, path, mode string, fn func(*sql.Conn) error) error {
 	abs, err := filepath.Abs(path)

@@ -8,11 +8,11 @@ import (
 )
 
 const (
-	putStep = `insert into call_steps (task_id, name, workspace, attempt, failed, media_type, size, data)
-		values ($1, $2, $3, $4, $5, $6, $7, $8)
+	putStep = `insert into call_steps (task_id, name, workspace, attempt, failed, media_type, size, data, files)
+		values ($1, $2, $3, $4, $5, $6, $7, $8, $9)
 		on conflict (task_id, name) do update set attempt = excluded.attempt, failed = excluded.failed,
-			media_type = excluded.media_type, size = excluded.size, data = excluded.data`
-	stepColumns = `select name, attempt, failed, media_type, size`
+			media_type = excluded.media_type, size = excluded.size, data = excluded.data, files = excluded.files`
+	stepColumns = `select name, attempt, failed, media_type, size, files`
 )
 
 // UpdateTaskWithStep implements [store.CallSteps].
@@ -28,7 +28,7 @@ func (t *Tables) UpdateTaskWithStep(ctx context.Context, task store.Task, events
 		step.Data = []byte{}
 	}
 	return t.updateAfter(ctx, task, events, func(w Writer, task store.Task, writeID string) error {
-		_, err := w.Exec(putStep, task.ID, step.Name, task.Workspace, step.Attempt, flag(step.Failed), step.MediaType, step.Size(), step.Data)
+		_, err := w.Exec(putStep, task.ID, step.Name, task.Workspace, step.Attempt, flag(step.Failed), step.MediaType, step.Size(), step.Data, step.Files)
 		if err != nil {
 			return err
 		}
@@ -54,7 +54,7 @@ func (t *Tables) CallSteps(ctx context.Context, q store.StepQuery) (steps []stor
 		return r.Query(query+` order by name`, args, func(scan Scan) error {
 			var s store.CallStep
 			var failed int64
-			targets := []any{&s.Name, &s.Attempt, &failed, &s.MediaType, &s.Bytes}
+			targets := []any{&s.Name, &s.Attempt, &failed, &s.MediaType, &s.Bytes, &s.Files}
 			if q.WithData {
 				targets = append(targets, &s.Data)
 			}

@@ -26,6 +26,8 @@ type Spec struct {
 	SeparateLaunch bool `json:"separate_launch,omitempty"`
 	// MediaType is that of a call's payload.
 	MediaType string `json:"media_type,omitempty"`
+	// Files describes the files of a call's request, in the encoding of package file.
+	Files string `json:"files,omitempty"`
 	// Replaces is the call from which on this one replaces its conversation.
 	Replaces string `json:"replaces,omitempty"`
 	// For names the task and attempt that a separate launch was made for.

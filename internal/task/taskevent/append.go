@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -256,6 +257,7 @@ func (s *Service) number(ctx context.Context, t *store.Task, last *store.TaskEve
 		if w.Turn != 0 {
 			next.Detail = store.EventDetail{Step: e.GetStep(), Child: e.GetChildId(), ChildSeq: int64(e.GetChildSeq())}
 		}
+		next.Detail.Files = file.Encode(e.GetFiles())
 		next.Seq++
 		next.Bytes += next.Size()
 		if w.Turn != 0 {

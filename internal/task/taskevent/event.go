@@ -10,6 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -42,7 +43,7 @@ var (
 func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 	w := &aetherv1.StoredEvent{
 		Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: wireKinds[e.Kind], Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),
-		OriginSeq: uint64(e.Origin()), By: e.Detail.By,
+		OriginSeq: uint64(e.Origin()), By: e.Detail.By, Files: file.Decode(e.Detail.Files, e.TaskID),
 	}
 	if e.Kind == store.EventStatus {
 		w.Name, w.Status, w.Question = "", wireStatus(store.TaskState(e.Name)), machine.QuestionOf(e.Detail.Wait).Wire()
@@ -87,7 +88,7 @@ func CheckOutput(events []*aetherv1.StoredEvent, maxPayload int) *wireerr.Error 
 		switch kind := e.GetKind(); {
 		case kind != aetherv1.StoredEvent_KIND_TEXT && kind != aetherv1.StoredEvent_KIND_DATA:
 			return wireerr.New(wireerr.InvalidArgument, "a worker writes only TEXT and DATA events")
-		case kind == aetherv1.StoredEvent_KIND_DATA && e.GetMediaType() == "":
+		case kind == aetherv1.StoredEvent_KIND_DATA && e.GetMediaType() == "" && len(e.GetFiles()) == 0:
 			return wireerr.New(wireerr.InvalidArgument, "a DATA event needs a media_type")
 		case badLabel(e.GetStep()) || badLabel(e.GetChildId()) || e.GetStep() != "" && e.GetChildId() != "" || e.GetChildSeq() > math.MaxInt64:
 			return wireerr.New(wireerr.InvalidArgument, "an event has a step or a child_id, of at most %d bytes and without NUL", maxLabel)
@@ -103,6 +104,10 @@ func CheckOutput(events []*aetherv1.StoredEvent, maxPayload int) *wireerr.Error 
 func CheckInput(events []*aetherv1.StoredEvent, maxPayload int) *wireerr.Error {
 	if len(events) != 1 || events[0].GetKind() != aetherv1.StoredEvent_KIND_INPUT {
 		return wireerr.New(wireerr.InvalidArgument, "RESUME takes one INPUT event")
+	}
+	// The choices of a question are checked against the data.
+	if len(events[0].GetData()) > 0 && slices.ContainsFunc(events[0].GetFiles(), (*aetherv1.FileRef).GetContent) {
+		return wireerr.New(wireerr.InvalidArgument, "a reply whose content is a file has no data")
 	}
 	return CheckContent(events[0], maxPayload)
 }

@@ -3004,6 +3004,7 @@ type WorkspaceStorage struct {
 	Keys          int64 `protobuf:"varint,7,opt,name=keys,proto3" json:"keys,omitempty"`
 	Cards         int64 `protobuf:"varint,8,opt,name=cards,proto3" json:"cards,omitempty"`
 	Grants        int64 `protobuf:"varint,9,opt,name=grants,proto3" json:"grants,omitempty"`
+	Files         int64 `protobuf:"varint,10,opt,name=files,proto3" json:"files,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3097,6 +3098,13 @@ func (x *WorkspaceStorage) GetCards() int64 {
 func (x *WorkspaceStorage) GetGrants() int64 {
 	if x != nil {
 		return x.Grants
+	}
+	return 0
+}
+
+func (x *WorkspaceStorage) GetFiles() int64 {
+	if x != nil {
+		return x.Files
 	}
 	return 0
 }
@@ -5840,7 +5848,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"created_at\x18\x02 \x01(\x03R\tcreatedAt\x12\x1d\n" +
 	"\n" +
 	"created_by\x18\x03 \x01(\tR\tcreatedBy\x12;\n" +
-	"\astorage\x18\x04 \x01(\v2!.aether.admin.v1.WorkspaceStorageR\astorage\"\xf6\x01\n" +
+	"\astorage\x18\x04 \x01(\v2!.aether.admin.v1.WorkspaceStorageR\astorage\"\x8c\x02\n" +
 	"\x10WorkspaceStorage\x12\x14\n" +
 	"\x05quota\x18\x01 \x01(\x03R\x05quota\x12\x14\n" +
 	"\x05total\x18\x02 \x01(\x03R\x05total\x12\x1a\n" +
@@ -5851,7 +5859,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"taskEvents\x12\x12\n" +
 	"\x04keys\x18\a \x01(\x03R\x04keys\x12\x14\n" +
 	"\x05cards\x18\b \x01(\x03R\x05cards\x12\x16\n" +
-	"\x06grants\x18\t \x01(\x03R\x06grants\",\n" +
+	"\x06grants\x18\t \x01(\x03R\x06grants\x12\x14\n" +
+	"\x05files\x18\n" +
+	" \x01(\x03R\x05files\",\n" +
 	"\x16CreateWorkspaceRequest\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\"m\n" +
 	"\x17CreateWorkspaceResponse\x128\n" +

@@ -26,6 +26,7 @@ const (
 	byGrants     = "one short reason per grant, which counts"
 	byCounts     = "a count per workspace, partition and 1/64 of the retention"
 	byDefaults   = "at most store.MaxCallDefaults small rows per workspace"
+	byFileRefs   = "a small row per reference to a file, which counts in its call"
 	noGrowth     = "it adds no bytes that a client chooses"
 )
 
@@ -36,7 +37,7 @@ var exemptTables = map[string]string{
 	"positions": byAddresses, "notes": byAddresses, "marks": byAddresses, "pools": byAddresses,
 	"segments": byMessages, "retries": byMessages, "message_ids": byMessages,
 	"members": byTokens, "workspaces": byTokens,
-	"audit": byAudit, "task_waits": byWaits, "task_event_trash": byTasks,
+	"audit": byAudit, "task_waits": byWaits, "file_links": byFileRefs, "task_event_trash": byTasks,
 	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
 	"witnesses": "a small row per commit, which the indexer removes within seconds",
 	"stored":    byCounts, "stored_upto": byDeployment,
@@ -44,7 +45,7 @@ var exemptTables = map[string]string{
 }
 
 // countedTables are those whose counts the usage tests of package storetest check.
-var countedTables = []string{"tasks", "task_events", "call_steps", "call_state", "call_histories", "kv", "cards", "grants"}
+var countedTables = []string{"tasks", "task_events", "call_steps", "call_state", "call_histories", "kv", "cards", "grants", "files"}
 
 // unguardedWrites has the bound of each write of the store that [guarded] does not override.
 var unguardedWrites = map[string]string{
@@ -61,6 +62,7 @@ var unguardedWrites = map[string]string{
 	"SetCallDefault": byDefaults, "RenameConversation": byTasks, "ReadState": byTasks, "ChangeThread": noGrowth, "TouchConversation": noGrowth,
 	"PinHistory": "at most store.MaxPinned ids once per call, which count",
 	"WaitTask":   byWaits,
+	"LinkFile":   byFileRefs, "AdvanceFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
 	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
 	"DelegateGrants": noGrowth,

@@ -252,6 +252,16 @@ func (g guarded) PutCard(ctx context.Context, c store.Card) (store.Card, error) 
 	return g.Store.PutCard(ctx, c)
 }
 
+// AddFile admits the upload of a handler as accepted work.
+func (g guarded) AddFile(ctx context.Context, f store.File, handledCall string) error {
+	done, err := g.m.reserve(ctx, write{f.Workspace, f.Charge(), handledCall != ""})
+	if err != nil {
+		return err
+	}
+	defer done()
+	return g.Store.AddFile(ctx, f, handledCall)
+}
+
 func (g guarded) AddGrants(ctx context.Context, list []store.Grant, limit int) error {
 	bytes := map[string]int64{}
 	for i := range list {

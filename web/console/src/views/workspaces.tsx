@@ -85,7 +85,7 @@ function Storage({ of: s }: { of: WorkspaceStorage }): JSX.Element {
       <h2>Storage</h2>
       <Facts facts={[
         ["Stored", size(s.total)], ["Quota", s.quota > 0n ? size(s.quota) : "no limit"], ["Messages", size(s.messages)], ["Dead letters", size(s.deadLetters)],
-        ["Tasks and calls", size(s.tasks)], ["Task events", size(s.taskEvents)], ["Keys", size(s.keys)], ["Cards", size(s.cards)], ["Grants", size(s.grants)],
+        ["Tasks and calls", size(s.tasks)], ["Task events", size(s.taskEvents)], ["Keys", size(s.keys)], ["Cards", size(s.cards)], ["Grants", size(s.grants)], ["Files", size(s.files)],
       ]} />
     </section>
   );

@@ -9,6 +9,7 @@ from .authority_pb2 import *
 from .call_pb2 import *
 from .card_pb2 import *
 from .connection_pb2 import *
+from .file_pb2 import *
 from .gateway_pb2 import *
 from .kv_pb2 import *
 from .messaging_pb2 import *

@@ -1,3 +1,4 @@
+from aether.proto import file_pb2 as _file_pb2
 from aether.proto import task_pb2 as _task_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
@@ -79,16 +80,18 @@ class CallStateResponse(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[CallStateResponse.Entry, _Mapping]]] = ..., more: bool = ...) -> None: ...
 
 class CallStep(_message.Message):
-    __slots__ = ["data", "failed", "media_type", "name"]
+    __slots__ = ["data", "failed", "files", "media_type", "name"]
     DATA_FIELD_NUMBER: _ClassVar[int]
     FAILED_FIELD_NUMBER: _ClassVar[int]
+    FILES_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
     NAME_FIELD_NUMBER: _ClassVar[int]
     data: bytes
     failed: bool
+    files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
     media_type: str
     name: str
-    def __init__(self, name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., failed: bool = ...) -> None: ...
+    def __init__(self, name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., failed: bool = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ...) -> None: ...
 
 class ConversationInfo(_message.Message):
     __slots__ = ["context_id", "last_used_ms", "question", "target", "title", "workspace"]

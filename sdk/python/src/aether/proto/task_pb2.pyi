@@ -1,4 +1,5 @@
 from aether.proto import authority_pb2 as _authority_pb2
+from aether.proto import file_pb2 as _file_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
@@ -46,13 +47,14 @@ WHEN_BUSY_REJECT: WhenBusy
 WHEN_BUSY_UNSPECIFIED: WhenBusy
 
 class CallAssignment(_message.Message):
-    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "input", "media_type", "parent_id", "replay", "resumable", "traceparent", "user"]
+    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "input", "media_type", "parent_id", "replay", "resumable", "traceparent", "user"]
     BORROWED_FIELD_NUMBER: _ClassVar[int]
     CALLER_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
     CONVERSATION_SCOPE_FIELD_NUMBER: _ClassVar[int]
     DEADLINE_AT_MS_FIELD_NUMBER: _ClassVar[int]
     END_USER_FIELD_NUMBER: _ClassVar[int]
+    FILES_FIELD_NUMBER: _ClassVar[int]
     INPUT_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
     PARENT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -66,6 +68,7 @@ class CallAssignment(_message.Message):
     conversation_scope: str
     deadline_at_ms: int
     end_user: str
+    files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
     input: StoredEvent
     media_type: str
     parent_id: str
@@ -73,7 +76,7 @@ class CallAssignment(_message.Message):
     resumable: bool
     traceparent: str
     user: str
-    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ...) -> None: ...
+    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ...) -> None: ...
 
 class CallParent(_message.Message):
     __slots__ = ["link", "ordinal", "task_id", "turn"]
@@ -93,9 +96,10 @@ class CallParent(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ..., link: _Optional[_Union[CallParent.Link, str]] = ..., ordinal: _Optional[int] = ...) -> None: ...
 
 class CallRequest(_message.Message):
-    __slots__ = ["deadline_ms", "end_user", "media_type", "parent", "replaces", "traceparent", "when_busy"]
+    __slots__ = ["deadline_ms", "end_user", "files", "media_type", "parent", "replaces", "traceparent", "when_busy"]
     DEADLINE_MS_FIELD_NUMBER: _ClassVar[int]
     END_USER_FIELD_NUMBER: _ClassVar[int]
+    FILES_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
     PARENT_FIELD_NUMBER: _ClassVar[int]
     REPLACES_FIELD_NUMBER: _ClassVar[int]
@@ -103,12 +107,13 @@ class CallRequest(_message.Message):
     WHEN_BUSY_FIELD_NUMBER: _ClassVar[int]
     deadline_ms: int
     end_user: str
+    files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
     media_type: str
     parent: CallParent
     replaces: str
     traceparent: str
     when_busy: WhenBusy
-    def __init__(self, media_type: _Optional[str] = ..., parent: _Optional[_Union[CallParent, _Mapping]] = ..., deadline_ms: _Optional[int] = ..., when_busy: _Optional[_Union[WhenBusy, str]] = ..., replaces: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ...) -> None: ...
+    def __init__(self, media_type: _Optional[str] = ..., parent: _Optional[_Union[CallParent, _Mapping]] = ..., deadline_ms: _Optional[int] = ..., when_busy: _Optional[_Union[WhenBusy, str]] = ..., replaces: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ...) -> None: ...
 
 class CreateTaskRequest(_message.Message):
     __slots__ = ["assignment_mode", "authorization", "call", "completion_event", "context_id", "correlation_id", "idempotency_key", "launch_param_overrides", "metadata", "payload", "priority", "request_id", "retry_policy", "root_task_id", "separate_launch", "target_agent_id", "target_identity", "target_implementation", "task_class", "task_type", "workspace"]
@@ -250,7 +255,7 @@ class RunningTasks(_message.Message):
     def __init__(self, turns: _Optional[_Mapping[str, int]] = ...) -> None: ...
 
 class StoredEvent(_message.Message):
-    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "kind", "media_type", "name", "origin_seq", "paused", "question", "seq", "status", "step"]
+    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "files", "kind", "media_type", "name", "origin_seq", "paused", "question", "seq", "status", "step"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
@@ -259,6 +264,7 @@ class StoredEvent(_message.Message):
     CHILD_ID_FIELD_NUMBER: _ClassVar[int]
     CHILD_SEQ_FIELD_NUMBER: _ClassVar[int]
     DATA_FIELD_NUMBER: _ClassVar[int]
+    FILES_FIELD_NUMBER: _ClassVar[int]
     KIND_DATA: StoredEvent.Kind
     KIND_FIELD_NUMBER: _ClassVar[int]
     KIND_INPUT: StoredEvent.Kind
@@ -280,6 +286,7 @@ class StoredEvent(_message.Message):
     child_id: str
     child_seq: int
     data: bytes
+    files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
     kind: StoredEvent.Kind
     media_type: str
     name: str
@@ -289,7 +296,7 @@ class StoredEvent(_message.Message):
     seq: int
     status: TaskStatus
     step: str
-    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ...) -> None: ...
+    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ...) -> None: ...
 
 class TaskAssignment(_message.Message):
     __slots__ = ["assigned_at", "assigned_to", "attempt", "call", "checkpoint_key", "inherited", "launch_params", "metadata", "payload", "profile", "resume_session_id", "specifier", "status", "target_implementation", "task_class", "task_id", "task_type", "turn", "workspace"]

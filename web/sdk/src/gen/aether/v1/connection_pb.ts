@@ -441,6 +441,7 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
  *   urn:aether:tasks  stable worker addresses, idempotent task operations
  *   urn:aether:calls  calls, stored task events, conversations
  *   urn:aether:apps   trees of calls, resumable handlers, questions, lists of conversations
+ *   urn:aether:files  files in calls
  *   urn:aether:http   flow control and cancellation of HTTP calls
  *   urn:aether:http:server  the client serves HTTP calls
  *

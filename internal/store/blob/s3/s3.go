@@ -1,0 +1,124 @@
+// Package s3 keeps the bytes of files in a bucket of S3 or a compatible server.
+package s3
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"path"
+	"strings"
+
+	"github.com/minio/minio-go/v7"
+	"github.com/minio/minio-go/v7/pkg/credentials"
+	"github.com/minio/minio-go/v7/pkg/s3utils"
+
+	"github.com/aether-gateway/gateway/internal/store/blob"
+)
+
+// Bucket is a [blob.Store] with one object for each blob.
+type Bucket struct {
+	client       *minio.Core
+	transport    *http.Transport
+	name, prefix string
+}
+
+var _ blob.Store = (*Bucket)(nil)
+
+// New returns the bucket at s3://[KEY:SECRET@]BUCKET[/PREFIX][?endpoint=URL&region=NAME&credentials=iam].
+// It makes no request, and its errors contain no secret. The caller closes the bucket.
+func New(location string, getenv func(string) string) (*Bucket, error) {
+	u, err := url.Parse(location)
+	if err != nil || s3utils.CheckValidBucketName(u.Host) != nil || u.Port() != "" {
+		return nil, errors.New("must name a bucket, as in s3://BUCKET/PREFIX?endpoint=https://HOST:PORT")
+	}
+	query, err := url.ParseQuery(u.RawQuery)
+	if err != nil {
+		return nil, errors.New("has malformed parameters")
+	}
+	for name := range query {
+		if name != "endpoint" && name != "region" && (name != "credentials" || query.Get(name) != "iam") {
+			return nil, errors.New("has an unknown parameter; the supported ones are endpoint, region and credentials=iam")
+		}
+	}
+	endpoint, err := url.Parse(cmp.Or(query.Get("endpoint"), getenv("AWS_ENDPOINT_URL_S3"), getenv("AWS_ENDPOINT_URL"), "https://s3.amazonaws.com"))
+	if err != nil || endpoint.Scheme != "http" && endpoint.Scheme != "https" || endpoint.User != nil || strings.Trim(endpoint.Path, "/") != "" {
+		return nil, errors.New("has an endpoint that is not of the form https://HOST:PORT")
+	}
+	o := &minio.Options{Secure: endpoint.Scheme == "https", Region: cmp.Or(query.Get("region"), getenv("AWS_REGION")), MaxRetries: 3}
+	if o.Creds, err = credentialsOf(u, getenv); err != nil {
+		return nil, err
+	}
+	b := &Bucket{name: u.Host, prefix: strings.Trim(u.Path, "/")}
+	if b.transport, err = minio.DefaultTransport(o.Secure); err != nil {
+		return nil, err
+	}
+	o.Transport = b.transport
+	if b.client, err = minio.NewCore(endpoint.Host, o); err != nil {
+		return nil, err
+	}
+	return b, nil
+}
+
+// credentialsOf asks the machine's metadata service only if the URL says so.
+func credentialsOf(u *url.URL, getenv func(string) string) (*credentials.Credentials, error) {
+	if u.Query().Has("credentials") {
+		return credentials.NewIAM(""), nil
+	}
+	key, secret, token := getenv("AWS_ACCESS_KEY_ID"), getenv("AWS_SECRET_ACCESS_KEY"), getenv("AWS_SESSION_TOKEN")
+	if u.User != nil {
+		key, token = u.User.Username(), ""
+		secret, _ = u.User.Password()
+	}
+	if key == "" || secret == "" {
+		return nil, errors.New("has no credentials: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, write s3://KEY:SECRET@BUCKET, or add ?credentials=iam")
+	}
+	return credentials.NewStaticV4(key, secret, token), nil
+}
+
+// Close ends the idle connections.
+func (b *Bucket) Close() error {
+	b.transport.CloseIdleConnections()
+	return nil
+}
+
+// Put implements [blob.Store]. It uses one request, which needs no buffer for a part and leaves no parts
+// after a crash.
+func (b *Bucket) Put(ctx context.Context, id string, r io.Reader, size int64) error {
+	_, err := b.client.Client.PutObject(ctx, b.name, path.Join(b.prefix, id), io.LimitReader(r, size), size, minio.PutObjectOptions{DisableMultipart: true})
+	return classify(err)
+}
+
+// Open implements [blob.Store].
+func (b *Bucket) Open(ctx context.Context, id string, offset int64) (io.ReadCloser, error) {
+	var o minio.GetObjectOptions
+	if offset > 0 {
+		if err := o.SetRange(offset, 0); err != nil {
+			return nil, err
+		}
+	}
+	body, _, _, err := b.client.GetObject(ctx, b.name, path.Join(b.prefix, id), o)
+	return body, classify(err)
+}
+
+// Delete implements [blob.Store].
+func (b *Bucket) Delete(ctx context.Context, id string) error {
+	err := classify(b.client.RemoveObject(ctx, b.name, path.Join(b.prefix, id), minio.RemoveObjectOptions{}))
+	if errors.Is(err, blob.ErrNotFound) {
+		return nil
+	}
+	return err
+}
+
+func classify(err error) error {
+	switch response := minio.ToErrorResponse(err); {
+	case response.Code == minio.NoSuchKey:
+		return blob.ErrNotFound
+	case response.StatusCode == http.StatusInsufficientStorage, strings.Contains(response.Code, "QuotaExceeded"):
+		return fmt.Errorf("%w: %w", blob.ErrFull, err)
+	}
+	return err
+}

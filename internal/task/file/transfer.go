@@ -1,0 +1,229 @@
+package file
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"hash"
+	"io"
+	"net/http"
+	"sync"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/blob"
+	"github.com/aether-gateway/gateway/internal/wire/budget"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// IdleTimeout ends a transfer that makes no progress.
+	IdleTimeout = time.Minute
+	// uploadLease is how long an upload outlives its gateway. The upload renews it as bytes arrive.
+	uploadLease = 2 * IdleTimeout
+	// A transfer is charged for the bytes in its transport's window, and for its buffers.
+	maxWindow, bufferCost = 1 << 20, 192 << 10
+	chunkSize             = 64 << 10
+)
+
+// Transfer is an admitted upload or download. One goroutine uses it, and must close it.
+type Transfer struct {
+	File *store.File
+	// Claim holds the transfer's memory.
+	Claim *budget.Claim
+
+	s      *Service
+	ctx    context.Context
+	cancel context.CancelCauseFunc
+	idle   *time.Timer
+
+	mu    sync.Mutex
+	abort func(error) // nil after Close
+}
+
+// Begin admits a transfer. If that stalls, abort gets the reason, and must end the blocked read or write of
+// the client's connection. abort may be nil.
+func (s *Service) Begin(ctx context.Context, ticket string, d Direction, abort func(error)) (*Transfer, error) {
+	f, holder, err := s.redeem(ctx, ticket, d)
+	if err != nil {
+		return nil, err
+	}
+	if s.o.Blobs == nil {
+		return nil, errNoStore()
+	}
+	t := &Transfer{File: f, Claim: s.o.Memory.Claim("files " + holder), s: s, abort: abort}
+	if err := t.Claim.Grow(bufferCost + min(f.Size, maxWindow)); err != nil {
+		return nil, err
+	}
+	t.ctx, t.cancel = context.WithCancelCause(ctx)
+	t.idle = time.AfterFunc(IdleTimeout, t.stall)
+	return t, nil
+}
+
+func (t *Transfer) stall() {
+	err := wireerr.New(wireerr.Unavailable, "the transfer made no progress for %s", IdleTimeout)
+	t.cancel(err)
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.abort != nil {
+		t.abort(err)
+	}
+}
+
+// Close releases the transfer.
+func (t *Transfer) Close() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.abort = nil
+	t.idle.Stop()
+	t.cancel(nil)
+	t.Claim.Release()
+}
+
+// Receive stores the bytes of an upload. length is the size that the transport has declared, or -1. After
+// an error the file is deleted.
+func (t *Transfer) Receive(r io.Reader, length int64) (*aetherv1.FileRef, error) {
+	if err := t.advance(store.FileAnnounced, store.FileReceiving, uploadLease); err != nil {
+		return nil, err
+	}
+	if err := t.receive(r, length); err != nil {
+		_, failed := t.s.expire(context.WithoutCancel(t.ctx), t.File.ID, true)
+		_ = t.s.failure(failed) // a sweep repeats it
+		return nil, err
+	}
+	return Ref(t.File, ""), nil
+}
+
+func (t *Transfer) receive(r io.Reader, length int64) error {
+	if length > t.File.Size {
+		return t.tooLong()
+	}
+	in := &incoming{t: t, r: r, sum: sha256.New(), renewed: t.s.o.Now()}
+	err := t.s.o.Blobs.Put(t.ctx, t.File.ID, in, t.File.Size)
+	if err == nil {
+		_, err = io.Copy(io.Discard, in) // the body must end here
+	}
+	if err = cmp.Or(in.close(), err); err != nil {
+		return t.s.failure(err)
+	}
+	t.File.SHA256 = hex.EncodeToString(in.sum.Sum(nil))
+	return t.advance(store.FileReceiving, store.FileStored, Unattached)
+}
+
+func (t *Transfer) tooLong() error {
+	return wireerr.New(wireerr.PayloadTooLarge, "the upload has more than the announced %d bytes", t.File.Size)
+}
+
+func (t *Transfer) advance(from, to store.FileState, lifetime time.Duration) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(t.ctx), storeTimeout)
+	defer cancel()
+	f, now := *t.File, t.s.o.Now()
+	f.State, f.DueAt = to, now.Add(lifetime)
+	err := t.s.o.Store.AdvanceFile(ctx, f, from, now)
+	if errors.Is(err, store.ErrNotFound) {
+		return wireerr.New(wireerr.Unauthenticated, "the ticket was used before, or the upload was deleted")
+	}
+	return t.s.failure(err)
+}
+
+// incoming checks the body of an upload as a store reads it.
+type incoming struct {
+	t *Transfer
+	r io.Reader
+
+	// mu is held during a read, because an HTTP client may still read after its request has failed.
+	mu      sync.Mutex
+	sum     hash.Hash
+	n       int64
+	renewed time.Time
+	err     error
+}
+
+func (in *incoming) Read(p []byte) (int, error) {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	if in.err != nil {
+		return 0, in.err
+	}
+	n, err := in.r.Read(p)
+	in.sum.Write(p[:n])
+	in.n += int64(n)
+	t := in.t
+	switch now := t.s.o.Now(); {
+	case in.n > t.File.Size:
+		err = t.tooLong()
+	case errors.Is(err, io.EOF) && in.n == t.File.Size:
+	case err != nil:
+		err = wireerr.New(wireerr.InvalidArgument, "the upload broke off after %d of %d bytes; nothing was stored", in.n, t.File.Size)
+	case now.Sub(in.renewed) > IdleTimeout/2:
+		in.renewed, err = now, t.advance(store.FileReceiving, store.FileReceiving, uploadLease)
+	}
+	if n > 0 {
+		t.idle.Reset(IdleTimeout)
+	}
+	in.err = err
+	return n, err
+}
+
+// close ends the reads, and returns their failure.
+func (in *incoming) close() error {
+	in.mu.Lock()
+	defer in.mu.Unlock()
+	err := in.err
+	if in.err = io.ErrClosedPipe; errors.Is(err, io.EOF) {
+		return nil
+	}
+	return err
+}
+
+// Send passes the bytes of a download from an offset on to write, which must not retain them. It returns
+// an error of write unchanged.
+func (t *Transfer) Send(offset uint64, write func([]byte) error) error {
+	if offset > uint64(t.File.Size) {
+		return wireerr.New(wireerr.OutOfRange, "the offset is %d, but the file has %d bytes", offset, t.File.Size)
+	}
+	r, err := t.s.open(t.ctx, t.File, int64(offset))
+	if err != nil {
+		return err
+	}
+	defer r.Close()
+	left := t.File.Size - int64(offset)
+	for chunk := make([]byte, min(left, chunkSize)); left > 0; left -= int64(len(chunk)) {
+		chunk = chunk[:min(left, chunkSize)]
+		if _, err := io.ReadFull(r, chunk); err != nil {
+			return t.s.failure(err)
+		}
+		if err := write(chunk); err != nil {
+			return err
+		}
+		t.idle.Reset(IdleTimeout)
+	}
+	return nil
+}
+
+// Open reads a stored file. It checks no permission.
+func (s *Service) Open(ctx context.Context, id string) (io.ReadCloser, error) {
+	f, err := s.Find(ctx, store.FileQuery{ID: id})
+	if f == nil {
+		return nil, cmp.Or(err, error(NotFound(id)))
+	}
+	return s.open(ctx, f, 0)
+}
+
+func (s *Service) open(ctx context.Context, f *store.File, offset int64) (io.ReadCloser, error) {
+	switch {
+	case s.o.Blobs == nil:
+		return nil, errNoStore()
+	case offset == f.Size:
+		return http.NoBody, nil
+	}
+	r, err := s.o.Blobs.Open(ctx, f.ID, offset)
+	if errors.Is(err, blob.ErrNotFound) {
+		s.o.Logger.Warn("a file is missing from the file store; all gateways must share files.url", "file", f.ID)
+		return nil, wireerr.New(wireerr.NotFound, "the bytes of the file %s are missing from this gateway's file store (files.url)", f.ID)
+	}
+	return r, s.failure(err)
+}

@@ -1,0 +1,281 @@
+package task
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// A write with files has two more stages. Its references are resolved first: the gateway checks that the
+// sender may read each file, and replaces the reference in the request with the stored description. The
+// files are attached to the call once the write is permitted, and before it is stored.
+
+// MaxAttachments bounds the files of a request or a reply, beside its content.
+const MaxAttachments = 32
+
+// File gives the caller a ticket, or discards its upload.
+func (s *Service) File(ctx context.Context, c *Caller, r *aetherv1.FileRequest) (*aetherv1.FileResponse, *wireerr.Error) {
+	response, ref := &aetherv1.FileResponse{}, r.GetFile()
+	var err error
+	switch op := r.GetOp(); {
+	case s.o.Files == nil:
+		err = errNoFiles()
+	case op == aetherv1.FileRequest_OP_TYPE_UPLOAD:
+		response, err = s.announceFile(ctx, c, r)
+	case op == aetherv1.FileRequest_OP_TYPE_DOWNLOAD:
+		response, err = s.linkFile(ctx, s.actor(c), ref)
+	case op == aetherv1.FileRequest_OP_TYPE_DISCARD:
+		defer yield(ctx)() // the file store may be slow
+		err = s.o.Files.Discard(ctx, ref.GetId(), uploader(s.actor(c)))
+	default:
+		err = wireerr.New(wireerr.InvalidArgument, "op %d of a file is unknown", op)
+	}
+	if err != nil {
+		return nil, s.rejection(err)
+	}
+	response.RequestId = r.GetRequestId()
+	return response, nil
+}
+
+func errNoFiles() *wireerr.Error {
+	return wireerr.New(wireerr.NotImplemented, "this gateway does not support files")
+}
+
+// uploader returns the owner of a caller's uploads. The workers of a pool do not share theirs, because
+// they serve different users.
+func uploader(a machine.Actor) string {
+	if a.Principal.Kind == acl.Task {
+		return a.Identity
+	}
+	return a.Owner()
+}
+
+func (s *Service) announceFile(ctx context.Context, c *Caller, r *aetherv1.FileRequest) (*aetherv1.FileResponse, error) {
+	if c.Principal.Kind == acl.MetricsBridge {
+		return nil, wireerr.New(wireerr.PermissionDenied, "metrics bridges cannot upload files")
+	}
+	named, ref := r.GetWorkspace(), r.GetFile()
+	if ref.GetTaskId() != "" {
+		t, err := s.visible(ctx, c, ref.GetTaskId())
+		if err != nil {
+			return nil, err
+		}
+		if named = cmp.Or(named, t.Workspace); !s.runs(s.actor(c), t) || !t.IsCall() {
+			ref.TaskId = ""
+		}
+	}
+	workspace, err := s.workspace(c, named, address.Address{})
+	if err != nil {
+		return nil, err
+	}
+	return s.o.Files.Announce(ctx, workspace, uploader(s.actor(c)), ref)
+}
+
+// runs reports whether the caller holds the current turn of a task.
+func (s *Service) runs(a machine.Actor, t *store.Task) bool {
+	return s.machine.MayWrite(a, t, uint64(t.Turn)) == nil
+}
+
+func (s *Service) linkFile(ctx context.Context, a machine.Actor, ref *aetherv1.FileRef) (*aetherv1.FileResponse, error) {
+	if f, err := s.readableFile(ctx, a, ref); f == nil {
+		return nil, cmp.Or(err, error(file.NotFound(ref.GetId())))
+	}
+	response, err := s.o.Files.Link(ctx, ref.GetId(), uploader(a))
+	if err == nil {
+		response.File.TaskId = ref.GetTaskId()
+	}
+	return response, err
+}
+
+// readableFile returns a file that the caller has uploaded or may read through ref's call, and otherwise nil.
+func (s *Service) readableFile(ctx context.Context, a machine.Actor, ref *aetherv1.FileRef) (*store.File, error) {
+	f, err := s.o.Files.Find(ctx, store.FileQuery{ID: ref.GetId(), Uploader: uploader(a)})
+	switch {
+	case err != nil, f != nil && acl.CoversWorkspace(a.Principal, f.Workspace):
+		return f, err
+	case ref.GetTaskId() == "" || len(ref.GetTaskId()) > maxID:
+		return nil, nil
+	}
+	t, found, err := s.o.Store.Task(ctx, ref.GetTaskId())
+	if err != nil || !found {
+		return nil, err
+	}
+	has := s.machine.Roles(a, &t)
+	if has == 0 {
+		return nil, nil
+	}
+	return s.o.Files.Find(ctx, store.FileQuery{ID: ref.GetId(), TaskID: t.ID, Steps: s.runs(a, &t), Earlier: readsConversation(has, &t)})
+}
+
+// resolveFiles resolves the files of content for a call of a workspace. It makes the content a placeholder
+// if a file stands for it.
+func (s *Service) resolveFiles(ctx context.Context, a machine.Actor, workspace string, e *aetherv1.StoredEvent) *wireerr.Error {
+	refs, isInput := e.GetFiles(), e.GetKind() == aetherv1.StoredEvent_KIND_INPUT
+	switch {
+	case len(refs) == 0:
+		return nil
+	case s.o.Files == nil:
+		return errNoFiles()
+	case !isInput && (len(refs) > 1 || e.GetKind() != aetherv1.StoredEvent_KIND_DATA):
+		return wireerr.New(wireerr.InvalidArgument, "a DATA event or a step has at most one file, and a TEXT event has none")
+	case len(attachments(refs)) > MaxAttachments:
+		return wireerr.New(wireerr.InvalidArgument, "%d files are attached; the limit is %d", len(attachments(refs)), MaxAttachments)
+	case slices.ContainsFunc(refs[1:], (*aetherv1.FileRef).GetContent):
+		return wireerr.New(wireerr.InvalidArgument, "only the first file can be the content")
+	}
+	for i, ref := range refs {
+		switch f, err := s.readableFile(ctx, a, ref); {
+		case err != nil:
+			return s.rejection(err)
+		case f == nil:
+			return file.NotAttachable(ref.GetId())
+		case f.Workspace != workspace:
+			return wireerr.New(wireerr.InvalidArgument, "the file %s belongs to workspace %q, and the call does not; upload it again", f.ID, f.Workspace)
+		default:
+			refs[i] = file.Ref(f, ref.GetTaskId())
+			refs[i].Content = ref.GetContent()
+		}
+	}
+	if !isInput || refs[0].GetContent() {
+		e.MediaType, e.Data = file.PlaceholderType, file.Placeholder(refs[0])
+	}
+	return nil
+}
+
+// attachments returns the files that are not the content.
+func attachments(refs []*aetherv1.FileRef) []*aetherv1.FileRef {
+	if len(refs) > 0 && refs[0].GetContent() {
+		return refs[1:]
+	}
+	return refs
+}
+
+func hasFiles(events []*aetherv1.StoredEvent) bool {
+	return slices.ContainsFunc(events, func(e *aetherv1.StoredEvent) bool { return len(e.GetFiles()) > 0 })
+}
+
+// draftFiles resolves the files of a request into its drafted call.
+func (s *Service) draftFiles(ctx context.Context, c *Caller, r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
+	if len(r.GetFiles()) == 0 {
+		return nil
+	}
+	request := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: r.GetMediaType(), Data: t.Payload, Files: r.GetFiles()}
+	if err := s.resolveFiles(ctx, s.actor(c), t.Workspace, request); err != nil {
+		return err
+	}
+	spec := machine.SpecOf(t)
+	spec.MediaType, spec.Files = request.GetMediaType(), file.Encode(request.GetFiles())
+	t.Spec, t.Payload = spec.Encode(), request.GetData()
+	return nil
+}
+
+// filesOf returns the encoded files of a call's request. It decodes no spec that has none.
+func filesOf(t *store.Task) string {
+	if !strings.Contains(t.Spec, `"files":`) {
+		return ""
+	}
+	return machine.SpecOf(t).Files
+}
+
+// saveNew stores a new task, after it has attached the files of the request.
+func (s *Service) saveNew(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
+	files := filesOf(&t)
+	if files == "" {
+		return s.save(ctx, t, true)
+	}
+	w, err := &store.TaskWrite{}, s.o.Files.Attach(ctx, t.ID, store.FileOfCall, files)
+	if err == nil {
+		w, err = s.save(ctx, t, true)
+	}
+	// After a failure of the store, the write may still succeed.
+	if err == nil && !w.Done || err != nil && isRejection(err) {
+		s.o.Files.Detach(ctx, t.ID)
+	}
+	return w, err
+}
+
+func isRejection(err error) bool {
+	entry, _ := wireerr.Lookup(wireerr.From(err).Code)
+	return entry.Fault != wireerr.Server
+}
+
+// attachFiles resolves the files of events that the caller may add to a task, and attaches them.
+func (s *Service) attachFiles(ctx context.Context, a machine.Actor, t *store.Task, role store.FileRole, events ...*aetherv1.StoredEvent) error {
+	if !hasFiles(events) {
+		return nil
+	}
+	if !t.IsCall() {
+		return wireerr.New(wireerr.InvalidArgument, "only a call can have files")
+	}
+	var refs []*aetherv1.FileRef
+	for _, e := range events {
+		if err := s.resolveFiles(ctx, a, t.Workspace, e); err != nil {
+			return err
+		}
+		refs = append(refs, e.GetFiles()...)
+	}
+	return s.o.Files.Attach(ctx, t.ID, role, file.Encode(refs))
+}
+
+// attachOutput is [Service.attachFiles] for an append.
+func (s *Service) attachOutput(ctx context.Context, c *Caller, r *aetherv1.AppendTaskEvents) error {
+	if !hasFiles(r.GetEvents()) {
+		return nil
+	}
+	t, err := s.read(ctx, r.GetTaskId())
+	if err == nil {
+		err = s.machine.MayWrite(s.actor(c), &t, r.GetTurn())
+	}
+	if err != nil {
+		return err
+	}
+	return s.attachFiles(ctx, s.actor(c), &t, store.FileOfCall, r.GetEvents()...)
+}
+
+// showFiles prepares the files of a conversation's entry for its reader. via is the call by which the
+// reader has named the conversation, or empty.
+func showFiles(c *Caller, entry *aetherv1.ConversationEntry, via string) {
+	for _, e := range append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...) {
+		for _, ref := range e.GetFiles() {
+			ref.TaskId = cmp.Or(via, ref.GetTaskId())
+		}
+		isText := e.GetMediaType() == "" || strings.HasPrefix(e.GetMediaType(), "text/")
+		if c.Files || e.GetKind() != aetherv1.StoredEvent_KIND_INPUT || !isText {
+			continue
+		}
+		for _, ref := range attachments(e.GetFiles()) {
+			if len(e.GetData()) > 0 {
+				e.Data = append(slices.Clip(e.GetData()), '\n')
+			}
+			e.Data = append(slices.Clip(e.GetData()), file.Placeholder(ref)...)
+		}
+	}
+}
+
+// needsFiles reports whether the handler of an assignment works on files.
+func needsFiles(a *aetherv1.CallAssignment) bool {
+	return len(a.GetFiles())+len(a.GetInput().GetFiles()) > 0
+}
+
+// refuseFiles fails the attempt of a call whose worker cannot fetch its files, and reports whether it could.
+func (s *Service) refuseFiles(ctx context.Context, t *store.Task, w *Worker) bool {
+	reason := wireerr.New(wireerr.NotImplemented, "the call %s has files, which the SDK of %s cannot fetch; upgrade that SDK", t.ID, w.Identity)
+	_, err := s.Change(ctx, t.ID, &machine.Operation{
+		By:      machine.Actor{Holder: w.holder(), Principal: &w.Principal, Implementation: w.Implementation},
+		Request: &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Turn: uint64(t.Turn), Reason: reason.Error()},
+	})
+	s.logFailure("failing a call with files failed", err)
+	if err == nil && w.Notify != nil {
+		w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Error{Error: &aetherv1.ErrorResponse{Code: string(reason.Code), Message: reason.Message}}})
+	}
+	return err == nil
+}
