@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 
+	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
+
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -31,6 +33,11 @@ func reply(ctx context.Context, c *httpapi.Caller, in askInput) (err error) {
 // approve the next action of a resumable call. Other calls accept it, as in release 0.2.0.
 func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (uint64, error) {
 	call, err := c.Outline(ctx, in.TaskID)
+	if httpapi.IsNotFound(err) {
+		if _, err = c.Approval(ctx, in.TaskID, 0); err == nil {
+			err = wireerr.New(wireerr.InvalidArgument, "an approver must pass question_id; call get_task to read the question")
+		}
+	}
 	if err != nil || !call.Task.Replay.Required || call.Task.State.Over() {
 		return 0, err
 	}
@@ -43,4 +50,20 @@ func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (uint6
 		return 0, wireerr.New(wireerr.StaleQuestion, "an earlier question already has this answer; call get_task to read the open question, and pass its question_id")
 	}
 	return call.Question().GetSeq(), nil
+}
+
+// showApproval shows the open question of another caller's task to one of its approvers.
+func showApproval(ctx context.Context, c *httpapi.Caller, id string) (*sdk.CallToolResult, taskView, error) {
+	call, err := c.Approval(ctx, id, 0)
+	if err != nil {
+		return nil, taskView{}, err
+	}
+	result, view := show(call)
+	return result, view, nil
+}
+
+// showApproved is the result of an approver's reply.
+func showApproved(id string) (*sdk.CallToolResult, taskView) {
+	view := taskView{TaskID: id, State: "working", Next: "The agent got the answer. Only the task's caller can read the result."}
+	return &sdk.CallToolResult{Content: []sdk.Content{&sdk.TextContent{Text: fmt.Sprintf("Task %s: %s.\n%s", id, view.State, view.Next)}}}, view
 }

@@ -129,6 +129,10 @@ func ask(ctx context.Context, c *httpapi.Caller, in askInput) (*sdk.CallToolResu
 		return nil, taskView{}, err
 	}
 	result, view, err := await(ctx, c, id, wait)
+	if in.TaskID != "" && httpapi.IsNotFound(err) {
+		result, view = showApproved(id)
+		return result, view, nil
+	}
 	if err != nil {
 		err = fmt.Errorf("the agent got the message, but its task could not be read; call get_task with task_id %s: %w", id, err)
 	}
@@ -159,7 +163,11 @@ func getTask(ctx context.Context, c *httpapi.Caller, in getInput) (*sdk.CallTool
 	if err != nil {
 		return nil, taskView{}, err
 	}
-	return await(ctx, c, in.TaskID, wait)
+	result, view, err := await(ctx, c, in.TaskID, wait)
+	if httpapi.IsNotFound(err) {
+		return showApproval(ctx, c, in.TaskID)
+	}
+	return result, view, err
 }
 
 func cancelTask(ctx context.Context, c *httpapi.Caller, in cancelInput) (*sdk.CallToolResult, taskView, error) {

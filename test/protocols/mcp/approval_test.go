@@ -39,3 +39,32 @@ func TestRetriedAnswerWithoutAnIDApprovesNothing(t *testing.T) {
 	yes["question_id"] = second.fields["question_id"]
 	h.call("ask", yes).want(t, "completed", "[ann: yes][ann: yes]")
 }
+
+func TestApproverReadsOnlyTheQuestionAndAnswersIt(t *testing.T) {
+	t.Parallel()
+	g := startGateway(t)
+	serveBank(g, client.AskApprovers("boss"))
+	as := func(user string) *host { return g.host(g.url+"/mcp/ws/shop", g.user(user, "shop"), "") }
+	ann, boss, bob := as("ann"), as("boss"), as("bob")
+	id := ann.call("ask", arguments{"agent": "bank", "message": "go"}).want(t, "input_required", "").fields["task_id"]
+	task := arguments{"task_id": id}
+	rejects := func(r result, cause string) {
+		t.Helper()
+		if !r.IsError || !strings.Contains(r.text, cause) {
+			t.Fatalf("got %q, want %s", r.text, cause)
+		}
+	}
+	asked := boss.call("get_task", task).want(t, "input_required", "")
+	yes := arguments{"task_id": id, "question_id": asked.fields["question_id"], "message": "yes"}
+	rejects(bob.call("get_task", task), "ERR_NOT_FOUND")
+	rejects(bob.call("ask", yes), "ERR_NOT_FOUND")
+	rejects(ann.call("ask", yes), "ERR_PERMISSION_DENIED")
+	rejects(boss.call("cancel_task", task), "ERR_NOT_FOUND")
+	rejects(boss.call("ask", arguments{"task_id": id, "message": "yes"}), "question_id")
+	boss.call("ask", yes).want(t, "working", "")
+	ann.call("get_task", task).want(t, "input_required", "[boss: yes]")
+	rejects(boss.call("ask", yes), "ERR_STALE_QUESTION")
+	if next := boss.call("get_task", task).want(t, "input_required", ""); next.fields["question"] != "Pay 500?" || next.fields["context_id"] != nil {
+		t.Errorf("the approver sees %v", next.fields)
+	}
+}
