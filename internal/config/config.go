@@ -111,6 +111,7 @@ type Config struct {
 	KV struct {
 		// CheckpointTTL is 0 for no expiry.
 		CheckpointTTL time.Duration
+		SharedScopes  bool
 	}
 	Admission struct {
 		Rate int64

@@ -322,6 +322,11 @@ var table = []Key{
 		field: func(c *Config) any { return &c.KV.CheckpointTTL },
 	},
 	{
+		Name: "kv.shared_scopes", Type: TypeBool, Default: "false",
+		Doc:   "All implementations share the [key scopes](../build/kv.md#scopes) `GLOBAL` and `WORKSPACE`, as on the public Aether server. Give all gateways the same value.",
+		field: func(c *Config) any { return &c.KV.SharedScopes },
+	},
+	{
 		Name: "admission.rate", Type: TypeInt, Default: "500", Min: 0, Max: 1_000_000,
 		Doc:   "Admission limit in new sessions per second, with an equal burst. Other clients get a retry delay. 0 is no limit.",
 		field: func(c *Config) any { return &c.Admission.Rate },

@@ -48,6 +48,7 @@ func Configured(cfg *config.Config) Options {
 		Routes: cfg.Routes, Topics: cfg.Topics,
 		Keys: kv.Options{
 			Keys: cfg.Limits.KeysPerWorkspace, Bytes: int64(cfg.Limits.KeyBytesPerWorkspace), CheckpointTTL: cfg.KV.CheckpointTTL,
+			SharedScopes: cfg.KV.SharedScopes,
 		},
 		AdmissionRate: int(cfg.Admission.Rate), InitTimeout: cfg.Session.InitTimeout, WriteTimeout: cfg.Session.WriteTimeout, HeartbeatInterval: cfg.Session.HeartbeatInterval,
 		KeepaliveTime: cfg.Session.KeepaliveTime, KeepaliveTimeout: cfg.Session.KeepaliveTimeout,

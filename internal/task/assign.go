@@ -141,9 +141,11 @@ func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.
 	}
 	if t.Launch == "" { // a launch needs no turn, because its token identifies the attempt
 		a.Turn = uint64(t.Turn)
-		if w := machine.DecodeWait(t.Wait); w != nil { // a new process inherits a hibernated task
-			a.CheckpointKey, a.ResumeSessionId = w.CheckpointBy, w.Session
-		}
+	}
+	if w, err := s.hibernation(ctx, t); err != nil {
+		return nil, err
+	} else if w != nil {
+		a.CheckpointKey, a.ResumeSessionId = w.CheckpointBy, w.Session
 	}
 	if t.Payload == nil && t.Mode != store.TaskStart { // only a new task still has its payload in memory
 		a.Payload, err = s.o.Store.TaskPayload(ctx, t.ID)

@@ -94,6 +94,10 @@ func (s *Session) leaveTasks() {
 
 // releaseTasks notifies the task service that the session has ended and its lease is free.
 func (s *Session) releaseTasks(why cause) {
+	if why.cancelled && !s.hasDeliveryOptions { // some of the public SDKs close in this way
+		s.worker.ReleaseCancelled()
+		return
+	}
 	// A gRPC-Web client cannot half-close its stream, so it announces a clean close.
 	s.worker.Release(why.closed || s.downlink != nil && s.closing.Load())
 }
