@@ -24,6 +24,8 @@ export type { Step, Stored } from "./steps.js";
 export type { CallServer, ServeOptions } from "./serve.js";
 export type { Card, Skill } from "./card.js";
 export { launchOptions } from "./launch.js";
+export { standardEventOf, toolApprovalOf } from "./toolevents.js";
+export type { StandardEvent, ToolInvocation, ToolOutcome } from "./toolevents.js";
 export { Keys } from "./keys.js";
 export type { Comparison, KeySpace, Scope, WriteOptions } from "./keys.js";
 export { Checkpoints } from "./checkpoints.js";

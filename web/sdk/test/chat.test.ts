@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { after, before, describe, test } from "node:test";
 import type { ChatState } from "ai";
-import { AbstractChat } from "ai";
+import { AbstractChat, isToolUIPart, lastAssistantMessageIsCompleteWithApprovalResponses, validateUIMessages } from "ai";
 import type { CallMessage } from "../src/ai/index.js";
 import { AetherChatTransport } from "../src/ai/index.js";
 import { deferred } from "../src/events.js";
-import type { AetherError, CallHandler } from "../src/index.js";
+import type { AetherError, Call, CallHandler } from "../src/index.js";
 import { Condition } from "./server.js";
 import { Site } from "./sessions.js";
 
@@ -32,7 +32,7 @@ class Chat extends AbstractChat<CallMessage> {
       replaceMessage: (i, m) => set(state.messages.with(i, m)),
       snapshot: structuredClone,
     };
-    super({ id: "chat", transport: aether, state });
+    super({ id: "chat", transport: aether, state, sendAutomaticallyWhen: lastAssistantMessageIsCompleteWithApprovalResponses });
     this.#changed = changed;
   }
 
@@ -41,9 +41,33 @@ class Chat extends AbstractChat<CallMessage> {
     return this.messages.map((m) => m.parts.flatMap((p) => (p.type === "text" ? p.text : [])).join("|") + (m.metadata ? ` (${m.metadata.status})` : ""));
   }
 
+  /** The type and the state of each part of the last message. */
+  get outline(): string[] {
+    return this.lastMessage?.parts.map((p) => (isToolUIPart(p) ? `${p.type} ${p.state}` : p.type)) ?? [];
+  }
+
+  /** Responds to the open approval, and waits for the next question or the end. */
+  async respond(approved: boolean): Promise<void> {
+    const id = this.lastMessage?.parts.filter(isToolUIPart).find((p) => p.state === "approval-requested")?.approval?.id ?? assert.fail("no approval");
+    await this.addToolApprovalResponse({ id, approved });
+    await this.#changed.until(() => this.lastMessage?.metadata?.status === "completed" || this.lastMessage?.metadata?.questionId !== Number(id));
+    while (this.status === "streaming") await new Promise(setImmediate);
+  }
+
   shows(line: string): Promise<void> {
     return this.#changed.until(() => this.lines.at(-1) === line);
   }
+}
+
+const standard = (call: Call, type: string, value: object): Promise<void> => call.writeData(`application/vnd.aether.${type}+json`, JSON.stringify(value));
+
+/** Checks that a reloaded page has the messages of a chat, before and after it resumes. Only the ids of user messages differ. */
+async function assertReloads(chat: Chat, reloaded: Chat): Promise<void> {
+  const plain = (c: Chat): unknown => JSON.parse(JSON.stringify(c.messages.map((m) => (m.role === "user" ? m.parts : m))));
+  assert.deepEqual(plain(reloaded), plain(chat));
+  await validateUIMessages({ messages: reloaded.messages });
+  await reloaded.resumeStream();
+  assert.deepEqual([reloaded.error, plain(reloaded)], [undefined, plain(chat)]);
 }
 
 describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
@@ -225,6 +249,52 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
         [["reasoning", "thinking"], ["data-log", "ab"], ["data-tool", { sum: 2 }], ["file", "data:image/png;base64,/wA="], ["source-url", "https://example.com/a"], ["text", "done"]],
       );
     }
+  });
+
+  test("tool events are tool parts, and a reloaded conversation equals the streamed one", async () => {
+    const open = await serve("joe", async (call) => {
+      await call.write("Looking.");
+      for (const id of ["search", "fetch"]) await standard(call, "tool-call", { id, name: id, arguments: { q: id } });
+      await call.write("hm", { name: "reasoning" });
+      await standard(call, "tool-result", { id: "fetch", error: "timed out" });
+      await standard(call, "tool-result", { id: "search", result: [1] });
+      await standard(call, "tool-call", { name: 7 });
+      for (const text of ["Found ", "one."]) {
+        await call.write(text);
+        await standard(call, "usage", { model: "m", input_tokens: 3, output_tokens: 1 });
+      }
+    });
+    const chat = await open();
+    await chat.sendMessage({ text: "find" });
+    assert.deepEqual(chat.outline, ["text", "tool-search output-available", "tool-fetch output-error", "reasoning", "file", "text"]);
+    assert.deepEqual(chat.lastMessage?.parts.filter(isToolUIPart).map((p) => [p.input, p.output ?? p.errorText]), [[{ q: "search" }, [1]], [{ q: "fetch" }, "timed out"]]);
+    assert.deepEqual(chat.lastMessage?.metadata?.usage, { inputTokens: 6, outputTokens: 2 });
+    await assertReloads(chat, await open());
+  });
+
+  test("approvals of parallel tool calls continue one message, across a reset and a reload", async () => {
+    const open = await serve("kim", async (call) => {
+      const tools = ["mail", "drop"].map((id) => ({ id, name: id, arguments: { all: true } }));
+      await call.write("Plan.");
+      for (const tool of tools) await standard(call, "tool-call", tool);
+      const replies: string[] = [];
+      for (const tool of tools) replies.push((await call.ask("Run it?", { data: { tool_call: tool }, choices: ["approve", "deny"] })).text);
+      await call.step("draft", (step) => step.write("wrong").then(() => assert.fail("no model"))).catch(() => undefined);
+      for (const { id } of tools) await standard(call, "tool-result", { id, result: "ok" });
+      await call.write(replies.join());
+    }, true);
+    const first = await open();
+    await first.sendMessage({ text: "go" });
+    assert.deepEqual(first.outline, ["text", "tool-mail approval-requested"]);
+    const chat = await open();
+    await assertReloads(first, chat);
+    await chat.respond(true);
+    assert.deepEqual(chat.outline, ["text", "tool-drop approval-requested"]);
+    await assertReloads(chat, await open());
+    await chat.respond(false);
+    assert.deepEqual(chat.outline, ["text", "tool-mail output-available", "tool-drop output-denied", "text"]);
+    assert.deepEqual(chat.lines, ["go", "Plan.|approve,deny (completed)"]);
+    await assertReloads(chat, await open());
   });
 
   test("a file, a lone surrogate and a foreign workspace are typed errors", async () => {

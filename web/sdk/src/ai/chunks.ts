@@ -1,85 +1,47 @@
 import type { UIMessageChunk } from "ai";
-import type { Answer, AnswerEvent } from "../answer.js";
-import { textOf } from "../content.js";
+import type { Answer } from "../answer.js";
 import { AetherError } from "../errors.js";
 import { InputRequired } from "../question.js";
+import { StreamFold } from "./fold.js";
 import type { CallMetadata } from "./parts.js";
-import { dataPart, messageId, NamedOutputs, questionMetadata, reasoning } from "./parts.js";
+import { PartWriter } from "./writer.js";
 
-/** One turn of a call, which is one assistant message. */
+/** The part of a call that follows its request or a reply. */
 export interface Turn {
   answer: Answer;
   /** The number of replies before it. */
   index: number;
 }
 
-/** Converts the output between two resets into the chunks of message parts. */
-class PartWriter {
-  readonly #named: NamedOutputs = new NamedOutputs();
-  #open: { type: "text" | "reasoning"; id: string } | undefined;
-  #count: number = 0;
-
-  *event(e: AnswerEvent): Generator<UIMessageChunk> {
-    if (e.kind === "data") {
-      yield* this.close();
-      yield dataPart(e) as UIMessageChunk;
-    } else if (e.kind === "text") {
-      if (e.name === "") yield* this.text("text", e.text);
-      else if (e.name === reasoning) yield* this.text("reasoning", textOf("", e.data));
-      else yield this.#named.add(e) as UIMessageChunk;
-    }
-  }
-
-  *text(type: "text" | "reasoning", delta: string): Generator<UIMessageChunk> {
-    if (this.#open?.type !== type) {
-      yield* this.close();
-      this.#open = { type, id: String(this.#count++) };
-      yield { type: `${type}-start`, id: this.#open.id };
-    }
-    yield { type: `${type}-delta`, id: this.#open.id, delta };
-  }
-
-  *close(): Generator<UIMessageChunk> {
-    if (this.#open) yield { type: `${this.#open.type}-end`, id: this.#open.id };
-    this.#open = undefined;
-  }
-}
-
 const outcomes: readonly string[] = ["CLIENT_CALL_FAILED", "CLIENT_CALL_CANCELLED", "CLIENT_NEEDS_INPUT"];
 
-/** Yields a turn from its start. If another window has begun a later turn, that one replaces it. */
+/** Yields the assistant message of a turn from its start. If another window has begun a later turn, that one replaces it. */
 async function* chunksOf(turn: Promise<Turn>, signal: AbortSignal): AsyncGenerator<UIMessageChunk, void> {
   const { answer, index } = await turn;
-  yield { type: "start", messageId: messageId(answer.id, index), messageMetadata: { callId: answer.id, status: "running" } satisfies CallMetadata };
-  let writer: PartWriter = new PartWriter();
+  const fold: StreamFold = new StreamFold(answer.id);
+  const writer: PartWriter = new PartWriter();
+  const start = (): UIMessageChunk => ({ type: "start", messageId: fold.answer("running").id, messageMetadata: { callId: answer.id, status: "running" } satisfies CallMetadata });
+  if (index === 0) yield start();
   let replies: number = 0;
-  let replied: number = 0; // the seq of the last reply
   let reason: string = "";
-  let question: Partial<CallMetadata> = {};
+  let paused: boolean = false;
   try {
     for await (const e of answer.events({ signal })) {
-      if (e.kind === "input") {
-        replies++;
-        replied = e.seq;
-      }
-      // Repeated output from before the reply belongs to an earlier message.
-      if (replies < index || (e.originSeq ?? e.seq) < replied) continue;
-      if (e.kind === "reset" || e.kind === "input") {
-        writer = new PartWriter();
-        yield { type: "reset-step" };
-      }
-      yield* writer.event(e);
+      fold.add(e);
+      if (e.kind === "input" && ++replies === index) yield start();
+      if (replies >= index) yield* writer.write(fold.answer("running").parts);
     }
   } catch (e) {
     if (!(e instanceof AetherError && outcomes.includes(e.code))) throw e;
     reason = e.message;
-    if (e instanceof InputRequired && answer.status === "waiting_input") question = { ...questionMetadata(e), questionId: answer.question };
+    paused = e instanceof InputRequired && e.id === 0 && answer.status === "waiting_input";
   }
   const { status } = answer;
+  const { parts, metadata } = fold.answer(status);
+  yield* writer.write(paused ? [...parts, { type: "text", text: reason }] : parts);
   yield* writer.close();
-  if (status === "waiting_input") yield* [...writer.text("text", reason), ...writer.close()];
   const failed: boolean = status === "failed" || status === "rejected";
-  const messageMetadata: CallMetadata = { callId: answer.id, status, ...question };
+  const messageMetadata = { ...metadata, ...(paused && { questionId: answer.question }) };
   yield { type: "finish", finishReason: failed ? "error" : status === "cancelled" ? "other" : "stop", messageMetadata };
   if (failed) yield { type: "error", errorText: reason };
 }

@@ -1,9 +1,10 @@
-import type { DataUIPart, FileUIPart, SourceUrlUIPart, UIDataTypes, UIMessage } from "ai";
+import type { ToolUIPart, UIMessage } from "ai";
 import type { AnswerEvent } from "../answer.js";
 import { binaryString, bytesType, textOf } from "../content.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
 import type { CallRecord, ChatMessage } from "../history.js";
 import type { Question } from "../question.js";
+import { parsed } from "../toolevents.js";
 
 /** The metadata of an assistant message. */
 export interface CallMetadata {
@@ -22,6 +23,8 @@ export interface CallMetadata {
   questionData?: unknown;
   /** The users who may answer that question, if it names any. */
   approvers?: string[];
+  /** The sum of the token counts that the agent has reported for this message. */
+  usage?: { inputTokens: number; outputTokens: number };
 }
 
 /** The metadata of a question. */
@@ -44,10 +47,14 @@ function dataUrl(mediaType: string, data: Uint8Array): string {
 /** A chat message with the metadata that the transport sets. */
 export type CallMessage = UIMessage<CallMetadata>;
 
+export type Part = CallMessage["parts"][number];
+
+export const isTool = (part: Part): part is ToolUIPart => part.type.startsWith("tool-");
+
 /** The named output that becomes reasoning parts. */
 export const reasoning: string = "reasoning";
 
-/** The id of an assistant message. A call has one for each turn, and each reply to a question begins a turn. */
+/** The id of an assistant message. Each reply to a question, other than an approval, begins a turn with a message of its own. */
 export function messageId(callId: string, turn: number): string {
   return `${callId}:${turn}`;
 }
@@ -57,60 +64,20 @@ export function requestedCall(userMessageId: string): string | undefined {
   return /^(.+):0:user$/.exec(userMessageId)?.[1];
 }
 
-/** The index of a call's last turn. */
-export function lastTurn(call: CallRecord): number {
+/** The number of a call's replies. */
+export function repliesOf(call: CallRecord): number {
   return call.messages.filter((m: ChatMessage): boolean => m.role === "caller").length - 1;
 }
 
 /** The part of a data event, or of a request that is not plain text. */
-export function dataPart({ name, mediaType, data, seq }: AnswerEvent): DataUIPart<UIDataTypes> | SourceUrlUIPart | Omit<FileUIPart, "filename"> {
-  if (mediaType === "application/json") return { type: `data-${name || "json"}`, data: JSON.parse(textOf("", data)) };
-  if (mediaType === "text/uri-list") return { type: "source-url", sourceId: String(seq), url: textOf("", data).trim() };
+export function dataPart({ name, mediaType, data, seq, originSeq }: AnswerEvent): Part {
+  const json: unknown = mediaType === "application/json" ? parsed(data) : undefined;
+  if (json !== undefined) return { type: `data-${name || "json"}`, data: json };
+  if (mediaType === "text/uri-list") return { type: "source-url", sourceId: String(originSeq ?? seq), url: textOf("", data).trim() };
   return { type: "file", mediaType, url: dataUrl(mediaType, data) };
 }
 
-/** Collects the named text outputs of one message, other than reasoning. Each is one data part that grows. */
-export class NamedOutputs {
-  readonly #texts = new Map<string, string>();
-
-  add({ name, data }: AnswerEvent): DataUIPart<UIDataTypes> {
-    const text: string = (this.#texts.get(name) ?? "") + textOf("", data);
-    this.#texts.set(name, text);
-    return { type: `data-${name}`, id: name, data: text };
-  }
-}
-
-function partsOf(message: ChatMessage): CallMessage["parts"] {
-  const named: NamedOutputs = new NamedOutputs();
-  const parts = new Map<string | number, CallMessage["parts"][number]>(); // by output name or seq
-  for (const e of message.parts) {
-    if (e.kind !== "text") parts.set(e.seq, dataPart(e));
-    else if (e.name === reasoning) parts.set(e.seq, { type: "reasoning", text: textOf("", e.data) });
-    else parts.set(e.name, named.add(e));
-  }
-  return message.text === "" ? [...parts.values()] : [...parts.values(), { type: "text", text: message.text }];
-}
-
-/** A user message and an assistant message for each turn of a stored call. */
-export function messagesOf(call: CallRecord): CallMessage[] {
-  const callId: string = call.task.taskId;
-  const last: number = lastTurn(call);
-  const current: string = working.includes(call.task.status) ? "running" : (TaskStatus[call.task.status] ?? "").toLowerCase();
-  const messages: CallMessage[] = [];
-  for (const message of call.messages) {
-    if (message.role === "agent") {
-      const answer: CallMessage | undefined = messages.at(-1);
-      answer?.parts.push(...partsOf(message));
-      // A question that has expired may precede another one in the same turn.
-      if (answer?.metadata?.status === "waiting_input" && message.asked) answer.metadata = { callId, status: "waiting_input", ...questionMetadata(message.asked) };
-      else if (answer?.metadata && message.questionId) answer.metadata.questionId = message.questionId;
-      continue;
-    }
-    const turn: number = messages.length / 2;
-    messages.push(
-      { id: `${messageId(callId, turn)}:user`, role: "user", parts: partsOf(message) },
-      { id: messageId(callId, turn), role: "assistant", parts: [], metadata: { callId, status: turn < last ? "waiting_input" : current } },
-    );
-  }
-  return messages;
+/** The status of a stored call, as in {@link CallMetadata}. */
+export function statusOf({ task }: CallRecord): string {
+  return working.includes(task.status) ? "running" : (TaskStatus[task.status] ?? "").toLowerCase();
 }

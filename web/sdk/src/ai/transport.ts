@@ -9,8 +9,9 @@ import { invalid } from "../options.js";
 import type { Session } from "../session.js";
 import type { Turn } from "./chunks.js";
 import { streamOf } from "./chunks.js";
+import { Fold } from "./fold.js";
 import type { CallMessage, CallMetadata } from "./parts.js";
-import { lastTurn, messagesOf, requestedCall } from "./parts.js";
+import { repliesOf, requestedCall, statusOf } from "./parts.js";
 
 /** The options of {@link AetherChatTransport}. Those of `session.call` apply to each call. */
 export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends Pick<AskOptions, "attempts" | "metadata" | "deadlineMs" | "whenBusy" | "priority" | "endUser"> {
@@ -27,6 +28,9 @@ export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends
 /** How many of its requests a transport can replace, beside those from `history`. It forgets the oldest. */
 const maxRemembered: number = 1000;
 
+/** The calls that `history` returns by default. */
+const usualHistory: number = 20;
+
 /** The statuses of a call after which a message begins a new one, although it follows a question. */
 const stopped: readonly TaskStatus[] = [TaskStatus.CANCELLED, TaskStatus.FAILED, TaskStatus.REJECTED];
 
@@ -36,6 +40,13 @@ function plainText({ parts }: UIMessage): string {
     return part.text;
   });
   return texts.join("\n\n");
+}
+
+function messagesOf(call: CallRecord): CallMessage[] {
+  const [request, ...events] = call.events ?? [];
+  const fold: Fold = new Fold(call.task.taskId, request);
+  for (const e of events) fold.add(e);
+  return fold.messages(statusOf(call));
 }
 
 /**
@@ -50,13 +61,14 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   constructor(private readonly options: ChatTransportOptions<M>) {}
 
   /**
-   * Makes a call, or replies if the previous message is a question. The reply fails as in `Answer.reply` if another
+   * Makes a call, sends the response to an approval, or replies if the previous message is a question. A reply fails as in `Answer.reply` if another
    * window has answered that question. The chat's `stop()` ends only the reading.
    */
   async sendMessages({ chatId, messages, abortSignal }: Parameters<ChatTransport<M>["sendMessages"]>[0]): Promise<ReadableStream<UIMessageChunk>> {
     const last: M | undefined = messages.at(-1);
-    if (last?.role !== "user") throw invalid("the last message is not a user message");
-    const turn: Promise<Turn> = this.send(chatId, last.id, (this.options.content ?? plainText)(last), messages.at(-2)?.metadata as CallMetadata | undefined);
+    const turn: Promise<Turn> = last?.role === "user"
+      ? this.send(chatId, last.id, (this.options.content ?? plainText)(last), messages.at(-2)?.metadata as CallMetadata | undefined)
+      : this.approve(chatId, last);
     const forget = (): boolean => this.#sending.delete(turn);
     this.#sending.add(turn);
     turn.then(forget, forget); // the stream reports its error
@@ -69,7 +81,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     await Promise.allSettled(this.#sending);
     const [call] = await this.calls(chatId, 1, options);
     if (!call) return null;
-    return streamOf(Promise.resolve({ answer: await this.attach(call, options), index: lastTurn(call) }), abortSignal);
+    return streamOf(Promise.resolve({ answer: await this.attach(call, options), index: repliesOf(call) }), abortSignal);
   }
 
   /** Cancels the chat's last call, from any window. Its handler's signal aborts, and its streams end with the status "cancelled". */
@@ -80,9 +92,20 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   }
 
   /** The stored messages of the chat's last `limit` calls, oldest first, for the chat's `messages` option. */
-  async history(chatId: string, { limit = 20, ...options }: CallOptions & { limit?: number } = {}): Promise<CallMessage[]> {
+  async history(chatId: string, { limit = usualHistory, ...options }: CallOptions & { limit?: number } = {}): Promise<CallMessage[]> {
     if (!(Number.isInteger(limit) && limit >= 1)) throw invalid(`the limit is ${limit}`);
     return (await this.calls(chatId, limit, options)).reverse().flatMap(messagesOf);
+  }
+
+  private async approve(chatId: string, message: M | undefined): Promise<Turn> {
+    const [approval] = message?.parts.flatMap((part) => ("toolCallId" in part && part.state === "approval-responded" ? [part.approval] : [])) ?? [];
+    if (!approval) throw invalid("the last message is not a user message, and has no response to an approval");
+    const callId: string | undefined = (message?.metadata as CallMetadata | undefined)?.callId;
+    const call: CallRecord | undefined = (await this.calls(chatId, usualHistory, {})).find((c: CallRecord): boolean => c.task.taskId === callId);
+    if (!call) throw invalid(`the call of this approval is not among the chat's last ${usualHistory}`);
+    const answer: Answer = await this.attach(call, {});
+    await answer.reply(approval.approved ? "approve" : "deny", { question: Number(approval.id) });
+    return { answer, index: repliesOf(call) + 1 };
   }
 
   private async send(chatId: string, messageId: string, content: Content, previous: CallMetadata | undefined): Promise<Turn> {
@@ -93,7 +116,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
       // A pause has no id. Its reply must not answer a question that the call has asked since.
       const paused: boolean = previous.questionId === 0 && !call.messages.at(-1)?.question;
       await answer.reply(content, { question: paused ? undefined : previous.questionId });
-      return { answer, index: lastTurn(call) + 1 };
+      return { answer, index: repliesOf(call) + 1 };
     }
     const request: string = JSON.stringify([chatId, messageId]);
     const replaces: string | undefined = replace ? (this.#requests.get(request) ?? requestedCall(messageId)) : undefined;

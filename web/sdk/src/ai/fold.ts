@@ -1,0 +1,183 @@
+import type { ToolUIPart } from "ai";
+import type { AnswerEvent } from "../answer.js";
+import { textOf } from "../content.js";
+import type { Question } from "../question.js";
+import type { StandardEvent, ToolInvocation } from "../toolevents.js";
+import { standardEventOf, toolApprovalOf } from "../toolevents.js";
+import type { CallMessage, CallMetadata, Part } from "./parts.js";
+import { dataPart, isTool, messageId, questionMetadata, reasoning } from "./parts.js";
+
+/** A user message and the assistant message that answers it. */
+interface Exchange {
+  request: Part[];
+  /** A part is replaced and never changed, so a reader can compare parts by identity. */
+  parts: Part[];
+  /** Its last question. */
+  asked?: Question;
+  usage?: CallMetadata["usage"];
+}
+
+/** A tool call that has no result yet. */
+interface OpenTool extends ToolInvocation {
+  approval?: { id: string; requestReason: string; approved: boolean };
+}
+
+const toolPart = ({ id, name, arguments: input }: ToolInvocation, state: object): ToolUIPart =>
+  ({ type: `tool-${name}`, toolCallId: id, input, providerExecuted: true, ...state }) as ToolUIPart;
+
+const approvalOf = ({ id, text }: Question): { id: string; requestReason: string } => ({ id: String(id), requestReason: text });
+
+/**
+ * Folds the valid events of a call, in their order, into chat messages. The stream and the history both use it. A reply begins
+ * a new pair of messages, except that an approval continues its assistant message, as in the AI SDK.
+ */
+export class Fold {
+  #last: Exchange = { request: [], parts: [] };
+  readonly #exchanges: Exchange[] = [this.#last];
+  readonly #tools = new Map<string, OpenTool>();
+  /** The approval that the last event asked for. */
+  #pending: { asked: Question; tool: OpenTool } | undefined;
+
+  constructor(private readonly callId: string, request?: AnswerEvent) {
+    if (request) this.#last.request = inputParts(request);
+  }
+
+  add(e: AnswerEvent): void {
+    const pending = this.#pending;
+    this.#pending = undefined;
+    if (e.asked) {
+      this.#ask(e.asked);
+    } else if (e.kind === "input" && pending) {
+      const approval = { ...approvalOf(pending.asked), approved: textOf(e.mediaType, e.data) === "approve" };
+      pending.tool.approval = approval;
+      if (!approval.approved) this.#show(pending.tool, { state: "output-denied", approval });
+    } else if (e.kind === "input") {
+      this.#last = { request: inputParts(e), parts: [] };
+      this.#exchanges.push(this.#last);
+    } else if (e.kind === "text") {
+      this.#text(e.name, textOf("", e.data));
+    } else if (!this.#standard(standardEventOf(e))) {
+      this.#last.parts.push(dataPart(e));
+    }
+  }
+
+  /** Returns all messages of a call that has this status. */
+  messages(status: string): CallMessage[] {
+    return this.#exchanges.flatMap((x: Exchange, i: number): CallMessage[] => [
+      { id: `${messageId(this.callId, i)}:user`, role: "user", parts: x.request },
+      x === this.#last ? this.answer(status) : { id: messageId(this.callId, i), role: "assistant", parts: x.parts, metadata: this.#metadata(x, "waiting_input") },
+    ]);
+  }
+
+  /** Returns the last assistant message of a call that has this status. */
+  answer(status: string): CallMessage {
+    const pending = status === "waiting_input" ? this.#pending : undefined;
+    const parts: Part[] = this.#last.parts.flatMap((part: Part): Part[] => {
+      if (!isTool(part) || part.state !== "input-available") return [part];
+      // The AI SDK sends an approval only when no other tool call of the message is unfinished.
+      if (pending) return part.toolCallId === pending.tool.id ? [toolPart(pending.tool, { state: "approval-requested", approval: approvalOf(pending.asked) })] : [];
+      return status === "failed" || status === "cancelled" ? [{ ...part, state: "output-error", errorText: `the call ended as ${status}` } as Part] : [part];
+    });
+    return { id: messageId(this.callId, this.#exchanges.length - 1), role: "assistant", parts, metadata: this.#metadata(this.#last, status) };
+  }
+
+  #metadata({ asked, usage }: Exchange, status: string): CallMetadata {
+    // A stream cannot remove metadata, so a message that continues after its approval keeps that of the question.
+    const approval: boolean = asked !== undefined && toolApprovalOf(asked) !== undefined;
+    const question = asked && (approval || status === "waiting_input" ? questionMetadata(approval ? { ...asked, data: undefined, choices: [] } : asked) : { questionId: asked.id });
+    return { callId: this.callId, status, ...question, ...(usage && { usage }) };
+  }
+
+  #ask(asked: Question): void {
+    this.#last.asked = asked;
+    const tool: OpenTool | undefined = toolApprovalOf(asked);
+    if (!tool) {
+      this.#last.parts.push({ type: "text", text: asked.text, state: "done" });
+      return;
+    }
+    this.#pending = { asked, tool };
+    this.#tools.set(tool.id, tool);
+    this.#show(tool, { state: "input-available" });
+  }
+
+  #text(name: string, text: string): void {
+    const { parts } = this.#last;
+    if (name !== "" && name !== reasoning) {
+      const at: number = parts.findIndex((p: Part): boolean => p.type === `data-${name}` && "id" in p);
+      const before: string = (parts[at] as { data: string } | undefined)?.data ?? "";
+      parts[at < 0 ? parts.length : at] = { type: `data-${name}`, id: name, data: before + text };
+      return;
+    }
+    const last: Part | undefined = parts.at(-1);
+    if (last?.type === (name || "text") && "text" in last) parts[parts.length - 1] = { ...last, text: last.text + text };
+    else parts.push(name === "" ? { type: "text", text, state: "done" } : { type: "reasoning", id: String(parts.length), text, state: "done" });
+  }
+
+  /** Applies a standard event, and reports whether it had a place. */
+  #standard(event: StandardEvent | undefined): boolean {
+    if (!event) return false;
+    if (event.type === "usage") {
+      const { inputTokens = 0, outputTokens = 0 } = this.#last.usage ?? {};
+      this.#last.usage = { inputTokens: inputTokens + event.inputTokens, outputTokens: outputTokens + event.outputTokens };
+      return true;
+    }
+    const tool: OpenTool | undefined = this.#tools.get(event.id);
+    const approval = tool?.approval && { approval: tool.approval };
+    const denied: boolean = tool?.approval?.approved === false;
+    if (event.type === "tool-call") {
+      this.#tools.set(event.id, { ...event, ...approval });
+      if (!denied) this.#show(event, { state: "input-available" });
+      return true;
+    }
+    const outcome = event.error === undefined ? { state: "output-available", output: event.result } : { state: "output-error", errorText: event.error };
+    if (tool && !denied) this.#show(tool, { ...outcome, ...approval });
+    return this.#tools.delete(event.id);
+  }
+
+  /** Adds or replaces the part of a tool call. */
+  #show(tool: ToolInvocation, state: object): void {
+    const { parts } = this.#last;
+    const at: number = parts.findIndex((p: Part): boolean => isTool(p) && p.toolCallId === tool.id);
+    parts[at < 0 ? parts.length : at] = toolPart(tool, state);
+  }
+}
+
+function inputParts(e: AnswerEvent): Part[] {
+  const text: string = textOf(e.mediaType, e.data);
+  return [...(e.mediaType === "" ? [] : [dataPart(e)]), ...(text === "" ? [] : [{ type: "text" as const, text }])];
+}
+
+/** Folds the events of a stream, in which a reset voids output and the output that remains valid follows again. */
+export class StreamFold {
+  #events: AnswerEvent[] = [];
+  #fold: Fold | undefined;
+
+  constructor(private readonly callId: string) {}
+
+  add(e: AnswerEvent): void {
+    const events: AnswerEvent[] = this.#events;
+    if (e.kind === "reset") {
+      this.#events = events.filter((x: AnswerEvent): boolean => x.kind === "input" || x.asked !== undefined);
+      this.#fold = undefined;
+    } else if (e.asked || ["input", "text", "data"].includes(e.kind)) {
+      const { originSeq } = e;
+      const last: AnswerEvent | undefined = events.at(-1);
+      // A retry asks the open question again, with a new id.
+      const repeats: boolean = e.asked !== undefined && last?.asked?.text === e.asked.text && last.attempt < e.attempt;
+      if (repeats) events.pop();
+      const at: number = originSeq === undefined ? events.length : events.findLastIndex((x: AnswerEvent): boolean => (x.originSeq ?? x.seq) <= originSeq) + 1;
+      if (repeats || at < events.length) this.#fold = undefined;
+      events.splice(at, 0, e);
+      this.#fold?.add(e);
+    }
+  }
+
+  /** See {@link Fold.answer}. */
+  answer(status: string): CallMessage {
+    if (!this.#fold) {
+      this.#fold = new Fold(this.callId);
+      for (const e of this.#events) this.#fold.add(e);
+    }
+    return this.#fold.answer(status);
+  }
+}

@@ -1,0 +1,62 @@
+// Reads the standard data events. An agent can write any bytes under their media types, so each reader checks the shape.
+import type { AnswerEvent } from "./answer.js";
+import { textOf } from "./content.js";
+import type { Question } from "./question.js";
+
+/** An agent's use of a tool. */
+export interface ToolInvocation {
+  id: string;
+  name: string;
+  arguments: unknown;
+}
+
+/** The result or the error of the tool call with the same id. */
+export interface ToolOutcome {
+  id: string;
+  result?: unknown;
+  error?: string;
+}
+
+/** The content of a standard data event. */
+export type StandardEvent =
+  | ({ type: "tool-call" } & ToolInvocation)
+  | ({ type: "tool-result" } & ToolOutcome)
+  | { type: "usage"; model: string; inputTokens: number; outputTokens: number };
+
+const fieldsOf = (value: unknown): Record<string, unknown> => Object(value) as Record<string, unknown>;
+
+function invocationOf(value: unknown): ToolInvocation | undefined {
+  const { id, name, arguments: given } = fieldsOf(value);
+  return typeof id === "string" && typeof name === "string" ? { id, name, arguments: given ?? {} } : undefined;
+}
+
+/** Parses JSON, and returns undefined if it is malformed. @internal */
+export function parsed(data: Uint8Array): unknown {
+  try {
+    return JSON.parse(textOf("", data));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the tool call, tool result or token counts of an event; undefined for any other event. */
+export function standardEventOf({ kind, mediaType, data }: AnswerEvent): StandardEvent | undefined {
+  const type: string | undefined = /^application\/vnd\.aether\.(tool-call|tool-result|usage)\+json$/.exec(mediaType)?.[1];
+  if (kind !== "data" || type === undefined) return undefined;
+  const value: unknown = parsed(data);
+  const { id, result, error, model, input_tokens: inputTokens, output_tokens: outputTokens } = fieldsOf(value);
+  if (type === "tool-call") {
+    const invocation: ToolInvocation | undefined = invocationOf(value);
+    return invocation && { type, ...invocation };
+  }
+  if (type === "tool-result" && typeof id === "string") {
+    return error === undefined || error === null ? { type, id, result: result ?? null } : { type, id, error: typeof error === "string" ? error : JSON.stringify(error) };
+  }
+  const counted = type === "usage" && typeof model === "string" && typeof inputTokens === "number" && typeof outputTokens === "number";
+  return counted ? { type, model, inputTokens, outputTokens } : undefined;
+}
+
+/** Returns the tool call that a question asks to approve or deny; undefined for any other question. */
+export function toolApprovalOf({ data, choices }: Question): ToolInvocation | undefined {
+  return choices.includes("approve") && choices.includes("deny") ? invocationOf(fieldsOf(data)["tool_call"]) : undefined;
+}
