@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/aether-gateway/gateway/internal/api/console"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
@@ -19,6 +20,7 @@ import (
 
 // credentials are the sources that authenticate clients.
 type credentials struct {
+	signIn   []*console.Provider
 	verifier *auth.Verifier
 	files    *auth.FileKeys // nil without key files
 	// published are the key sets of the providers and of auth.jwks_url.
@@ -47,6 +49,9 @@ func openCredentials(cfg *config.Config, log *slog.Logger, t *tlsfile.Server, fi
 	}
 	providers, problems := openProviders(cfg, log)
 	if len(problems) > 0 {
+		return nil, problems
+	}
+	if c.signIn, problems = signInProviders(cfg); len(problems) > 0 {
 		return nil, problems
 	}
 	for _, p := range providers {
@@ -148,6 +153,9 @@ func withCredentialProblems(cfg *config.Config, err error) error {
 	}
 	if !slices.ContainsFunc(problems, func(p config.Problem) bool { return strings.HasPrefix(p.Key, "auth.providers[") }) {
 		_, found := openProviders(cfg, nil)
+		if len(found) == 0 {
+			_, found = signInProviders(cfg)
+		}
 		problems = append(problems, found...)
 	}
 	if cfg.TLS.CertFile != "" && cfg.TLS.KeyFile != "" {

@@ -36,6 +36,8 @@ import (
 // guardedPaths has a path in the workspace shop for each endpoint below a route. A route that is in
 // neither table fails the test.
 var guardedPaths = map[string][]string{
+	"/console/agents/": {"/console/agents/shop"},
+
 	"/a2a/": {"/a2a/ag/shop/a/1/", "/a2a/ag/shop/a/1/message:send", "/a2a/tb/shop/a/message:stream"},
 	"/mcp/": {"/mcp/ws/shop", "/mcp/ag/shop/a/1"},
 }
@@ -43,6 +45,7 @@ var guardedPaths = map[string][]string{
 // publicRoutes need no credential of a caller, for the given reasons.
 var publicRoutes = map[string]string{
 	"/":                                      "the console's assets, and the exchange of a sign-in code in a small body",
+	"/console/signin":                        "a sign-in at an identity provider, in a small body and with a limit on failures",
 	"/.well-known/oauth-protected-resource":  "constant metadata",
 	"/.well-known/oauth-protected-resource/": "constant metadata",
 	"/files/":                                "a ticket from a session is the credential; test/files checks it",

@@ -50,6 +50,7 @@ type running struct {
 	servers  []*ops.Server
 	web      *server.Web
 	frontend *httpapi.Frontend
+	signIn   *console.SignIn
 	codes    *console.Codes
 	direct   *direct.Port // nil: HTTP calls reach other gateways through Redis
 	grpcAddr net.Addr
@@ -94,6 +95,7 @@ func (g *running) routes() map[string]http.Handler {
 		services[path] = g.web
 	}
 	services[file.Path] = http.HandlerFunc(g.web.ServeFiles)
+	g.mountChat(services)
 	g.mountMCP(services)
 	g.mountDirect(services)
 	return services
@@ -104,6 +106,7 @@ func (g *running) routes() map[string]http.Handler {
 func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *credentials) error {
 	cfg, log := g.cfg, g.log
 	g.backend = b
+	g.signIn.Use(c.verifier, c.signIn)
 	for _, name := range slices.Sorted(maps.Keys(b.checks)) {
 		g.health.Register(name, b.checks[name])
 	}

@@ -26,6 +26,8 @@ type Provider struct {
 	Scopes    []string
 	// JWKSURL replaces discovery. CAFile and TokenFile are for fetching the keys.
 	JWKSURL, CAFile, TokenFile string
+	// ClientID enables the console's sign-in, and Name labels its button.
+	Name, ClientID, ClientSecretFile string
 
 	Kinds []string
 	// UserNamespace is nil if the option is not set.
@@ -72,6 +74,9 @@ func (p *Provider) options() []option {
 		{"issuer", &p.Issuer},
 		{"audiences", &p.Audiences},
 		{"scopes", &p.Scopes},
+		{"name", &p.Name},
+		{"client_id", &p.ClientID},
+		{"client_secret_file", &p.ClientSecretFile},
 		{"jwks_url", &p.JWKSURL},
 		{"ca_file", &p.CAFile},
 		{"token_file", &p.TokenFile},

@@ -56,3 +56,6 @@ func (c *Caller) Cards(ctx context.Context) ([]card.Entry, error) {
 	}
 	return visible, err
 }
+
+// MaySend reports whether the caller may send to an address. It records no denial.
+func (c *Caller) MaySend(a address.Address) bool { return c.s.Router.Decide(&c.Principal, a).Allowed }
