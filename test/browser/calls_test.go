@@ -2,6 +2,7 @@ package browser
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
@@ -29,6 +30,8 @@ func (a *actor) serve(ctx context.Context, does string) {
 		option = client.ServeAttempts(2)
 	case "approve":
 		handler, option = approve, client.ServeResumable()
+	case "approve tool":
+		handler, option = approveTool, client.ServeResumable()
 	case "repeat":
 		handler = func(_ context.Context, call *client.Call) error {
 			_, err := call.WriteString(call.Text)
@@ -62,6 +65,16 @@ func approve(ctx context.Context, call *client.Call) error {
 		return err
 	}
 	return call.Sleep(ctx, time.Hour)
+}
+
+// approveTool asks the user whom the request names to approve a tool call.
+func approveTool(ctx context.Context, call *client.Call) error {
+	tool := json.RawMessage(`{"id":"1","name":"send_mail","arguments":{"to":"all"}}`)
+	if err := call.WriteData("", "application/vnd.aether.tool-call+json", tool); err != nil {
+		return err
+	}
+	_, err := call.Ask(ctx, "Send it?", client.AskData(map[string]any{"tool_call": tool}), client.AskChoices("approve", "deny"), client.AskApprovers(call.Text))
+	return err
 }
 
 // close cancels the actor's handlers and disconnects it.

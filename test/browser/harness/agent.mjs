@@ -28,6 +28,7 @@ export class Agent {
     return {
       id, text, history: Number(metadata.history),
       write: act('write'), data: act('data'), ask: act('ask'), fail: act('fail'), complete: act('complete'),
+      standard: (type, value) => act('data')(JSON.stringify(value), { mediaType: `application/vnd.aether.${type}+json` }),
       cancelled: async () => assert.equal((await this.#next('cancelled')).id, id),
     };
   }

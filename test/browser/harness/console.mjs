@@ -168,6 +168,17 @@ export class Console {
     await this.page.getByRole('navigation', { name: 'Conversations' }).getByRole('button', { name: other }).click();
   }
 
+  /** An entry in the chat's list of agents. */
+  agent(name) {
+    return this.page.getByRole('navigation', { name: 'Agents' }).getByRole('button', { name });
+  }
+
+  /** The texts, tool calls and files of the conversation, in their order. */
+  async outline() {
+    const texts = await this.get('chat-log').locator('.bubble-text, .markdown, summary, .file .name').allTextContents();
+    return texts.map((text) => text.replace(/\s+/g, ' ').trim()).filter(Boolean);
+  }
+
   bubble(direction, text) {
     return this.page.locator(`[data-testid=bubble][data-dir=${direction}]`).filter({ hasText: text });
   }

@@ -5,6 +5,7 @@ import './console.mjs';
 import './operate.mjs';
 import './administer.mjs';
 import './calls.mjs';
+import './people.mjs';
 import './markdown.mjs';
 import './inert.mjs';
 import './keyboard.mjs';

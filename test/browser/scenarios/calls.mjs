@@ -118,7 +118,7 @@ scenario('calls: a question is answered from another tab, and a new conversation
   assert.equal(fresh.history, 0);
   await first.shows(fresh, 'running', ['Who am I?']);
   assert.equal(await first.get('call').count(), 1);
-  await page.getByLabel('History').selectOption(`console:${agent.address}`);
+  await first.turnTo('What do I owe?');
   await first.shows(call, 'completed', [...asked, 'Savings', 'Nothing.']);
 });
 

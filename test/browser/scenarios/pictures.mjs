@@ -125,23 +125,29 @@ const answer = `Two kettles are **blue** and in stock:
 | Harbour | 1.2 l | 34.00 | 7 |
 | Lagoon | 1.7 l | 49.50 | 2 |
 
-To reserve one from a terminal, call the clerk:
-
-\`\`\`sh
-gateway call --as us::alice::cli --to ag::shop::clerk::1 \\
-  --text 'Reserve one Lagoon'
-\`\`\`
-
-The clerk holds a reservation until`;
+The Lagoon is the one for four cups.`;
 
 scenario('pictures of the chat', { context: { viewport: { width: 1280, height: 800 } } }, async ({ page }) => {
-  const agent = await Agent.enter('shop', 'serve', 'advisor');
-  const c = await Console.asUser(page, 'alice', 'shop');
-  await c.ask(agent.address, 'I am looking for a kettle.');
-  await (await agent.turn()).ask('Which colour would you like?');
-  await c.type('Blue, please.');
+  const enter = (name, does, description) => alone.enter(`ag::store::${name.toLowerCase()}::1`, does, { name, description });
+  const agent = new Agent(await enter('Advisor', 'serve', 'Finds and reserves products'));
+  await enter('Billing', 'repeat', 'Explains invoices and refunds');
+  await enter('Delivery', 'repeat', 'Tracks your orders');
+  const c = await Console.asUser(page, 'alice', 'store');
+  for (const [name, text] of [['Billing', 'Why was I charged twice?'], ['Delivery', 'Where is order 1042?'], ['Advisor', 'I need a blue kettle for four cups.']]) {
+    await c.agent(name).click();
+    await c.type(text);
+    await page.keyboard.press('Enter');
+    await page.getByRole('heading', { name: text }).waitFor();
+  }
+  const call = await agent.turn();
+  await call.standard('tool-call', { id: '1', name: 'search_catalogue', arguments: { product: 'kettle', colour: 'blue' } });
+  await call.standard('tool-result', { id: '1', result: ['Harbour', 'Lagoon'] });
+  await call.write(answer);
+  await call.ask('Shall I reserve one?');
+  await c.type('Yes, please.');
   await c.button('Reply').click();
-  await (await agent.turn()).write(answer);
-  await c.get('output').getByRole('table').waitFor();
+  await (await agent.turn()).standard('tool-call', { id: '2', name: 'reserve', arguments: { model: 'Lagoon' } });
+  await c.says('tool', 'running');
+  await page.locator('.talk .badge').waitFor({ state: 'detached' });
   await shoot(page, 'chat');
 });

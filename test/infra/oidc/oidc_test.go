@@ -117,8 +117,8 @@ func startProvider(t *testing.T) string {
 }
 
 type gateway struct {
-	addr, config string
-	environ      []string
+	addr, http, config string
+	environ            []string
 }
 
 func startGateway(t *testing.T, config string) *gateway {
@@ -129,7 +129,7 @@ func startGateway(t *testing.T, config string) *gateway {
 	g.environ = append(slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "AETHER_") }), "AETHER_DATA_DIR="+dir)
 	cmd := exec.Command(testservices.Gateway(t), "dev", "--config", g.config, "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0")
 	cmd.Env = g.environ
-	_, err := fmt.Sscanf(start(t, cmd), "grpc=%s", &g.addr)
+	_, err := fmt.Sscanf(start(t, cmd), "grpc=%s http=%s", &g.addr, &g.http)
 	check(t, err)
 	return g
 }

@@ -1,5 +1,6 @@
 import { Code, ConnectError, createClient, type Client, type Interceptor } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
+import { AetherError } from "@aether-gateway/sdk";
 import { Admin } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 
 export type Operator = Client<typeof Admin>;
@@ -15,6 +16,7 @@ export function operator(token: string): Operator {
 
 /** A failure as people read it. */
 export function reasonOf(e: unknown): string {
+  if (e instanceof AetherError) return e.message;
   const c = ConnectError.from(e);
   switch (c.code) {
     case Code.Unauthenticated:

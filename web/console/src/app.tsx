@@ -3,6 +3,7 @@ import { operator } from "./admin.ts";
 import { Chat } from "./chat.tsx";
 import { exchange, forgetAll, takeLink, useCredential, type SignInLink } from "./credentials.ts";
 import { plain } from "./format.ts";
+import { promptNextTime } from "./oidc.ts";
 import { Page } from "./page.tsx";
 import { href, replace, useRoute } from "./route.ts";
 import { sections } from "./sections.ts";
@@ -19,10 +20,10 @@ export interface Parts {
 export const shownView = (chosen: string | undefined, operates: boolean): string => chosen ?? (operates ? "live" : "chat");
 
 /** The page. link is the one that signs in, if it was opened by one. */
-export function App({ link, parts = { operator } }: { link: SignInLink | undefined; parts?: Parts }) {
+export function App({ link, signingIn, parts = { operator } }: { link: SignInLink | undefined; signingIn?: Promise<void> | undefined; parts?: Parts }) {
   const ops = useCredential("operator");
   const user = useCredential("user");
-  const [exchanging, setExchanging] = useState((link?.code ?? "") !== "");
+  const [exchanging, setExchanging] = useState(signingIn !== undefined || (link?.code ?? "") !== "");
   const [error, setError] = useState(link?.error ?? "");
   const route = useRoute();
   const view = shownView(route.path[0], ops !== undefined);
@@ -32,11 +33,13 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
   const main = useRef<HTMLElement>(null);
 
   useEffect(() => {
+    const finish = (work: Promise<void>) => work.catch((e: unknown) => setError(e instanceof Error ? e.message : String(e))).finally(() => setExchanging(false));
+    if (signingIn) void finish(signingIn);
     const follow = ({ code, error: bad }: SignInLink) => {
       setError(bad);
       if (code === "") return;
       setExchanging(true);
-      exchange(code).catch((e: unknown) => setError(e instanceof Error ? e.message : String(e))).finally(() => setExchanging(false));
+      void finish(exchange(code));
     };
     if (link) follow(link);
     const turn = () => {
@@ -69,6 +72,7 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
   const leave = () => {
     talk?.close(true);
     forgetAll();
+    if (user?.provider || ops?.provider) promptNextTime();
     // Whoever comes next begins at the view that their credential is for.
     replace("");
   };
@@ -76,7 +80,7 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
   if (exchanging || (!ops && !user)) return <Welcome error={error} busy={exchanging} admin={parts.operator} />;
   const needed = view === "chat" ? !talk : !admin;
   return (
-    <div class="shell">
+    <div class={ops ? "shell" : "shell no-menu"}>
       <a class="skip" href={`#/${view}`} onClick={(e) => { e.preventDefault(); main.current?.focus(); }}>Skip to content</a>
       <header class="top">
         <p class="brand">
@@ -86,26 +90,27 @@ export function App({ link, parts = { operator } }: { link: SignInLink | undefin
         <div class="who">
           <span class="who-name" title={[ops && `operator ${ops.subject}`, user && `user ${user.user}`].filter(Boolean).map((s) => plain(String(s))).join(", ")}>
             {ops ? <span><i class="dot tone-accent" /><bdi>{plain(ops.subject || "operator")}</bdi></span> : null}
-            {user ? <span><i class="dot tone-blue" /><bdi>{plain(user.user)}</bdi></span> : null}
+            {user ? <span><i class="dot tone-blue" /><bdi>{plain(user.provider?.name ?? user.user)}</bdi></span> : null}
           </span>
+          {!ops && view !== "chat" ? <a href={href(["chat"])}>Chat</a> : null}
           <Theme />
           <button type="button" class="small" data-testid="signout" onClick={leave}>Sign out</button>
         </div>
       </header>
-      <nav aria-label="Views" class="views">
+      {ops ? <nav aria-label="Views" class="views">
         {sections.map((v) => (
           <a key={v.name} href={href([v.name])} class={v.first ? "first" : undefined} aria-current={view === v.name ? "page" : undefined}>
             <svg viewBox="0 0 24 24" aria-hidden="true"><path d={v.icon} /></svg>{v.title}
             {v.name === "chat" && view !== "chat" && talk ? <Unread talk={talk} /> : null}
           </a>
         ))}
-      </nav>
+      </nav> : null}
       <main ref={main} tabIndex={-1}>
         {error ? <p class="trouble" role="alert">{plain(error)}</p> : null}
         {needed ? <Need role={view === "chat" ? "user" : "operator"} admin={parts.operator} /> : null}
         {admin && View ? <View key={`${place} ${ops?.token}`} admin={admin} route={route} /> : null}
         {admin && !View && view !== "chat" ? <Page id="unknown" title="Not found" about="The console has no view at this URL.">{null}</Page> : null}
-        {!needed && view === "chat" && talk ? <Chat talk={talk} admin={admin} /> : null}
+        {!needed && view === "chat" && talk ? <Chat key={talk.credential.user} talk={talk} /> : null}
       </main>
       <Offline />
     </div>

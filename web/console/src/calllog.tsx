@@ -1,12 +1,13 @@
 import type { Progress } from "@aether-gateway/sdk";
 import type { ComponentChildren } from "preact";
-import { QuestionData } from "./content.tsx";
-import { line, plain } from "./format.ts";
+import { Choices, Subject } from "./asking.tsx";
+import { plain } from "./format.ts";
 import { Markdown, Scrollable } from "./markdown.tsx";
 import { ProgressReport } from "./messagelog.tsx";
 import type { FollowedCall, Question, Thread } from "./thread.ts";
+import { ToolCard } from "./toolcard.tsx";
 import type { Passage } from "./transcript.ts";
-import { Empty, Name, Time } from "./ui.tsx";
+import { Name, Time } from "./ui.tsx";
 
 interface Props {
   thread: Thread;
@@ -21,14 +22,6 @@ interface Props {
 
 /** Shows the calls of a conversation. */
 export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose }: Props) {
-  if (thread.calls.length === 0 && thread.sending.length === 0) {
-    return (
-      <Empty title="No calls yet.">
-        <p>Ask <Name text={thread.address} /> something. The gateway stores the answer, so you can return to it from any tab.</p>
-        <p>If this agent does not serve calls, choose Messages.</p>
-      </Empty>
-    );
-  }
   return (
     <>
       {thread.hasEarlier ? <button type="button" class="small earlier" onClick={loadEarlier}>Show earlier calls</button> : null}
@@ -50,10 +43,10 @@ function Call({ call, progress, sendAsMessage, choose }: { call: FollowedCall; p
   return (
     // aria-busy keeps a screen reader from reading each token.
     <div class="call" data-testid="call" data-id={t.id} data-status={t.status} aria-busy={t.working}>
-      {t.passages.map((p, i) => (
+      {t.passages.map((p, i) => p.tool ? <ToolCard key={`${i}${p.kind}`} tool={p.tool} transcript={t} /> : (
         <Bubble key={`${i}${p.kind}`} passage={p}>
           {i === 0 ? <p class="bubble-foot"><Time ms={t.at} /></p> : null}
-          {p === t.question ? <Choices choices={p.asked?.choices ?? []} choose={choose && ((choice) => choose({ call, id: p.seq, text: p.text }, choice))} /> : null}
+          {p === t.question && p.asked ? <Choices asked={p.asked} choose={choose && ((choice) => choose({ call, id: p.seq, text: p.text }, choice))} /> : null}
         </Bubble>
       ))}
       {t.working && progress ? <ProgressReport progress={progress} /> : null}
@@ -71,7 +64,7 @@ function Bubble({ passage: p, children }: { passage: Passage; children: Componen
     <div class={input ? "bubble out" : `bubble in ${p.kind}`} data-testid={p.kind}>
       {p.kind === "question" ? <p class="label">Question</p> : null}
       {input ? <p class="bubble-text"><bdi>{plain(p.text)}</bdi></p> : <Markdown text={p.text} />}
-      {p.asked?.data === undefined ? null : <QuestionData data={p.asked.data} />}
+      {p.asked ? <Subject asked={p.asked} /> : null}
       {p.asked?.approvers.length ? <p class="note">Only these users may reply: <Name text={p.asked.approvers.join(", ")} /></p> : null}
       {p.attachments.map((a, i) => (
         <details key={`${i}${a.name}`} class="attachment">
@@ -82,17 +75,6 @@ function Bubble({ passage: p, children }: { passage: Passage; children: Componen
       {p.omitted > 0 ? <p class="note">Further parts are not shown: {p.omitted}.</p> : null}
       {children}
     </div>
-  );
-}
-
-function Choices({ choices, choose }: { choices: readonly string[]; choose: ((choice: string) => void) | undefined }) {
-  if (choices.length === 0) return null;
-  return (
-    <fieldset class="buttons choices" aria-label="Choices">
-      {[...new Set(choices)].map((choice) => (
-        <button key={choice} type="button" class="small" disabled={!choose} onClick={() => choose?.(choice)}><bdi>{line(choice, 256)}</bdi></button>
-      ))}
-    </fieldset>
   );
 }
 
@@ -118,7 +100,7 @@ function statusOf({ transcript: t, disconnected, queueReason, error }: FollowedC
     case "rejected":
       return ["red", `Failed: ${t.reason || "the agent gave no reason"}`];
     case "waiting_input":
-      return ["amber", t.question === undefined ? "Paused." : "Waiting for your reply."];
+      return ["amber", t.question === undefined ? "Paused." : t.question.asked?.approvers.length ? "Waiting for an approver." : "Waiting for your reply."];
     default:
       return ["amber", `The call’s status is “${t.status.replaceAll("_", " ")}”.`];
   }
@@ -133,7 +115,7 @@ function Status({ call, sendAsMessage }: { call: FollowedCall; sendAsMessage: ()
   return (
     <div class={`call-status${queued ? " delayed" : ""}${tone === "red" ? " bad-text" : ""}`} data-testid="call-status">
       <p><i class={`dot tone-${tone}`} /><bdi>{plain(text)}</bdi></p>
-      {queued && !t.started && t.attempt === 1 && t.passages.length === 1 ? (
+      {queued && !t.started && t.attempt === 1 && t.passages.length === 1 && !call.queueReason.includes("launching") ? (
         <p class="note">An agent that serves no calls never answers. <button type="button" class="small" onClick={sendAsMessage}>Use a message instead</button></p>
       ) : null}
     </div>

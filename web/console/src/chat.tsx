@@ -1,13 +1,16 @@
 import { AetherError } from "@aether-gateway/sdk";
 import { useEffect, useState } from "preact/hooks";
-import type { Operator } from "./admin.ts";
-import { line } from "./format.ts";
+import { Request } from "./asking.tsx";
+import { ChatHead } from "./chathead.tsx";
+import { agentName } from "./directory.ts";
 import { Pane } from "./pane.tsx";
-import { usePoll } from "./poll.ts";
+import { ProviderButton } from "./providers.tsx";
+import { Sidebar } from "./sidebar.tsx";
 import type { Talk } from "./talk.ts";
 import { signIn, signOut } from "./credentials.ts";
-import { Address, Badge, Field, Name, Trouble, useKept } from "./ui.tsx";
-import { useDirectory } from "./usecalls.ts";
+import { Badge, Field, Trouble } from "./ui.tsx";
+import { useAgents, useDirectory } from "./usecalls.ts";
+import { useSelection } from "./useselection.ts";
 
 /** Redraws whenever the talk changes. */
 function useTalk(talk: Talk): void {
@@ -15,74 +18,59 @@ function useTalk(talk: Talk): void {
   useEffect(() => talk.listen(() => redraw((n) => n + 1)), [talk]);
 }
 
-const said: Record<Talk["link"]["state"], string> = { connecting: "connecting", connected: "connected", reconnecting: "reconnecting", closed: "not connected" };
-
 /** Talking to agents as a user. */
-export function Chat({ talk, admin }: { talk: Talk; admin: Operator | undefined }) {
+export function Chat({ talk }: { talk: Talk }) {
   useTalk(talk);
-  const [to, setTo] = useKept(`chat.to.${talk.credential.user}`, "");
-  const agents = useAgents(admin, talk.workspace);
-  const { directory, announce } = useDirectory(talk.session, talk.workspace);
-  const other = to.trim();
-  const others = [...new Set([...(directory?.conversations.map((c) => c.address) ?? []), ...talk.history.others(), ...agents])];
-  const { link } = talk;
+  const { value: agents, error: agentsError } = useAgents(talk);
+  const { directory, error, announce } = useDirectory(talk.session, talk.workspace);
+  const selection = useSelection(talk, directory);
+  const [listsShown, showLists] = useState(false);
+  const usual = directory?.conversations[0]?.target ?? talk.history.others()[0] ?? agents?.[0]?.address;
+  const connected = talk.link.state === "connected";
 
   useEffect(() => {
-    // Begin with the newest conversation, or else with a connected agent.
-    if (to === "" && directory?.ready && others[0] !== undefined) setTo(others[0]);
-  }, [others[0], directory?.ready]);
+    // Begin with the newest conversation, or else with the first agent.
+    if (selection.to === "" && directory?.ready && usual !== undefined) selection.setTo(usual);
+  }, [usual, directory?.ready]);
 
   return (
     <div class="view chat" data-testid="view-chat">
       <h1 class="sr">Chat</h1>
-      <div class="chat-top">
-        <p class="status-line" role="status" data-testid="chat-state">
-          <i class={`dot tone-${link.state === "connected" ? "green" : link.state === "closed" ? "red" : "amber pulse"}`} />
-          {link.state === "connected" ? <>connected as <Name text={talk.address} /></> : `${said[link.state]}${link.error ? `: ${line(link.error)}` : ""}`}
-        </p>
-        {link.state === "closed" ? (
-          <span class="buttons">
-            <button type="button" class="small" onClick={() => void talk.open()}>Reconnect</button>
-            <button type="button" class="small" onClick={() => signOut("user")}>Use another token</button>
-          </span>
-        ) : null}
-        <Workspace talk={talk} />
-      </div>
-      {talk.expiring ? <Renewal talk={talk} /> : null}
-      <div class="chat-body">
-        <nav class="talks" aria-label="Conversations">
-          <p class="label">Conversations</p>
-          {others.length === 0 ? <p class="note">No conversations yet. Enter an address below.</p> : null}
-          <ul>
-            {others.slice(0, 50).map((a) => (
-              <li key={a}>
-                <button type="button" class={a === other ? "talk here" : "talk"} aria-current={a === other ? "true" : undefined} onClick={() => setTo(a)}>
-                  {admin ? <i class={`dot tone-${agents.includes(a) ? "green" : "grey"}`} title={agents.includes(a) ? "connected" : "not connected"} /> : null}
-                  <Address text={a} />
-                  {talk.unread.get(a) ? <span class="unread" aria-label={`${talk.unread.get(a)} new`}>{talk.unread.get(a)}</span> : null}
-                </button>
-              </li>
-            ))}
-          </ul>
-        </nav>
-        <Pane talk={talk} directory={directory} announce={announce} to={to} setTo={setTo} suggestions={others} />
+      <Notice talk={talk} />
+      {directory?.requests.length ? (
+        <div class="requests">{directory.requests.map((q) => <Request key={`${q.callId} ${q.id}`} question={q} agents={agents} done={announce} />)}</div>
+      ) : null}
+      <div class={listsShown ? "chat-body lists-shown" : "chat-body"}>
+        <div class="talks">
+          <button type="button" class="small narrow-only" onClick={() => showLists(false)}>Back to the conversation</button>
+          <Sidebar
+            talk={talk} agents={agents} directory={directory} error={connected && talk.workspace !== "" ? error || agentsError : ""} selection={selection}
+            showMore={() => { directory?.extend(); announce(); }} chosen={() => showLists(false)}
+          />
+          <Workspace talk={talk} />
+        </div>
+        <div class="talking">
+          <ChatHead talk={talk} selection={selection} name={agentName(agents, selection.address)} announce={announce} showLists={() => showLists(true)} />
+          <Pane talk={talk} directory={directory} announce={announce} selection={selection} agents={agents} />
+        </div>
       </div>
     </div>
   );
 }
 
-/** The agents that are connected, if an operator has signed in, too. */
-function useAgents(admin: Operator | undefined, workspace: string): readonly string[] {
-  const { value } = usePoll(
-    async (signal) => {
-      if (!admin || workspace === "") return [];
-      const answer = await admin.listSessions({ workspace, kind: "agent", pageSize: 50 }, { signal });
-      return answer.sessions.map((s) => s.identity);
-    },
-    5000,
-    [admin, workspace],
+/** Offers a way to continue when the session has ended or is about to end. */
+function Notice({ talk }: { talk: Talk }) {
+  const { provider } = talk.credential;
+  const closed = talk.link.state === "closed";
+  if (!closed && !talk.expiring) return null;
+  if (!closed && !provider) return <Renewal talk={talk} />;
+  return (
+    <div class="renewal">
+      <p>{closed ? "The session has ended." : "Your sign-in expires soon."}</p>
+      {closed ? <button type="button" class="small" onClick={() => void talk.open()}>Reconnect</button> : null}
+      {provider ? <ProviderButton small issuer={provider.issuer} label="Sign in again" /> : <button type="button" class="small" onClick={() => signOut("user")}>Use another token</button>}
+    </div>
   );
-  return value ?? [];
 }
 
 /** What is said where no workspace is. */

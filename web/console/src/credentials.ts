@@ -10,6 +10,17 @@ export interface Credential {
   workspaces: string[];
   /** Milliseconds; 0 if the token does not say. */
   expiresAt: number;
+  provider?: ProviderSignIn;
+}
+
+/** The result of a sign-in at an identity provider, whose token has none of the gateway's claims. */
+export interface ProviderSignIn {
+  issuer: string;
+  /** The refresh token; "" if the provider gave none. */
+  refresh: string;
+  /** The user's name for display. */
+  name: string;
+  workspaces: string[];
 }
 
 export type Role = "operator" | "user";
@@ -95,14 +106,18 @@ const changed = new EventTarget();
 export function credential(role: Role): Credential | undefined {
   const stored = kept.get(names[role]);
   if (stored === "") return undefined;
-  const [token = "", user = ""] = stored.split("\n");
+  const [token = "", user = "", details = ""] = stored.split("\n");
   const c = credentialOf(token);
+  if (details !== "") {
+    const provider = JSON.parse(details) as ProviderSignIn;
+    return { ...c, user, workspaces: provider.workspaces, provider };
+  }
   return user === "" ? c : { ...c, user };
 }
 
 /** Signs in; user names whose token it is, if it does not say so itself. */
-export function signIn(role: Role, token: string, user = ""): void {
-  kept.set(names[role], user === "" ? token : `${token}\n${user}`);
+export function signIn(role: Role, token: string, user = "", provider?: ProviderSignIn): void {
+  kept.set(names[role], [token, user, provider ? JSON.stringify(provider) : ""].join("\n").trimEnd());
   changed.dispatchEvent(new Event("change"));
 }
 

@@ -1,20 +1,28 @@
-import type { Session, TaskInfo } from "@aether-gateway/sdk";
+import { AetherError, type Conversation, type OpenQuestion, type Session, type TaskInfo } from "@aether-gateway/sdk";
 
-/** A stored conversation of the user with one address. */
-export interface Conversation {
-  contextId: string;
+/** An agent or a pool that the user may call. */
+export interface Agent {
   address: string;
-  /** The time of its newest call, in milliseconds. */
-  at: number;
+  name: string;
+  description: string;
 }
 
-/** Marks the console's context ids, so that it leaves the conversations of other applications alone. */
+export async function listAgents(token: string, workspace: string, signal: AbortSignal): Promise<Agent[]> {
+  const response: Response = await fetch(`/console/agents/${encodeURIComponent(workspace)}`, { headers: { authorization: `Bearer ${token}` }, credentials: "omit", signal });
+  if (!response.ok) throw new AetherError("CLIENT_CONNECTION", `The agents could not be listed: ${await response.text()}`);
+  return (await response.json()) as Agent[];
+}
+
+/** Returns the name of a listed agent, or else the implementation in its address. */
+export const agentName = (agents: readonly Agent[] | undefined, address: string): string =>
+  agents?.find((a) => a.address === address)?.name ?? /^(?:ag|tu|tb)::.+?::(.+?)(?:::|$)/.exec(address)?.[1] ?? address;
+
+/** Marks the context ids that the console makes. */
 const prefix = "console:";
 /** The gateway's limit. */
 const maxContextBytes = 256;
-/** The tasks that the first listing reads, and each later one. */
-const firstListing = 500;
-const laterListing = 50;
+/** The tasks and questions that a listing reads, and the conversations of one page. */
+const listed = 50;
 
 /** Returns 128 random bits. Pages that are served over plain HTTP lack crypto.randomUUID. */
 export const randomId = (): string => Array.from(crypto.getRandomValues(new Uint8Array(16)), (b) => b.toString(16).padStart(2, "0")).join("");
@@ -27,28 +35,41 @@ export function firstContext(address: string): string {
   return new TextEncoder().encode(prefix + address).length <= maxContextBytes ? prefix + address : newContext();
 }
 
-/** The user's conversations in one workspace, derived from the user's newest tasks. */
+async function take<T>(items: AsyncIterable<T>, limit: number): Promise<T[]> {
+  const taken: T[] = [];
+  for await (const item of items) if (taken.push(item) >= limit) break;
+  return taken;
+}
+
+/** The user's conversations, calls and open questions in one workspace. */
 export class Directory {
-  /** Newest first; at most one for each task of the first listing. The oldest are dropped. */
+  /** Last used first. */
   conversations: readonly Conversation[] = [];
-  /** The console's calls in the last listing, newest first. */
+  hasMore = false;
+  /** The newest calls, newest first. */
   calls: readonly TaskInfo[] = [];
+  /** The open questions that are in none of the user's conversations. */
+  requests: readonly OpenQuestion[] = [];
   /** The first listing has succeeded or failed. */
   ready = false;
-  #listed = false;
+  #limit = listed;
 
-  constructor(private readonly session: Pick<Session, "tasks">) {}
+  constructor(private readonly session: Pick<Session, "tasks" | "conversations" | "questions">) {}
 
-  /** Lists the newest tasks again. */
+  /** Makes later listings read one more page of conversations. */
+  extend(): void {
+    this.#limit += listed;
+  }
+
   async refresh(): Promise<void> {
+    const { session } = this;
+    const limit: number = this.#limit;
     try {
-      const tasks = await this.session.tasks({ limit: this.#listed ? laterListing : firstListing });
-      this.#listed = true;
-      this.calls = tasks.filter((t) => t.call && t.contextId.startsWith(prefix));
-      const listed = this.calls.map((t) => ({ contextId: t.contextId, address: t.targetTopic, at: Number(t.createdAt) * 1000 }));
-      const newest = new Map<string, Conversation>();
-      for (const c of [...listed, ...this.conversations]) if (!newest.has(c.contextId)) newest.set(c.contextId, c);
-      this.conversations = [...newest.values()].slice(0, firstListing);
+      const [tasks, conversations, questions] = await Promise.all([session.tasks({ limit: listed }), take(session.conversations(), limit + 1), take(session.questions(), listed)]);
+      this.calls = tasks.filter((t) => t.call);
+      this.conversations = conversations.slice(0, limit);
+      this.hasMore = conversations.length > limit;
+      this.requests = questions.filter((q) => q.contextId === "");
     } finally {
       this.ready = true;
     }

@@ -1,57 +1,34 @@
-import { useEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { CallLog } from "./calllog.tsx";
-import { kept } from "./credentials.ts";
-import { type Conversation, type Directory, firstContext, newContext } from "./directory.ts";
-import { line, time } from "./format.ts";
+import { type Agent, agentName, type Directory } from "./directory.ts";
+import { line } from "./format.ts";
 import { MessageLog } from "./messagelog.tsx";
 import { useScroll } from "./scroll.ts";
 import type { Talk } from "./talk.ts";
 import type { FollowedCall, Question } from "./thread.ts";
 import { Empty, Field, Name, Trouble } from "./ui.tsx";
 import { useThread } from "./usecalls.ts";
-
-type Mode = "calls" | "messages";
-
-/** Reports whether an address, or the start of one, can take calls. */
-const takesCalls = (address: string): boolean => !address.includes("::") || /^(?:ag|tu|tb)::/.test(address);
-
-/** Keeps a choice for this tab, under a name that may change between drawings. It is "" until the user chooses. */
-function useChoice(name: string): [string, (value: string) => void] {
-  const [, redraw] = useState(0);
-  const key = `aether.console.chat.${name}`;
-  return [kept.get(key), (value) => {
-    kept.set(key, value);
-    redraw((n) => n + 1);
-  }];
-}
+import { type Mode, type Selection, takesCalls } from "./useselection.ts";
 
 interface Props {
   talk: Talk;
   directory: Directory | undefined;
   /** Notifies the directory and the other tabs of a change. */
   announce: () => void;
-  /** The address as it was typed. */
-  to: string;
-  setTo: (to: string) => void;
-  suggestions: readonly string[];
+  selection: Selection;
+  agents: readonly Agent[] | undefined;
 }
 
 /** Shows the calls or the messages with one address, and the form that adds to them. */
-export function Pane({ talk, directory, announce, to, setTo, suggestions }: Props) {
-  const address = to.trim();
+export function Pane({ talk, directory, announce, selection, agents }: Props) {
+  const { to, setTo, address, calls, contextId, setMode: chooseMode } = selection;
   const entries = talk.history.entries.filter((e) => e.with === address);
-  const conversations = directory?.conversations.filter((c) => c.address === address) ?? [];
-
-  const [chosenMode, chooseMode] = useChoice(`mode ${talk.credential.user} ${address}`);
-  const usualMode = entries.length > 0 && conversations.length === 0 ? "messages" : "calls";
-  const calls = takesCalls(address) && (chosenMode || usualMode) === "calls";
-
-  const [chosenContext, chooseContext] = useChoice(`context ${talk.credential.user} ${address}`);
-  const first = useMemo(() => firstContext(address), [address]);
-  const contextId = chosenContext || (conversations[0]?.contextId ?? first);
   const thread = useThread(talk.session, directory, calls ? address : "", contextId);
 
   const [text, setText] = useState("");
+  /** The user has sent the draft before the chat was ready for it. */
+  const [deferred, setDeferred] = useState(false);
+  const [problem, setProblem] = useState("");
   const box = useRef<HTMLTextAreaElement>(null);
   /** The question that was shown when the user began to type. */
   const draftFor = useRef<Question>();
@@ -63,20 +40,27 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
   }, [talk, address, calls]);
 
   const closed = talk.link.state === "closed";
-  const canSend = address !== "" && text.trim() !== "" && !closed && (!calls || thread !== undefined);
+  const canSend = text.trim() !== "";
+  const ready = talk.session !== undefined && (!calls || thread !== undefined);
+  /** The chat has not yet chosen its first recipient. */
+  const choosing = !directory?.ready || (agents === undefined && talk.workspace !== "");
   const canStop = !closed && (thread?.open.length ?? 0) > 0;
   const question = thread?.question;
 
   const send = async () => {
-    if (!canSend) return;
+    const obstacle = closed ? "The message was not sent, because the session has ended." : address === "" && !choosing ? "Choose an agent first." : "";
+    setProblem(canSend ? obstacle : "");
+    setDeferred(canSend && obstacle === "" && !ready);
+    if (!canSend || obstacle !== "" || !ready) return;
     setText("");
     box.current?.focus();
     log.toEnd();
-    chooseMode(calls ? "calls" : "messages");
     if (!thread) {
+      chooseMode("messages");
       await talk.send(address, text);
       return;
     }
+    selection.open(address, contextId);
     const begun = draftFor.current;
     draftFor.current = undefined;
     const answered = begun && thread.calls.includes(begun.call) ? begun : question;
@@ -84,6 +68,13 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
     if (!(await thread.send(text, answered))) setText((typed) => (typed === "" ? text : `${text}\n${typed}`));
     announce();
   };
+  useEffect(() => {
+    if (deferred && (ready || closed || agents?.length === 0)) void send();
+  }, [deferred, ready, closed, choosing]);
+  useEffect(() => {
+    // A button has opened this conversation. On a touch screen the focus would cover it with the keyboard.
+    if (document.activeElement?.matches("body, button") && matchMedia("(hover: hover)").matches) box.current?.focus();
+  }, [contextId]);
   const choose = async (asked: Question, choice: string) => {
     box.current?.focus();
     log.toEnd();
@@ -106,17 +97,21 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
     // The button has gone.
     if (!thread?.hasEarlier) log.ref.current?.focus({ preventScroll: true });
   };
-  const begin = () => {
-    chooseContext(newContext());
-    box.current?.focus();
-  };
 
   const content = () => {
     if (address === "") {
-      return <Empty title="Choose a recipient."><p>Enter an agent’s address in “To”, such as <code>ag::demo::greeter::1</code>.</p></Empty>;
+      return <Empty title="Choose an agent."><p>Select one from the list, or enter an address in “To”, such as <code>ag::demo::greeter::1</code>.</p></Empty>;
     }
     if (!calls) return <MessageLog address={address} entries={entries} progress={talk.progress.get(address)} />;
     if (!thread || !(thread.loaded || thread.sending.length > 0)) return closed || thread?.error ? null : <Empty title="Loading…" />;
+    if (thread.calls.length + thread.sending.length === 0) {
+      return (
+        <Empty title={`Ask ${line(agentName(agents, address))}`}>
+          <p><Name text={agents?.find((a) => a.address === address)?.description ?? ""} /></p>
+          <p class="note">No calls yet. Your conversation is stored, so you can return to it from any device.</p>
+        </Empty>
+      );
+    }
     return (
       <CallLog
         thread={thread} progress={[...talk.progress.values()]} loadEarlier={() => void loadEarlier()} sendAsMessage={(c) => void sendAsMessage(c)}
@@ -126,7 +121,7 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
   };
 
   return (
-    <div class="talking">
+    <>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a keyboard scrolls only what has the focus */}
       <div class="chat-log" role="log" aria-label={address ? `Conversation with ${address}` : "Conversation"} data-testid="chat-log" tabIndex={0} ref={log.ref}>
         {content()}
@@ -140,22 +135,17 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
       >
         <div class="compose-to">
           <Field label="To" value={to} maxLength={256} placeholder="ag::demo::greeter::1" list="agents" onInput={(e) => setTo(e.currentTarget.value)} />
-          <datalist id="agents">{suggestions.map((a) => <option key={a} value={a} />)}</datalist>
+          <datalist id="agents">{agents?.map((a) => <option key={a.address} value={a.address} />)}</datalist>
           <Modes mode={calls ? "calls" : "messages"} choose={chooseMode} takesCalls={takesCalls(address)} unread={talk.unread.get(address) ?? 0} />
-          <div class="compose-actions">
-            {calls ? <Conversations all={conversations} current={contextId} choose={chooseContext} /> : null}
-            {thread?.calls.length ? <button type="button" class="small quiet" onClick={begin}>New conversation</button> : null}
-            {!calls && entries.length > 0 ? <button type="button" class="small quiet" onClick={() => talk.forget(address)}>Clear conversation</button> : null}
-          </div>
         </div>
-        <Trouble text={thread?.error ?? ""} id="call-error" />
+        <Trouble text={problem || (thread?.error ?? "")} id="call-error" />
         {question === undefined ? null : <p class="replying" id="replying">Replying to: <Name text={line(question.text)} /></p>}
         <div class="compose-text">
           <label class="field grow">
             <span class="label">Message</span>
             <textarea
-              ref={box} rows={2} value={text} aria-describedby={question === undefined ? undefined : "replying"}
-              placeholder={canStop ? "Enter to send, Esc to stop" : "Enter to send, Shift+Enter for a new line"}
+              ref={box} rows={1} enterkeyhint="send" value={text} aria-describedby={question === undefined ? undefined : "replying"}
+              placeholder={canStop ? "Esc to stop" : "Write a message"}
               onInput={(e) => {
                 if (text === "") draftFor.current = question;
                 setText(e.currentTarget.value);
@@ -170,10 +160,10 @@ export function Pane({ talk, directory, announce, to, setTo, suggestions }: Prop
             />
           </label>
           {canStop ? <button type="button" onClick={() => void stop()}>Stop</button> : null}
-          <button type="submit" class="primary" disabled={!canSend}>{question === undefined ? "Send" : "Reply"}</button>
+          <button type="submit" class="primary" disabled={!canSend}>{deferred ? "Sending…" : question === undefined ? "Send" : "Reply"}</button>
         </div>
       </form>
-    </div>
+    </>
   );
 }
 
@@ -187,16 +177,5 @@ function Modes(p: { mode: Mode; choose: (mode: Mode) => void; takesCalls: boolea
         Messages{p.unread > 0 ? <span class="unread">{p.unread}<span class="sr"> new</span></span> : null}
       </button>
     </fieldset>
-  );
-}
-
-/** Chooses among the conversations with one address, if there is another than the current one. */
-function Conversations({ all, current, choose }: { all: readonly Conversation[]; current: string; choose: (contextId: string) => void }) {
-  if (all.every((c) => c.contextId === current)) return null;
-  return (
-    <select aria-label="History" value={current} onChange={(e) => choose(e.currentTarget.value)}>
-      {all.some((c) => c.contextId === current) ? null : <option value={current}>New</option>}
-      {all.map((c) => <option key={c.contextId} value={c.contextId}>Last used {time(c.at)}</option>)}
-    </select>
   );
 }

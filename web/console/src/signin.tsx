@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { operator, reasonOf } from "./admin.ts";
 import { claimsOf, credentialOf, kindOf, signIn, type Role } from "./credentials.ts";
+import { ProviderButtons, useProviders } from "./providers.tsx";
 import { Field, Trouble } from "./ui.tsx";
 
 /**
@@ -78,6 +79,7 @@ export function SignIn({ role, error = "", admin }: { role: Role | "any"; error?
 
 /** Where the view needs a credential that is not there. */
 export function Need({ role, admin }: { role: Role; admin: typeof operator }) {
+  const providers = useProviders();
   return (
     <div class="view" data-testid={`need-${role}`}>
       <section class="panel need">
@@ -87,6 +89,7 @@ export function Need({ role, admin }: { role: Role; admin: typeof operator }) {
             ? <><code>gateway token create --kind operator</code> creates one; <code>gateway console</code> prints a link that signs in with both.</>
             : <><code>gateway token create --kind user --user alice --workspace demo</code> creates one.</>}
         </p>
+        {role === "user" ? <ProviderButtons providers={providers ?? []} /> : null}
         <SignIn role={role} admin={admin} />
       </section>
     </div>
@@ -95,16 +98,25 @@ export function Need({ role, admin }: { role: Role; admin: typeof operator }) {
 
 /** The first page. */
 export function Welcome({ error, busy, admin }: { error: string; busy: boolean; admin: typeof operator }) {
+  const providers = useProviders();
+  const byToken = (
+    <>
+      <p>Sign in with an operator token to monitor and manage the deployment, or with a user token to chat with agents.</p>
+      <SignIn role="any" error={providers?.length ? "" : error} admin={admin} />
+      <p class="note">On the gateway’s host, <code>gateway console</code> prints a link that signs you in.</p>
+    </>
+  );
   return (
     <main class="welcome">
       <section class="panel welcome-panel">
         <svg class="logo" viewBox="0 0 32 32" aria-hidden="true"><rect width="32" height="32" rx="8" /><path d="M7 22.5 16 7l9 15.5" /><circle cx="16" cy="21.5" r="2.6" /></svg>
         <h1>Aether Gateway</h1>
-        {busy ? <p role="status">Signing in…</p> : (
+        {busy || !providers ? <p role="status">{busy ? "Signing in…" : "Loading…"}</p> : providers.length === 0 ? byToken : (
           <>
-            <p>Sign in with an operator token to monitor and manage the deployment, or with a user token to chat with agents.</p>
-            <SignIn role="any" error={error} admin={admin} />
-            <p class="note">On the gateway’s host, <code>gateway console</code> prints a link that signs you in.</p>
+            <p>Sign in to chat with your agents.</p>
+            <ProviderButtons providers={providers} />
+            <Trouble text={error} id="signin-error" />
+            <details class="by-token"><summary>Use a token instead</summary>{byToken}</details>
           </>
         )}
       </section>

@@ -3,6 +3,7 @@ import { credentialOf, kept, type Credential } from "./credentials.ts";
 import { hintOf, History, type State } from "./conversation.ts";
 import { randomId } from "./directory.ts";
 import { payload } from "./format.ts";
+import { refreshToken } from "./oidc.ts";
 import { unhurried } from "./unhurried.ts";
 
 /** Where the session is. */
@@ -77,15 +78,17 @@ export class Talk {
     if (!this.#forgotten) kept.set(this.#key, this.history.stored());
   }
 
-  async open(): Promise<void> {
+  async open(workspaces: readonly string[] = this.credential.workspaces): Promise<void> {
     this.link = { state: "connecting", error: "", code: "" };
     this.#changed();
     const wanted = kept.get(`${this.#key}.workspace`);
-    const workspace = this.credential.workspaces.includes(wanted) ? wanted : this.credential.workspaces[0];
+    const workspace = workspaces.includes(wanted) ? wanted : workspaces[0];
     try {
       const session = await this.dial({
         url: location.origin,
-        token: this.credential.token,
+        ...(this.credential.provider?.refresh
+          ? { tokenProvider: ({ reason }) => (reason === "connect" ? this.credential.token : this.#refresh()) }
+          : { token: this.credential.token }),
         user: this.credential.user,
         ...(workspace && workspace !== "*" ? { workspace } : {}),
         name: "console",
@@ -98,7 +101,22 @@ export class Talk {
       this.#attend(session);
     } catch (e) {
       if (this.#over.signal.aborted) return;
+      // A provider's groups may name workspaces that do not exist.
+      const barred = e instanceof AetherError && ["ERR_NOT_FOUND", "ERR_PERMISSION_DENIED"].includes(e.code);
+      if (barred && workspaces.length > 1) return this.open(workspaces.filter((w) => w !== workspace));
       this.#ended(e);
+    }
+  }
+
+  async #refresh(): Promise<string> {
+    try {
+      const token = await refreshToken();
+      this.credential = { ...this.credential, token };
+      return token;
+    } catch (e) {
+      this.expiring = true;
+      this.#changed();
+      throw e;
     }
   }
 
@@ -138,7 +156,7 @@ export class Talk {
       this.#changed();
     });
     session.on("credential", (c) => {
-      this.expiring = c.state !== "renewed";
+      this.expiring = c.state !== "renewed" && (this.expiring || !this.credential.provider?.refresh);
       this.#changed();
     });
     session.on("workspace", (w) => {

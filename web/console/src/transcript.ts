@@ -1,4 +1,6 @@
-import { type AnswerEvent, type CallRecord, type ChatMessage, type Question, TaskStatus } from "@aether-gateway/sdk";
+import {
+  type AnswerEvent, type CallRecord, type Question, standardEventOf, TaskStatus, type ToolInvocation, type ToolOutcome, toolApprovalOf,
+} from "@aether-gateway/sdk";
 import { payload } from "./format.ts";
 
 /** A data event, or a named text output such as "reasoning". */
@@ -11,20 +13,28 @@ export interface Attachment {
   cut: boolean;
 }
 
-/** A request or reply of the user, or the output or a question of the agent. */
+/** A tool call, with its outcome once it has one. */
+export interface ToolUse extends ToolInvocation {
+  outcome?: ToolOutcome;
+}
+
+/** A request or reply of the user, or the output, a tool call or a question of the agent. */
 export interface Passage {
-  kind: "input" | "output" | "question";
+  kind: "input" | "output" | "tool" | "question";
   text: string;
   attachments: Attachment[];
   /** The number of attachment events beyond {@link maxAttachments}, which are dropped. */
   omitted: number;
-  /** The seq of a question, which is its id, or of a reply that was read as an event; otherwise 0. */
+  /** The seq of a question, which is its id, or of a reply; otherwise 0. */
   seq: number;
   /** Of a question: its data, choices and approvers. */
   asked?: Question | undefined;
+  tool?: ToolUse;
 }
 
 export const maxAttachments = 50;
+/** Beyond this many passages of a call, a tool call counts as an attachment. */
+const maxPassages = 1000;
 
 const endedStatuses: ReadonlySet<string> = new Set(["completed", "failed", "cancelled", "rejected"]);
 const workingStatuses: ReadonlySet<string> = new Set(["running", "hibernated", "waiting_dependency"]);
@@ -46,14 +56,6 @@ function attach(to: Passage, e: AnswerEvent): void {
   }
 }
 
-function passageOf(m: ChatMessage): Passage {
-  const output = m.question ? "question" : "output";
-  const p = passage(m.role === "caller" ? "input" : output, m.text, m.questionId);
-  p.asked = m.asked;
-  for (const part of m.parts) attach(p, part);
-  return p;
-}
-
 /** The content and the status of one call. */
 export class Transcript {
   /** They begin with the request. */
@@ -73,9 +75,10 @@ export class Transcript {
   }
 
   /** Returns the transcript of a call in a stored conversation. */
-  static of({ task, messages, truncated }: CallRecord): Transcript {
+  static of({ task, events = [], truncated }: CallRecord): Transcript {
     const t = new Transcript(task.taskId, Number(task.createdAt) * 1000, "");
-    t.passages = messages.map(passageOf);
+    t.passages = [];
+    for (const e of events) t.apply(e);
     t.status = (TaskStatus[task.status] ?? "").toLowerCase();
     t.reason = task.error;
     t.attempt = Math.max(1, task.attempt);
@@ -97,6 +100,13 @@ export class Transcript {
   get question(): Passage | undefined {
     const last = this.passages.at(-1);
     return this.status === "waiting_input" && last?.kind === "question" ? last : undefined;
+  }
+
+  /** Reports whether the reply to a tool call's approval was "deny". */
+  denied({ id }: ToolUse): boolean {
+    const at = this.passages.findLastIndex((p) => p.asked && toolApprovalOf(p.asked)?.id === id);
+    const reply = at < 0 ? undefined : this.passages[at + 1];
+    return reply?.kind === "input" && reply.text === "deny";
   }
 
   /** Returns an empty transcript of the same request, to which all events can be applied. */
@@ -121,10 +131,10 @@ export class Transcript {
         this.reason = e.reason;
         break;
       case "reset":
-        this.passages = this.passages.filter((p) => p.kind !== "output");
+        this.passages = this.passages.filter((p) => p.kind === "input" || p.kind === "question");
         break;
       case "input": {
-        const reply = passage("input", e.mediaType === "" ? decoder.decode(e.data) : "", e.seq);
+        const reply = passage("input", e.mediaType === "" || e.mediaType.startsWith("text/") ? decoder.decode(e.data) : "", e.seq);
         if (e.mediaType !== "") attach(reply, e);
         this.passages.push(reply);
         break;
@@ -132,16 +142,32 @@ export class Transcript {
       case "text":
       case "data":
         if (e.kind === "text" && e.name === "") this.#output(e).text += e.text;
-        else attach(this.#output(e), e);
+        else if (!this.#standard(e)) attach(this.#output(e), e);
         break;
       default:
     }
   }
 
-  /** Returns the passage for an output event. Repeated output returns to its first place. */
-  #output({ originSeq }: AnswerEvent): Passage {
+  /** Applies a tool call, a tool result or token counts, and reports whether the event was one. */
+  #standard(e: AnswerEvent): boolean {
+    const event = standardEventOf(e);
+    if (!event) return false;
+    if (event.type === "usage") return true;
+    const open = this.passages.findLast((p) => p.tool?.id === event.id && !p.tool.outcome)?.tool;
+    if (open) Object.assign(open, event.type === "tool-call" ? event : { outcome: event });
+    else if (event.type === "tool-result" || this.passages.length >= maxPassages) return false;
+    else this.passages.splice(this.#place(e), 0, { ...passage("tool", ""), tool: event });
+    return true;
+  }
+
+  /** Returns the index for the passage of an output event. Repeated output returns to its first place. */
+  #place({ originSeq }: AnswerEvent): number {
     const later = originSeq === undefined ? -1 : this.passages.findIndex((p) => p.seq > originSeq);
-    const at = later < 0 ? this.passages.length : later;
+    return later < 0 ? this.passages.length : later;
+  }
+
+  #output(e: AnswerEvent): Passage {
+    const at = this.#place(e);
     const previous = this.passages[at - 1];
     if (previous?.kind === "output") return previous;
     const next = passage("output", "");

@@ -1,8 +1,10 @@
 // The hooks that connect the chat to the user's stored conversations.
 import type { Session } from "@aether-gateway/sdk";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
-import { Directory } from "./directory.ts";
+import { type Agent, Directory, listAgents } from "./directory.ts";
+import { type Loaded, useLoad } from "./load.ts";
 import { usePoll } from "./poll.ts";
+import type { Talk } from "./talk.ts";
 import { Thread } from "./thread.ts";
 import { unhurried } from "./unhurried.ts";
 
@@ -10,15 +12,23 @@ import { unhurried } from "./unhurried.ts";
 const listEvery = 3000;
 /** The shortest interval between two drawings of a streaming answer, in milliseconds. */
 const drawEvery = 40;
+/** The interval of the listing of agents, in milliseconds. */
+const agentsEvery = 15_000;
+
+/** Keeps the list of the workspace's agents up to date. */
+export function useAgents(talk: Talk): Loaded<Agent[] | undefined> {
+  const workspace: string = talk.link.state === "closed" ? "" : talk.workspace;
+  return useLoad(async (signal) => (workspace === "" ? undefined : listAgents(talk.credential.token, workspace, signal)), agentsEvery, workspace);
+}
 
 /**
  * Keeps the directory of a workspace up to date. The gateway does not announce new calls to a user's other windows,
  * so each tab polls. `announce` makes all tabs of this browser poll at once.
  */
-export function useDirectory(session: Session | undefined, workspace: string): { directory: Directory | undefined; announce: () => void } {
+export function useDirectory(session: Session | undefined, workspace: string): { directory: Directory | undefined; error: string; announce: () => void } {
   const directory = useMemo(() => session && new Directory(session), [session, workspace]);
   const connected = session?.state === "connected";
-  const { again } = usePoll(async () => (connected ? directory?.refresh() : undefined), listEvery, [directory, connected]);
+  const { again, error } = usePoll(async () => (connected ? directory?.refresh() : undefined), listEvery, [directory, connected]);
   const tabs = useRef<BroadcastChannel>();
   useEffect(() => {
     const channel = new BroadcastChannel("aether.console.calls");
@@ -31,6 +41,7 @@ export function useDirectory(session: Session | undefined, workspace: string): {
   }, []);
   return {
     directory,
+    error,
     announce: () => {
       tabs.current?.postMessage("changed");
       again();

@@ -20,7 +20,16 @@ function signingKey(alg) {
 const extraClaims = { mallory: { kind: "operator", workspaces: "*" } };
 
 const provider = new Provider(issuer, {
-  clients: [{ client_id: "web", token_endpoint_auth_method: "none", redirect_uris: [redirect] }],
+  clients: [
+    { client_id: "web", token_endpoint_auth_method: "none", redirect_uris: [redirect] },
+    // A native client may use any loopback port. The gateway's is not known yet.
+    {
+      client_id: "console", application_type: "native", token_endpoint_auth_method: "none", redirect_uris: ["http://127.0.0.1/"],
+      grant_types: ["authorization_code", "refresh_token"],
+    },
+  ],
+  pkce: { required: () => true },
+  issueRefreshToken: (_, client) => client.grantTypeAllowed("refresh_token"),
   cookies: { keys: [randomBytes(32).toString("hex")] },
   jwks: { keys: [signingKey("RS256"), signingKey("PS256")] },
   features: {
@@ -29,6 +38,11 @@ const provider = new Provider(issuer, {
     },
   },
   extraTokenClaims: (_, token) => ({ groups: ["demo", "All Staff"], ...extraClaims[token.accountId] }),
+});
+// The provider's pages would load a font from another host.
+provider.use(async (ctx, next) => {
+  await next();
+  if (typeof ctx.body === "string") ctx.body = ctx.body.replace(/@import url\(.*?\);/g, "");
 });
 server.on("request", provider.callback());
 console.log(`ready ${issuer}`);

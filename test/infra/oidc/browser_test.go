@@ -1,0 +1,37 @@
+package oidc
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
+)
+
+const root = "../../.."
+
+func TestAUserSignsInToChat(t *testing.T) {
+	testtier.Infra(t)
+	g, issuer := startWithSignIn(t)
+	play(t, g, issuer, "signin.mjs")
+}
+
+// startWithSignIn starts a provider, and a gateway whose console is its client.
+func startWithSignIn(t *testing.T) (g *gateway, issuer string) {
+	t.Helper()
+	issuer = startProvider(t)
+	const config = "auth: {providers: [{issuer: %q, audiences: [%q], scopes: [agents], name: Acme, client_id: console, claims: {workspaces: groups}}]}"
+	return startGateway(t, fmt.Sprintf(config, issuer, resource)), issuer
+}
+
+// play runs a file of test/browser/scenarios in Chromium.
+func play(t *testing.T, g *gateway, issuer, file string, env ...string) {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), "node", "--test", "--test-reporter=spec", filepath.Join(root, "test/browser/scenarios", file))
+	cmd.Env = append(os.Environ(), "GATEWAY_URL=http://"+g.http, "ISSUER="+issuer, "SHOTS="+filepath.Join(os.TempDir(), "aether-browser-failures", t.Name()))
+	cmd.Env = append(cmd.Env, env...)
+	cmd.Stdout, cmd.Stderr = t.Output(), t.Output()
+	check(t, cmd.Run())
+}

@@ -1,0 +1,57 @@
+import type { JSX } from "preact";
+import { Action } from "./action.tsx";
+import { line } from "./format.ts";
+import type { Talk } from "./talk.ts";
+import { Name } from "./ui.tsx";
+import type { Selection } from "./useselection.ts";
+
+interface Props {
+  talk: Talk;
+  selection: Selection;
+  /** The agent's name. */
+  name: string;
+  /** Notifies the directory and the other tabs of a change. */
+  announce: () => void;
+  /** Shows the lists, which a narrow window hides. */
+  showLists: () => void;
+}
+
+/** Shows the title of the conversation, the state of the connection, and the conversation's actions. */
+export function ChatHead({ talk, selection, name, announce, showLists }: Props): JSX.Element {
+  const { link, session } = talk;
+  const { conversation, address, contextId, calls } = selection;
+  const tone: string = link.state === "connected" ? "green" : link.state === "closed" ? "red" : "amber pulse";
+  const rename = async (value: (field: string) => string): Promise<undefined> => {
+    await session?.renameConversation(contextId, value("title"));
+  };
+  const remove = async (): Promise<undefined> => {
+    await session?.deleteConversation(contextId);
+    selection.open(address);
+    announce();
+  };
+  return (
+    <header class="chat-head">
+      <button type="button" class="icon narrow-only" aria-label="Agents and conversations" onClick={showLists}>
+        <svg viewBox="0 0 24 24" aria-hidden="true"><path d="M4 6h16M4 12h16M4 18h16" /></svg>
+      </button>
+      <div class="talk-text">
+        <h2><Name text={line(conversation?.title || name || "Chat")} /></h2>
+        <p class="status-line note" role="status" data-testid="chat-state">
+          <i class={`dot tone-${tone}`} />
+          <span>
+            {link.state === "closed" ? "not connected" : link.state}
+            {link.state === "connected" ? <span class={calls ? "sr" : undefined}> as <Name text={talk.address} /></span> : link.error && `: ${line(link.error)}`}
+          </span>
+        </p>
+      </div>
+      {conversation ? (
+        <>
+          <button type="button" class="small wide-only" onClick={() => selection.open(address)}>New conversation</button>
+          <Action small label="Rename" question="Rename the conversation" inputs={[{ name: "title", label: "Title", required: true }]} run={rename} done={announce} />
+          <Action small destructive label="Delete" question="Delete the conversation?" run={remove}>It is deleted on all your devices, and cannot be restored.</Action>
+        </>
+      ) : null}
+      {!calls && talk.history.others().includes(address) ? <button type="button" class="small" onClick={() => talk.forget(address)}>Clear conversation</button> : null}
+    </header>
+  );
+}

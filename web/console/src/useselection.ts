@@ -1,0 +1,52 @@
+import type { Conversation } from "@aether-gateway/sdk";
+import { useMemo, useState } from "preact/hooks";
+import { kept } from "./credentials.ts";
+import { type Directory, firstContext, newContext } from "./directory.ts";
+import type { Talk } from "./talk.ts";
+
+export type Mode = "calls" | "messages";
+
+/** Reports whether an address, or the start of one, can take calls. */
+export const takesCalls = (address: string): boolean => !address.includes("::") || /^(?:ag|tu|tb)::/.test(address);
+
+/** The conversation that the chat shows. The tab keeps it across reloads. */
+export interface Selection {
+  /** The address as it was typed. */
+  to: string;
+  address: string;
+  /** The chat shows calls, and not plain messages. */
+  calls: boolean;
+  contextId: string;
+  /** Its entry in the directory; undefined for a new conversation and for plain messages. */
+  conversation: Conversation | undefined;
+  setTo: (to: string) => void;
+  setMode: (mode: Mode) => void;
+  /** Shows a conversation; by default a new one. */
+  open: (address: string, contextId?: string) => void;
+  openMessages: (address: string) => void;
+}
+
+export function useSelection(talk: Talk, directory: Directory | undefined): Selection {
+  const [, redraw] = useState(0);
+  const key = (name: string): string => `aether.console.chat.${name} ${talk.credential.user}`;
+  const keep = (values: Record<string, string>): void => {
+    for (const [name, value] of Object.entries(values)) kept.set(key(name), value);
+    redraw((n) => n + 1);
+  };
+  const to: string = kept.get(key("to"));
+  const address: string = to.trim();
+  const newest: Conversation | undefined = directory?.conversations.find((c) => c.target === address);
+  const usualMode: Mode = !newest && talk.history.entries.some((e) => e.with === address) ? "messages" : "calls";
+  const calls: boolean = takesCalls(address) && (kept.get(key(`mode ${address}`)) || usualMode) === "calls";
+  // The default does not follow later listings, or another window's call would replace the conversation on display.
+  const usualContext: string = useMemo(() => newest?.contextId ?? firstContext(address), [address, directory, directory?.ready]);
+  const contextId: string = kept.get(key(`context ${address}`)) || usualContext;
+  return {
+    to, address, calls, contextId,
+    conversation: calls ? directory?.conversations.find((c) => c.contextId === contextId) : undefined,
+    setTo: (typed) => keep({ to: typed }),
+    setMode: (mode) => keep({ [`mode ${address}`]: mode }),
+    open: (target, context = newContext()) => keep({ to: target, [`mode ${target}`]: "calls", [`context ${target}`]: context }),
+    openMessages: (peer) => keep({ to: peer, [`mode ${peer}`]: "messages" }),
+  };
+}
