@@ -91,7 +91,7 @@ func (call *Call) History(ctx context.Context) ([]ChatMessage, error) {
 	var history []ChatMessage
 	current := 0
 	for _, r := range slices.Backward(calls) {
-		for _, m := range r.Messages {
+		for _, m := range withoutActivity(r.Messages) {
 			if m.Role == RoleCaller {
 				current = len(history)
 			}

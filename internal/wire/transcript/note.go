@@ -82,7 +82,7 @@ func withParts(m *a2a.Message) *a2a.Message {
 	return m
 }
 
-// Plain returns events without the notes, and without the output that a later version of its artifact
+// Plain returns events without the notes, the tool and usage events, and the output that a later version of its artifact
 // has replaced. It serves readers that do not speak A2A.
 func Plain(events []*aetherv1.StoredEvent) []*aetherv1.StoredEvent {
 	plain := make([]*aetherv1.StoredEvent, 0, len(events))
@@ -90,6 +90,7 @@ func Plain(events []*aetherv1.StoredEvent) []*aetherv1.StoredEvent {
 	var current *ArtifactNote
 	for _, e := range events {
 		switch n := ParseNote(e); {
+		case isActivity(e):
 		case n == nil:
 			if kind := e.GetKind(); current != nil && (kind == aetherv1.StoredEvent_KIND_TEXT || kind == aetherv1.StoredEvent_KIND_DATA) {
 				outputs[current.Header.ID] = append(outputs[current.Header.ID], len(plain))

@@ -61,6 +61,9 @@ func (t *Transcript) Add(e *aetherv1.StoredEvent) a2a.Event {
 	case aetherv1.StoredEvent_KIND_STATUS:
 		return t.addStatus(e)
 	case aetherv1.StoredEvent_KIND_TEXT, aetherv1.StoredEvent_KIND_DATA:
+		if isActivity(e) {
+			return nil
+		}
 		if n := ParseNote(e); n != nil {
 			return t.addNote(n, e)
 		}

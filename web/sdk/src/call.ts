@@ -1,3 +1,4 @@
+import { ActivityWriter } from "./activity.js";
 import type { Answer } from "./answer.js";
 import { CallState } from "./callstate.js";
 import type { ChildOptions } from "./children.js";
@@ -32,7 +33,7 @@ export class NeedsInput extends Error {
  * Writes are buffered. The first goes out at once, and later ones within 50 ms. Await them: the promise is pending
  * while 1 MiB is buffered, and rejects once the call is cancelled or the gateway has rejected output.
  */
-export class Call {
+export class Call extends ActivityWriter {
   /** The task id. */
   readonly id: string;
   /** The identity that made the call. */
@@ -70,6 +71,7 @@ export class Call {
 
   /** @internal */
   constructor(run: Run) {
+    super();
     const a = run.assignment;
     this.#run = run;
     this.signal = run.life.signal;

@@ -1,3 +1,4 @@
+import { isActivity } from "./activity.js";
 import type { AnswerEvent } from "./answer.js";
 import { eventOf } from "./answer.js";
 import type { CallOptions } from "./calls.js";
@@ -97,13 +98,21 @@ export async function readHistory(rpc: Rpc, taskId: string, finished: boolean, s
 
 /** Joins the messages of calls, without the last request or reply of the call `current`. */
 export function historyOf(calls: readonly CallRecord[], current: string, finished: boolean): ChatMessage[] {
-  const messages: ChatMessage[] = calls.flatMap(({ task, messages: own }: CallRecord): ChatMessage[] => {
+  const messages: ChatMessage[] = calls.flatMap(({ task, messages: all }: CallRecord): ChatMessage[] => {
+    const own: ChatMessage[] = all.flatMap(withoutActivity);
     if (task.taskId === current) return own.slice(0, Math.max(own.findLastIndex((m: ChatMessage): boolean => m.role === "caller"), 0));
     if (!finished) return own;
     const answered: boolean = task.status === TaskStatus.COMPLETED && own.some((m: ChatMessage): boolean => m.role === "agent" && !m.question);
     return answered ? own.slice(0, own.findLastIndex((m: ChatMessage): boolean => m.role === "agent") + 1) : [];
   });
   return finished ? alternating(messages) : messages;
+}
+
+/** Removes the agent's tool and usage events, and the message if it had nothing else. */
+function withoutActivity(m: ChatMessage): ChatMessage[] {
+  if (m.role === "caller" || m.parts.length === 0) return [m];
+  const parts: AnswerEvent[] = m.parts.filter((e: AnswerEvent): boolean => !isActivity(e.mediaType));
+  return m.text === "" && parts.length === 0 ? [] : [{ ...m, parts }];
 }
 
 /** Joins adjacent messages of one role, such as output and the question that follows it. */

@@ -1,3 +1,4 @@
+import { ActivityWriter } from "./activity.js";
 import { bytesOf, bytesType, decodeValue, jsonType } from "./content.js";
 import { AetherError, reasonOf } from "./errors.js";
 import type { CallStep } from "./gen/aether/v1/application_pb.js";
@@ -14,7 +15,7 @@ import { diagnostic, maxDiagnostic } from "./text.js";
 const maxSteps: number = 1000;
 
 /** A running step, as its function sees it. */
-export interface Step {
+export interface Step extends ActivityWriter {
   /** An idempotency key for other systems. It is the same in every run of this step, also in a new attempt. */
   readonly key: string;
   /** The handler's signal. A release does not abort it while the step runs. */
@@ -33,7 +34,7 @@ export type Stored<T> = T extends Uint8Array ? Uint8Array : T extends void ? nul
 type Result = Pick<CallStep, "mediaType" | "data" | "failed">;
 
 /** One run of a step's function. */
-export class StepRun implements Step {
+export class StepRun extends ActivityWriter implements Step {
   ended: boolean = false;
   wrote: boolean = false;
   readonly signal: AbortSignal;
@@ -44,6 +45,7 @@ export class StepRun implements Step {
     readonly name: string,
     readonly key: string,
   ) {
+    super();
     this.#run = run;
     this.signal = run.life.signal;
   }

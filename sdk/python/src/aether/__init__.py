@@ -11,6 +11,7 @@ async with aether.connect(user="alice", workspace="shop") as client:
 """
 
 from . import blocking, notices
+from ._activity import TOOL_CALL, TOOL_RESULT, USAGE
 from ._answer import Answer, CallOptions, Priority, WhenBusy
 from ._call import Call, NeedsInput
 from ._card import Card, Skill
@@ -63,6 +64,9 @@ from .errors import (
 )
 
 __all__ = [
+    "TOOL_CALL",
+    "TOOL_RESULT",
+    "USAGE",
     "AetherError",
     "Answer",
     "Call",

@@ -8,6 +8,7 @@ from typing import Any, Unpack
 
 from . import _checks as check
 from . import proto as pb
+from ._activity import MAX_LABEL, MAX_TOKENS, TOOL_CALL, TOOL_RESULT, USAGE
 from ._answer import Answer, CallOptions
 from ._children import Children
 from ._conversation import ChatMessage, read_history
@@ -118,6 +119,33 @@ class Call(CallFields):
         media_type, data = encode_content(content, media_type, limit)
         await self._hold.output.data(self._source(), name, media_type or "text/plain", data)
 
+    async def tool_call(self, id: str, name: str, arguments: Any = None) -> None:
+        """Reports that the agent uses a tool, with JSON arguments. The id is unique in the call.
+
+        Like `tool_result` and `usage`, it is not part of the answer's text or of `history`.
+        """
+        check.text("the tool call's id", id, MAX_LABEL, required=True)
+        check.text("the tool's name", name, MAX_LABEL, required=True)
+        fields = {"id": id, "name": name, "arguments": {} if arguments is None else arguments}
+        await self.write_data(fields, media_type=TOOL_CALL)
+
+    async def tool_result(self, id: str, result: Any = None, *, error: object = None) -> None:
+        """Reports the JSON result of a tool call, or its `error` as a text or an exception."""
+        check.text("the tool call's id", id, MAX_LABEL, required=True)
+        if error is not None and result is not None:
+            raise InvalidArgument("a tool call has a result or an error, not both")
+        outcome = {"result": result} if error is None else {"error": check.diagnostic(error)}
+        await self.write_data({"id": id, **outcome}, media_type=TOOL_RESULT)
+
+    async def usage(self, model: str, input_tokens: int, output_tokens: int) -> None:
+        """Reports the tokens of one model request. The reports of a call add up."""
+        fields = {
+            "model": check.text("the model", model, MAX_LABEL, required=True),
+            "input_tokens": check.integer("input_tokens", input_tokens, 0, MAX_TOKENS),
+            "output_tokens": check.integer("output_tokens", output_tokens, 0, MAX_TOKENS),
+        }
+        await self.write_data(fields, media_type=USAGE)
+
     async def history(self, *, finished: bool = False) -> list[ChatMessage]:
         """Returns the messages before the one that the handler is answering, oldest first.
 
@@ -192,8 +220,10 @@ class Call(CallFields):
             approvers: The ids of the only users who may reply. The default is the caller.
             timeout: The seconds after which it raises `QuestionExpired`; 7 days by default.
         """
-        waits = self._require_replay("call.ask").waits
-        ended = await waits.wait(build_question(text, data, choices, approvers, timeout), text)
+        return await self._ask(build_question(text, data, choices, approvers, timeout), text)
+
+    async def _ask(self, spec: pb.WaitSpec, text: str) -> Reply:
+        ended = await self._require_replay("call.ask").waits.wait(spec, text)
         if not ended.HasField("reply"):
             raise QuestionExpired(f"no reply to the question {text[:256]!r}")
         return Reply._decode(ended.reply)

@@ -8,6 +8,7 @@ from typing import Any, Generic, Literal, Self, TypeVar
 
 from . import _checks as check
 from . import proto as pb
+from ._activity import ACTIVITY
 from ._connection import Connection
 from ._event import Event, text_of
 from ._query import pages, query
@@ -142,7 +143,7 @@ async def read_history(connection: Connection, call_id: str, finished: bool) -> 
     records = []
     request = pb.ConversationQuery(task_id=call_id, limit=MAX_HISTORY)
     async for record in read_conversation(connection, request):
-        records.append(record)
+        records.append(_without_activity(record))
         if len(records) == MAX_HISTORY:
             break
     if finished:
@@ -150,6 +151,18 @@ async def read_history(connection: Connection, call_id: str, finished: bool) -> 
     messages = [message for record in reversed(records) for message in record.messages]
     latest = max((i for i, m in enumerate(messages) if m.role == "caller"), default=0)
     return _alternate(messages[:latest]) if finished else messages[:latest]
+
+
+def _without_activity(record: CallRecord) -> CallRecord:
+    """Removes the agent's tool and usage events, and the messages that had nothing else."""
+    messages = []
+    for message in record.messages:
+        parts = tuple(part for part in message.parts if part.media_type not in ACTIVITY)
+        if message.role == "caller" or not message.parts:
+            messages.append(message)
+        elif message.text or parts:
+            messages.append(dataclasses.replace(message, parts=parts))
+    return dataclasses.replace(record, messages=tuple(messages))
 
 
 def _is_answered(record: CallRecord) -> bool:

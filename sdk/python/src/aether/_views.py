@@ -93,6 +93,9 @@ class Call(_call.CallFields, View[_call.Call]):
 
     write = waits(_call.Call.write)
     write_data = waits(_call.Call.write_data)
+    tool_call = waits(_call.Call.tool_call)
+    tool_result = waits(_call.Call.tool_result)
+    usage = waits(_call.Call.usage)
     history = waits(_call.Call.history)
     ask = waits(_call.Call.ask)
     sleep = waits(_call.Call.sleep)
