@@ -73,6 +73,10 @@ const (
 	Admin_ListCalls_FullMethodName              = "/aether.admin.v1.Admin/ListCalls"
 	Admin_CancelCalls_FullMethodName            = "/aether.admin.v1.Admin/CancelCalls"
 	Admin_ListCallSteps_FullMethodName          = "/aether.admin.v1.Admin/ListCallSteps"
+	Admin_ListReplicas_FullMethodName           = "/aether.admin.v1.Admin/ListReplicas"
+	Admin_ExportUser_FullMethodName             = "/aether.admin.v1.Admin/ExportUser"
+	Admin_EraseUser_FullMethodName              = "/aether.admin.v1.Admin/EraseUser"
+	Admin_ListUsage_FullMethodName              = "/aether.admin.v1.Admin/ListUsage"
 	Admin_Overview_FullMethodName               = "/aether.admin.v1.Admin/Overview"
 	Admin_OpenConsole_FullMethodName            = "/aether.admin.v1.Admin/OpenConsole"
 )
@@ -197,6 +201,15 @@ type AdminClient interface {
 	CancelCalls(ctx context.Context, in *CancelCallsRequest, opts ...grpc.CallOption) (*CancelCallsResponse, error)
 	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
 	ListCallSteps(ctx context.Context, in *ListCallStepsRequest, opts ...grpc.CallOption) (*ListCallStepsResponse, error)
+	// ListReplicas lists the implementations that are registered, connected or called, with their replicas.
+	ListReplicas(ctx context.Context, in *ListReplicasRequest, opts ...grpc.CallOption) (*ListReplicasResponse, error)
+	// ExportUser streams a user's conversations, files, keys and memberships.
+	ExportUser(ctx context.Context, in *ExportUserRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[ExportUserResponse], error)
+	// EraseUser revokes a user's credentials, cancels their calls and deletes their data. A repetition
+	// finishes an erasure that has failed. ABORTED: new calls for the user keep arriving.
+	EraseUser(ctx context.Context, in *EraseUserRequest, opts ...grpc.CallOption) (*EraseUserResponse, error)
+	// ListUsage lists the daily totals of calls.
+	ListUsage(ctx context.Context, in *ListUsageRequest, opts ...grpc.CallOption) (*ListUsageResponse, error)
 	// Overview returns the state of the deployment: gateways, dependencies, sessions and rates.
 	Overview(ctx context.Context, in *OverviewRequest, opts ...grpc.CallOption) (*OverviewResponse, error)
 	// OpenConsole creates a single-use code, valid for five minutes, that passes credentials to a
@@ -710,6 +723,55 @@ func (c *adminClient) ListCallSteps(ctx context.Context, in *ListCallStepsReques
 	return out, nil
 }
 
+func (c *adminClient) ListReplicas(ctx context.Context, in *ListReplicasRequest, opts ...grpc.CallOption) (*ListReplicasResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListReplicasResponse)
+	err := c.cc.Invoke(ctx, Admin_ListReplicas_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ExportUser(ctx context.Context, in *ExportUserRequest, opts ...grpc.CallOption) (grpc.ServerStreamingClient[ExportUserResponse], error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	stream, err := c.cc.NewStream(ctx, &Admin_ServiceDesc.Streams[2], Admin_ExportUser_FullMethodName, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	x := &grpc.GenericClientStream[ExportUserRequest, ExportUserResponse]{ClientStream: stream}
+	if err := x.ClientStream.SendMsg(in); err != nil {
+		return nil, err
+	}
+	if err := x.ClientStream.CloseSend(); err != nil {
+		return nil, err
+	}
+	return x, nil
+}
+
+// This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
+type Admin_ExportUserClient = grpc.ServerStreamingClient[ExportUserResponse]
+
+func (c *adminClient) EraseUser(ctx context.Context, in *EraseUserRequest, opts ...grpc.CallOption) (*EraseUserResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(EraseUserResponse)
+	err := c.cc.Invoke(ctx, Admin_EraseUser_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ListUsage(ctx context.Context, in *ListUsageRequest, opts ...grpc.CallOption) (*ListUsageResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListUsageResponse)
+	err := c.cc.Invoke(ctx, Admin_ListUsage_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) Overview(ctx context.Context, in *OverviewRequest, opts ...grpc.CallOption) (*OverviewResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(OverviewResponse)
@@ -850,6 +912,15 @@ type AdminServer interface {
 	CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error)
 	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
 	ListCallSteps(context.Context, *ListCallStepsRequest) (*ListCallStepsResponse, error)
+	// ListReplicas lists the implementations that are registered, connected or called, with their replicas.
+	ListReplicas(context.Context, *ListReplicasRequest) (*ListReplicasResponse, error)
+	// ExportUser streams a user's conversations, files, keys and memberships.
+	ExportUser(*ExportUserRequest, grpc.ServerStreamingServer[ExportUserResponse]) error
+	// EraseUser revokes a user's credentials, cancels their calls and deletes their data. A repetition
+	// finishes an erasure that has failed. ABORTED: new calls for the user keep arriving.
+	EraseUser(context.Context, *EraseUserRequest) (*EraseUserResponse, error)
+	// ListUsage lists the daily totals of calls.
+	ListUsage(context.Context, *ListUsageRequest) (*ListUsageResponse, error)
 	// Overview returns the state of the deployment: gateways, dependencies, sessions and rates.
 	Overview(context.Context, *OverviewRequest) (*OverviewResponse, error)
 	// OpenConsole creates a single-use code, valid for five minutes, that passes credentials to a
@@ -1008,6 +1079,18 @@ func (UnimplementedAdminServer) CancelCalls(context.Context, *CancelCallsRequest
 }
 func (UnimplementedAdminServer) ListCallSteps(context.Context, *ListCallStepsRequest) (*ListCallStepsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListCallSteps not implemented")
+}
+func (UnimplementedAdminServer) ListReplicas(context.Context, *ListReplicasRequest) (*ListReplicasResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListReplicas not implemented")
+}
+func (UnimplementedAdminServer) ExportUser(*ExportUserRequest, grpc.ServerStreamingServer[ExportUserResponse]) error {
+	return status.Error(codes.Unimplemented, "method ExportUser not implemented")
+}
+func (UnimplementedAdminServer) EraseUser(context.Context, *EraseUserRequest) (*EraseUserResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method EraseUser not implemented")
+}
+func (UnimplementedAdminServer) ListUsage(context.Context, *ListUsageRequest) (*ListUsageResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListUsage not implemented")
 }
 func (UnimplementedAdminServer) Overview(context.Context, *OverviewRequest) (*OverviewResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method Overview not implemented")
@@ -1886,6 +1969,71 @@ func _Admin_ListCallSteps_Handler(srv interface{}, ctx context.Context, dec func
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_ListReplicas_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListReplicasRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListReplicas(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListReplicas_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListReplicas(ctx, req.(*ListReplicasRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ExportUser_Handler(srv interface{}, stream grpc.ServerStream) error {
+	m := new(ExportUserRequest)
+	if err := stream.RecvMsg(m); err != nil {
+		return err
+	}
+	return srv.(AdminServer).ExportUser(m, &grpc.GenericServerStream[ExportUserRequest, ExportUserResponse]{ServerStream: stream})
+}
+
+// This type alias is provided for backwards compatibility with existing code that references the prior non-generic stream type by name.
+type Admin_ExportUserServer = grpc.ServerStreamingServer[ExportUserResponse]
+
+func _Admin_EraseUser_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(EraseUserRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).EraseUser(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_EraseUser_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).EraseUser(ctx, req.(*EraseUserRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ListUsage_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListUsageRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListUsage(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListUsage_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListUsage(ctx, req.(*ListUsageRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_Overview_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(OverviewRequest)
 	if err := dec(in); err != nil {
@@ -2114,6 +2262,18 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 			Handler:    _Admin_ListCallSteps_Handler,
 		},
 		{
+			MethodName: "ListReplicas",
+			Handler:    _Admin_ListReplicas_Handler,
+		},
+		{
+			MethodName: "EraseUser",
+			Handler:    _Admin_EraseUser_Handler,
+		},
+		{
+			MethodName: "ListUsage",
+			Handler:    _Admin_ListUsage_Handler,
+		},
+		{
 			MethodName: "Overview",
 			Handler:    _Admin_Overview_Handler,
 		},
@@ -2131,6 +2291,11 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			StreamName:    "WatchTask",
 			Handler:       _Admin_WatchTask_Handler,
+			ServerStreams: true,
+		},
+		{
+			StreamName:    "ExportUser",
+			Handler:       _Admin_ExportUser_Handler,
 			ServerStreams: true,
 		},
 	},

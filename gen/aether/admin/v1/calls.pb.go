@@ -38,7 +38,17 @@ type CallFilter struct {
 	// Only this call.
 	CallId string `protobuf:"bytes,6,opt,name=call_id,json=callId,proto3" json:"call_id,omitempty"`
 	// Only the calls below this one, at any depth.
-	AncestorId    string `protobuf:"bytes,7,opt,name=ancestor_id,json=ancestorId,proto3" json:"ancestor_id,omitempty"`
+	AncestorId string `protobuf:"bytes,7,opt,name=ancestor_id,json=ancestorId,proto3" json:"ancestor_id,omitempty"`
+	// Only the calls without a parent.
+	Roots bool `protobuf:"varint,8,opt,name=roots,proto3" json:"roots,omitempty"`
+	// Only the calls that were created after and before these times.
+	SinceMs int64 `protobuf:"varint,9,opt,name=since_ms,json=sinceMs,proto3" json:"since_ms,omitempty"`
+	UntilMs int64 `protobuf:"varint,10,opt,name=until_ms,json=untilMs,proto3" json:"until_ms,omitempty"`
+	// Only the calls to the pool or to an agent of this implementation.
+	Implementation string `protobuf:"bytes,11,opt,name=implementation,proto3" json:"implementation,omitempty"`
+	// A user id in user also matches the end users with that name.
+	EndUsers      bool   `protobuf:"varint,12,opt,name=end_users,json=endUsers,proto3" json:"end_users,omitempty"`
+	ContextId     string `protobuf:"bytes,13,opt,name=context_id,json=contextId,proto3" json:"context_id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -122,6 +132,48 @@ func (x *CallFilter) GetAncestorId() string {
 	return ""
 }
 
+func (x *CallFilter) GetRoots() bool {
+	if x != nil {
+		return x.Roots
+	}
+	return false
+}
+
+func (x *CallFilter) GetSinceMs() int64 {
+	if x != nil {
+		return x.SinceMs
+	}
+	return 0
+}
+
+func (x *CallFilter) GetUntilMs() int64 {
+	if x != nil {
+		return x.UntilMs
+	}
+	return 0
+}
+
+func (x *CallFilter) GetImplementation() string {
+	if x != nil {
+		return x.Implementation
+	}
+	return ""
+}
+
+func (x *CallFilter) GetEndUsers() bool {
+	if x != nil {
+		return x.EndUsers
+	}
+	return false
+}
+
+func (x *CallFilter) GetContextId() string {
+	if x != nil {
+		return x.ContextId
+	}
+	return ""
+}
+
 // Call is a call as an operator sees it.
 type Call struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -144,9 +196,29 @@ type Call struct {
 	// Why it is queued, what it asks, or why it ended.
 	Reason string `protobuf:"bytes,13,opt,name=reason,proto3" json:"reason,omitempty"`
 	// The number of its stored steps.
-	StepCount     int32 `protobuf:"varint,14,opt,name=step_count,json=stepCount,proto3" json:"step_count,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	StepCount int32 `protobuf:"varint,14,opt,name=step_count,json=stepCount,proto3" json:"step_count,omitempty"`
+	// A time is 0 if it has not come or is not set.
+	CreatedAtMs  int64 `protobuf:"varint,15,opt,name=created_at_ms,json=createdAtMs,proto3" json:"created_at_ms,omitempty"`
+	StartedAtMs  int64 `protobuf:"varint,16,opt,name=started_at_ms,json=startedAtMs,proto3" json:"started_at_ms,omitempty"`
+	EndedAtMs    int64 `protobuf:"varint,17,opt,name=ended_at_ms,json=endedAtMs,proto3" json:"ended_at_ms,omitempty"`
+	DeadlineAtMs int64 `protobuf:"varint,18,opt,name=deadline_at_ms,json=deadlineAtMs,proto3" json:"deadline_at_ms,omitempty"`
+	// When its sleep, its backoff or the time for a reply ends.
+	DueAtMs int64 `protobuf:"varint,19,opt,name=due_at_ms,json=dueAtMs,proto3" json:"due_at_ms,omitempty"`
+	// Since when its worker has been disconnected.
+	DisconnectedAtMs int64 `protobuf:"varint,20,opt,name=disconnected_at_ms,json=disconnectedAtMs,proto3" json:"disconnected_at_ms,omitempty"`
+	// Its farthest ancestor, or the call itself.
+	RootId string `protobuf:"bytes,21,opt,name=root_id,json=rootId,proto3" json:"root_id,omitempty"`
+	// The start of its request, if that is text.
+	Title string `protobuf:"bytes,22,opt,name=title,proto3" json:"title,omitempty"`
+	// The tokens that its handler has reported in all attempts, without those of its children.
+	InputTokens  int64 `protobuf:"varint,23,opt,name=input_tokens,json=inputTokens,proto3" json:"input_tokens,omitempty"`
+	OutputTokens int64 `protobuf:"varint,24,opt,name=output_tokens,json=outputTokens,proto3" json:"output_tokens,omitempty"`
+	// Of a call that no worker has begun: the last launch of its target.
+	Launch *LastLaunch `protobuf:"bytes,25,opt,name=launch,proto3" json:"launch,omitempty"`
+	// Of an open root: a queued call of its tree.
+	QueuedDescendant *Call `protobuf:"bytes,26,opt,name=queued_descendant,json=queuedDescendant,proto3" json:"queued_descendant,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Call) Reset() {
@@ -277,20 +349,229 @@ func (x *Call) GetStepCount() int32 {
 	return 0
 }
 
+func (x *Call) GetCreatedAtMs() int64 {
+	if x != nil {
+		return x.CreatedAtMs
+	}
+	return 0
+}
+
+func (x *Call) GetStartedAtMs() int64 {
+	if x != nil {
+		return x.StartedAtMs
+	}
+	return 0
+}
+
+func (x *Call) GetEndedAtMs() int64 {
+	if x != nil {
+		return x.EndedAtMs
+	}
+	return 0
+}
+
+func (x *Call) GetDeadlineAtMs() int64 {
+	if x != nil {
+		return x.DeadlineAtMs
+	}
+	return 0
+}
+
+func (x *Call) GetDueAtMs() int64 {
+	if x != nil {
+		return x.DueAtMs
+	}
+	return 0
+}
+
+func (x *Call) GetDisconnectedAtMs() int64 {
+	if x != nil {
+		return x.DisconnectedAtMs
+	}
+	return 0
+}
+
+func (x *Call) GetRootId() string {
+	if x != nil {
+		return x.RootId
+	}
+	return ""
+}
+
+func (x *Call) GetTitle() string {
+	if x != nil {
+		return x.Title
+	}
+	return ""
+}
+
+func (x *Call) GetInputTokens() int64 {
+	if x != nil {
+		return x.InputTokens
+	}
+	return 0
+}
+
+func (x *Call) GetOutputTokens() int64 {
+	if x != nil {
+		return x.OutputTokens
+	}
+	return 0
+}
+
+func (x *Call) GetLaunch() *LastLaunch {
+	if x != nil {
+		return x.Launch
+	}
+	return nil
+}
+
+func (x *Call) GetQueuedDescendant() *Call {
+	if x != nil {
+		return x.QueuedDescendant
+	}
+	return nil
+}
+
+// LastLaunch is the task that launched an agent or a pool last.
+type LastLaunch struct {
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	TaskId string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
+	// As Task.status.
+	Status        string `protobuf:"bytes,2,opt,name=status,proto3" json:"status,omitempty"`
+	Reason        string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LastLaunch) Reset() {
+	*x = LastLaunch{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LastLaunch) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LastLaunch) ProtoMessage() {}
+
+func (x *LastLaunch) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LastLaunch.ProtoReflect.Descriptor instead.
+func (*LastLaunch) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *LastLaunch) GetTaskId() string {
+	if x != nil {
+		return x.TaskId
+	}
+	return ""
+}
+
+func (x *LastLaunch) GetStatus() string {
+	if x != nil {
+		return x.Status
+	}
+	return ""
+}
+
+func (x *LastLaunch) GetReason() string {
+	if x != nil {
+		return x.Reason
+	}
+	return ""
+}
+
+// CallFile describes a file of a call.
+type CallFile struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	MediaType     string                 `protobuf:"bytes,2,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
+	Size          uint64                 `protobuf:"varint,3,opt,name=size,proto3" json:"size,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallFile) Reset() {
+	*x = CallFile{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[3]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallFile) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallFile) ProtoMessage() {}
+
+func (x *CallFile) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[3]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallFile.ProtoReflect.Descriptor instead.
+func (*CallFile) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{3}
+}
+
+func (x *CallFile) GetName() string {
+	if x != nil {
+		return x.Name
+	}
+	return ""
+}
+
+func (x *CallFile) GetMediaType() string {
+	if x != nil {
+		return x.MediaType
+	}
+	return ""
+}
+
+func (x *CallFile) GetSize() uint64 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
+}
+
 // ListCallsRequest asks for a page of calls.
 type ListCallsRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Filter *CallFilter            `protobuf:"bytes,1,opt,name=filter,proto3" json:"filter,omitempty"`
 	// At most 500, which is also the default.
-	PageSize      int32  `protobuf:"varint,2,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
-	PageToken     string `protobuf:"bytes,3,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	PageSize  int32  `protobuf:"varint,2,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken string `protobuf:"bytes,3,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	// Adds the last fields of Call. The audit log records the reader.
+	Details       bool `protobuf:"varint,4,opt,name=details,proto3" json:"details,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListCallsRequest) Reset() {
 	*x = ListCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -302,7 +583,7 @@ func (x *ListCallsRequest) String() string {
 func (*ListCallsRequest) ProtoMessage() {}
 
 func (x *ListCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[2]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -315,7 +596,7 @@ func (x *ListCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallsRequest.ProtoReflect.Descriptor instead.
 func (*ListCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{2}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *ListCallsRequest) GetFilter() *CallFilter {
@@ -339,6 +620,13 @@ func (x *ListCallsRequest) GetPageToken() string {
 	return ""
 }
 
+func (x *ListCallsRequest) GetDetails() bool {
+	if x != nil {
+		return x.Details
+	}
+	return false
+}
+
 // ListCallsResponse is a page of calls.
 type ListCallsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -353,7 +641,7 @@ type ListCallsResponse struct {
 
 func (x *ListCallsResponse) Reset() {
 	*x = ListCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -365,7 +653,7 @@ func (x *ListCallsResponse) String() string {
 func (*ListCallsResponse) ProtoMessage() {}
 
 func (x *ListCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[3]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -378,7 +666,7 @@ func (x *ListCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallsResponse.ProtoReflect.Descriptor instead.
 func (*ListCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{3}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *ListCallsResponse) GetCalls() []*Call {
@@ -422,7 +710,7 @@ type CancelCallsRequest struct {
 
 func (x *CancelCallsRequest) Reset() {
 	*x = CancelCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -434,7 +722,7 @@ func (x *CancelCallsRequest) String() string {
 func (*CancelCallsRequest) ProtoMessage() {}
 
 func (x *CancelCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -447,7 +735,7 @@ func (x *CancelCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCallsRequest.ProtoReflect.Descriptor instead.
 func (*CancelCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *CancelCallsRequest) GetFilter() *CallFilter {
@@ -482,7 +770,7 @@ type CancelCallsResponse struct {
 
 func (x *CancelCallsResponse) Reset() {
 	*x = CancelCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -494,7 +782,7 @@ func (x *CancelCallsResponse) String() string {
 func (*CancelCallsResponse) ProtoMessage() {}
 
 func (x *CancelCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -507,7 +795,7 @@ func (x *CancelCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCallsResponse.ProtoReflect.Descriptor instead.
 func (*CancelCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *CancelCallsResponse) GetCancelled() int64 {
@@ -539,7 +827,7 @@ type ListCallStepsRequest struct {
 
 func (x *ListCallStepsRequest) Reset() {
 	*x = ListCallStepsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -551,7 +839,7 @@ func (x *ListCallStepsRequest) String() string {
 func (*ListCallStepsRequest) ProtoMessage() {}
 
 func (x *ListCallStepsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -564,7 +852,7 @@ func (x *ListCallStepsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallStepsRequest.ProtoReflect.Descriptor instead.
 func (*ListCallStepsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *ListCallStepsRequest) GetCallId() string {
@@ -606,7 +894,7 @@ type ListCallStepsResponse struct {
 
 func (x *ListCallStepsResponse) Reset() {
 	*x = ListCallStepsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -618,7 +906,7 @@ func (x *ListCallStepsResponse) String() string {
 func (*ListCallStepsResponse) ProtoMessage() {}
 
 func (x *ListCallStepsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -631,7 +919,7 @@ func (x *ListCallStepsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallStepsResponse.ProtoReflect.Descriptor instead.
 func (*ListCallStepsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *ListCallStepsResponse) GetSteps() []*CallStep {
@@ -650,19 +938,21 @@ func (x *ListCallStepsResponse) GetNextPageToken() string {
 
 // CallStep is a stored step; see aether.v1.CallStep.
 type CallStep struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Attempt       int32                  `protobuf:"varint,2,opt,name=attempt,proto3" json:"attempt,omitempty"`
-	Failed        bool                   `protobuf:"varint,3,opt,name=failed,proto3" json:"failed,omitempty"`
-	MediaType     string                 `protobuf:"bytes,4,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
-	Data          []byte                 `protobuf:"bytes,5,opt,name=data,proto3" json:"data,omitempty"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	Name      string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Attempt   int32                  `protobuf:"varint,2,opt,name=attempt,proto3" json:"attempt,omitempty"`
+	Failed    bool                   `protobuf:"varint,3,opt,name=failed,proto3" json:"failed,omitempty"`
+	MediaType string                 `protobuf:"bytes,4,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
+	Data      []byte                 `protobuf:"bytes,5,opt,name=data,proto3" json:"data,omitempty"`
+	// When its result was stored.
+	AtMs          int64 `protobuf:"varint,6,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -674,7 +964,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -687,7 +977,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{8}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *CallStep) GetName() string {
@@ -725,11 +1015,321 @@ func (x *CallStep) GetData() []byte {
 	return nil
 }
 
+func (x *CallStep) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
+}
+
+// CallCounts counts calls by their state.
+type CallCounts struct {
+	state   protoimpl.MessageState `protogen:"open.v1"`
+	Running int64                  `protobuf:"varint,1,opt,name=running,proto3" json:"running,omitempty"`
+	// Calls that wait for a worker, a retry or their conversation.
+	Queued int64 `protobuf:"varint,2,opt,name=queued,proto3" json:"queued,omitempty"`
+	// Calls that wait for a reply, a time or a child, and have no worker meanwhile.
+	Waiting int64 `protobuf:"varint,3,opt,name=waiting,proto3" json:"waiting,omitempty"`
+	// Calls that failed in the last 15 minutes.
+	Failed int64 `protobuf:"varint,4,opt,name=failed,proto3" json:"failed,omitempty"`
+	// Since when the oldest call has waited for a worker; 0 if none does.
+	OldestQueuedMs int64 `protobuf:"varint,5,opt,name=oldest_queued_ms,json=oldestQueuedMs,proto3" json:"oldest_queued_ms,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *CallCounts) Reset() {
+	*x = CallCounts{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallCounts) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallCounts) ProtoMessage() {}
+
+func (x *CallCounts) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallCounts.ProtoReflect.Descriptor instead.
+func (*CallCounts) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{11}
+}
+
+func (x *CallCounts) GetRunning() int64 {
+	if x != nil {
+		return x.Running
+	}
+	return 0
+}
+
+func (x *CallCounts) GetQueued() int64 {
+	if x != nil {
+		return x.Queued
+	}
+	return 0
+}
+
+func (x *CallCounts) GetWaiting() int64 {
+	if x != nil {
+		return x.Waiting
+	}
+	return 0
+}
+
+func (x *CallCounts) GetFailed() int64 {
+	if x != nil {
+		return x.Failed
+	}
+	return 0
+}
+
+func (x *CallCounts) GetOldestQueuedMs() int64 {
+	if x != nil {
+		return x.OldestQueuedMs
+	}
+	return 0
+}
+
+// ListReplicasRequest asks for a page of implementations.
+type ListReplicasRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Empty means all workspaces.
+	Workspace string `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	// At most 500, which is also the default.
+	PageSize      int32  `protobuf:"varint,2,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
+	PageToken     string `protobuf:"bytes,3,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListReplicasRequest) Reset() {
+	*x = ListReplicasRequest{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListReplicasRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListReplicasRequest) ProtoMessage() {}
+
+func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListReplicasRequest.ProtoReflect.Descriptor instead.
+func (*ListReplicasRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *ListReplicasRequest) GetWorkspace() string {
+	if x != nil {
+		return x.Workspace
+	}
+	return ""
+}
+
+func (x *ListReplicasRequest) GetPageSize() int32 {
+	if x != nil {
+		return x.PageSize
+	}
+	return 0
+}
+
+func (x *ListReplicasRequest) GetPageToken() string {
+	if x != nil {
+		return x.PageToken
+	}
+	return ""
+}
+
+// ListReplicasResponse is a page of implementations, by workspace and name.
+type ListReplicasResponse struct {
+	state           protoimpl.MessageState `protogen:"open.v1"`
+	Implementations []*Replicas            `protobuf:"bytes,1,rep,name=implementations,proto3" json:"implementations,omitempty"`
+	NextPageToken   string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// A gateway did not respond or has too many implementations, so replicas may be missing.
+	Incomplete    bool `protobuf:"varint,3,opt,name=incomplete,proto3" json:"incomplete,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ListReplicasResponse) Reset() {
+	*x = ListReplicasResponse{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ListReplicasResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ListReplicasResponse) ProtoMessage() {}
+
+func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ListReplicasResponse.ProtoReflect.Descriptor instead.
+func (*ListReplicasResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
+}
+
+func (x *ListReplicasResponse) GetImplementations() []*Replicas {
+	if x != nil {
+		return x.Implementations
+	}
+	return nil
+}
+
+func (x *ListReplicasResponse) GetNextPageToken() string {
+	if x != nil {
+		return x.NextPageToken
+	}
+	return ""
+}
+
+func (x *ListReplicasResponse) GetIncomplete() bool {
+	if x != nil {
+		return x.Incomplete
+	}
+	return false
+}
+
+// Replicas describes the workers of an implementation in a workspace.
+type Replicas struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Empty for a registration for all workspaces.
+	Workspace      string `protobuf:"bytes,1,opt,name=workspace,proto3" json:"workspace,omitempty"`
+	Implementation string `protobuf:"bytes,2,opt,name=implementation,proto3" json:"implementation,omitempty"`
+	// It is launched on demand.
+	Registered bool `protobuf:"varint,3,opt,name=registered,proto3" json:"registered,omitempty"`
+	// The connected workers, and the calls that they take at once.
+	Replicas int64       `protobuf:"varint,4,opt,name=replicas,proto3" json:"replicas,omitempty"`
+	Slots    int64       `protobuf:"varint,5,opt,name=slots,proto3" json:"slots,omitempty"`
+	Calls    *CallCounts `protobuf:"bytes,6,opt,name=calls,proto3" json:"calls,omitempty"`
+	// Of its pool.
+	Launch        *LastLaunch `protobuf:"bytes,7,opt,name=launch,proto3" json:"launch,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Replicas) Reset() {
+	*x = Replicas{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Replicas) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Replicas) ProtoMessage() {}
+
+func (x *Replicas) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
+func (*Replicas) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *Replicas) GetWorkspace() string {
+	if x != nil {
+		return x.Workspace
+	}
+	return ""
+}
+
+func (x *Replicas) GetImplementation() string {
+	if x != nil {
+		return x.Implementation
+	}
+	return ""
+}
+
+func (x *Replicas) GetRegistered() bool {
+	if x != nil {
+		return x.Registered
+	}
+	return false
+}
+
+func (x *Replicas) GetReplicas() int64 {
+	if x != nil {
+		return x.Replicas
+	}
+	return 0
+}
+
+func (x *Replicas) GetSlots() int64 {
+	if x != nil {
+		return x.Slots
+	}
+	return 0
+}
+
+func (x *Replicas) GetCalls() *CallCounts {
+	if x != nil {
+		return x.Calls
+	}
+	return nil
+}
+
+func (x *Replicas) GetLaunch() *LastLaunch {
+	if x != nil {
+		return x.Launch
+	}
+	return nil
+}
+
 var File_aether_admin_v1_calls_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/calls.proto\x12\x0faether.admin.v1\"\xc0\x01\n" +
+	"\x1baether/admin/v1/calls.proto\x12\x0faether.admin.v1\"\xf0\x02\n" +
 	"\n" +
 	"CallFilter\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x12\n" +
@@ -739,7 +1339,15 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x04open\x18\x05 \x01(\bR\x04open\x12\x17\n" +
 	"\acall_id\x18\x06 \x01(\tR\x06callId\x12\x1f\n" +
 	"\vancestor_id\x18\a \x01(\tR\n" +
-	"ancestorId\"\x80\x03\n" +
+	"ancestorId\x12\x14\n" +
+	"\x05roots\x18\b \x01(\bR\x05roots\x12\x19\n" +
+	"\bsince_ms\x18\t \x01(\x03R\asinceMs\x12\x19\n" +
+	"\buntil_ms\x18\n" +
+	" \x01(\x03R\auntilMs\x12&\n" +
+	"\x0eimplementation\x18\v \x01(\tR\x0eimplementation\x12\x1b\n" +
+	"\tend_users\x18\f \x01(\bR\bendUsers\x12\x1d\n" +
+	"\n" +
+	"context_id\x18\r \x01(\tR\tcontextId\"\xc8\x06\n" +
 	"\x04Call\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x16\n" +
 	"\x06status\x18\x02 \x01(\tR\x06status\x12\x1c\n" +
@@ -758,12 +1366,35 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"created_at\x18\f \x01(\x03R\tcreatedAt\x12\x16\n" +
 	"\x06reason\x18\r \x01(\tR\x06reason\x12\x1d\n" +
 	"\n" +
-	"step_count\x18\x0e \x01(\x05R\tstepCount\"\x83\x01\n" +
+	"step_count\x18\x0e \x01(\x05R\tstepCount\x12\"\n" +
+	"\rcreated_at_ms\x18\x0f \x01(\x03R\vcreatedAtMs\x12\"\n" +
+	"\rstarted_at_ms\x18\x10 \x01(\x03R\vstartedAtMs\x12\x1e\n" +
+	"\vended_at_ms\x18\x11 \x01(\x03R\tendedAtMs\x12$\n" +
+	"\x0edeadline_at_ms\x18\x12 \x01(\x03R\fdeadlineAtMs\x12\x1a\n" +
+	"\tdue_at_ms\x18\x13 \x01(\x03R\adueAtMs\x12,\n" +
+	"\x12disconnected_at_ms\x18\x14 \x01(\x03R\x10disconnectedAtMs\x12\x17\n" +
+	"\aroot_id\x18\x15 \x01(\tR\x06rootId\x12\x14\n" +
+	"\x05title\x18\x16 \x01(\tR\x05title\x12!\n" +
+	"\finput_tokens\x18\x17 \x01(\x03R\vinputTokens\x12#\n" +
+	"\routput_tokens\x18\x18 \x01(\x03R\foutputTokens\x123\n" +
+	"\x06launch\x18\x19 \x01(\v2\x1b.aether.admin.v1.LastLaunchR\x06launch\x12B\n" +
+	"\x11queued_descendant\x18\x1a \x01(\v2\x15.aether.admin.v1.CallR\x10queuedDescendant\"U\n" +
+	"\n" +
+	"LastLaunch\x12\x17\n" +
+	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
+	"\x06status\x18\x02 \x01(\tR\x06status\x12\x16\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"Q\n" +
+	"\bCallFile\x12\x12\n" +
+	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
+	"\n" +
+	"media_type\x18\x02 \x01(\tR\tmediaType\x12\x12\n" +
+	"\x04size\x18\x03 \x01(\x04R\x04size\"\x9d\x01\n" +
 	"\x10ListCallsRequest\x123\n" +
 	"\x06filter\x18\x01 \x01(\v2\x1b.aether.admin.v1.CallFilterR\x06filter\x12\x1b\n" +
 	"\tpage_size\x18\x02 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x03 \x01(\tR\tpageToken\"\x9f\x01\n" +
+	"page_token\x18\x03 \x01(\tR\tpageToken\x12\x18\n" +
+	"\adetails\x18\x04 \x01(\bR\adetails\"\x9f\x01\n" +
 	"\x11ListCallsResponse\x12+\n" +
 	"\x05calls\x18\x01 \x03(\v2\x15.aether.admin.v1.CallR\x05calls\x12&\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x14\n" +
@@ -786,14 +1417,43 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"page_token\x18\x04 \x01(\tR\tpageToken\"p\n" +
 	"\x15ListCallStepsResponse\x12/\n" +
 	"\x05steps\x18\x01 \x03(\v2\x19.aether.admin.v1.CallStepR\x05steps\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\x83\x01\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\x98\x01\n" +
 	"\bCallStep\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x16\n" +
 	"\x06failed\x18\x03 \x01(\bR\x06failed\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x04 \x01(\tR\tmediaType\x12\x12\n" +
-	"\x04data\x18\x05 \x01(\fR\x04dataB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
+	"\x04data\x18\x05 \x01(\fR\x04data\x12\x13\n" +
+	"\x05at_ms\x18\x06 \x01(\x03R\x04atMs\"\x9a\x01\n" +
+	"\n" +
+	"CallCounts\x12\x18\n" +
+	"\arunning\x18\x01 \x01(\x03R\arunning\x12\x16\n" +
+	"\x06queued\x18\x02 \x01(\x03R\x06queued\x12\x18\n" +
+	"\awaiting\x18\x03 \x01(\x03R\awaiting\x12\x16\n" +
+	"\x06failed\x18\x04 \x01(\x03R\x06failed\x12(\n" +
+	"\x10oldest_queued_ms\x18\x05 \x01(\x03R\x0eoldestQueuedMs\"o\n" +
+	"\x13ListReplicasRequest\x12\x1c\n" +
+	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12\x1b\n" +
+	"\tpage_size\x18\x02 \x01(\x05R\bpageSize\x12\x1d\n" +
+	"\n" +
+	"page_token\x18\x03 \x01(\tR\tpageToken\"\xa3\x01\n" +
+	"\x14ListReplicasResponse\x12C\n" +
+	"\x0fimplementations\x18\x01 \x03(\v2\x19.aether.admin.v1.ReplicasR\x0fimplementations\x12&\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x1e\n" +
+	"\n" +
+	"incomplete\x18\x03 \x01(\bR\n" +
+	"incomplete\"\x8a\x02\n" +
+	"\bReplicas\x12\x1c\n" +
+	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12&\n" +
+	"\x0eimplementation\x18\x02 \x01(\tR\x0eimplementation\x12\x1e\n" +
+	"\n" +
+	"registered\x18\x03 \x01(\bR\n" +
+	"registered\x12\x1a\n" +
+	"\breplicas\x18\x04 \x01(\x03R\breplicas\x12\x14\n" +
+	"\x05slots\x18\x05 \x01(\x03R\x05slots\x121\n" +
+	"\x05calls\x18\x06 \x01(\v2\x1b.aether.admin.v1.CallCountsR\x05calls\x123\n" +
+	"\x06launch\x18\a \x01(\v2\x1b.aether.admin.v1.LastLaunchR\x06launchB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
 
 var (
 	file_aether_admin_v1_calls_proto_rawDescOnce sync.Once
@@ -807,28 +1467,39 @@ func file_aether_admin_v1_calls_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_calls_proto_rawDescData
 }
 
-var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
 var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*CallFilter)(nil),            // 0: aether.admin.v1.CallFilter
 	(*Call)(nil),                  // 1: aether.admin.v1.Call
-	(*ListCallsRequest)(nil),      // 2: aether.admin.v1.ListCallsRequest
-	(*ListCallsResponse)(nil),     // 3: aether.admin.v1.ListCallsResponse
-	(*CancelCallsRequest)(nil),    // 4: aether.admin.v1.CancelCallsRequest
-	(*CancelCallsResponse)(nil),   // 5: aether.admin.v1.CancelCallsResponse
-	(*ListCallStepsRequest)(nil),  // 6: aether.admin.v1.ListCallStepsRequest
-	(*ListCallStepsResponse)(nil), // 7: aether.admin.v1.ListCallStepsResponse
-	(*CallStep)(nil),              // 8: aether.admin.v1.CallStep
+	(*LastLaunch)(nil),            // 2: aether.admin.v1.LastLaunch
+	(*CallFile)(nil),              // 3: aether.admin.v1.CallFile
+	(*ListCallsRequest)(nil),      // 4: aether.admin.v1.ListCallsRequest
+	(*ListCallsResponse)(nil),     // 5: aether.admin.v1.ListCallsResponse
+	(*CancelCallsRequest)(nil),    // 6: aether.admin.v1.CancelCallsRequest
+	(*CancelCallsResponse)(nil),   // 7: aether.admin.v1.CancelCallsResponse
+	(*ListCallStepsRequest)(nil),  // 8: aether.admin.v1.ListCallStepsRequest
+	(*ListCallStepsResponse)(nil), // 9: aether.admin.v1.ListCallStepsResponse
+	(*CallStep)(nil),              // 10: aether.admin.v1.CallStep
+	(*CallCounts)(nil),            // 11: aether.admin.v1.CallCounts
+	(*ListReplicasRequest)(nil),   // 12: aether.admin.v1.ListReplicasRequest
+	(*ListReplicasResponse)(nil),  // 13: aether.admin.v1.ListReplicasResponse
+	(*Replicas)(nil),              // 14: aether.admin.v1.Replicas
 }
 var file_aether_admin_v1_calls_proto_depIdxs = []int32{
-	0, // 0: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	1, // 1: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
-	0, // 2: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	8, // 3: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
-	4, // [4:4] is the sub-list for method output_type
-	4, // [4:4] is the sub-list for method input_type
-	4, // [4:4] is the sub-list for extension type_name
-	4, // [4:4] is the sub-list for extension extendee
-	0, // [0:4] is the sub-list for field type_name
+	2,  // 0: aether.admin.v1.Call.launch:type_name -> aether.admin.v1.LastLaunch
+	1,  // 1: aether.admin.v1.Call.queued_descendant:type_name -> aether.admin.v1.Call
+	0,  // 2: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	1,  // 3: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
+	0,  // 4: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	10, // 5: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
+	14, // 6: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
+	11, // 7: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
+	2,  // 8: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
+	9,  // [9:9] is the sub-list for method output_type
+	9,  // [9:9] is the sub-list for method input_type
+	9,  // [9:9] is the sub-list for extension type_name
+	9,  // [9:9] is the sub-list for extension extendee
+	0,  // [0:9] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_calls_proto_init() }
@@ -842,7 +1513,7 @@ func file_aether_admin_v1_calls_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_calls_proto_rawDesc), len(file_aether_admin_v1_calls_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   9,
+			NumMessages:   15,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

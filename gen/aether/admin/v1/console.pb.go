@@ -212,9 +212,12 @@ type GatewayState struct {
 	// The total number of its sessions, including those not in the list.
 	SessionCount int64 `protobuf:"varint,7,opt,name=session_count,json=sessionCount,proto3" json:"session_count,omitempty"`
 	// Messages stored, rejected and redelivered since the process started.
-	Stored        uint64 `protobuf:"varint,8,opt,name=stored,proto3" json:"stored,omitempty"`
-	Refused       uint64 `protobuf:"varint,9,opt,name=refused,proto3" json:"refused,omitempty"`
-	Redelivered   uint64 `protobuf:"varint,10,opt,name=redelivered,proto3" json:"redelivered,omitempty"`
+	Stored      uint64 `protobuf:"varint,8,opt,name=stored,proto3" json:"stored,omitempty"`
+	Refused     uint64 `protobuf:"varint,9,opt,name=refused,proto3" json:"refused,omitempty"`
+	Redelivered uint64 `protobuf:"varint,10,opt,name=redelivered,proto3" json:"redelivered,omitempty"`
+	// The times from the request to the first output of its latest root calls: at most 256, from the last
+	// 15 minutes.
+	FirstTokenMs  []int64 `protobuf:"varint,11,rep,packed,name=first_token_ms,json=firstTokenMs,proto3" json:"first_token_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -317,6 +320,13 @@ func (x *GatewayState) GetRedelivered() uint64 {
 		return x.Redelivered
 	}
 	return 0
+}
+
+func (x *GatewayState) GetFirstTokenMs() []int64 {
+	if x != nil {
+		return x.FirstTokenMs
+	}
+	return nil
 }
 
 // Dependency is a service that a gateway depends on.
@@ -586,7 +596,7 @@ const file_aether_admin_v1_console_proto_rawDesc = "" +
 	"\abusiest\x18\x05 \x03(\v2\x1a.aether.admin.v1.BusyTopicR\abusiest\"5\n" +
 	"\tBusyTopic\x12\x14\n" +
 	"\x05topic\x18\x01 \x01(\tR\x05topic\x12\x12\n" +
-	"\x04rate\x18\x02 \x01(\x01R\x04rate\"\xec\x02\n" +
+	"\x04rate\x18\x02 \x01(\x01R\x04rate\"\x92\x03\n" +
 	"\fGatewayState\x12\x1a\n" +
 	"\binstance\x18\x01 \x01(\tR\binstance\x12\x18\n" +
 	"\aversion\x18\x02 \x01(\tR\aversion\x12\x1b\n" +
@@ -598,7 +608,8 @@ const file_aether_admin_v1_console_proto_rawDesc = "" +
 	"\x06stored\x18\b \x01(\x04R\x06stored\x12\x18\n" +
 	"\arefused\x18\t \x01(\x04R\arefused\x12 \n" +
 	"\vredelivered\x18\n" +
-	" \x01(\x04R\vredelivered\"H\n" +
+	" \x01(\x04R\vredelivered\x12$\n" +
+	"\x0efirst_token_ms\x18\v \x03(\x03R\ffirstTokenMs\"H\n" +
 	"\n" +
 	"Dependency\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x0e\n" +

@@ -81,7 +81,9 @@ type TotalsResponse struct {
 	// The time of the oldest of the counts.
 	CountedAtMs int64 `protobuf:"varint,7,opt,name=counted_at_ms,json=countedAtMs,proto3" json:"counted_at_ms,omitempty"`
 	// The counts that failed: backlog, tasks or dead_letters. Their fields are 0.
-	Unavailable   []string `protobuf:"bytes,8,rep,name=unavailable,proto3" json:"unavailable,omitempty"`
+	Unavailable []string `protobuf:"bytes,8,rep,name=unavailable,proto3" json:"unavailable,omitempty"`
+	// Absent if the count failed.
+	Calls         *CallCounts `protobuf:"bytes,9,opt,name=calls,proto3" json:"calls,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -168,6 +170,13 @@ func (x *TotalsResponse) GetCountedAtMs() int64 {
 func (x *TotalsResponse) GetUnavailable() []string {
 	if x != nil {
 		return x.Unavailable
+	}
+	return nil
+}
+
+func (x *TotalsResponse) GetCalls() *CallCounts {
+	if x != nil {
+		return x.Calls
 	}
 	return nil
 }
@@ -649,8 +658,8 @@ var File_aether_admin_v1_totals_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\n" +
-	"\x1caether/admin/v1/totals.proto\x12\x0faether.admin.v1\"\x0f\n" +
-	"\rTotalsRequest\"\xd3\x02\n" +
+	"\x1caether/admin/v1/totals.proto\x12\x0faether.admin.v1\x1a\x1baether/admin/v1/calls.proto\"\x0f\n" +
+	"\rTotalsRequest\"\x86\x03\n" +
 	"\x0eTotalsResponse\x12)\n" +
 	"\x10backlog_messages\x18\x01 \x01(\x03R\x0fbacklogMessages\x12+\n" +
 	"\x11backlog_addresses\x18\x02 \x01(\x03R\x10backlogAddresses\x12*\n" +
@@ -659,7 +668,8 @@ const file_aether_admin_v1_totals_proto_rawDesc = "" +
 	"\x15oldest_queued_task_ms\x18\x05 \x01(\x03R\x12oldestQueuedTaskMs\x12!\n" +
 	"\fdead_letters\x18\x06 \x01(\x03R\vdeadLetters\x12\"\n" +
 	"\rcounted_at_ms\x18\a \x01(\x03R\vcountedAtMs\x12 \n" +
-	"\vunavailable\x18\b \x03(\tR\vunavailable\"\x96\x01\n" +
+	"\vunavailable\x18\b \x03(\tR\vunavailable\x121\n" +
+	"\x05calls\x18\t \x01(\v2\x1b.aether.admin.v1.CallCountsR\x05calls\"\x96\x01\n" +
 	"\aBacklog\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1a\n" +
 	"\bmessages\x18\x02 \x01(\x03R\bmessages\x12\x1a\n" +
@@ -723,15 +733,17 @@ var file_aether_admin_v1_totals_proto_goTypes = []any{
 	(*TaskQueue)(nil),              // 5: aether.admin.v1.TaskQueue
 	(*ListTaskQueuesRequest)(nil),  // 6: aether.admin.v1.ListTaskQueuesRequest
 	(*ListTaskQueuesResponse)(nil), // 7: aether.admin.v1.ListTaskQueuesResponse
+	(*CallCounts)(nil),             // 8: aether.admin.v1.CallCounts
 }
 var file_aether_admin_v1_totals_proto_depIdxs = []int32{
-	2, // 0: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
-	5, // 1: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
-	2, // [2:2] is the sub-list for method output_type
-	2, // [2:2] is the sub-list for method input_type
-	2, // [2:2] is the sub-list for extension type_name
-	2, // [2:2] is the sub-list for extension extendee
-	0, // [0:2] is the sub-list for field type_name
+	8, // 0: aether.admin.v1.TotalsResponse.calls:type_name -> aether.admin.v1.CallCounts
+	2, // 1: aether.admin.v1.ListBacklogsResponse.backlogs:type_name -> aether.admin.v1.Backlog
+	5, // 2: aether.admin.v1.ListTaskQueuesResponse.queues:type_name -> aether.admin.v1.TaskQueue
+	3, // [3:3] is the sub-list for method output_type
+	3, // [3:3] is the sub-list for method input_type
+	3, // [3:3] is the sub-list for extension type_name
+	3, // [3:3] is the sub-list for extension extendee
+	0, // [0:3] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_totals_proto_init() }
@@ -739,6 +751,7 @@ func file_aether_admin_v1_totals_proto_init() {
 	if File_aether_admin_v1_totals_proto != nil {
 		return
 	}
+	file_aether_admin_v1_calls_proto_init()
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{

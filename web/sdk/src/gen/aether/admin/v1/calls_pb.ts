@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/calls.proto.
  */
 export const file_aether_admin_v1_calls: GenFile = /*@__PURE__*/
-  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSKDAQoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJIv4BCgRDYWxsEg8KB2NhbGxfaWQYASABKAkSDgoGc3RhdHVzGAIgASgJEhEKCXdvcmtzcGFjZRgDIAEoCRIOCgZ0YXJnZXQYBCABKAkSDgoGY2FsbGVyGAUgASgJEg4KBndvcmtlchgGIAEoCRISCgpjb250ZXh0X2lkGAcgASgJEhEKCXBhcmVudF9pZBgIIAEoCRIMCgRsaW5rGAkgASgJEg8KB2F0dGVtcHQYCiABKAUSFAoMbWF4X2F0dGVtcHRzGAsgASgFEhIKCmNyZWF0ZWRfYXQYDCABKAMSDgoGcmVhc29uGA0gASgJEhIKCnN0ZXBfY291bnQYDiABKAUiZgoQTGlzdENhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCSJ2ChFMaXN0Q2FsbHNSZXNwb25zZRIkCgVjYWxscxgBIAMoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRINCgV0b3RhbBgDIAEoAxITCgt0b3RhbF9leGFjdBgEIAEoCCJlChJDYW5jZWxDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISDgoGcmVhc29uGAIgASgJEhIKCnBhZ2VfdG9rZW4YAyABKAkiQQoTQ2FuY2VsQ2FsbHNSZXNwb25zZRIRCgljYW5jZWxsZWQYASABKAMSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJImQKFExpc3RDYWxsU3RlcHNSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkSFAoMaW5jbHVkZV9kYXRhGAIgASgIEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIloKFUxpc3RDYWxsU3RlcHNSZXNwb25zZRIoCgVzdGVwcxgBIAMoCzIZLmFldGhlci5hZG1pbi52MS5DYWxsU3RlcBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkiWwoIQ2FsbFN0ZXASDAoEbmFtZRgBIAEoCRIPCgdhdHRlbXB0GAIgASgFEg4KBmZhaWxlZBgDIAEoCBISCgptZWRpYV90eXBlGAQgASgJEgwKBGRhdGEYBSABKAxCP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z");
+  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSL1AQoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJIrQECgRDYWxsEg8KB2NhbGxfaWQYASABKAkSDgoGc3RhdHVzGAIgASgJEhEKCXdvcmtzcGFjZRgDIAEoCRIOCgZ0YXJnZXQYBCABKAkSDgoGY2FsbGVyGAUgASgJEg4KBndvcmtlchgGIAEoCRISCgpjb250ZXh0X2lkGAcgASgJEhEKCXBhcmVudF9pZBgIIAEoCRIMCgRsaW5rGAkgASgJEg8KB2F0dGVtcHQYCiABKAUSFAoMbWF4X2F0dGVtcHRzGAsgASgFEhIKCmNyZWF0ZWRfYXQYDCABKAMSDgoGcmVhc29uGA0gASgJEhIKCnN0ZXBfY291bnQYDiABKAUSFQoNY3JlYXRlZF9hdF9tcxgPIAEoAxIVCg1zdGFydGVkX2F0X21zGBAgASgDEhMKC2VuZGVkX2F0X21zGBEgASgDEhYKDmRlYWRsaW5lX2F0X21zGBIgASgDEhEKCWR1ZV9hdF9tcxgTIAEoAxIaChJkaXNjb25uZWN0ZWRfYXRfbXMYFCABKAMSDwoHcm9vdF9pZBgVIAEoCRINCgV0aXRsZRgWIAEoCRIUCgxpbnB1dF90b2tlbnMYFyABKAMSFQoNb3V0cHV0X3Rva2VucxgYIAEoAxIrCgZsYXVuY2gYGSABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaBIwChFxdWV1ZWRfZGVzY2VuZGFudBgaIAEoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsIj0KCkxhc3RMYXVuY2gSDwoHdGFza19pZBgBIAEoCRIOCgZzdGF0dXMYAiABKAkSDgoGcmVhc29uGAMgASgJIjoKCENhbGxGaWxlEgwKBG5hbWUYASABKAkSEgoKbWVkaWFfdHlwZRgCIAEoCRIMCgRzaXplGAMgASgEIncKEExpc3RDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkSDwoHZGV0YWlscxgEIAEoCCJ2ChFMaXN0Q2FsbHNSZXNwb25zZRIkCgVjYWxscxgBIAMoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRINCgV0b3RhbBgDIAEoAxITCgt0b3RhbF9leGFjdBgEIAEoCCJlChJDYW5jZWxDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISDgoGcmVhc29uGAIgASgJEhIKCnBhZ2VfdG9rZW4YAyABKAkiQQoTQ2FuY2VsQ2FsbHNSZXNwb25zZRIRCgljYW5jZWxsZWQYASABKAMSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJImQKFExpc3RDYWxsU3RlcHNSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkSFAoMaW5jbHVkZV9kYXRhGAIgASgIEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIloKFUxpc3RDYWxsU3RlcHNSZXNwb25zZRIoCgVzdGVwcxgBIAMoCzIZLmFldGhlci5hZG1pbi52MS5DYWxsU3RlcBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkiagoIQ2FsbFN0ZXASDAoEbmFtZRgBIAEoCRIPCgdhdHRlbXB0GAIgASgFEg4KBmZhaWxlZBgDIAEoCBISCgptZWRpYV90eXBlGAQgASgJEgwKBGRhdGEYBSABKAwSDQoFYXRfbXMYBiABKAMiaAoKQ2FsbENvdW50cxIPCgdydW5uaW5nGAEgASgDEg4KBnF1ZXVlZBgCIAEoAxIPCgd3YWl0aW5nGAMgASgDEg4KBmZhaWxlZBgEIAEoAxIYChBvbGRlc3RfcXVldWVkX21zGAUgASgDIk8KE0xpc3RSZXBsaWNhc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIncKFExpc3RSZXBsaWNhc1Jlc3BvbnNlEjIKD2ltcGxlbWVudGF0aW9ucxgBIAMoCzIZLmFldGhlci5hZG1pbi52MS5SZXBsaWNhcxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSEgoKaW5jb21wbGV0ZRgDIAEoCCLDAQoIUmVwbGljYXMSEQoJd29ya3NwYWNlGAEgASgJEhYKDmltcGxlbWVudGF0aW9uGAIgASgJEhIKCnJlZ2lzdGVyZWQYAyABKAgSEAoIcmVwbGljYXMYBCABKAMSDQoFc2xvdHMYBSABKAMSKgoFY2FsbHMYBiABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIrCgZsYXVuY2gYByABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaEI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM");
 
 /**
  * CallFilter selects calls; empty fields match all.
@@ -66,6 +66,44 @@ export type CallFilter = Message<"aether.admin.v1.CallFilter"> & {
    * @generated from field: string ancestor_id = 7;
    */
   ancestorId: string;
+
+  /**
+   * Only the calls without a parent.
+   *
+   * @generated from field: bool roots = 8;
+   */
+  roots: boolean;
+
+  /**
+   * Only the calls that were created after and before these times.
+   *
+   * @generated from field: int64 since_ms = 9;
+   */
+  sinceMs: bigint;
+
+  /**
+   * @generated from field: int64 until_ms = 10;
+   */
+  untilMs: bigint;
+
+  /**
+   * Only the calls to the pool or to an agent of this implementation.
+   *
+   * @generated from field: string implementation = 11;
+   */
+  implementation: string;
+
+  /**
+   * A user id in user also matches the end users with that name.
+   *
+   * @generated from field: bool end_users = 12;
+   */
+  endUsers: boolean;
+
+  /**
+   * @generated from field: string context_id = 13;
+   */
+  contextId: string;
 };
 
 /**
@@ -161,6 +199,82 @@ export type Call = Message<"aether.admin.v1.Call"> & {
    * @generated from field: int32 step_count = 14;
    */
   stepCount: number;
+
+  /**
+   * A time is 0 if it has not come or is not set.
+   *
+   * @generated from field: int64 created_at_ms = 15;
+   */
+  createdAtMs: bigint;
+
+  /**
+   * @generated from field: int64 started_at_ms = 16;
+   */
+  startedAtMs: bigint;
+
+  /**
+   * @generated from field: int64 ended_at_ms = 17;
+   */
+  endedAtMs: bigint;
+
+  /**
+   * @generated from field: int64 deadline_at_ms = 18;
+   */
+  deadlineAtMs: bigint;
+
+  /**
+   * When its sleep, its backoff or the time for a reply ends.
+   *
+   * @generated from field: int64 due_at_ms = 19;
+   */
+  dueAtMs: bigint;
+
+  /**
+   * Since when its worker has been disconnected.
+   *
+   * @generated from field: int64 disconnected_at_ms = 20;
+   */
+  disconnectedAtMs: bigint;
+
+  /**
+   * Its farthest ancestor, or the call itself.
+   *
+   * @generated from field: string root_id = 21;
+   */
+  rootId: string;
+
+  /**
+   * The start of its request, if that is text.
+   *
+   * @generated from field: string title = 22;
+   */
+  title: string;
+
+  /**
+   * The tokens that its handler has reported in all attempts, without those of its children.
+   *
+   * @generated from field: int64 input_tokens = 23;
+   */
+  inputTokens: bigint;
+
+  /**
+   * @generated from field: int64 output_tokens = 24;
+   */
+  outputTokens: bigint;
+
+  /**
+   * Of a call that no worker has begun: the last launch of its target.
+   *
+   * @generated from field: aether.admin.v1.LastLaunch launch = 25;
+   */
+  launch?: LastLaunch | undefined;
+
+  /**
+   * Of an open root: a queued call of its tree.
+   *
+   * @generated from field: aether.admin.v1.Call queued_descendant = 26;
+   */
+  queuedDescendant?: Call | undefined;
 };
 
 /**
@@ -169,6 +283,66 @@ export type Call = Message<"aether.admin.v1.Call"> & {
  */
 export const CallSchema: GenMessage<Call> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_calls, 1);
+
+/**
+ * LastLaunch is the task that launched an agent or a pool last.
+ *
+ * @generated from message aether.admin.v1.LastLaunch
+ */
+export type LastLaunch = Message<"aether.admin.v1.LastLaunch"> & {
+  /**
+   * @generated from field: string task_id = 1;
+   */
+  taskId: string;
+
+  /**
+   * As Task.status.
+   *
+   * @generated from field: string status = 2;
+   */
+  status: string;
+
+  /**
+   * @generated from field: string reason = 3;
+   */
+  reason: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.LastLaunch.
+ * Use `create(LastLaunchSchema)` to create a new message.
+ */
+export const LastLaunchSchema: GenMessage<LastLaunch> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 2);
+
+/**
+ * CallFile describes a file of a call.
+ *
+ * @generated from message aether.admin.v1.CallFile
+ */
+export type CallFile = Message<"aether.admin.v1.CallFile"> & {
+  /**
+   * @generated from field: string name = 1;
+   */
+  name: string;
+
+  /**
+   * @generated from field: string media_type = 2;
+   */
+  mediaType: string;
+
+  /**
+   * @generated from field: uint64 size = 3;
+   */
+  size: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.CallFile.
+ * Use `create(CallFileSchema)` to create a new message.
+ */
+export const CallFileSchema: GenMessage<CallFile> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 3);
 
 /**
  * ListCallsRequest asks for a page of calls.
@@ -192,6 +366,13 @@ export type ListCallsRequest = Message<"aether.admin.v1.ListCallsRequest"> & {
    * @generated from field: string page_token = 3;
    */
   pageToken: string;
+
+  /**
+   * Adds the last fields of Call. The audit log records the reader.
+   *
+   * @generated from field: bool details = 4;
+   */
+  details: boolean;
 };
 
 /**
@@ -199,7 +380,7 @@ export type ListCallsRequest = Message<"aether.admin.v1.ListCallsRequest"> & {
  * Use `create(ListCallsRequestSchema)` to create a new message.
  */
 export const ListCallsRequestSchema: GenMessage<ListCallsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 2);
+  messageDesc(file_aether_admin_v1_calls, 4);
 
 /**
  * ListCallsResponse is a page of calls.
@@ -235,7 +416,7 @@ export type ListCallsResponse = Message<"aether.admin.v1.ListCallsResponse"> & {
  * Use `create(ListCallsResponseSchema)` to create a new message.
  */
 export const ListCallsResponseSchema: GenMessage<ListCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 3);
+  messageDesc(file_aether_admin_v1_calls, 5);
 
 /**
  * CancelCallsRequest cancels a page of the open calls that match a filter.
@@ -266,7 +447,7 @@ export type CancelCallsRequest = Message<"aether.admin.v1.CancelCallsRequest"> &
  * Use `create(CancelCallsRequestSchema)` to create a new message.
  */
 export const CancelCallsRequestSchema: GenMessage<CancelCallsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 4);
+  messageDesc(file_aether_admin_v1_calls, 6);
 
 /**
  * CancelCallsResponse counts the cancelled calls of a page.
@@ -290,7 +471,7 @@ export type CancelCallsResponse = Message<"aether.admin.v1.CancelCallsResponse">
  * Use `create(CancelCallsResponseSchema)` to create a new message.
  */
 export const CancelCallsResponseSchema: GenMessage<CancelCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 5);
+  messageDesc(file_aether_admin_v1_calls, 7);
 
 /**
  * ListCallStepsRequest asks for a page of a call's steps.
@@ -328,7 +509,7 @@ export type ListCallStepsRequest = Message<"aether.admin.v1.ListCallStepsRequest
  * Use `create(ListCallStepsRequestSchema)` to create a new message.
  */
 export const ListCallStepsRequestSchema: GenMessage<ListCallStepsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 6);
+  messageDesc(file_aether_admin_v1_calls, 8);
 
 /**
  * ListCallStepsResponse is a page of steps.
@@ -352,7 +533,7 @@ export type ListCallStepsResponse = Message<"aether.admin.v1.ListCallStepsRespon
  * Use `create(ListCallStepsResponseSchema)` to create a new message.
  */
 export const ListCallStepsResponseSchema: GenMessage<ListCallStepsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 7);
+  messageDesc(file_aether_admin_v1_calls, 9);
 
 /**
  * CallStep is a stored step; see aether.v1.CallStep.
@@ -384,6 +565,13 @@ export type CallStep = Message<"aether.admin.v1.CallStep"> & {
    * @generated from field: bytes data = 5;
    */
   data: Uint8Array;
+
+  /**
+   * When its result was stored.
+   *
+   * @generated from field: int64 at_ms = 6;
+   */
+  atMs: bigint;
 };
 
 /**
@@ -391,5 +579,173 @@ export type CallStep = Message<"aether.admin.v1.CallStep"> & {
  * Use `create(CallStepSchema)` to create a new message.
  */
 export const CallStepSchema: GenMessage<CallStep> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 8);
+  messageDesc(file_aether_admin_v1_calls, 10);
+
+/**
+ * CallCounts counts calls by their state.
+ *
+ * @generated from message aether.admin.v1.CallCounts
+ */
+export type CallCounts = Message<"aether.admin.v1.CallCounts"> & {
+  /**
+   * @generated from field: int64 running = 1;
+   */
+  running: bigint;
+
+  /**
+   * Calls that wait for a worker, a retry or their conversation.
+   *
+   * @generated from field: int64 queued = 2;
+   */
+  queued: bigint;
+
+  /**
+   * Calls that wait for a reply, a time or a child, and have no worker meanwhile.
+   *
+   * @generated from field: int64 waiting = 3;
+   */
+  waiting: bigint;
+
+  /**
+   * Calls that failed in the last 15 minutes.
+   *
+   * @generated from field: int64 failed = 4;
+   */
+  failed: bigint;
+
+  /**
+   * Since when the oldest call has waited for a worker; 0 if none does.
+   *
+   * @generated from field: int64 oldest_queued_ms = 5;
+   */
+  oldestQueuedMs: bigint;
+};
+
+/**
+ * Describes the message aether.admin.v1.CallCounts.
+ * Use `create(CallCountsSchema)` to create a new message.
+ */
+export const CallCountsSchema: GenMessage<CallCounts> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 11);
+
+/**
+ * ListReplicasRequest asks for a page of implementations.
+ *
+ * @generated from message aether.admin.v1.ListReplicasRequest
+ */
+export type ListReplicasRequest = Message<"aether.admin.v1.ListReplicasRequest"> & {
+  /**
+   * Empty means all workspaces.
+   *
+   * @generated from field: string workspace = 1;
+   */
+  workspace: string;
+
+  /**
+   * At most 500, which is also the default.
+   *
+   * @generated from field: int32 page_size = 2;
+   */
+  pageSize: number;
+
+  /**
+   * @generated from field: string page_token = 3;
+   */
+  pageToken: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.ListReplicasRequest.
+ * Use `create(ListReplicasRequestSchema)` to create a new message.
+ */
+export const ListReplicasRequestSchema: GenMessage<ListReplicasRequest> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 12);
+
+/**
+ * ListReplicasResponse is a page of implementations, by workspace and name.
+ *
+ * @generated from message aether.admin.v1.ListReplicasResponse
+ */
+export type ListReplicasResponse = Message<"aether.admin.v1.ListReplicasResponse"> & {
+  /**
+   * @generated from field: repeated aether.admin.v1.Replicas implementations = 1;
+   */
+  implementations: Replicas[];
+
+  /**
+   * @generated from field: string next_page_token = 2;
+   */
+  nextPageToken: string;
+
+  /**
+   * A gateway did not respond or has too many implementations, so replicas may be missing.
+   *
+   * @generated from field: bool incomplete = 3;
+   */
+  incomplete: boolean;
+};
+
+/**
+ * Describes the message aether.admin.v1.ListReplicasResponse.
+ * Use `create(ListReplicasResponseSchema)` to create a new message.
+ */
+export const ListReplicasResponseSchema: GenMessage<ListReplicasResponse> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 13);
+
+/**
+ * Replicas describes the workers of an implementation in a workspace.
+ *
+ * @generated from message aether.admin.v1.Replicas
+ */
+export type Replicas = Message<"aether.admin.v1.Replicas"> & {
+  /**
+   * Empty for a registration for all workspaces.
+   *
+   * @generated from field: string workspace = 1;
+   */
+  workspace: string;
+
+  /**
+   * @generated from field: string implementation = 2;
+   */
+  implementation: string;
+
+  /**
+   * It is launched on demand.
+   *
+   * @generated from field: bool registered = 3;
+   */
+  registered: boolean;
+
+  /**
+   * The connected workers, and the calls that they take at once.
+   *
+   * @generated from field: int64 replicas = 4;
+   */
+  replicas: bigint;
+
+  /**
+   * @generated from field: int64 slots = 5;
+   */
+  slots: bigint;
+
+  /**
+   * @generated from field: aether.admin.v1.CallCounts calls = 6;
+   */
+  calls?: CallCounts | undefined;
+
+  /**
+   * Of its pool.
+   *
+   * @generated from field: aether.admin.v1.LastLaunch launch = 7;
+   */
+  launch?: LastLaunch | undefined;
+};
+
+/**
+ * Describes the message aether.admin.v1.Replicas.
+ * Use `create(ReplicasSchema)` to create a new message.
+ */
+export const ReplicasSchema: GenMessage<Replicas> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 14);
 
