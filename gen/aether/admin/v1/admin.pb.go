@@ -5051,8 +5051,10 @@ type GetTaskRequest struct {
 	// Also return a page of the task's stored events, those after after_seq.
 	IncludeEvents bool   `protobuf:"varint,2,opt,name=include_events,json=includeEvents,proto3" json:"include_events,omitempty"`
 	AfterSeq      uint64 `protobuf:"varint,3,opt,name=after_seq,json=afterSeq,proto3" json:"after_seq,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// Also return the request of a call. The audit log records each reader of a request or of events.
+	IncludeRequest bool `protobuf:"varint,4,opt,name=include_request,json=includeRequest,proto3" json:"include_request,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *GetTaskRequest) Reset() {
@@ -5106,13 +5108,22 @@ func (x *GetTaskRequest) GetAfterSeq() uint64 {
 	return 0
 }
 
+func (x *GetTaskRequest) GetIncludeRequest() bool {
+	if x != nil {
+		return x.IncludeRequest
+	}
+	return false
+}
+
 // GetTaskResponse is the task.
 type GetTaskResponse struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Task   *Task                  `protobuf:"bytes,1,opt,name=task,proto3" json:"task,omitempty"`
 	Events []*StoredEvent         `protobuf:"bytes,2,rep,name=events,proto3" json:"events,omitempty"`
 	// Further events follow this page.
-	MoreEvents    bool `protobuf:"varint,3,opt,name=more_events,json=moreEvents,proto3" json:"more_events,omitempty"`
+	MoreEvents bool `protobuf:"varint,3,opt,name=more_events,json=moreEvents,proto3" json:"more_events,omitempty"`
+	// An input with seq 0.
+	Request       *StoredEvent `protobuf:"bytes,4,opt,name=request,proto3" json:"request,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5168,6 +5179,13 @@ func (x *GetTaskResponse) GetMoreEvents() bool {
 	return false
 }
 
+func (x *GetTaskResponse) GetRequest() *StoredEvent {
+	if x != nil {
+		return x.Request
+	}
+	return nil
+}
+
 // StoredEvent is an event in the stored history of a task; see aether.v1.StoredEvent.
 type StoredEvent struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -5187,7 +5205,10 @@ type StoredEvent struct {
 	Choices           []string `protobuf:"bytes,11,rep,name=choices,proto3" json:"choices,omitempty"`
 	Approvers         []string `protobuf:"bytes,12,rep,name=approvers,proto3" json:"approvers,omitempty"`
 	// Of an input: the user or other principal that replied.
-	By            string `protobuf:"bytes,13,opt,name=by,proto3" json:"by,omitempty"`
+	By string `protobuf:"bytes,13,opt,name=by,proto3" json:"by,omitempty"`
+	// Of output: the child from which it was relayed.
+	ChildId       string      `protobuf:"bytes,14,opt,name=child_id,json=childId,proto3" json:"child_id,omitempty"`
+	Files         []*CallFile `protobuf:"bytes,15,rep,name=files,proto3" json:"files,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -5311,6 +5332,20 @@ func (x *StoredEvent) GetBy() string {
 		return x.By
 	}
 	return ""
+}
+
+func (x *StoredEvent) GetChildId() string {
+	if x != nil {
+		return x.ChildId
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetFiles() []*CallFile {
+	if x != nil {
+		return x.Files
+	}
+	return nil
 }
 
 // MoveTaskRequest retries or cancels a task.
@@ -5608,7 +5643,7 @@ var File_aether_admin_v1_admin_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1caether/admin/v1/totals.proto\"\x13\n" +
+	"\x1baether/admin/v1/admin.proto\x12\x0faether.admin.v1\x1a\x1caether/admin/v1/agents.proto\x1a\x1baether/admin/v1/calls.proto\x1a\x1daether/admin/v1/console.proto\x1a\x1caether/admin/v1/grants.proto\x1a%aether/admin/v1/implementations.proto\x1a\x1baether/admin/v1/pools.proto\x1a\x1caether/admin/v1/totals.proto\x1a\x1baether/admin/v1/users.proto\"\x13\n" +
 	"\x11ServerInfoRequest\"g\n" +
 	"\x12ServerInfoResponse\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x1a\n" +
@@ -6024,16 +6059,18 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12\x14\n" +
 	"\x05total\x18\x03 \x01(\x03R\x05total\x12\x1f\n" +
 	"\vtotal_exact\x18\x04 \x01(\bR\n" +
-	"totalExact\"m\n" +
+	"totalExact\"\x96\x01\n" +
 	"\x0eGetTaskRequest\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12%\n" +
 	"\x0einclude_events\x18\x02 \x01(\bR\rincludeEvents\x12\x1b\n" +
-	"\tafter_seq\x18\x03 \x01(\x04R\bafterSeq\"\x93\x01\n" +
+	"\tafter_seq\x18\x03 \x01(\x04R\bafterSeq\x12'\n" +
+	"\x0finclude_request\x18\x04 \x01(\bR\x0eincludeRequest\"\xcb\x01\n" +
 	"\x0fGetTaskResponse\x12)\n" +
 	"\x04task\x18\x01 \x01(\v2\x15.aether.admin.v1.TaskR\x04task\x124\n" +
 	"\x06events\x18\x02 \x03(\v2\x1c.aether.admin.v1.StoredEventR\x06events\x12\x1f\n" +
 	"\vmore_events\x18\x03 \x01(\bR\n" +
-	"moreEvents\"\xe5\x02\n" +
+	"moreEvents\x126\n" +
+	"\arequest\x18\x04 \x01(\v2\x1c.aether.admin.v1.StoredEventR\arequest\"\xb1\x03\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x12\n" +
@@ -6050,7 +6087,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	" \x01(\fR\fquestionData\x12\x18\n" +
 	"\achoices\x18\v \x03(\tR\achoices\x12\x1c\n" +
 	"\tapprovers\x18\f \x03(\tR\tapprovers\x12\x0e\n" +
-	"\x02by\x18\r \x01(\tR\x02by\"Z\n" +
+	"\x02by\x18\r \x01(\tR\x02by\x12\x19\n" +
+	"\bchild_id\x18\x0e \x01(\tR\achildId\x12/\n" +
+	"\x05files\x18\x0f \x03(\v2\x19.aether.admin.v1.CallFileR\x05files\"Z\n" +
 	"\x0fMoveTaskRequest\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
 	"\x06action\x18\x02 \x01(\tR\x06action\x12\x16\n" +
@@ -6070,7 +6109,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\x87#\n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xe5%\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6129,7 +6168,12 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\tWatchTask\x12!.aether.admin.v1.WatchTaskRequest\x1a\".aether.admin.v1.WatchTaskResponse0\x01\x12R\n" +
 	"\tListCalls\x12!.aether.admin.v1.ListCallsRequest\x1a\".aether.admin.v1.ListCallsResponse\x12X\n" +
 	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12^\n" +
-	"\rListCallSteps\x12%.aether.admin.v1.ListCallStepsRequest\x1a&.aether.admin.v1.ListCallStepsResponse\x12O\n" +
+	"\rListCallSteps\x12%.aether.admin.v1.ListCallStepsRequest\x1a&.aether.admin.v1.ListCallStepsResponse\x12[\n" +
+	"\fListReplicas\x12$.aether.admin.v1.ListReplicasRequest\x1a%.aether.admin.v1.ListReplicasResponse\x12W\n" +
+	"\n" +
+	"ExportUser\x12\".aether.admin.v1.ExportUserRequest\x1a#.aether.admin.v1.ExportUserResponse0\x01\x12R\n" +
+	"\tEraseUser\x12!.aether.admin.v1.EraseUserRequest\x1a\".aether.admin.v1.EraseUserResponse\x12R\n" +
+	"\tListUsage\x12!.aether.admin.v1.ListUsageRequest\x1a\".aether.admin.v1.ListUsageResponse\x12O\n" +
 	"\bOverview\x12 .aether.admin.v1.OverviewRequest\x1a!.aether.admin.v1.OverviewResponse\x12X\n" +
 	"\vOpenConsole\x12#.aether.admin.v1.OpenConsoleRequest\x1a$.aether.admin.v1.OpenConsoleResponseB?Z=github.com/aether-gateway/gateway/gen/aether/admin/v1;adminv1b\x06proto3"
 
@@ -6227,44 +6271,53 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*TaskProgress)(nil),                   // 77: aether.admin.v1.TaskProgress
 	nil,                                    // 78: aether.admin.v1.StoredMessage.MetadataEntry
 	nil,                                    // 79: aether.admin.v1.Task.MetadataEntry
-	(*ListBacklogsRequest)(nil),            // 80: aether.admin.v1.ListBacklogsRequest
-	(*TotalsRequest)(nil),                  // 81: aether.admin.v1.TotalsRequest
-	(*ListPoolsRequest)(nil),               // 82: aether.admin.v1.ListPoolsRequest
-	(*DeletePoolRequest)(nil),              // 83: aether.admin.v1.DeletePoolRequest
-	(*RegisterImplementationRequest)(nil),  // 84: aether.admin.v1.RegisterImplementationRequest
-	(*ListImplementationsRequest)(nil),     // 85: aether.admin.v1.ListImplementationsRequest
-	(*RemoveImplementationRequest)(nil),    // 86: aether.admin.v1.RemoveImplementationRequest
-	(*ListAgentsRequest)(nil),              // 87: aether.admin.v1.ListAgentsRequest
-	(*PutCardRequest)(nil),                 // 88: aether.admin.v1.PutCardRequest
-	(*RemoveCardRequest)(nil),              // 89: aether.admin.v1.RemoveCardRequest
-	(*ListGrantsRequest)(nil),              // 90: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 91: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 92: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 93: aether.admin.v1.ListTaskQueuesRequest
-	(*ListCallsRequest)(nil),               // 94: aether.admin.v1.ListCallsRequest
-	(*CancelCallsRequest)(nil),             // 95: aether.admin.v1.CancelCallsRequest
-	(*ListCallStepsRequest)(nil),           // 96: aether.admin.v1.ListCallStepsRequest
-	(*OverviewRequest)(nil),                // 97: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 98: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 99: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 100: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 101: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 102: aether.admin.v1.DeletePoolResponse
-	(*RegisterImplementationResponse)(nil), // 103: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 104: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 105: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 106: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 107: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 108: aether.admin.v1.RemoveCardResponse
-	(*ListGrantsResponse)(nil),             // 109: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 110: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 111: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 112: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 113: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 114: aether.admin.v1.CancelCallsResponse
-	(*ListCallStepsResponse)(nil),          // 115: aether.admin.v1.ListCallStepsResponse
-	(*OverviewResponse)(nil),               // 116: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 117: aether.admin.v1.OpenConsoleResponse
+	(*CallFile)(nil),                       // 80: aether.admin.v1.CallFile
+	(*ListBacklogsRequest)(nil),            // 81: aether.admin.v1.ListBacklogsRequest
+	(*TotalsRequest)(nil),                  // 82: aether.admin.v1.TotalsRequest
+	(*ListPoolsRequest)(nil),               // 83: aether.admin.v1.ListPoolsRequest
+	(*DeletePoolRequest)(nil),              // 84: aether.admin.v1.DeletePoolRequest
+	(*RegisterImplementationRequest)(nil),  // 85: aether.admin.v1.RegisterImplementationRequest
+	(*ListImplementationsRequest)(nil),     // 86: aether.admin.v1.ListImplementationsRequest
+	(*RemoveImplementationRequest)(nil),    // 87: aether.admin.v1.RemoveImplementationRequest
+	(*ListAgentsRequest)(nil),              // 88: aether.admin.v1.ListAgentsRequest
+	(*PutCardRequest)(nil),                 // 89: aether.admin.v1.PutCardRequest
+	(*RemoveCardRequest)(nil),              // 90: aether.admin.v1.RemoveCardRequest
+	(*ListGrantsRequest)(nil),              // 91: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 92: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 93: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 94: aether.admin.v1.ListTaskQueuesRequest
+	(*ListCallsRequest)(nil),               // 95: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 96: aether.admin.v1.CancelCallsRequest
+	(*ListCallStepsRequest)(nil),           // 97: aether.admin.v1.ListCallStepsRequest
+	(*ListReplicasRequest)(nil),            // 98: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 99: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 100: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 101: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 102: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 103: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 104: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 105: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 106: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 107: aether.admin.v1.DeletePoolResponse
+	(*RegisterImplementationResponse)(nil), // 108: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 109: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 110: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 111: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 112: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 113: aether.admin.v1.RemoveCardResponse
+	(*ListGrantsResponse)(nil),             // 114: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 115: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 116: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 117: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 118: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 119: aether.admin.v1.CancelCallsResponse
+	(*ListCallStepsResponse)(nil),          // 120: aether.admin.v1.ListCallStepsResponse
+	(*ListReplicasResponse)(nil),           // 121: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 122: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 123: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 124: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 125: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 126: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6297,114 +6350,124 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	67,  // 27: aether.admin.v1.ListTasksResponse.tasks:type_name -> aether.admin.v1.Task
 	67,  // 28: aether.admin.v1.GetTaskResponse.task:type_name -> aether.admin.v1.Task
 	72,  // 29: aether.admin.v1.GetTaskResponse.events:type_name -> aether.admin.v1.StoredEvent
-	67,  // 30: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
-	67,  // 31: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
-	77,  // 32: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
-	0,   // 33: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
-	3,   // 34: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
-	5,   // 35: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
-	7,   // 36: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
-	11,  // 37: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
-	80,  // 38: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
-	81,  // 39: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
-	14,  // 40: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
-	17,  // 41: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
-	19,  // 42: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
-	21,  // 43: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
-	24,  // 44: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
-	26,  // 45: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
-	28,  // 46: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
-	30,  // 47: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
-	82,  // 48: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
-	83,  // 49: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
-	33,  // 50: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
-	35,  // 51: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
-	37,  // 52: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
-	39,  // 53: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
-	43,  // 54: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
-	45,  // 55: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
-	47,  // 56: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
-	50,  // 57: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
-	52,  // 58: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
-	55,  // 59: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
-	58,  // 60: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
-	60,  // 61: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
-	62,  // 62: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
-	84,  // 63: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
-	85,  // 64: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
-	86,  // 65: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
-	87,  // 66: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
-	88,  // 67: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
-	89,  // 68: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
-	64,  // 69: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	90,  // 70: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	91,  // 71: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	92,  // 72: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	68,  // 73: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	93,  // 74: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	70,  // 75: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	73,  // 76: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	75,  // 77: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	94,  // 78: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	95,  // 79: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	96,  // 80: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	97,  // 81: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	98,  // 82: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 83: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 84: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 85: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 86: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 87: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	99,  // 88: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	100, // 89: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 90: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 91: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 92: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 93: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 94: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 95: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 96: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 97: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	101, // 98: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	102, // 99: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	34,  // 100: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 101: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 102: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 103: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 104: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 105: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 106: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 107: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 108: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 109: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 110: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 111: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 112: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	103, // 113: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	104, // 114: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	105, // 115: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	106, // 116: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	107, // 117: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	108, // 118: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	65,  // 119: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	109, // 120: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	110, // 121: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	111, // 122: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 123: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	112, // 124: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 125: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 126: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 127: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	113, // 128: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	114, // 129: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	115, // 130: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	116, // 131: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	117, // 132: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	83,  // [83:133] is the sub-list for method output_type
-	33,  // [33:83] is the sub-list for method input_type
-	33,  // [33:33] is the sub-list for extension type_name
-	33,  // [33:33] is the sub-list for extension extendee
-	0,   // [0:33] is the sub-list for field type_name
+	72,  // 30: aether.admin.v1.GetTaskResponse.request:type_name -> aether.admin.v1.StoredEvent
+	80,  // 31: aether.admin.v1.StoredEvent.files:type_name -> aether.admin.v1.CallFile
+	67,  // 32: aether.admin.v1.MoveTaskResponse.task:type_name -> aether.admin.v1.Task
+	67,  // 33: aether.admin.v1.WatchTaskResponse.task:type_name -> aether.admin.v1.Task
+	77,  // 34: aether.admin.v1.WatchTaskResponse.progress:type_name -> aether.admin.v1.TaskProgress
+	0,   // 35: aether.admin.v1.Admin.ServerInfo:input_type -> aether.admin.v1.ServerInfoRequest
+	3,   // 36: aether.admin.v1.Admin.ListSessions:input_type -> aether.admin.v1.ListSessionsRequest
+	5,   // 37: aether.admin.v1.Admin.KickSession:input_type -> aether.admin.v1.KickSessionRequest
+	7,   // 38: aether.admin.v1.Admin.Tail:input_type -> aether.admin.v1.TailRequest
+	11,  // 39: aether.admin.v1.Admin.ListTopics:input_type -> aether.admin.v1.ListTopicsRequest
+	81,  // 40: aether.admin.v1.Admin.ListBacklogs:input_type -> aether.admin.v1.ListBacklogsRequest
+	82,  // 41: aether.admin.v1.Admin.Totals:input_type -> aether.admin.v1.TotalsRequest
+	14,  // 42: aether.admin.v1.Admin.FindMessage:input_type -> aether.admin.v1.FindMessageRequest
+	17,  // 43: aether.admin.v1.Admin.PeekMail:input_type -> aether.admin.v1.PeekMailRequest
+	19,  // 44: aether.admin.v1.Admin.SkipMail:input_type -> aether.admin.v1.SkipMailRequest
+	21,  // 45: aether.admin.v1.Admin.ReplayMail:input_type -> aether.admin.v1.ReplayMailRequest
+	24,  // 46: aether.admin.v1.Admin.ListDeadLetters:input_type -> aether.admin.v1.ListDeadLettersRequest
+	26,  // 47: aether.admin.v1.Admin.GetDeadLetter:input_type -> aether.admin.v1.GetDeadLetterRequest
+	28,  // 48: aether.admin.v1.Admin.ReplayDeadLetter:input_type -> aether.admin.v1.ReplayDeadLetterRequest
+	30,  // 49: aether.admin.v1.Admin.PurgeDeadLetters:input_type -> aether.admin.v1.PurgeDeadLettersRequest
+	83,  // 50: aether.admin.v1.Admin.ListPools:input_type -> aether.admin.v1.ListPoolsRequest
+	84,  // 51: aether.admin.v1.Admin.DeletePool:input_type -> aether.admin.v1.DeletePoolRequest
+	33,  // 52: aether.admin.v1.Admin.CreateKey:input_type -> aether.admin.v1.CreateKeyRequest
+	35,  // 53: aether.admin.v1.Admin.ListKeys:input_type -> aether.admin.v1.ListKeysRequest
+	37,  // 54: aether.admin.v1.Admin.RevokeKey:input_type -> aether.admin.v1.RevokeKeyRequest
+	39,  // 55: aether.admin.v1.Admin.Revoke:input_type -> aether.admin.v1.RevokeRequest
+	43,  // 56: aether.admin.v1.Admin.CreateWorkspace:input_type -> aether.admin.v1.CreateWorkspaceRequest
+	45,  // 57: aether.admin.v1.Admin.ListWorkspaces:input_type -> aether.admin.v1.ListWorkspacesRequest
+	47,  // 58: aether.admin.v1.Admin.DeleteWorkspace:input_type -> aether.admin.v1.DeleteWorkspaceRequest
+	50,  // 59: aether.admin.v1.Admin.ListMembers:input_type -> aether.admin.v1.ListMembersRequest
+	52,  // 60: aether.admin.v1.Admin.RuleMember:input_type -> aether.admin.v1.RuleMemberRequest
+	55,  // 61: aether.admin.v1.Admin.AddRule:input_type -> aether.admin.v1.AddRuleRequest
+	58,  // 62: aether.admin.v1.Admin.ListRules:input_type -> aether.admin.v1.ListRulesRequest
+	60,  // 63: aether.admin.v1.Admin.RemoveRule:input_type -> aether.admin.v1.RemoveRuleRequest
+	62,  // 64: aether.admin.v1.Admin.ExplainSend:input_type -> aether.admin.v1.ExplainSendRequest
+	85,  // 65: aether.admin.v1.Admin.RegisterImplementation:input_type -> aether.admin.v1.RegisterImplementationRequest
+	86,  // 66: aether.admin.v1.Admin.ListImplementations:input_type -> aether.admin.v1.ListImplementationsRequest
+	87,  // 67: aether.admin.v1.Admin.RemoveImplementation:input_type -> aether.admin.v1.RemoveImplementationRequest
+	88,  // 68: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
+	89,  // 69: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
+	90,  // 70: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
+	64,  // 71: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	91,  // 72: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	92,  // 73: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	93,  // 74: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	68,  // 75: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	94,  // 76: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	70,  // 77: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	73,  // 78: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	75,  // 79: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	95,  // 80: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	96,  // 81: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	97,  // 82: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	98,  // 83: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	99,  // 84: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	100, // 85: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	101, // 86: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	102, // 87: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	103, // 88: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 89: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 90: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 91: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 92: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 93: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	104, // 94: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	105, // 95: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 96: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 97: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 98: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 99: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 100: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 101: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 102: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 103: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	106, // 104: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	107, // 105: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	34,  // 106: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 107: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 108: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 109: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 110: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 111: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 112: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 113: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 114: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 115: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 116: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 117: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 118: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	108, // 119: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	109, // 120: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	110, // 121: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	111, // 122: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	112, // 123: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	113, // 124: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	65,  // 125: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	114, // 126: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	115, // 127: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	116, // 128: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 129: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	117, // 130: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 131: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 132: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 133: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	118, // 134: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	119, // 135: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	120, // 136: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	121, // 137: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	122, // 138: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	123, // 139: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	124, // 140: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	125, // 141: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	126, // 142: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	89,  // [89:143] is the sub-list for method output_type
+	35,  // [35:89] is the sub-list for method input_type
+	35,  // [35:35] is the sub-list for extension type_name
+	35,  // [35:35] is the sub-list for extension extendee
+	0,   // [0:35] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_admin_proto_init() }
@@ -6419,6 +6482,7 @@ func file_aether_admin_v1_admin_proto_init() {
 	file_aether_admin_v1_implementations_proto_init()
 	file_aether_admin_v1_pools_proto_init()
 	file_aether_admin_v1_totals_proto_init()
+	file_aether_admin_v1_users_proto_init()
 	file_aether_admin_v1_admin_proto_msgTypes[19].OneofWrappers = []any{
 		(*SkipMailRequest_Count)(nil),
 		(*SkipMailRequest_ToPosition)(nil),
