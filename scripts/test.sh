@@ -146,6 +146,7 @@ production_setups() {
 installed_packages() {
 	stage "TypeScript package" scripts/web.sh package
 	stage "Python package" scripts/python.sh test tests/test_install.py
+	stage "Python frameworks" scripts/python.sh test tests/frameworks
 }
 
 # measure NAME PACKAGE TESTS is a stage of the bounds tier. It prints each measurement.

@@ -7,6 +7,14 @@ import pytest
 from gateway import Gateway
 from world import World
 
+# The frameworks must not export traces, whatever the developer's environment says.
+for prefix in ("LANGSMITH", "LANGCHAIN"):
+    os.environ[f"{prefix}_TRACING"] = os.environ[f"{prefix}_TRACING_V2"] = "false"
+os.environ["OPENAI_AGENTS_DISABLE_TRACING"] = "1"
+
+if not os.environ.get("AETHER_TEST_INFRA") and not os.environ.get("AETHER_TEST_LONG"):
+    collect_ignore = ["frameworks"]  # Only in make test-setups.
+
 
 @pytest.fixture(scope="session")
 def program():

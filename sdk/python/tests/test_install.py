@@ -5,6 +5,7 @@ import os
 import shutil
 import subprocess
 import sys
+import zipfile
 
 import pytest
 
@@ -23,7 +24,7 @@ with aether.blocking.connect(user=sys.argv[1]) as client:
     print(client.call(sys.argv[2], "installed").text())
 print(aether.__file__)
 print(importlib.resources.files("aether").joinpath("py.typed").is_file())
-print(*importlib.metadata.requires("aether-gateway"))
+print(*(r for r in importlib.metadata.requires("aether-gateway") if "extra ==" not in r))
 """
 
 
@@ -68,3 +69,19 @@ async def test_installed_sdk_runs_a_call(world, sources, source, tmp_path):
     assert (answer, typed) == ("INSTALLED", "True")
     assert location == str(tmp_path / "site/aether/__init__.py")
     assert [r.partition(">")[0] for r in requirements.split()] == ["grpcio", "protobuf"]
+
+
+@pytest.mark.parametrize("extra", ["langgraph", "pydantic_ai"])
+def test_adapter_imports_with_its_extra_and_names_it_otherwise(sources, extra, tmp_path):
+    pip = [sys.executable, "-m", "pip", "install", "--disable-pip-version-check", "--no-index"]
+    plan = subprocess.check_output(
+        [*pip, "--dry-run", f"{sources['wheel']}[{extra.replace('_', '-')}]"], text=True
+    )
+    assert f"already satisfied: {extra.replace('_', '-')}" in plan
+    zipfile.ZipFile(sources["wheel"]).extractall(tmp_path)
+    run(sys.executable, "-c", f"from aether.{extra} import run, serve, tool", cwd=tmp_path)
+    # Debian's Python has only the dependencies of the core.
+    bare = ["/usr/bin/python3", "-sc", f"import aether; print('core'); aether.{extra}.run"]
+    result = subprocess.run(bare, cwd=tmp_path, capture_output=True, text=True)
+    assert result.stdout == "core\n"
+    assert f"aether-gateway[{extra.replace('_', '-')}]" in result.stderr

@@ -172,6 +172,19 @@ async def kinds(client, answer):
     return [event.kind async for event in await client.attach(answer.id)]
 
 
+async def outline(client, answer):
+    """Returns the valid text and data of a completed call, in order, without the usage."""
+    items = []
+    async for event in await client.attach(answer.id):
+        if event.kind == "reset":
+            items.clear()
+        elif event.text and items and isinstance(items[-1], str):
+            items[-1] += event.text
+        elif event.text or (event.kind == "data" and event.media_type != aether.USAGE):
+            items.append(event.text or event.json())
+    return items
+
+
 async def until(condition):
     """Polls an async function until it returns a true value, and returns that."""
     while not (value := await condition()):  # noqa: ASYNC110 - no event reports the change

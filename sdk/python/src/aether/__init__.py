@@ -7,8 +7,12 @@ async with aether.connect(user="alice", workspace="shop") as client:
         print(event.text, end="")
 ```
 
-`aether.blocking` has the same client for programs without asyncio.
+`aether.blocking` has the same client for programs without asyncio. `aether.langgraph` and
+`aether.pydantic_ai` serve the agents of those frameworks.
 """
+
+import importlib as _importlib
+import typing as _typing
 
 from . import blocking, notices
 from ._activity import TOOL_CALL, TOOL_RESULT, USAGE
@@ -147,3 +151,11 @@ __all__ = [
     "connect",
     "notices",
 ]
+
+if not _typing.TYPE_CHECKING:  # A type checker would accept any name.
+
+    def __getattr__(name: str) -> object:
+        """Imports an adapter, and its framework, at the first use."""
+        if name in ("langgraph", "pydantic_ai"):
+            return _importlib.import_module(f"{__name__}.{name}")
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

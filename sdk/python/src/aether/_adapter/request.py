@@ -1,0 +1,40 @@
+"""Turns a call's request into a model's input."""
+
+import dataclasses
+
+from .._call import Call
+from .._message import Drop
+
+MAX_ATTACHED = 32 << 20
+"""The bytes of one request's files. They become part of the state, which holds 64 MiB."""
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Attachment:
+    name: str
+    media_type: str
+    data: bytes
+
+
+async def read_request(call: Call) -> list[str | Attachment]:
+    """Returns the content and the files. Text and JSON become text, which every model accepts."""
+    files = getattr(call, "files", ())
+    if sum(file.size for file in files) > MAX_ATTACHED:
+        raise Drop(f"the agent accepts at most {MAX_ATTACHED >> 20} MiB of files in a request")
+    parts: list[str | Attachment] = []
+    if call.data or not files:
+        text = _text(call.media_type or "text/plain", call.data)
+        parts.append(Attachment("request", call.media_type, call.data) if text is None else text)
+    for file in files:
+        data = await file.read()
+        if (text := _text(file.media_type, data)) is None:
+            parts.append(Attachment(file.name, file.media_type, data))
+        else:
+            parts.append(f"The file {file.name!r}:\n{text}")
+    return parts
+
+
+def _text(media_type: str, data: bytes) -> str | None:
+    essence = media_type.partition(";")[0].strip().lower()
+    readable = essence.startswith("text/") or essence.endswith(("/json", "+json"))
+    return data.decode(errors="replace") if readable else None

@@ -1,0 +1,104 @@
+"""The options, the main loop and the questions of an adapter."""
+
+import asyncio
+import inspect
+import json
+from collections.abc import Callable, Sequence
+from typing import Any, TypedDict
+
+from pydantic_core import to_json
+
+from .._answer import WhenBusy
+from .._call import Call
+from .._card import Card
+from .._client import Client, connect
+from .._question import Reply, build_question
+from .._turn import CallHandler
+from ..errors import InvalidArgument
+from .records import digest
+
+APPROVE, DENY = "approve", "deny"
+
+SEPARATOR = "\n\n"
+"""Stands between the texts of two model responses in the main output."""
+
+
+class AdapterOptions(TypedDict, total=False):
+    """The options of both adapters. A function may be async, and runs again on a replay."""
+
+    input: Callable[[Call], Any]
+    """Returns the framework's input. The default is a user message with the text and the files."""
+    approvers: Sequence[str]
+    """The ids of the only users who may approve a tool call. The default is the caller."""
+    concurrency: int
+    attempts: int
+    when_busy: WhenBusy | None
+
+
+def register(client: Client, handler: CallHandler, options: AdapterOptions, known: type) -> None:
+    """Serves a resumable handler. `known` is the type of the adapter's options."""
+    if not isinstance(client, Client):
+        raise InvalidArgument("serve needs a client from aether.connect, not a blocking one")
+    if unknown := options.keys() - known.__annotations__.keys():
+        raise InvalidArgument(f"unknown option {min(unknown)!r}")
+    build_question("?", None, None, options.get("approvers"), None)  # Checks the approvers.
+    passed: Any = {
+        k: v for k, v in options.items() if k in ("concurrency", "attempts", "when_busy")
+    }
+    client.serve(handler, resumable=True, **passed)
+
+
+def run_until_stopped(serve: Callable[[Client], None], card: Card) -> None:
+    async def main() -> None:
+        async with connect(card=card) as client:
+            serve(client)
+            await client.run()
+
+    asyncio.run(main())
+
+
+async def resolve(option: Any, argument: object) -> Any:
+    """Returns the value of an option that may be a plain or an async function."""
+    value = option(argument) if callable(option) else option
+    return await value if inspect.isawaitable(value) else value
+
+
+def jsonable(value: object) -> Any:
+    """Converts models and dataclasses to JSON values, and other objects to text."""
+    return json.loads(to_json(value, bytes_mode="base64", inf_nan_mode="null", fallback=str))
+
+
+async def ask(
+    call: Call,
+    occasion: str,
+    text: str,
+    data: object = None,
+    choices: Sequence[str] | None = None,
+    approvers: Sequence[str] | None = None,
+) -> Reply:
+    """As `Call.ask`, but the reply is valid only for one occasion.
+
+    A framework that continues from a checkpoint skips its earlier questions. An equal question
+    would otherwise get the reply to one of those.
+    """
+    spec = build_question(text, data, choices, approvers, None)
+    spec.key = digest(occasion, spec.key)
+    return await call._ask(spec, text)
+
+
+async def approve(
+    call: Call, occasion: str, tool_call: dict[str, Any], options: AdapterOptions, text: str = ""
+) -> bool:
+    """Asks whether a tool call, with `id`, `name` and `arguments`, may run."""
+    text = text or f"Run the tool {tool_call['name']}?"
+    data = {"tool_call": jsonable(tool_call)}
+    reply = await ask(call, occasion, text, data, [APPROVE, DENY], options.get("approvers"))
+    return reply.text == APPROVE
+
+
+def as_output(value: object) -> object:
+    """Converts a framework's result to one that a handler may return."""
+    if value is None or isinstance(value, bytes):
+        return value
+    converted = jsonable(value)
+    return converted if isinstance(converted, str | dict | list) else json.dumps(converted)

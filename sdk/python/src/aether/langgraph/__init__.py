@@ -1,0 +1,93 @@
+"""Serves a LangGraph graph. It needs the extra `langgraph`.
+
+The conversation is the graph's thread. Its checkpoints are in `Call.state`, so any replica
+continues a call, and no finished node runs again.
+"""
+
+import asyncio
+import functools
+from typing import Unpack
+
+try:
+    from langchain_core.tools import BaseTool, StructuredTool, ToolException
+    from langgraph.pregel import Pregel
+except ModuleNotFoundError as error:
+    error.add_note("Install the SDK with its extra: aether-gateway[langgraph]")
+    raise
+
+from .._adapter.delegate import Delegate
+from .._adapter.records import digest
+from .._adapter.serving import register, run_until_stopped
+from .._card import Card
+from .._client import Client
+from ..errors import CallFailed, InvalidArgument
+from ._graph import Graph, Options, answer, running
+from ._nodes import Nodes
+
+__all__ = ["Options", "run", "serve", "tool"]
+
+
+def run(graph: Graph, *, card: Card | None = None, **options: Unpack[Options]) -> None:
+    """Connects with the environment's address, identity and token, and serves until SIGTERM."""
+    _check(graph, options)
+    run_until_stopped(lambda client: serve(client, graph, **options), card or Card())
+
+
+def serve(client: Client, graph: Graph, **options: Unpack[Options]) -> None:
+    """Answers the client's calls with a compiled graph, whose own checkpointer is not used."""
+    _check(graph, options)
+    register(client, functools.partial(answer, graph, options), options, Options)
+
+
+def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> BaseTool:
+    """Returns a tool that makes a child call. The model sees the child's answer or its failure.
+
+    Args:
+        name: The default is the implementation in the address.
+        files: Pass the files of the call on to the child.
+    """
+    delegate = Delegate(address, name, description, files)
+
+    async def call_agent(request: str) -> str:
+        nodes = _running()
+        node, same = nodes.current(), digest(address, request)
+        node.requests[same] += 1
+        # A replay skips the finished nodes, so the order of the children cannot identify them.
+        key = digest(nodes.call.id, node.task_id, same, node.requests[same])
+        try:
+            async with nodes.awaiting_child(node):
+                return await delegate.answer(nodes.call, request, key=key)
+        except CallFailed as failure:
+            raise ToolException(failure.message) from failure
+
+    def call_from_thread(request: str) -> str:
+        loop = _running().call._hold.connection.loop
+        if asyncio._get_running_loop() is loop:
+            raise InvalidArgument("an async node must run this tool with ainvoke, not with invoke")
+        return asyncio.run_coroutine_threadsafe(call_agent(request), loop).result()
+
+    return StructuredTool.from_function(
+        call_from_thread, call_agent, delegate.name, delegate.description, handle_tool_error=True
+    )
+
+
+def _running() -> Nodes:
+    if nodes := running.get():
+        return nodes
+    raise InvalidArgument("this tool works only in a graph that aether.langgraph serves")
+
+
+def _check(graph: Graph, options: Options) -> None:
+    if not isinstance(graph, Pregel):
+        raise InvalidArgument(f"expected the result of compile(), not a {type(graph).__name__}")
+    inner = [g for _, g in graph.get_subgraphs(recurse=True) if isinstance(g, Pregel)]
+    if graph.interrupt_after_nodes or any(
+        g.interrupt_before_nodes or g.interrupt_after_nodes for g in inner
+    ):
+        raise InvalidArgument(
+            "use interrupt() in place of interrupt_after or a subgraph's interrupt_before"
+        )
+    if isinstance(chosen := options.get("nodes", ()), str):
+        raise InvalidArgument("nodes must be a list of names, not a str")
+    if unknown := set(chosen).difference(*(g.nodes for g in (graph, *inner))):
+        raise InvalidArgument(f"the graph has no node {min(unknown)!r}")

@@ -1,0 +1,269 @@
+"""Makes each run of a node a step, so that its output is valid exactly if its writes are."""
+
+import asyncio
+import collections
+import contextlib
+import json
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequence
+from typing import Any, NoReturn
+
+from langchain_core.runnables import RunnableConfig
+from langgraph.checkpoint.base import WRITES_IDX_MAP
+from langgraph.checkpoint.serde.base import SerializerProtocol
+from langgraph.checkpoint.serde.types import ERROR
+from langgraph.config import get_config
+
+from .. import proto as pb
+from .._adapter.records import Records
+from .._call import Call
+from .._event import JSON
+from .._output import Source
+from .._steps import MAX_STEPS, Step
+from ..errors import InvalidArgument
+from ._saver import Saver
+
+_STEP = "node "
+
+
+class NodeCall(Call):
+    """The call inside a graph. Its output belongs to a node."""
+
+    def __init__(self, call: Call, node: Callable[[], "Node"]) -> None:
+        self._call = call
+        self._node = node
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(object.__getattribute__(self, "_call"), name)
+
+    @property
+    def step_key(self) -> str:
+        return self._node().step.key
+
+    async def call(self, *args: Any, **options: Any) -> NoReturn:
+        raise InvalidArgument("a node calls an agent with aether.langgraph.tool")
+
+    def _require_replay(self, operation: str) -> NoReturn:
+        raise InvalidArgument(f"{operation} cannot be used in a graph; use a node or interrupt()")
+
+    def _source(self) -> Source:
+        return self._node().step.source
+
+
+class Node:
+    """One run of a node."""
+
+    def __init__(self, call: Call, name: str, task_id: str, parent: "Node | None") -> None:
+        self.name, self.task_id = name, task_id
+        self.lineage: tuple[Node, ...] = (*parent.lineage, self) if parent else (self,)
+        self.step = Step(call._hold, f"{_STEP}{name[:48]} {task_id}")
+        self.writer = NodeCall(call, lambda: self)
+        self.failed = False
+        self.reported: set[str] = set()
+        """The fingerprints of its texts, tool calls and tool results."""
+        self.requests = collections.Counter[str]()
+        self.awaited_children = 0
+        self.last_write: asyncio.Task[None] | None = None
+        self.busy: asyncio.Task[Any] | None = None
+        """Delays a release of the worker, as a running step does."""
+
+
+class Nodes:
+    """The nodes of one turn whose steps are not stored."""
+
+    def __init__(self, call: Call) -> None:
+        self.call = call
+        self.steps = call._require_replay("a graph").steps
+        self.open: dict[str, Node] = {}
+        """By task id."""
+        stored = [step for step in self.steps._stored.values() if step.name.startswith(_STEP)]
+        self.finished = {step.name for step in stored}
+        self._reported: set[str] = {key for step in stored for key in json.loads(step.data)}
+        self._tasks: set[asyncio.Task[Any]] = set()
+
+    def find(self, metadata: dict[str, Any] | None) -> Node | None:
+        return self.open.get(task_id_of(metadata))
+
+    def current(self) -> Node:
+        with contextlib.suppress(RuntimeError):  # There is no config outside a graph.
+            if node := self.find(get_config().get("metadata")):
+                return node
+        raise InvalidArgument("only a running node can write output or call an agent")
+
+    def reported(self) -> Iterator[str]:
+        yield from self._reported
+        for node in self.open.values():
+            yield from node.reported
+
+    def begin(self, name: str, task_id: str, parent: Node | None) -> Node:
+        """Opens a node, and withdraws the output of its earlier run."""
+        node = Node(self.call, name, task_id, parent)
+        if earlier := self._family(task_id):
+            self._forget(earlier)
+            self.write(node, lambda: self._void(earlier))
+        self.open[task_id] = node
+        self._occupy(node)
+        return node
+
+    def write(self, node: Node, work: Callable[[], Awaitable[None]]) -> None:
+        """Runs `work` after the node's earlier writes. `end` raises its error."""
+
+        async def in_order(previous: asyncio.Task[None] | None) -> None:
+            if previous:
+                await previous
+            await work()
+
+        node.last_write = self._track(asyncio.create_task(in_order(node.last_write)))
+
+    async def end(
+        self, task_id: str, channels: set[str], store: Callable[[str], Awaitable[None]]
+    ) -> None:
+        """Calls `store` with the name of the step that confirms a task's writes, or with ""."""
+        family = self._family(task_id)
+        try:
+            await _written(family)
+            if ERROR in channels:
+                self._forget(family)
+                await self._void(family)
+                await store("")
+            elif not family or channels <= WRITES_IDX_MAP.keys():  # An interrupt.
+                await store("")
+            else:
+                # A silent node needs no step, but operators see the progress by it.
+                spare = len(self.finished) < MAX_STEPS // 2
+                saved = [node for node in reversed(family) if spare or node.step.source.wrote]
+                await store(saved[-1].step.name if saved else "")
+                for node in saved:
+                    await self._save(node)
+                self._forget(family)
+        finally:
+            for node in family:
+                _vacate(node)
+
+    @contextlib.asynccontextmanager
+    async def awaiting_child(self, node: Node) -> AsyncIterator[None]:
+        """Lets the worker be released, because the child may ask a question."""
+        root = node.lineage[0]
+        root.awaited_children += 1
+        _vacate(root)
+        try:
+            yield
+            await self.admitted()
+        finally:
+            root.awaited_children -= 1
+            if not root.awaited_children and not self.call.cancelled:
+                self._occupy(root)
+
+    async def admitted(self) -> None:
+        """Waits while the call prepares to release its worker."""
+        await self.call._hold.check()
+        with self.call._hold.waiting():
+            await self.steps.admitting.wait()
+
+    async def stop(self) -> None:
+        """Ends the work that a run of the graph has left."""
+        for task in self._tasks:
+            task.cancel()
+        for node in self.open.values():
+            node.last_write, node.failed = None, True
+        await asyncio.gather(*self._tasks, return_exceptions=True)
+        self._tasks.clear()
+
+    def _family(self, task_id: str) -> list[Node]:
+        """Returns a node and its open descendants. A subgraph may have no checkpoints."""
+        head = self.open.get(task_id)
+        return [node for node in self.open.values() if head in node.lineage]
+
+    def _forget(self, nodes: list[Node]) -> None:
+        for node in nodes:
+            self.open.pop(node.task_id, None)
+            _vacate(node)
+
+    def _occupy(self, node: Node) -> None:
+        if node is node.lineage[0] and self.open.get(node.task_id) is node:
+            node.busy = self._track(asyncio.create_task(asyncio.Event().wait()))
+            self.steps.running[node.busy] = node.step
+            node.busy.add_done_callback(self.steps.running.pop)
+
+    def _track(self, task: asyncio.Task[Any]) -> asyncio.Task[Any]:
+        self._tasks.add(task)
+        return task
+
+    async def _save(self, node: Node) -> None:
+        hold, name = self.call._hold, node.step.name
+        node.step.source.open = False
+        await hold.output.flush()
+        data = json.dumps(sorted(node.reported)).encode()
+        step = pb.CallStep(name=name, media_type=JSON, data=data)
+        await hold.request(pb.UpstreamMessage(save_step=pb.SaveStep(step=step)))
+        self.finished.add(name)
+        self._reported |= node.reported
+
+    async def _void(self, nodes: list[Node]) -> None:
+        await _written(nodes)
+        for node in nodes:
+            if node.step.source.wrote:
+                await self.call._hold.void(step=node.step.name)
+
+
+class NodeSaver(Saver):
+    """Stores a node's writes and then its step. After a crash in between, the node runs again."""
+
+    def __init__(self, records: Records, serde: SerializerProtocol | None, nodes: Nodes) -> None:
+        super().__init__(records, serde)
+        self._nodes = nodes
+        self._ending: dict[asyncio.Future[BaseException | None], str] = {}
+        """The outcomes of the writes that are pending or have failed, with their namespaces."""
+
+    async def aput_writes(
+        self,
+        config: RunnableConfig,
+        writes: Sequence[tuple[str, Any]],
+        task_id: str,
+        task_path: str = "",
+    ) -> None:
+        async def store(step: str) -> None:
+            condition = [self._nodes.call.id, step] if step else None
+            await self._put_writes(config, writes, task_id, task_path, condition)
+
+        if self._nodes.call.cancelled:
+            return
+        outcome = self._loop.create_future()
+        self._ending[outcome] = config["configurable"].get("checkpoint_ns", "")
+        try:
+            await self._nodes.end(task_id, {channel for channel, _ in writes}, store)
+        except BaseException as error:
+            outcome.set_result(error)
+            raise
+        outcome.set_result(None)
+        del self._ending[outcome]
+
+    async def aput(self, config: RunnableConfig, *args: Any, **kwargs: Any) -> RunnableConfig:
+        namespace = config["configurable"].get("checkpoint_ns", "")
+        # LangGraph does not wait for the writes, and the checkpoint contains them.
+        for outcome in [o for o, own in self._ending.items() if own == namespace]:
+            if error := await asyncio.shield(outcome):
+                raise error
+        saved = await super().aput(config, *args, **kwargs)
+        await self._compact(saved)
+        if not namespace and not self._nodes.open:
+            await self._nodes.admitted()  # A draining worker starts no further node.
+        return saved
+
+    def _holds(self, condition: Sequence[str]) -> bool:
+        call_id, step = condition
+        return call_id != self._nodes.call.id or step in self._nodes.finished
+
+
+def task_id_of(metadata: dict[str, Any] | None) -> str:
+    return str((metadata or {}).get("langgraph_checkpoint_ns", "")).rpartition(":")[2]
+
+
+def _vacate(node: Node) -> None:
+    if node.busy:
+        node.busy.cancel()
+
+
+async def _written(nodes: list[Node]) -> None:
+    for node in nodes:
+        if node.last_write:
+            await node.last_write

@@ -1,0 +1,146 @@
+"""Serves a Pydantic AI agent. It needs the extra `pydantic-ai`.
+
+The conversation is the agent's message history. Each model request and each tool is a step, so any
+replica continues a call without repeating a finished one.
+"""
+
+import functools
+from collections.abc import Callable, Mapping
+from types import UnionType
+from typing import Any, Union, Unpack, get_args, get_origin
+
+try:
+    from pydantic_ai import Agent, BinaryContent, Tool
+    from pydantic_ai.conversation import Conversation
+    from pydantic_ai.durable_exec import replay_scope
+    from pydantic_ai.exceptions import ToolFailed
+    from pydantic_ai.models import Model
+    from pydantic_ai.usage import RunUsage, UsageLimits
+except ModuleNotFoundError as error:
+    error.add_note("Install the SDK with its extra: aether-gateway[pydantic-ai]")
+    raise
+
+from .._adapter.delegate import Delegate
+from .._adapter.records import Records
+from .._adapter.request import read_request
+from .._adapter.serving import (
+    SEPARATOR,
+    AdapterOptions,
+    as_output,
+    register,
+    resolve,
+    run_until_stopped,
+)
+from .._call import Call
+from .._card import Card
+from .._client import Client
+from ..errors import CallFailed, InvalidArgument
+from ._durability import Durability, Journal, running
+from ._reporter import Reporter
+from ._store import Store
+
+__all__ = ["Options", "run", "serve", "tool"]
+
+_NAME = "agent"
+"""Begins the names of the steps. The agent's own name may change between deploys."""
+
+
+class Options(AdapterOptions, total=False):
+    """The keyword arguments of `run` and `serve`."""
+
+    deps: Any
+    """The agent's dependencies, or a function of the call that returns them."""
+    output: Callable[[Any], Any]
+    """Returns the answer from the agent's output. The model's text then does not stream."""
+    models: Mapping[str, Model]
+    """Further model objects that the agent uses, such as those of a `ModelFallback`, by name."""
+    usage_limits: UsageLimits
+    """The limits of one call."""
+
+
+def run(agent: Agent[Any, Any], *, card: Card | None = None, **options: Unpack[Options]) -> None:
+    """Connects with the environment's address, identity and token, and serves until SIGTERM."""
+    _check(agent)
+    card = card or Card(description=agent.description or "")
+    run_until_stopped(lambda client: serve(client, agent, **options), card)
+
+
+def serve(client: Client, agent: Agent[Any, Any], **options: Unpack[Options]) -> None:
+    """Answers the client's calls with an agent. Each of its toolsets needs an `id`."""
+    _check(agent)
+    register(client, functools.partial(_answer, agent, options), options, Options)
+
+
+def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> Tool[Any]:
+    """Returns a tool that makes a child call. The model sees the child's answer or its failure.
+
+    Args:
+        name: The default is the implementation in the address.
+        files: Pass the files of the call on to the child.
+    """
+    delegate = Delegate(address, name, description, files)
+
+    async def call_agent(request: str) -> str:
+        if (journal := running.get()) is None:
+            raise InvalidArgument("this tool works only in an agent that aether.pydantic_ai serves")
+        try:
+            return await delegate.answer(journal.call, request)
+        except CallFailed as failure:
+            raise ToolFailed(failure.message) from failure
+
+    return Tool(call_agent, name=delegate.name, description=delegate.description, durable=False)
+
+
+def _check(agent: Agent[Any, Any]) -> None:
+    if not isinstance(agent, Agent):
+        raise InvalidArgument(f"expected a pydantic_ai.Agent, not a {type(agent).__name__}")
+    Durability(name=_NAME).for_agent(agent)  # Raises for an agent that no call could run.
+
+
+async def _answer(agent: Agent[Any, Any], options: Options, call: Call) -> object:
+    journal = Journal(call)
+    running.set(journal)
+    reporter = Reporter(journal, options, streams="output" not in options and _streams(agent))
+    engine = Durability(
+        name=_NAME, models=options.get("models"), event_stream_handler=reporter.write_tokens
+    )
+    store = Store(await Records(call, "pydantic_ai/").load(), call.id)
+    conversation = await store.load(store.conversation_id) or Conversation(
+        conversation_id=store.conversation_id
+    )
+    conversation.usage = RunUsage()  # The limits would otherwise end a long conversation for good.
+    with replay_scope():
+        result = await agent.run(
+            await resolve(options.get("input", _prompt), call),
+            conversation=conversation,
+            run_id=call.id,
+            deps=await resolve(options.get("deps"), call),
+            usage_limits=options.get("usage_limits"),
+            capabilities=[reporter, engine],
+            infer_name=False,
+        )
+    await store.save(result)
+    output = (
+        await resolve(options["output"], result.output) if "output" in options else result.output
+    )
+    if isinstance(output, str) and reporter.last_text:
+        return None if reporter.last_text.endswith(output) else SEPARATOR + output
+    return as_output(output)
+
+
+def _streams(agent: Agent[Any, Any]) -> bool:
+    """Whether the model's text is the output. A validator may reject or change the text."""
+    kinds: Any = agent.output_type
+    accepted = kinds if isinstance(kinds, list | tuple) else (kinds,)
+    is_union = get_origin(kinds) in (Union, UnionType)
+    return str in (get_args(kinds) if is_union else accepted) and not agent._output_validators
+
+
+async def _prompt(call: Call) -> object:
+    parts = [
+        part
+        if isinstance(part, str)
+        else BinaryContent(part.data, media_type=part.media_type, identifier=part.name)
+        for part in await read_request(call)
+    ]
+    return parts[0] if len(parts) == 1 and isinstance(parts[0], str) else parts

@@ -1,0 +1,357 @@
+"""The LangGraph adapter."""
+
+import asyncio
+import base64
+import os
+from collections.abc import Callable
+from typing import Annotated, TypedDict
+
+import pytest
+from langchain_core.language_models import BaseChatModel, GenericFakeChatModel
+from langchain_core.messages import AIMessage, AIMessageChunk
+from langchain_core.outputs import ChatGenerationChunk
+from langgraph.channels import DeltaChannel
+from langgraph.func import entrypoint, task
+from langgraph.graph import START, MessagesState, StateGraph
+from langgraph.prebuilt import ToolNode
+from langgraph.types import Command, RetryPolicy, interrupt
+
+import aether
+import aether.langgraph
+from aether.langgraph._nodes import Nodes
+from world import asked, crash, forever, kinds, outline, read_until
+
+
+class Scripted(BaseChatModel):
+    """Streams what an async generator yields."""
+
+    script: Callable
+    _llm_type = "scripted"
+
+    def _generate(self, *args, **kwargs):
+        raise AssertionError("the model must stream")
+
+    async def _astream(self, messages, *args, **kwargs):
+        async for piece in self.script():
+            yield ChatGenerationChunk(
+                message=AIMessageChunk(piece) if isinstance(piece, str) else piece
+            )
+
+
+def speaking(script):
+    async def node(state):
+        return {"messages": [await Scripted(script=script).ainvoke("")]}
+
+    return node
+
+
+def saying(text):
+    return lambda _: {"messages": [GenericFakeChatModel(messages=iter([text])).invoke("")]}
+
+
+def chain(state=MessagesState, **nodes):
+    return StateGraph(state).add_sequence(list(nodes.items())).add_edge(START, next(iter(nodes)))
+
+
+async def serving(world, graph, **options):
+    agent = await world.agent(wait_for_identity=60)
+    aether.langgraph.serve(
+        agent, graph.compile() if isinstance(graph, StateGraph) else graph, **options
+    )
+    return agent
+
+
+async def start(world, graph, content="go", **options):
+    agent, user = await serving(world, graph, **options), await world.user()
+    return agent, user, await user.call(agent.address, content, context_id="chat")
+
+
+async def test_tokens_reasoning_tools_and_usage(world):
+    async def script():
+        yield AIMessageChunk([{"type": "reasoning", "reasoning": "Hm."}])
+        usage = {"input_tokens": 3, "output_tokens": 4, "total_tokens": 7}
+        use = {"id": "1", "name": "double", "args": {"n": 2}}
+        yield AIMessageChunk(
+            "Wait.", tool_calls=[use], usage_metadata=usage, response_metadata={"model_name": "m"}
+        )
+
+    def double(n: int) -> int:
+        """Doubles a number."""
+        saying("A tool's own model is not the answer.")(None)
+        return 2 * n
+
+    inner = chain(model=speaking(script), tools=ToolNode([double])).compile()
+    graph = chain(route=saying("private"), inner=inner, end=saying("It is 4."))
+    _, user, answer = await start(world, graph, nodes=["inner", "end"])
+    events = [event async for event in answer]
+    assert [e.data for e in events if e.name == "reasoning"] == [b"Hm."]
+    assert [e.json() for e in events if e.media_type == aether.USAGE] == [
+        {"model": "m", "input_tokens": 3, "output_tokens": 4}
+    ]
+    assert await outline(user, answer) == [
+        "Wait.",
+        {"id": "1", "name": "double", "arguments": {"n": 2}},
+        {"id": "1", "result": "4"},
+        "\n\nIt is 4.",
+    ]
+
+
+@pytest.mark.parametrize("nested", [False, True])
+async def test_crash_repeats_only_the_unfinished_node(world, nested):
+    runs = []
+
+    async def first():
+        runs.append("first")
+        yield "One."
+
+    async def second():
+        runs.append("second")
+        yield f"Run {len(runs)}"
+        if len(runs) == 2:
+            await forever()
+
+    graph = chain(first=speaking(first), second=speaking(second))
+    graph = chain(inner=graph.compile()) if nested else graph
+    agent, _, answer = await start(world, graph)
+    await read_until(answer, "Run 2")
+    await crash(agent)
+    await serving(world, graph)
+    assert await answer.text() == "One.\n\nRun 3"
+    assert runs == ["first", "second", "second"]
+
+
+async def test_crash_between_the_writes_and_the_step_loses_no_text(world, monkeypatch):
+    reached = asyncio.Event()
+
+    async def hang(*_):
+        reached.set()
+        await agent._connection.done.wait()
+        raise aether.TurnEnded("crashed")
+
+    monkeypatch.setattr(Nodes, "_save", hang)
+    graph = chain(first=saying("One."), second=saying("Two."))
+    agent, _, answer = await start(world, graph)
+    await reached.wait()
+    await crash(agent)
+    monkeypatch.undo()
+    await serving(world, graph)
+    assert await answer.text() == "One.\n\nTwo."
+
+
+async def test_draining_worker_finishes_its_node(world):
+    runs, proceed = [], asyncio.Event()
+
+    async def slow():
+        runs.append("slow")
+        yield "One."
+        await proceed.wait()
+
+    agent, user, answer = await start(world, chain(slow=speaking(slow), end=saying("Old.")))
+    await read_until(answer, "One.")
+    closing = asyncio.create_task(agent.close(60))
+    await user.attach(answer.id)
+    proceed.set()
+    assert await closing
+    await serving(world, chain(slow=speaking(slow), end=saying("New.")))
+    assert (await answer.text(), runs) == ("One.\n\nNew.", ["slow"])
+    assert "reset" not in await kinds(user, answer)
+
+
+async def test_cancellation_stops_the_node_and_frees_the_slot(world):
+    async def endless():
+        yield "More"
+        await forever()
+
+    agent, user, answer = await start(world, chain(talk=speaking(endless)), concurrency=1)
+    await read_until(answer, "More")
+    await answer.cancel()
+    await read_until(await user.call(agent.address, "next", context_id="chat"), "More")
+
+
+@pytest.mark.parametrize("nested", [False, True])
+async def test_equal_approvals_are_each_asked(world, nested):
+    action = {"tool_call": {"id": "1", "name": "pay", "arguments": {}}}
+
+    def pay(_):
+        return {"messages": [("ai", f"{interrupt(action)} {interrupt(action)}")]}
+
+    graph = chain(hello=saying("Hi."), first=pay, second=pay)
+    inner = graph.compile()
+    _, user, answer = await start(
+        world, chain(outer=lambda s: inner.invoke(s)) if nested else graph
+    )
+    for reply in ("approve", "deny", "deny", "approve"):
+        question = await asked(answer)
+        assert (question.data, list(question.choices)) == (action, ["approve", "deny"])
+        await answer.reply(reply)
+    assert await answer.text() == "Hi.\n\napprove deny\n\ndeny approve"
+    assert "reset" not in await kinds(user, answer)
+
+
+async def test_text_before_an_interrupt_is_shown_and_not_doubled(world):
+    def review(state):
+        saying("Draft.")(state)
+        return {"messages": [("ai", interrupt({"question": "Good?", "choices": ["yes"]}))]}
+
+    _, _, answer = await start(world, chain(review=review))
+    assert ((await asked(answer)).message, answer.partial_text) == ("Good?", "Draft.")
+    await answer.reply("yes")
+    assert await answer.text() == "Draft.\n\nyes"
+
+
+async def test_review_of_the_middleware_and_a_breakpoint(world):
+    def review(_):
+        request = {"action_requests": [{"name": "pay", "args": {}}] * 2, "review_configs": []}
+        return {"messages": [("ai", " ".join(d["type"] for d in interrupt(request)["decisions"]))]}
+
+    response = AIMessage("", tool_calls=[{"id": i, "name": "pay", "args": {}} for i in "ab"])
+    graph = chain(model=lambda _: {"messages": [response]}, review=review, act=saying("Acted."))
+    _, _, answer = await start(world, graph.compile(interrupt_before=["act"]))
+    for tool_id, reply in (("a", "approve"), ("b", "deny")):
+        assert (await asked(answer)).data["tool_call"]["id"] == tool_id
+        await answer.reply(reply)
+    assert (await asked(answer)).message == "Continue with act?"
+    await answer.reply("deny")
+    with pytest.raises(aether.CallFailed, match="denied act"):
+        await answer.text()
+    assert answer.partial_text == "approve reject"
+
+
+async def test_parallel_nodes_keep_their_texts_and_replies_apart(world):
+    graph = StateGraph(MessagesState)
+    for name in "ab":
+
+        async def script(name=name):
+            for letter in interrupt(name):
+                yield letter
+                await asyncio.sleep(0)
+
+        graph.add_node(name, speaking(script)).add_edge(START, name)
+    _, _, answer = await start(world, graph)
+    for _ in "ab":
+        await answer.reply((await asked(answer)).message * 9)
+    assert sorted((await answer.text()).split()) == ["a" * 9, "b" * 9]
+
+
+@pytest.mark.parametrize("policy", [RetryPolicy(initial_interval=0, jitter=False), None])
+async def test_retry_voids_the_failed_run(world, policy):
+    texts = ["good", "bad"]
+
+    async def flaky():
+        yield texts.pop()
+        if texts:
+            raise ConnectionError
+
+    graph = chain(hello=saying("Hi.")).add_node("flaky", speaking(flaky), retry_policy=policy)
+    _, _, answer = await start(world, graph.add_edge("hello", "flaky"), attempts=1 if policy else 2)
+    assert await answer.text() == "Hi.\n\ngood"
+
+
+async def test_handoff_from_a_subgraph_keeps_its_text(world):
+    def hand_over(state):
+        return Command(graph=Command.PARENT, goto="other", update=saying("Over.")(state))
+
+    graph = chain(inner=chain(hand_over=hand_over).compile())
+    graph.add_node("other", lambda _: {"messages": [("ai", interrupt("?"))]})
+    _, _, answer = await start(world, graph)
+    await asked(answer)
+    await answer.reply("Here.")
+    assert await answer.text() == "Over.\n\nHere."
+
+
+async def test_each_use_of_an_agent_is_one_child_whose_question_reaches_the_caller(world):
+    async def child(call):
+        if (text := (await call.ask("Which?")).text) == "none":
+            raise ValueError("no such thing")
+        return text
+
+    tool = aether.langgraph.tool((await world.serving(child, "child")).address)
+
+    async def first(_):
+        return {"messages": [("ai", await tool.ainvoke("same"))]}
+
+    graph = chain(first=first, second=lambda _: {"messages": [("ai", tool.invoke("same"))]})
+    _, _, answer = await start(world, graph)
+    for reply in ("this", "none"):
+        await asked(answer)
+        await answer.reply(reply)
+    assert (await answer.text()).startswith("this\n\nthe child ")
+    assert answer.partial_text.endswith("no such thing")
+
+
+class Deltas(TypedDict):
+    messages: Annotated[list, DeltaChannel(lambda old, new: old + [m for w in new for m in w])]
+
+
+@pytest.mark.parametrize("schema", [MessagesState, Deltas])
+async def test_thread_is_the_conversation_of_one_caller(world, schema):
+    def recall(state):
+        texts = [m.content for m in state["messages"] if m.type == "human"]
+        assert "fail" not in texts
+        return {"messages": [AIMessage(" ".join(texts))]}
+
+    agent, alice, first = await start(world, chain(schema, recall=recall), "a")
+    assert await first.text() == "a"
+
+    async def say(user, text):
+        return await (await user.call(agent.address, text, context_id="chat")).text()
+
+    with pytest.raises(aether.CallFailed):
+        await say(alice, "fail")
+    assert await say(await world.user("bob"), "x") == "x"
+    assert await say(await world.user(), "b") == "a b"
+    assert await say(alice, "c") == "a b c"
+
+
+async def test_large_state_is_stored_once(world):
+    text = base64.b64encode(os.urandom(900_000)).decode() + "word " * 40_000
+
+    async def measure(state, runtime):
+        assert state["messages"][0].content == text
+        interrupt("?")
+        await runtime.context.write(
+            str(sum([len(v) async for _, v in runtime.context.state.items()]))
+        )
+
+    options = {"input": lambda _: {"messages": [text]}, "context": lambda call: call}
+    _, _, answer = await start(
+        world, chain(a=lambda _: {}, b=lambda _: {}, measure=measure), **options
+    )
+    await asked(answer)
+    await answer.reply("yes")
+    assert len(text) < int(await answer.text()) < len(text) + 20_000
+
+
+async def test_functional_graph_takes_and_returns_json(world):
+    runs = []
+
+    @task
+    def double(n):
+        runs.append(n)
+        return 2 * n
+
+    @entrypoint()
+    async def flow(request):
+        return {"sum": await double(request["n"]) + interrupt("More?", response_schema=int)}
+
+    agent, user, answer = await start(world, flow, {"n": 2})
+    await asked(answer)
+    await answer.reply("3")
+    assert (await outline(user, answer), runs) == ([{"sum": 7}], [2])
+    with pytest.raises(aether.CallFailed, match="option `input`"):
+        await (await user.call(agent.address, "text")).text()
+
+
+async def test_mistakes_are_named(world):
+    agent, builder = await world.agent(), chain(a=saying(""))
+    for graph, options, cause in (
+        (builder, {}, "compile"),
+        (builder.compile(interrupt_after=["a"]), {}, "interrupt_after"),
+        (builder.compile(), {"nodes": ["b"]}, "no node 'b'"),
+        (builder.compile(), {"approver": ["bob"]}, "unknown option"),
+        (builder.compile(), {"approvers": []}, "approvers"),
+    ):
+        with pytest.raises(aether.InvalidArgument, match=cause):
+            aether.langgraph.serve(agent, graph, **options)
+    with pytest.raises(aether.InvalidArgument, match="not an address"):
+        aether.langgraph.tool("researcher")
