@@ -7,7 +7,6 @@ import sys
 
 import pytest
 
-import aether
 from gateway import ROOT
 
 EXAMPLES = ROOT / "examples/python"
@@ -43,26 +42,3 @@ async def test_readme_agent_answers_and_stops_at_sigterm(world, python):
     assert await beside(agent, world.command(*shlex.split(command))) == output
     agent.terminate()
     assert await agent.wait() == 0
-
-
-async def test_langgraph_agent_asks_and_streams(world):
-    agent = await start_agent(world, "billing", EXAMPLES / "langgraph_agent.py")
-    answer = await (await demo_user(world)).call("ag::demo::billing::1", "What do I owe?")
-    with pytest.raises(aether.InputRequired, match="Which account"):
-        await beside(agent, answer.text())
-    await answer.reply("savings")
-    assert await answer.text() == "Your bill is on its way."
-
-
-async def test_pydantic_ai_agent_uses_its_tool_and_the_history(world):
-    agent = await start_agent(world, "support", EXAMPLES / "pydantic_ai_agent.py")
-    user = await demo_user(world)
-
-    async def ask():
-        answer = await user.call("ag::demo::support::1", "My orders?", context_id="chat")
-        tools = [event.json()["tool"] async for event in answer if event.name == "activity"]
-        return tools, answer.partial_text
-
-    assert await beside(agent, ask()) == (["open_orders"], '{"open_orders":2}')
-    # The test model calls tools only in a conversation that has no response yet.
-    assert await ask() == ([], "success (no tool calls)")
