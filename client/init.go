@@ -29,6 +29,9 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 		},
 	}
 	init.Extensions = append(init.Extensions, c.httpExtensions()...)
+	if c.opts.Identity.kind == kindOrchestrator {
+		init.Extensions = append(init.Extensions, &aetherv1.ExtensionDeclaration{Uri: extensionLauncher})
+	}
 	c.opts.Identity.claim(init)
 	c.announceTasks(init)
 	return init

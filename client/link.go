@@ -287,6 +287,8 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.answer(f.QuestionList.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_ConversationList:
 		l.answer(f.ConversationList.GetRequestId(), frame)
+	case *aetherv1.DownstreamMessage_LauncherStatus:
+		l.answer(f.LauncherStatus.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_CallState:
 		l.answer(f.CallState.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_ReleaseCall:

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"os"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -70,6 +71,9 @@ type Handler func(ctx context.Context, m *Message) error
 
 // Options configure a client. Addr and Identity are required; every other field has a
 // usable default.
+//
+// Under `gateway run` none is required. If AETHER_IDENTITY is set and Addr is empty, the environment
+// provides the address, and the identity, the credential and TLS unless they are set.
 type Options struct {
 	// Addr is the gateway's gRPC address, "host:port", without a scheme such as
 	// "http://". A gRPC target such as "dns:///host:port" or "unix:///path" works
@@ -197,6 +201,9 @@ type Options struct {
 
 // fill validates the options, reports all problems together, and applies the defaults.
 func (o *Options) fill() error {
+	if err := o.adoptEnvironment(os.Getenv); err != nil {
+		return err
+	}
 	var errs []error
 	bad := func(format string, args ...any) { errs = append(errs, fmt.Errorf(format, args...)) }
 	number := func(name string, v *int, def, most int) {

@@ -56,6 +56,9 @@ type Receipt struct {
 	// NoConsumers reports that the address is a worker pool that has no worker and
 	// is not durable. No worker will receive the message.
 	NoConsumers bool
+	// CallsOnly reports that the address is a pool whose connected members take only calls. Use
+	// [Client.Call] to reach them.
+	CallsOnly bool
 }
 
 // A SendOption changes one send.

@@ -50,6 +50,8 @@ func (c *Credential) Source(p *acl.Principal) string {
 		return ""
 	case c.Type == TypeAPIKey:
 		return "key " + c.KeyID
+	case c.Type == TypeTaskToken:
+		return "task " + c.KeyID
 	case c.ID != "" && c.Type == TypeToken:
 		return "token " + c.ID
 	}

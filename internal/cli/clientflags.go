@@ -29,6 +29,8 @@ type clientFlags struct {
 	keyFlags
 	// renew signs a new token for each session, for a command that runs longer than one token.
 	renew bool
+	// launcher makes an orchestrator announce no profile, so that it is assigned no launches.
+	launcher bool
 }
 
 // principal is the identity of a client command, in both of its forms.
@@ -210,6 +212,9 @@ func (f *clientFlags) fromFlags() (principal, error) {
 		who.identity = client.MetricsBridge(f.Spec)
 	case auth.KindOrchestrator:
 		who.identity = client.Orchestrator(f.Impl, f.Spec, "*")
+		if f.launcher {
+			who.identity = client.Orchestrator(f.Impl, f.Spec)
+		}
 	case auth.KindService:
 		who.identity = client.Service(f.Impl, f.Spec)
 	case auth.KindBridge:

@@ -117,7 +117,11 @@ func (c *joinCmd) adoptLaunch(p *program) bool {
 	c.Token = token
 	if c.As == "" && c.Kind == "" {
 		c.As = p.getenv("AETHER_IDENTITY")
+		if a, err := address.Parse(c.As); err == nil && a.Prefix() == address.PrefixTask {
+			c.As = "tb::" + a.Workspace() + "::" + a.Implementation() // the token has the worker's id
+		}
 	}
+	c.Plaintext = c.Plaintext || p.getenv("AETHER_PLAINTEXT") == "true"
 	return true
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 type poolsCmd struct {
-	List   poolsListCmd   `cmd:"" help:"List worker pools with their workers and backlog."`
+	List   poolsListCmd   `cmd:"" help:"List worker pools with their workers, backlog, calls and tasks."`
 	Delete poolsDeleteCmd `cmd:"" help:"Drop a pool's pending jobs and end its durability."`
 }
 
@@ -28,7 +28,8 @@ func (c *poolsListCmd) Run(p *program) error {
 		if err != nil {
 			return err
 		}
-		return table(p, c.Output, all, []string{"POOL", "DURABLE", "WORKERS", "IN FLIGHT", "RETRYING", "BACKLOG"}, func(pool *adminv1.Pool) []string {
+		columns := []string{"POOL", "DURABLE", "WORKERS", "IN FLIGHT", "RETRYING", "BACKLOG", "QUEUED CALLS", "RUNNING CALLS", "QUEUED TASKS", "RUNNING TASKS"}
+		return table(p, c.Output, all, columns, func(pool *adminv1.Pool) []string {
 			number := func(n int64) string { return strconv.FormatInt(n, 10) }
 			durable, backlog := "no", number(pool.GetBacklog())
 			if pool.GetDurable() {
@@ -37,7 +38,10 @@ func (c *poolsListCmd) Run(p *program) error {
 			if !pool.GetBacklogExact() {
 				backlog += "+"
 			}
-			return []string{pool.GetAddress(), durable, number(pool.GetWorkers()), number(pool.GetInFlight()), number(pool.GetRetrying()), backlog}
+			return []string{
+				pool.GetAddress(), durable, number(pool.GetWorkers()), number(pool.GetInFlight()), number(pool.GetRetrying()), backlog,
+				number(pool.GetQueuedCalls()), number(pool.GetRunningCalls()), number(pool.GetQueuedTasks()), number(pool.GetRunningTasks()),
+			}
 		})
 	})
 }

@@ -58,6 +58,7 @@ type commands struct {
 	Send    sendCmd    `cmd:"" help:"Send one message."`
 	Call    callCmd    `cmd:"" help:"Call an agent and stream its answer. Exits 0 only if the call completes."`
 	Connect connectCmd `cmd:"" help:"Connect as a principal, then print and acknowledge each message that arrives."`
+	Launch  runCmd     `cmd:"" name:"run" help:"Run an agent's command on demand, with replicas that follow its queue."`
 	Join    joinCmd    `cmd:"" help:"Give an existing server an address, and optionally start it on demand."`
 
 	Console   consoleCmd       `cmd:"" help:"Print a single-use link that signs in to the web console as the operator, valid for five minutes."`

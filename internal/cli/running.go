@@ -77,10 +77,14 @@ func startHTTP(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *
 	g.health.Hide(secrets(cfg)...)
 	w.show(g.health)
 	handler := metrics.Handler(version.Version(), g.counts)
-	g.serveHTTP(public, ops.Public(g.health, handler, cfg.Mode == config.Dev, g.routes()))
+	routes := ops.Public(g.health, handler, cfg.Mode == config.Dev, g.routes())
+	if cfg.Mode == config.Dev {
+		routes = g.withDemand(routes)
+	}
+	g.serveHTTP(public, routes)
 	if l.ops != nil {
 		g.opsAddr = l.ops.Addr()
-		g.serveHTTP(l.ops, ops.Operators(g.health, handler))
+		g.serveHTTP(l.ops, g.withDemand(ops.Operators(g.health, handler)))
 	}
 	return g
 }

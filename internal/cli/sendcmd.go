@@ -97,13 +97,15 @@ func (c *sendCmd) Run(p *program) error {
 	if err != nil {
 		return to.explain(err)
 	}
-	if receipt.NoConsumers {
+	if receipt.CallsOnly {
+		fmt.Fprintf(p.stderr, "gateway: warning: the members of the pool %s take only calls, and do not receive this message; use `%s call`\n", printable(receipt.To), to.name)
+	} else if receipt.NoConsumers {
 		fmt.Fprintf(p.stderr, "gateway: warning: the pool %s has no worker and is not durable; no worker will receive this message\n", printable(receipt.To))
 	}
 	if c.Output == "json" {
 		return json.NewEncoder(p.stdout).Encode(map[string]any{
 			"message_id": receipt.MessageID, "to": receipt.To, "stored": receipt.Confirmed, "duplicate": receipt.Duplicate,
-			"no_consumers": receipt.NoConsumers,
+			"no_consumers": receipt.NoConsumers, "calls_only": receipt.CallsOnly,
 		})
 	}
 	state := "stored"

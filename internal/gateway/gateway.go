@@ -258,7 +258,7 @@ func New(o Options) *Gateway {
 		Limits: o.Proxy, Network: o.Presence, Peers: g.Peers, Direct: o.Direct, Rules: g.Router.Rules(), Grants: g.Grants, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
 	})
 	g.Sessions = session.NewManager(session.Options{
-		Grants: g.Grants, Tasks: g.Tasks, Workers: o.Workers, Cards: g.Cards, Proxy: g.Proxy,
+		Grants: g.Grants, Tasks: g.Tasks, Workers: o.Workers, Launchers: g.Orchestration, Cards: g.Cards, Proxy: g.Proxy,
 		Router: g.Router, Presence: o.Presence, Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Logger: o.Logger, Version: o.Version, Now: o.Now,
 		AdmissionRate: o.AdmissionRate, InitTimeout: o.InitTimeout, WriteTimeout: o.WriteTimeout, HeartbeatInterval: o.HeartbeatInterval,
 		Keepalive: o.KeepaliveTime + o.KeepaliveTimeout, MaxUnacked: o.MaxUnacked, MaxWindow: o.MaxWindow,
@@ -266,7 +266,7 @@ func New(o Options) *Gateway {
 	})
 	g.Census = census.New(census.Options{Store: o.Store, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Storage: g.Quota.Report})
 	g.Admin = admin.New(admin.Options{
-		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Census: g.Census, Storage: g.Quota, Implementations: g.Registry, Cards: g.Cards,
+		Grants: g.Grants, Tasks: g.Tasks, Mailboxes: o.Store, Census: g.Census, Storage: g.Quota, Implementations: g.Registry, Demand: g.Orchestration, Cards: g.Cards,
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),

@@ -8,6 +8,9 @@ func (g *Gateway) startOrchestration(o Options) {
 	g.Orchestration = orchestrator.New(orchestrator.Options{
 		Store: o.Store, Tasks: g.Tasks, Registry: g.Registry, Presence: o.Presence, Backlog: backlogs{g.Router, o.Store}, Logger: o.Logger, Now: o.Now,
 		Maintenance: g.Maintenance, StartDeadline: o.StartDeadline, MaxAttempts: o.StartAttempts, Budgets: o.StartBudgets,
+		Messages: poolMessages{g.Router, o.Store}, Exists: g.Router.Workspaces().Exists, PublicURL: func() string { return g.Cards.BaseURL },
 	})
 	g.Router.SetLauncher(g.Orchestration)
+	g.Peers.Handle(kindPoolMembers, poolMembers{g}.describe)
+	g.Router.SetCallServers(poolMembers{g})
 }

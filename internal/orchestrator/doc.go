@@ -10,6 +10,9 @@
 // A launch is a task. Package task assigns it to an orchestrator, which is the client that starts
 // the process, and retries it until its attempts are used up.
 //
+// A launcher, such as `gateway run`, instead reads the demand of one address and asks for each launch
+// itself (report.go). Its address gets no other launches.
+//
 // A cooldown begins if an identity consumes nothing in one failed launch, or in three launches in a
 // row. The old backlog does not launch the identity during the cooldown, but a new message does.
 package orchestrator

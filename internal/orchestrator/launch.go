@@ -18,6 +18,9 @@ import (
 // createLaunch stores a launch unless the identity has an active one. The sender becomes its
 // creator, and so gets its status notices. The launch of a pool has the pool as its identity.
 func (s *Service) createLaunch(ctx context.Context, a address.Address, sender string, spec machine.Spec) (created bool, err error) {
+	if _, supervised := s.Supervised(a.String()); supervised {
+		return false, nil
+	}
 	if err := s.checkBudgets(ctx, a, sender); err != nil {
 		return false, err
 	}

@@ -16,6 +16,8 @@ import (
 
 // TaskReader is the part of [store.Tasks] that this package reads.
 type TaskReader interface {
+	store.Demand
+	QueuedPools(ctx context.Context, after store.Pool, limit int) ([]store.Pool, error)
 	TaskByToken(ctx context.Context, hash string) (t store.Task, ok bool, err error)
 	Tasks(ctx context.Context, f store.TaskFilter, after store.TaskPage, limit int) ([]store.Task, error)
 	CountTasks(ctx context.Context, f store.TaskFilter, most int) (int, error)
@@ -23,6 +25,7 @@ type TaskReader interface {
 
 // Presence reports the online identities and live gateways.
 type Presence interface {
+	presence.Notices
 	Held(name string) (held, certain bool)
 	Instances() (list []presence.Instance, certain bool)
 }
@@ -55,6 +58,11 @@ type Options struct {
 	Registry *Registry
 	Presence Presence
 	Backlog  Backlog
+	// Launchers need Messages, Exists, which reports whether a workspace exists, and PublicURL, which
+	// returns the URL of the HTTP port.
+	Messages  Messages
+	Exists    func(workspace string) bool
+	PublicURL func() string
 	// Maintenance runs the sweeps, and must be closed before the service.
 	Maintenance *maintenance.Runner
 	// StartDeadline is how long a worker may take to connect; default 60 s.
@@ -76,6 +84,9 @@ type Service struct {
 	wg     sync.WaitGroup
 	checks checkQueue
 	sweeps sweeps
+
+	launchers launchers
+	stops     []func() // end the listeners
 }
 
 // Stats are the counters of a [Service].
@@ -106,6 +117,8 @@ func New(o Options) *Service {
 	s := &Service{o: o}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.checks.init()
+	s.launchers.by = map[string]sighting{}
+	s.stops = []func(){o.Presence.Listen(kindLauncher, s.onLauncher), o.Presence.Listen(kindWanted, s.onWanted)}
 	s.sweeps.wake = make(chan struct{}, 1)
 	o.Registry.OnChange(s.Sweep)
 	s.wg.Go(s.runChecks)
@@ -124,6 +137,9 @@ func (s *Service) Close() {
 		return
 	}
 	s.o.Registry.OnChange(nil)
+	for _, stop := range s.stops {
+		stop()
+	}
 	s.cancel()
 	s.wg.Wait()
 }

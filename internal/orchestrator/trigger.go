@@ -60,7 +60,7 @@ func (s *Service) launchable(identity string) (a address.Address, i *store.Imple
 		return a, nil, false
 	}
 	a, err := address.Parse(identity)
-	if err != nil || a.Prefix() != address.PrefixAgent && a.Prefix() != address.PrefixUniqueTask && a.Prefix() != address.PrefixTaskBroadcast {
+	if err != nil || !CanLaunch(a) {
 		return a, nil, false
 	}
 	i, ok = s.o.Registry.Find(a.Implementation(), a.Workspace())

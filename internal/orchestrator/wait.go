@@ -23,7 +23,8 @@ const (
 // send. Like a new message, it ignores the cooldown. The launch continues after ctx has ended.
 // An error that is meant for the caller is a [*wireerr.Error].
 func (s *Service) LaunchAndWait(ctx context.Context, a address.Address, caller string) error {
-	if _, _, ok := s.launchable(a.String()); !ok {
+	_, supervised := s.Supervised(a.String())
+	if _, _, ok := s.launchable(a.String()); !ok && !supervised {
 		return wireerr.New(wireerr.Unavailable, "%s is offline, and its implementation is not registered for on-demand launch", a)
 	}
 	late := wireerr.New(wireerr.Unavailable, "%s was not launched within %s; `gateway tasks list` shows the launch", a, s.o.StartDeadline)
@@ -46,6 +47,11 @@ func (s *Service) LaunchAndWait(ctx context.Context, a address.Address, caller s
 			continue
 		}
 		checked = time.Now()
+		if supervised {
+			s.launchers.want(a.String(), s.o.Now())
+			_ = s.o.Presence.Send("", kindWanted, []byte(a.String())) // the next poll repeats it
+			continue
+		}
 		var err error
 		if started, err = s.ensureLaunch(ctx, a, caller, started); err != nil && ctx.Err() == nil {
 			return err

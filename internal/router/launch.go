@@ -20,6 +20,7 @@ const maxLaterLaunches = 1 << 16
 // retries.
 type launchState struct {
 	launcher atomic.Pointer[Launcher]
+	servers  atomic.Pointer[CallServers]
 	timers   *delay.Queue
 
 	mu  sync.Mutex

@@ -32,6 +32,7 @@ type poolStatus struct {
 	pool.Status
 	address      string
 	precondition precondition
+	callsOnly    bool      // its members take only calls
 	queued       bool      // in the queue, or being looked up
 	outdated     bool      // the pool changed during the lookup
 	lookup       uint64    // the number of the lookup that gave Status
@@ -43,8 +44,11 @@ type poolStatus struct {
 func (p *partition) poolPrecondition(d *draft) *precondition {
 	topic := d.envelope.Topic
 	if t := p.targets[topic]; t != nil {
-		if here, _ := t.workers.pool.Workers(); here > 0 {
-			return nil
+		if here, elsewhere := t.workers.pool.Workers(); here > 0 {
+			d.callsOnly = !t.workers.pool.TakesJobs() && p.r.servesCalls(topic)
+			if !d.callsOnly || elsewhere == 0 {
+				return nil
+			}
 		}
 	}
 	s, now := p.pools.byAddress[topic], time.Now()
@@ -63,7 +67,7 @@ func (p *partition) poolPrecondition(d *draft) *precondition {
 	if cached && now.Sub(s.at) > poolStatusFresh {
 		p.lookUpPool(s)
 	}
-	d.noConsumers, d.unattended = !s.Keeps, s.Durable && s.Workers == 0
+	d.noConsumers, d.unattended, d.callsOnly = !s.Keeps, s.Durable && s.Workers == 0, s.callsOnly
 	return nil
 }
 
@@ -90,9 +94,10 @@ func (p *partition) lookUpPools(ctx context.Context) {
 		p.mu.Unlock()
 		bounded, cancel := context.WithTimeout(ctx, p.r.lookupTimeout())
 		status, err := p.r.pools.Status(bounded, s.address)
+		callsOnly := err == nil && p.r.takesOnlyCalls(bounded, s.address)
 		cancel()
 		p.mu.Lock()
-		s.queued, s.at = false, began
+		s.queued, s.at, s.callsOnly = false, began, callsOnly
 		if err != nil {
 			p.failWaiting(&s.precondition, wireerr.New(wireerr.Unavailable, "the state of the pool cannot be read now; the message is not stored"))
 		} else {

@@ -28,6 +28,7 @@ type pending struct {
 	tracked     bool      // the outcome table answers it
 	live        bool      // its receiver gets it live
 	noConsumers bool      // its pool does not keep it
+	callsOnly   bool      // its pool's members take only calls
 	unattended  bool      // its pool is durable and has no worker
 	requestID   string
 	messageID   string
@@ -160,7 +161,7 @@ func (p *partition) accept(s *Sender, d *draft) *wireerr.Error {
 	p.scratch = e.Append(p.scratch[:0])
 	to := p.liveAt(e.Topic)
 	err := p.writer.Append(p.scratch, pending{
-		live: to != nil, noConsumers: d.noConsumers, unattended: d.unattended,
+		live: to != nil, noConsumers: d.noConsumers, callsOnly: d.callsOnly, unattended: d.unattended,
 		sender: s, key: key, id: d.id, byClient: d.byClient, silent: d.silent || tracked, tracked: tracked,
 		requestID: d.requestID, messageID: e.MessageID, seq: e.Seq, dueMS: d.dueMS, span: d.span, to: d.to,
 	})

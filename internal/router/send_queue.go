@@ -60,7 +60,9 @@ type draft struct {
 	// [partition.poolPrecondition] sets the next two fields.
 	poolLookups             uint64
 	noConsumers, unattended bool
-	order                   sendOrder
+	// callsOnly reports that the pool's members take only calls.
+	callsOnly bool
+	order     sendOrder
 	// dueMS is the time at which a send fails if it has been queued, and otherwise 0.
 	dueMS int64
 }

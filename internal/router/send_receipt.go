@@ -49,14 +49,14 @@ func (s *Sender) settle(a receiptRef, outcome streams.Outcome, duplicate, silent
 	}
 }
 
-// storedWithoutConsumers answers a send that no worker will receive. No lock is held.
-func (s *Sender) storedWithoutConsumers(a receiptRef) {
+// storedWithoutConsumers answers a send that no connected worker will receive. No lock is held.
+func (s *Sender) storedWithoutConsumers(a receiptRef, it *pending) {
 	s.r.stats.Stored.Add(1)
 	if s.onResult != nil {
-		s.onResult(a, Result{NoConsumers: true})
+		s.onResult(a, Result{NoConsumers: it.noConsumers})
 		return
 	}
-	s.sendReceipt(a, &aetherv1.SendReceipt{Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: true})
+	s.sendReceipt(a, &aetherv1.SendReceipt{Status: aetherv1.SendReceipt_STATUS_STORED, NoConsumers: it.noConsumers, CallsOnly: it.callsOnly})
 }
 
 func (s *Sender) reply(frame []byte) {

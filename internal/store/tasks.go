@@ -286,6 +286,7 @@ type Tasks interface {
 	CallSteps
 	Trees
 	CallQueues
+	Demand
 	Conversations
 
 	// CreateTask stores a new task with revision 1. It stores nothing and returns the existing

@@ -174,7 +174,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 		s.noteEnded(after.ID)
 	}
 	if effects.Has(machine.LaunchFailed) {
-		s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", after.Reason)
+		s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", machine.LoggedReason(after))
 	}
 	if effects.Has(machine.CheckBacklog) {
 		s.launcher().CheckBacklog(before.Launch)
@@ -200,7 +200,7 @@ func (s *Service) recordEnd(before, after *store.Task) {
 	}
 	s.o.Audit.Record(audit.Event{
 		Kind: audit.Task, Actor: cmp.Or(before.AssignedTo, after.Creator), Action: "task " + string(after.State), Target: after.ID,
-		Outcome: audit.OK, Detail: after.Reason,
+		Outcome: audit.OK, Detail: machine.LoggedReason(after),
 	})
 }
 

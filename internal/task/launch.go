@@ -29,6 +29,9 @@ type Launcher interface {
 	// CheckBacklog launches an identity if it has unread messages. It is called when a session
 	// of the identity has ended, or its launch has failed.
 	CheckBacklog(identity string)
+	// Supervised reports whether a launcher runs the replicas of an address, which then gets no other
+	// launches. failure is the launcher's latest one, or empty.
+	Supervised(address string) (failure string, ok bool)
 }
 
 // noLauncher is the Launcher of a service without on-demand launch.
@@ -37,6 +40,7 @@ type noLauncher struct{}
 func (noLauncher) Implementation(_, _ string) *store.Implementation { return nil }
 func (noLauncher) Implementations() []store.Implementation          { return nil }
 func (noLauncher) LaunchFor(context.Context, store.Task) error      { return nil }
+func (noLauncher) Supervised(string) (string, bool)                 { return "", false }
 func (noLauncher) CheckBacklog(string)                              {}
 
 func (noLauncher) CheckOverrides(_, _ string, _ map[string]string) error {
@@ -65,6 +69,12 @@ func (s *Service) launchable(workspace, implementation string) bool {
 	return s.launcher().Implementation(workspace, implementation) != nil
 }
 
+// supervised reports whether a launcher runs the workers of a task.
+func (s *Service) supervised(t *store.Task) bool {
+	_, ok := s.launcher().Supervised(queueAddress(t))
+	return ok
+}
+
 // launchesSeparately reports whether another task launches the target of t.
 func launchesSeparately(t *store.Task) bool { return t.IsCall() || machine.SpecOf(t).SeparateLaunch }
 
@@ -73,7 +83,7 @@ func launchesSeparately(t *store.Task) bool { return t.IsCall() || machine.SpecO
 func (s *Service) launchTarget(ctx context.Context, t *store.Task) {
 	var err error
 	switch {
-	case t.Launch != "", !s.launchable(t.Workspace, t.Implementation):
+	case t.Launch != "", !s.launchable(t.Workspace, t.Implementation), s.supervised(t):
 	case launchesSeparately(t):
 		err = s.launcher().LaunchFor(ctx, *t)
 	default:

@@ -30,6 +30,8 @@ func (r *registry) set(entries ...store.Implementation)         { r.entries.Stor
 func (r *registry) Implementations() []store.Implementation     { return *r.entries.Load() }
 func (r *registry) LaunchFor(context.Context, store.Task) error { return nil }
 
+func (*registry) Supervised(string) (string, bool) { return "", false }
+
 func (r *registry) CheckBacklog(identity string) {
 	if identity == echo {
 		r.checks.Add(1)

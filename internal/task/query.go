@@ -75,7 +75,7 @@ func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, r
 			return nil
 		}
 	}
-	page, err := s.Page(ctx, f, p.GetPageToken(), int(p.GetOffset()), int(p.GetLimit()))
+	page, err := s.page(ctx, s.explainer(false), f, p.GetPageToken(), int(p.GetOffset()), int(p.GetLimit()))
 	if err != nil {
 		return err
 	}
@@ -94,8 +94,12 @@ type Page struct {
 	Total int32
 }
 
-// Page reads a page of the tasks that match a filter. A limit of 0 means [DefaultPage].
+// Page reads a page of the tasks that match a filter, for an operator. A limit of 0 means [DefaultPage].
 func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
+	return s.page(ctx, s.explainer(true), f, token, offset, limit)
+}
+
+func (s *Service) page(ctx context.Context, explainer *explainer, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
 	switch {
 	case limit < 0 || offset < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "limit and offset must not be negative")
@@ -120,7 +124,7 @@ func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, of
 	}
 	all = all[min(offset, len(all)):]
 	page := &Page{Total: int32(total)}
-	size, explainer := 0, s.explainer()
+	size := 0
 	for i := range all {
 		info := explainer.info(ctx, &all[i])
 		if size += proto.Size(info); i == limit || i > 0 && size > maxPageBytes {

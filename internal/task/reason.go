@@ -9,6 +9,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -56,7 +57,7 @@ func (s *Service) describeWorkers(t *store.Task, o occupancy) string {
 		return "it needs a resumable handler, and " + to + " has none"
 	case o.Online:
 		return to + " is online, but serves no calls"
-	case s.launchable(t.Workspace, t.Implementation):
+	case s.launchable(t.Workspace, t.Implementation), s.supervised(t):
 		return to + " is launching"
 	default:
 		return to + " is offline"
@@ -68,13 +69,15 @@ type explainer struct {
 	s       *Service
 	until   time.Time
 	reasons map[demand]string
+	// operator reports that the reader may see the output of a replica that has failed.
+	operator bool
 }
 
-func (s *Service) explainer() *explainer { return &explainer{s: s} }
+func (s *Service) explainer(operator bool) *explainer { return &explainer{s: s, operator: operator} }
 
 // Explain is [Service.Info] with a queue reason from the store and the other gateways.
 func (s *Service) Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo {
-	return s.explainer().info(ctx, t)
+	return s.explainer(false).info(ctx, t)
 }
 
 func (e *explainer) info(ctx context.Context, t *store.Task) *aetherv1.TaskInfo {
@@ -92,6 +95,12 @@ func (e *explainer) info(ctx context.Context, t *store.Task) *aetherv1.TaskInfo 
 		e.reasons[d], _ = e.s.lookUpReason(ctx, t) // the read succeeds without it
 	}
 	info.QueueReason = cmp.Or(e.reasons[d], info.GetQueueReason())
+	if failure, _ := e.s.launcher().Supervised(queueAddress(t)); failure != "" {
+		if !e.operator {
+			failure = machine.Cause(failure)
+		}
+		info.QueueReason += "; a replica failed: " + failure
+	}
 	return info
 }
 
@@ -103,7 +112,7 @@ func (s *Service) lookUpReason(ctx context.Context, t *store.Task) (string, erro
 		if stuck, _ := s.findDeadlock(ctx, t); stuck != nil {
 			return fmt.Sprintf("%s is busy with calls that wait in a cycle: %s", to, strings.Join(cycleOf(stuck[0]), " -> ")), nil
 		}
-	case o.Online || o.partial:
+	case o.Online || o.partial, s.supervised(t):
 	case s.launchable(t.Workspace, t.Implementation):
 		launches, err := s.o.Store.Tasks(ctx, store.TaskFilter{Launch: to, Active: true}, store.TaskPage{}, 1)
 		switch {

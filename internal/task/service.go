@@ -197,6 +197,8 @@ func New(o Options) *Service {
 	s.o.Peers.Handle(kindOccupancy, s.handleOccupancy)
 	s.o.Peers.Handle(kindAwaited, s.handleAwaited)
 	s.o.Peers.Handle(kindRelease, s.handleRelease)
+	s.o.Peers.Handle(kindActivity, s.handleActivity)
+	s.o.Peers.Handle(kindExited, s.handleExited)
 	s.stops = []func(){
 		s.o.Presence.Listen(kindReported, s.onReportNotice),
 		s.o.Presence.Listen(kindLaunchQueued, func(presence.Notice) { s.chores.add(chore{kind: choreLaunches}) }),

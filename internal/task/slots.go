@@ -167,6 +167,7 @@ func (ws *workers) vacate(id string, rev int64) {
 func (w *Worker) add(id, workspace string, l lane) *slot {
 	x := &slot{id: id, workspace: workspace, lane: l, counts: true}
 	w.slots[id] = x
+	w.taken++
 	w.lanes[l].used++
 	return x
 }

@@ -53,6 +53,8 @@ type Worker struct {
 	// must not block.
 	Token  Token
 	Revoke func(reason string)
+	// Traffic returns the session's messages and HTTP calls. It is called after [Service.Join], and may be nil.
+	Traffic func() Activity
 
 	s              *Service
 	callAttempts   atomic.Int32 // ServeCalls.max_attempts
@@ -62,8 +64,9 @@ type Worker struct {
 	// workers.mu guards the remaining fields.
 	slots            map[string]*slot // by task id; bounded by the open tasks of workspaces
 	lanes            [laneCount]capacity
-	adopted          bool // slots include the tasks of the identity's earlier sessions
-	backlog          bool // calls to its identity may be queued, and a new one must not overtake them
+	taken            uint64 // counts the slots that it has had
+	adopted          bool   // slots include the tasks of the identity's earlier sessions
+	backlog          bool   // calls to its identity may be queued, and a new one must not overtake them
 	left             bool
 	deliveryFailedAt time.Time // when a delivery last failed
 }

@@ -969,6 +969,7 @@ func (x *BuildInfo) GetOs() string {
 //	urn:aether:files  files in calls
 //	urn:aether:http   flow control and cancellation of HTTP calls
 //	urn:aether:http:server  the client serves HTTP calls
+//	urn:aether:launcher  an orchestrator runs the replicas of one address
 type ExtensionDeclaration struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
 	Uri     string                 `protobuf:"bytes,1,opt,name=uri,proto3" json:"uri,omitempty"`

@@ -694,7 +694,9 @@ type SendReceipt struct {
 	Eligible uint32 `protobuf:"varint,7,opt,name=eligible,proto3" json:"eligible,omitempty"`
 	// The address is a pool that has no worker and is not durable. No worker will
 	// receive the message.
-	NoConsumers   bool `protobuf:"varint,8,opt,name=no_consumers,json=noConsumers,proto3" json:"no_consumers,omitempty"`
+	NoConsumers bool `protobuf:"varint,8,opt,name=no_consumers,json=noConsumers,proto3" json:"no_consumers,omitempty"`
+	// The address is a pool whose connected members serve calls, and have never asked for a message.
+	CallsOnly     bool `protobuf:"varint,180,opt,name=calls_only,json=callsOnly,proto3" json:"calls_only,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -781,6 +783,13 @@ func (x *SendReceipt) GetEligible() uint32 {
 func (x *SendReceipt) GetNoConsumers() bool {
 	if x != nil {
 		return x.NoConsumers
+	}
+	return false
+}
+
+func (x *SendReceipt) GetCallsOnly() bool {
+	if x != nil {
+		return x.CallsOnly
 	}
 	return false
 }
@@ -1812,7 +1821,7 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\bTracking\x12+\n" +
 	"\x04mode\x18\x01 \x01(\x0e2\x17.aether.v1.TrackingModeR\x04mode\x12\x1d\n" +
 	"\n" +
-	"timeout_ms\x18\x02 \x01(\x03R\ttimeoutMs\"\xfd\x02\n" +
+	"timeout_ms\x18\x02 \x01(\x03R\ttimeoutMs\"\x9d\x03\n" +
 	"\vSendReceipt\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1d\n" +
@@ -1823,7 +1832,9 @@ const file_aether_v1_messaging_proto_rawDesc = "" +
 	"\tduplicate\x18\x05 \x01(\bR\tduplicate\x12\x14\n" +
 	"\x05acked\x18\x06 \x01(\rR\x05acked\x12\x1a\n" +
 	"\beligible\x18\a \x01(\rR\beligible\x12!\n" +
-	"\fno_consumers\x18\b \x01(\bR\vnoConsumers\"n\n" +
+	"\fno_consumers\x18\b \x01(\bR\vnoConsumers\x12\x1e\n" +
+	"\n" +
+	"calls_only\x18\xb4\x01 \x01(\bR\tcallsOnly\"n\n" +
 	"\x06Status\x12\x16\n" +
 	"\x12STATUS_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rSTATUS_STORED\x10\x01\x12\x10\n" +

@@ -64,6 +64,9 @@ func (s *Service) ListImplementations(ctx context.Context, r *adminv1.ListImplem
 		return nil, s.implementationError("list the implementations", err)
 	}
 	page := &adminv1.ListImplementationsResponse{}
+	if r.GetPageToken() == "" {
+		page.Launchers = s.launchers()
+	}
 	n := pageSize(r.GetPageSize())
 	for _, i := range all {
 		key := i.Name + pageSeparator + i.Workspace

@@ -21,14 +21,16 @@ func (s *Service) ListPools(ctx context.Context, r *adminv1.ListPoolsRequest) (*
 		return nil, s.storeError("list the pools", err)
 	}
 	for _, p := range all {
-		if len(page.Pools) == size {
-			page.NextPageToken = page.Pools[size-1].GetAddress()
-			break
-		}
 		page.Pools = append(page.Pools, &adminv1.Pool{
 			Address: p.Address, Durable: p.Durable, Workers: int64(p.Workers), InFlight: int64(p.InFlight),
 			Retrying: int64(p.Retrying), Backlog: int64(p.Backlog), BacklogExact: p.Exact,
 		})
+	}
+	if page.Pools, err = s.withTasks(ctx, page.GetPools(), r, size+1); err != nil {
+		return nil, s.storeError("count the calls of the pools", err)
+	}
+	if len(page.GetPools()) > size {
+		page.Pools, page.NextPageToken = page.Pools[:size], page.Pools[size-1].GetAddress()
 	}
 	return page, nil
 }

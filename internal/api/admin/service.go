@@ -79,6 +79,8 @@ type Options struct {
 	Members acl.Members
 	// Implementations is the registry for on-demand launch; nil: this gateway launches nothing.
 	Implementations Implementations
+	// Demand adds calls and launchers to the lists of pools and implementations; it may be nil.
+	Demand Demand
 	// Cards holds the cards of agents.
 	Cards  *card.Registry
 	Finder *locate.Finder

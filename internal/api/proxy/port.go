@@ -51,6 +51,7 @@ type Port struct {
 	closed  bool
 	calling map[string]*call // by the party's id
 	serving map[string]*call // by the proxy's id
+	served  uint64           // counts the calls that it has been given
 	queue   []queued
 	bytes   int
 }
@@ -91,6 +92,13 @@ func (r *Service) Attach(party Party) *Port {
 		r.services[impl] = append(r.services[impl], p)
 	}
 	return p
+}
+
+// Activity returns the number of calls that the port serves now, and has been given so far.
+func (p *Port) Activity() (open int, total uint64) {
+	p.r.mu.Lock()
+	defer p.r.unlock()
+	return len(p.serving), p.served
 }
 
 // callable reports whether an address can be the target of a call.

@@ -234,6 +234,7 @@ func (r *Service) deliver(c *call, m *aetherv1.ProxyHttpRequest, needs string) *
 	case len(target.serving) >= targetShare*r.o.MaxCalls:
 		err = busy("%s has %d open calls (proxy.max_calls)", m.GetTargetTopic(), len(target.serving))
 	default:
+		target.served++
 		r.connect(c, target, buf)
 		return nil
 	}

@@ -26,6 +26,8 @@ var notSends = map[protoreflect.Name]string{
 
 	"proxy_http_response": inHTTPCall, "proxy_http_body_chunk": inHTTPCall, "proxy_http_control": inHTTPCall,
 
+	"launcher_report": "starts and ends only the replicas of its own implementation",
+
 	"admin_query": unserved, "session_op": unserved, "workspace_op": unserved, "agent_op": unserved, "acl_op": unserved, "workflow_op": unserved,
 	"workflow_response": unserved, "token_op": unserved, "audit_query": unserved, "submit_audit_event": unserved, "authority_request_op": unserved,
 	"tunnel_open": unserved, "tunnel_data": unserved, "tunnel_close": unserved, "tunnel_ack": unserved,

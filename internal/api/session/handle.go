@@ -75,6 +75,8 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 	case *aetherv1.UpstreamMessage_ProxyHttpRequest, *aetherv1.UpstreamMessage_ProxyHttpResponse,
 		*aetherv1.UpstreamMessage_ProxyHttpBodyChunk, *aetherv1.UpstreamMessage_ProxyHttpControl:
 		s.relayHTTP(frame)
+	case *aetherv1.UpstreamMessage_LauncherReport:
+		s.launcherReport(p.LauncherReport)
 	case *aetherv1.UpstreamMessage_Progress:
 		s.progress(p.Progress)
 	case *aetherv1.UpstreamMessage_AuthorityGrantOp:

@@ -45,6 +45,7 @@ func checkProfiles(init *aetherv1.InitConnection) error {
 func (s *Session) admitWorker(ctx context.Context, run auth.TaskRun) (err error) {
 	if s.worker != nil {
 		s.worker.Token, s.worker.Revoke = task.Token{Task: run.Task, Attempt: run.Attempt}, s.revokeTaskToken
+		s.worker.Traffic = s.traffic
 		s.launch.context, err = s.m.o.Tasks.Admit(ctx, s.worker)
 	} else if run.Task != "" {
 		err = machine.ErrToken

@@ -82,6 +82,8 @@ type Options struct {
 	Tasks Tasks
 	// Workers checks progress reports on tasks; nil rejects them.
 	Workers Workers
+	// Launchers serves the reports of launchers; nil rejects them.
+	Launchers Launchers
 	// Tracer traces deliveries; nil traces none.
 	Tracer *tracing.Tracer
 	// Finder serves message status requests; nil rejects them.

@@ -136,6 +136,13 @@ func (m *Mailbox) Urgent(frame []byte) bool { return m.push(&m.urgent, frame) }
 // Reply queues the response to a client's request. It reports false like Urgent.
 func (m *Mailbox) Reply(frame []byte) bool { return m.push(&m.replies, frame) }
 
+// Activity returns the number of open deliveries, and a number that rises with each delivery. It omits broadcasts.
+func (m *Mailbox) Activity() (open int, total uint64) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.load(), m.highest
+}
+
 // Unread returns the queued bytes of urgent frames and replies.
 func (m *Mailbox) Unread() int {
 	m.mu.Lock()

@@ -134,7 +134,7 @@ func (m *Manager) Join(ctx context.Context, address string, o WorkerOptions) (*W
 		return nil, err
 	}
 	w := &Worker{o: o, pool: p, joined: make(chan error, 1), left: make(chan struct{}), jobs: map[uint64]*job{}}
-	w.prefetch.Store(&o.Prefetch)
+	w.storePrefetch(o.Prefetch)
 	o.Inbox.Worker, o.Inbox.Owner = true, w
 	o.Inbox.Done = func(position uint64) { p.post(event{worker: w, position: position}) }
 	p.size.Add(1)

@@ -38,6 +38,7 @@ type Pool struct {
 	users    int           // workers whose end is not recorded; the manager's lock guards it
 
 	size      atomic.Int32 // workers on this gateway
+	takers    atomic.Int32 // those of them that have asked for a job
 	elsewhere atomic.Int32 // workers on other gateways, as of the last round
 	stale     atomic.Bool  // the stored state may have changed
 	woken     atomic.Bool  // something has happened since the last round
@@ -100,6 +101,9 @@ func (p *Pool) Offer(v *envelope.View, position uint64) bool {
 
 // senderOf returns the hash of a job's sender, which is never 0.
 func senderOf(v *envelope.View) uint32 { return max(crc32.ChecksumIEEE(v.Source), 1) }
+
+// TakesJobs reports whether a worker on this gateway has ever asked for a job.
+func (p *Pool) TakesJobs() bool { return p.takers.Load() > 0 }
 
 // Workers returns the number of workers on this gateway and on the others.
 func (p *Pool) Workers() (here, elsewhere int) { return int(p.size.Load()), int(p.elsewhere.Load()) }

@@ -60,6 +60,36 @@ func (m *Manager) applyDeclaration(ctx context.Context, address string, settings
 	return err
 }
 
+// keepFor is how long [Manager.Keep] lasts at most. It lasts at least half as long.
+const keepFor = 30 * time.Second
+
+// Keep extends the grace window of a pool whose workers start on demand, so that it keeps its jobs.
+func (m *Manager) Keep(ctx context.Context, address string) error {
+	if err := m.awaitImport(ctx); err != nil {
+		return err
+	}
+	state, _, err := m.o.Store.Pool(ctx, address)
+	if err != nil || state.Durable || time.Until(time.UnixMilli(state.GraceUntilMS)) > keepFor/2 {
+		return err
+	}
+	floor, ref, err := m.read(ctx, address, Log.FirstFloor)
+	if err != nil {
+		return err
+	}
+	return m.change(ctx, address, &store.PoolState{Workspace: m.o.Settings(address).Workspace, Floor: floor}, func(state *store.PoolState, rows store.PoolRetries) error {
+		state.GraceUntilMS = max(state.GraceUntilMS, time.Now().Add(keepFor).UnixMilli())
+		return rows.Vouch(ref)
+	})
+}
+
+// TakesJobs is [Pool.TakesJobs] for an address.
+func (m *Manager) TakesJobs(address string) bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	p := m.pools[address]
+	return p != nil && p.TakesJobs()
+}
+
 // inGrace reports whether a disconnected worker still counts as a consumer.
 func (m *Manager) inGrace(state *store.PoolState, now time.Time) bool {
 	return state.GraceUntilMS != 0 && now.Before(m.graceEnd(state))

@@ -38,6 +38,7 @@ type Worker struct {
 	o        WorkerOptions
 	pool     *Pool
 	prefetch atomic.Pointer[Prefetch]
+	counted  atomic.Bool   // it counts among the takers of its pool, or has left
 	joined   chan error    // receives the result of the round that records the worker
 	left     chan struct{} // closed after the round that records its end
 
@@ -65,8 +66,15 @@ type job struct {
 
 // SetPrefetch replaces the worker's prefetch.
 func (w *Worker) SetPrefetch(p Prefetch) {
-	w.prefetch.Store(&p)
+	w.storePrefetch(p)
 	w.pool.Wake()
+}
+
+func (w *Worker) storePrefetch(p Prefetch) {
+	w.prefetch.Store(&p)
+	if p.Jobs > 0 && !w.counted.Swap(true) {
+		w.pool.takers.Add(1)
+	}
 }
 
 // Wake reports that the worker's mailbox has room again.
@@ -94,6 +102,9 @@ func (w *Worker) Release(positions []uint64) {
 // be closed. The returned channel is closed when the store has the change.
 func (w *Worker) Leave(how retry.End) <-chan struct{} {
 	w.pool.size.Add(-1)
+	if w.counted.Swap(true) {
+		w.pool.takers.Add(-1)
+	}
 	w.pool.post(event{do: func() { w.pool.removeWorker(w, how) }})
 	return w.left
 }

@@ -56,8 +56,8 @@ func (c *Change) Effects() Effects {
 		e |= Ended
 		add(LaunchFailed, failed && before.Launch != "" && (onlyLaunch || before.State != store.TaskRunning))
 		add(CheckBacklog, failed && before.Launch != "")
-		add(FailQueued, failed && onlyLaunch)
-		add(ServeTarget, after.Launch != "" && !e.Has(FailQueued)) // other tasks of the identity may have waited for this launch
+		add(FailQueued, failed && onlyLaunch && !IsReplica(after))
+		add(ServeTarget, after.Launch != "" && !e.Has(FailQueued) && !IsReplica(after)) // other tasks of the identity may have waited for this launch
 	}
 	return e
 }
@@ -75,7 +75,7 @@ func (c *Change) hadWorker() bool {
 }
 
 // Notifiable reports whether a task's state has a notice for its creator. The caller of a call
-// reads its events instead.
+// reads its events instead, and a launcher its status.
 func Notifiable(t *store.Task) bool {
-	return t.Creator != "" && !t.IsCall() && (t.State == store.TaskRunning || t.State == store.TaskQueued || t.State.Over())
+	return t.Creator != "" && !t.IsCall() && !IsReplica(t) && (t.State == store.TaskRunning || t.State == store.TaskQueued || t.State.Over())
 }

@@ -59,6 +59,8 @@ export interface Receipt {
   eligible: number;
   /** True if the address is a worker pool that has no worker and is not durable, so that no worker will receive the message. Absent otherwise. */
   noConsumers?: boolean;
+  /** The pool's connected members take only calls. */
+  callsOnly?: boolean;
 }
 
 const defaultTimeoutMs = 60_000;
@@ -163,5 +165,6 @@ export function receiptOf(r: SendReceipt): Receipt {
     acked: r.acked,
     eligible: r.eligible,
     ...(r.noConsumers && { noConsumers: true }),
+    ...(r.callsOnly && { callsOnly: true }),
   };
 }

@@ -5,7 +5,7 @@ import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import { AetherBrowser } from "../src/gen/aether/v1/browser_pb.js";
 import { AckMode } from "../src/gen/aether/v1/connection_pb.js";
 import type { TaskAssignment } from "../src/gen/aether/v1/task_pb.js";
-import { launchOptions } from "../src/index.js";
+import { connect, launchOptions } from "../src/index.js";
 import { Site } from "./sessions.js";
 
 test("launchOptions needs the HTTP URL of a gateway that is not the local default", () => {
@@ -34,6 +34,20 @@ describe("a launched worker", { timeout: 120_000 }, () => {
     await site.gateway.command("impl", "register", "--impl", "lazy", "--profile", "node");
   });
   after(() => site.close());
+
+  test("connects without options", async () => {
+    await assert.rejects(connect(), { code: "ERR_INVALID_ARGUMENT", message: /gateway run/ });
+    await site.gateway.command("impl", "register", "--impl", "bare", "--profile", "node");
+    const answer = await (await site.user("ann")).call("tb::demo::bare", "awake");
+    const a: TaskAssignment = (await launches.next()).value;
+    const env = { AETHER_URL: site.gateway.url, AETHER_TASK_TOKEN: a.launchParams["auth_token"], AETHER_IDENTITY: a.assignedTo };
+    Object.assign(process.env, env);
+    const worker = await connect();
+    for (const name of Object.keys(env)) delete process.env[name];
+    await worker.serve((call) => call.write(call.text));
+    assert.equal(await answer.text(), "awake");
+    await worker.close();
+  });
 
   for (const to of ["ag::demo::lazy::1", "tu::demo::lazy::1", "tb::demo::lazy"]) {
     test(`answers a call to ${to}, and its close completes the launch`, async () => {

@@ -269,8 +269,10 @@ type ListImplementationsResponse struct {
 	state           protoimpl.MessageState `protogen:"open.v1"`
 	Implementations []*Implementation      `protobuf:"bytes,1,rep,name=implementations,proto3" json:"implementations,omitempty"`
 	NextPageToken   string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
-	unknownFields   protoimpl.UnknownFields
-	sizeCache       protoimpl.SizeCache
+	// On the first page: up to 500 connected launchers, by address. They need no registry entry.
+	Launchers     []*Launcher `protobuf:"bytes,3,rep,name=launchers,proto3" json:"launchers,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListImplementationsResponse) Reset() {
@@ -317,6 +319,109 @@ func (x *ListImplementationsResponse) GetNextPageToken() string {
 	return ""
 }
 
+func (x *ListImplementationsResponse) GetLaunchers() []*Launcher {
+	if x != nil {
+		return x.Launchers
+	}
+	return nil
+}
+
+// Launcher is one `gateway run`.
+type Launcher struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The tb, ag or tu address that its replicas serve.
+	Address     string `protobuf:"bytes,1,opt,name=address,proto3" json:"address,omitempty"`
+	Identity    string `protobuf:"bytes,2,opt,name=identity,proto3" json:"identity,omitempty"`
+	MinReplicas uint32 `protobuf:"varint,3,opt,name=min_replicas,json=minReplicas,proto3" json:"min_replicas,omitempty"`
+	MaxReplicas uint32 `protobuf:"varint,4,opt,name=max_replicas,json=maxReplicas,proto3" json:"max_replicas,omitempty"`
+	// Its processes, and those of them that are connected.
+	Replicas uint32 `protobuf:"varint,5,opt,name=replicas,proto3" json:"replicas,omitempty"`
+	Online   uint32 `protobuf:"varint,6,opt,name=online,proto3" json:"online,omitempty"`
+	// Its latest failure with the last lines of standard error, until a new replica works.
+	Failure       string `protobuf:"bytes,7,opt,name=failure,proto3" json:"failure,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Launcher) Reset() {
+	*x = Launcher{}
+	mi := &file_aether_admin_v1_implementations_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Launcher) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Launcher) ProtoMessage() {}
+
+func (x *Launcher) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_implementations_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Launcher.ProtoReflect.Descriptor instead.
+func (*Launcher) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_implementations_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *Launcher) GetAddress() string {
+	if x != nil {
+		return x.Address
+	}
+	return ""
+}
+
+func (x *Launcher) GetIdentity() string {
+	if x != nil {
+		return x.Identity
+	}
+	return ""
+}
+
+func (x *Launcher) GetMinReplicas() uint32 {
+	if x != nil {
+		return x.MinReplicas
+	}
+	return 0
+}
+
+func (x *Launcher) GetMaxReplicas() uint32 {
+	if x != nil {
+		return x.MaxReplicas
+	}
+	return 0
+}
+
+func (x *Launcher) GetReplicas() uint32 {
+	if x != nil {
+		return x.Replicas
+	}
+	return 0
+}
+
+func (x *Launcher) GetOnline() uint32 {
+	if x != nil {
+		return x.Online
+	}
+	return 0
+}
+
+func (x *Launcher) GetFailure() string {
+	if x != nil {
+		return x.Failure
+	}
+	return ""
+}
+
 // RemoveImplementationRequest names an entry.
 type RemoveImplementationRequest struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -328,7 +433,7 @@ type RemoveImplementationRequest struct {
 
 func (x *RemoveImplementationRequest) Reset() {
 	*x = RemoveImplementationRequest{}
-	mi := &file_aether_admin_v1_implementations_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_implementations_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -340,7 +445,7 @@ func (x *RemoveImplementationRequest) String() string {
 func (*RemoveImplementationRequest) ProtoMessage() {}
 
 func (x *RemoveImplementationRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_implementations_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_implementations_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -353,7 +458,7 @@ func (x *RemoveImplementationRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveImplementationRequest.ProtoReflect.Descriptor instead.
 func (*RemoveImplementationRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_implementations_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_implementations_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *RemoveImplementationRequest) GetImplementation() string {
@@ -380,7 +485,7 @@ type RemoveImplementationResponse struct {
 
 func (x *RemoveImplementationResponse) Reset() {
 	*x = RemoveImplementationResponse{}
-	mi := &file_aether_admin_v1_implementations_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_implementations_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -392,7 +497,7 @@ func (x *RemoveImplementationResponse) String() string {
 func (*RemoveImplementationResponse) ProtoMessage() {}
 
 func (x *RemoveImplementationResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_implementations_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_implementations_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -405,7 +510,7 @@ func (x *RemoveImplementationResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RemoveImplementationResponse.ProtoReflect.Descriptor instead.
 func (*RemoveImplementationResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_implementations_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_implementations_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *RemoveImplementationResponse) GetImplementation() *Implementation {
@@ -440,10 +545,19 @@ const file_aether_admin_v1_implementations_proto_rawDesc = "" +
 	"\x1aListImplementationsRequest\x12\x1b\n" +
 	"\tpage_size\x18\x01 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x02 \x01(\tR\tpageToken\"\x90\x01\n" +
+	"page_token\x18\x02 \x01(\tR\tpageToken\"\xc9\x01\n" +
 	"\x1bListImplementationsResponse\x12I\n" +
 	"\x0fimplementations\x18\x01 \x03(\v2\x1f.aether.admin.v1.ImplementationR\x0fimplementations\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"c\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x127\n" +
+	"\tlaunchers\x18\x03 \x03(\v2\x19.aether.admin.v1.LauncherR\tlaunchers\"\xd4\x01\n" +
+	"\bLauncher\x12\x18\n" +
+	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x1a\n" +
+	"\bidentity\x18\x02 \x01(\tR\bidentity\x12!\n" +
+	"\fmin_replicas\x18\x03 \x01(\rR\vminReplicas\x12!\n" +
+	"\fmax_replicas\x18\x04 \x01(\rR\vmaxReplicas\x12\x1a\n" +
+	"\breplicas\x18\x05 \x01(\rR\breplicas\x12\x16\n" +
+	"\x06online\x18\x06 \x01(\rR\x06online\x12\x18\n" +
+	"\afailure\x18\a \x01(\tR\afailure\"c\n" +
 	"\x1bRemoveImplementationRequest\x12&\n" +
 	"\x0eimplementation\x18\x01 \x01(\tR\x0eimplementation\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\"g\n" +
@@ -462,28 +576,30 @@ func file_aether_admin_v1_implementations_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_implementations_proto_rawDescData
 }
 
-var file_aether_admin_v1_implementations_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
+var file_aether_admin_v1_implementations_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
 var file_aether_admin_v1_implementations_proto_goTypes = []any{
 	(*Implementation)(nil),                 // 0: aether.admin.v1.Implementation
 	(*RegisterImplementationRequest)(nil),  // 1: aether.admin.v1.RegisterImplementationRequest
 	(*RegisterImplementationResponse)(nil), // 2: aether.admin.v1.RegisterImplementationResponse
 	(*ListImplementationsRequest)(nil),     // 3: aether.admin.v1.ListImplementationsRequest
 	(*ListImplementationsResponse)(nil),    // 4: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationRequest)(nil),    // 5: aether.admin.v1.RemoveImplementationRequest
-	(*RemoveImplementationResponse)(nil),   // 6: aether.admin.v1.RemoveImplementationResponse
-	nil,                                    // 7: aether.admin.v1.Implementation.LaunchParamsEntry
+	(*Launcher)(nil),                       // 5: aether.admin.v1.Launcher
+	(*RemoveImplementationRequest)(nil),    // 6: aether.admin.v1.RemoveImplementationRequest
+	(*RemoveImplementationResponse)(nil),   // 7: aether.admin.v1.RemoveImplementationResponse
+	nil,                                    // 8: aether.admin.v1.Implementation.LaunchParamsEntry
 }
 var file_aether_admin_v1_implementations_proto_depIdxs = []int32{
-	7, // 0: aether.admin.v1.Implementation.launch_params:type_name -> aether.admin.v1.Implementation.LaunchParamsEntry
+	8, // 0: aether.admin.v1.Implementation.launch_params:type_name -> aether.admin.v1.Implementation.LaunchParamsEntry
 	0, // 1: aether.admin.v1.RegisterImplementationRequest.implementation:type_name -> aether.admin.v1.Implementation
 	0, // 2: aether.admin.v1.RegisterImplementationResponse.implementation:type_name -> aether.admin.v1.Implementation
 	0, // 3: aether.admin.v1.ListImplementationsResponse.implementations:type_name -> aether.admin.v1.Implementation
-	0, // 4: aether.admin.v1.RemoveImplementationResponse.implementation:type_name -> aether.admin.v1.Implementation
-	5, // [5:5] is the sub-list for method output_type
-	5, // [5:5] is the sub-list for method input_type
-	5, // [5:5] is the sub-list for extension type_name
-	5, // [5:5] is the sub-list for extension extendee
-	0, // [0:5] is the sub-list for field type_name
+	5, // 4: aether.admin.v1.ListImplementationsResponse.launchers:type_name -> aether.admin.v1.Launcher
+	0, // 5: aether.admin.v1.RemoveImplementationResponse.implementation:type_name -> aether.admin.v1.Implementation
+	6, // [6:6] is the sub-list for method output_type
+	6, // [6:6] is the sub-list for method input_type
+	6, // [6:6] is the sub-list for extension type_name
+	6, // [6:6] is the sub-list for extension extendee
+	0, // [0:6] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_implementations_proto_init() }
@@ -497,7 +613,7 @@ func file_aether_admin_v1_implementations_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_implementations_proto_rawDesc), len(file_aether_admin_v1_implementations_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   8,
+			NumMessages:   9,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

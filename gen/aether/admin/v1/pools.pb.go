@@ -38,7 +38,13 @@ type Pool struct {
 	// Jobs that wait for a worker.
 	Backlog int64 `protobuf:"varint,6,opt,name=backlog,proto3" json:"backlog,omitempty"`
 	// False: the gateway stopped counting, and backlog is a lower bound.
-	BacklogExact  bool `protobuf:"varint,7,opt,name=backlog_exact,json=backlogExact,proto3" json:"backlog_exact,omitempty"`
+	BacklogExact bool `protobuf:"varint,7,opt,name=backlog_exact,json=backlogExact,proto3" json:"backlog_exact,omitempty"`
+	// The calls that a worker could begin now, and those that workers hold.
+	QueuedCalls  int64 `protobuf:"varint,8,opt,name=queued_calls,json=queuedCalls,proto3" json:"queued_calls,omitempty"`
+	RunningCalls int64 `protobuf:"varint,9,opt,name=running_calls,json=runningCalls,proto3" json:"running_calls,omitempty"`
+	// The same for other tasks.
+	QueuedTasks   int64 `protobuf:"varint,10,opt,name=queued_tasks,json=queuedTasks,proto3" json:"queued_tasks,omitempty"`
+	RunningTasks  int64 `protobuf:"varint,11,opt,name=running_tasks,json=runningTasks,proto3" json:"running_tasks,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -120,6 +126,34 @@ func (x *Pool) GetBacklogExact() bool {
 		return x.BacklogExact
 	}
 	return false
+}
+
+func (x *Pool) GetQueuedCalls() int64 {
+	if x != nil {
+		return x.QueuedCalls
+	}
+	return 0
+}
+
+func (x *Pool) GetRunningCalls() int64 {
+	if x != nil {
+		return x.RunningCalls
+	}
+	return 0
+}
+
+func (x *Pool) GetQueuedTasks() int64 {
+	if x != nil {
+		return x.QueuedTasks
+	}
+	return 0
+}
+
+func (x *Pool) GetRunningTasks() int64 {
+	if x != nil {
+		return x.RunningTasks
+	}
+	return 0
 }
 
 // ListPoolsRequest selects pools; empty fields select all.
@@ -332,7 +366,7 @@ var File_aether_admin_v1_pools_proto protoreflect.FileDescriptor
 
 const file_aether_admin_v1_pools_proto_rawDesc = "" +
 	"\n" +
-	"\x1baether/admin/v1/pools.proto\x12\x0faether.admin.v1\"\xcc\x01\n" +
+	"\x1baether/admin/v1/pools.proto\x12\x0faether.admin.v1\"\xdc\x02\n" +
 	"\x04Pool\x12\x18\n" +
 	"\aaddress\x18\x01 \x01(\tR\aaddress\x12\x18\n" +
 	"\adurable\x18\x02 \x01(\bR\adurable\x12\x18\n" +
@@ -340,7 +374,12 @@ const file_aether_admin_v1_pools_proto_rawDesc = "" +
 	"\tin_flight\x18\x04 \x01(\x03R\binFlight\x12\x1a\n" +
 	"\bretrying\x18\x05 \x01(\x03R\bretrying\x12\x18\n" +
 	"\abacklog\x18\x06 \x01(\x03R\abacklog\x12#\n" +
-	"\rbacklog_exact\x18\a \x01(\bR\fbacklogExact\"f\n" +
+	"\rbacklog_exact\x18\a \x01(\bR\fbacklogExact\x12!\n" +
+	"\fqueued_calls\x18\b \x01(\x03R\vqueuedCalls\x12#\n" +
+	"\rrunning_calls\x18\t \x01(\x03R\frunningCalls\x12!\n" +
+	"\fqueued_tasks\x18\n" +
+	" \x01(\x03R\vqueuedTasks\x12#\n" +
+	"\rrunning_tasks\x18\v \x01(\x03R\frunningTasks\"f\n" +
 	"\x10ListPoolsRequest\x12\x16\n" +
 	"\x06prefix\x18\x01 \x01(\tR\x06prefix\x12\x1b\n" +
 	"\tpage_size\x18\x02 \x01(\x05R\bpageSize\x12\x1d\n" +

@@ -1,6 +1,8 @@
 """A send: its options, its frame and its receipt."""
 
 import asyncio
+import functools
+import logging
 import uuid
 from collections.abc import Mapping
 from dataclasses import dataclass
@@ -69,6 +71,7 @@ class Receipt:
         reason: Why the outcome is `nacked`.
         acked: How many of the `eligible` receivers of a tracked send had acknowledged it.
         no_consumers: The pool has no worker and is not durable, so the job is discarded.
+        calls_only: The pool's connected members take only calls. The client also logs a warning.
     """
 
     message_id: str
@@ -79,6 +82,14 @@ class Receipt:
     acked: int
     eligible: int
     no_consumers: bool
+    calls_only: bool = False
+
+
+@functools.lru_cache(maxsize=256)
+def _warn_once(pool: str) -> None:
+    logging.getLogger("aether").warning(
+        "the members of the pool %s take only calls, not messages; use client.call", pool
+    )
 
 
 def build_send(
@@ -181,6 +192,8 @@ class Outgoing:
         return self.frame.SerializeToString()
 
     def receipt(self, frame: pb.SendReceipt) -> Receipt:
+        if frame.calls_only:
+            _warn_once(self.to)
         return Receipt(
             self.message_id,
             self.to,
@@ -190,6 +203,7 @@ class Outgoing:
             frame.acked,
             frame.eligible,
             frame.no_consumers,
+            frame.calls_only,
         )
 
     def label(self, error: AetherError, *, not_stored: bool) -> AetherError:

@@ -295,10 +295,11 @@ class SendMessage(_message.Message):
     def __init__(self, target_topic: _Optional[str] = ..., payload: _Optional[bytes] = ..., message_type: _Optional[_Union[MessageType, str]] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., app_workspace: _Optional[str] = ..., message_id: _Optional[str] = ..., request_id: _Optional[str] = ..., tracking: _Optional[_Union[Tracking, _Mapping]] = ..., subject: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., ttl_ms: _Optional[int] = ..., await_reply: bool = ..., sequence: _Optional[int] = ..., resumes_from: _Optional[int] = ...) -> None: ...
 
 class SendReceipt(_message.Message):
-    __slots__ = ["acked", "duplicate", "eligible", "message_id", "no_consumers", "reason", "request_id", "status"]
+    __slots__ = ["acked", "calls_only", "duplicate", "eligible", "message_id", "no_consumers", "reason", "request_id", "status"]
     class Status(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ACKED_FIELD_NUMBER: _ClassVar[int]
+    CALLS_ONLY_FIELD_NUMBER: _ClassVar[int]
     DUPLICATE_FIELD_NUMBER: _ClassVar[int]
     ELIGIBLE_FIELD_NUMBER: _ClassVar[int]
     MESSAGE_ID_FIELD_NUMBER: _ClassVar[int]
@@ -312,6 +313,7 @@ class SendReceipt(_message.Message):
     STATUS_TIMED_OUT: SendReceipt.Status
     STATUS_UNSPECIFIED: SendReceipt.Status
     acked: int
+    calls_only: bool
     duplicate: bool
     eligible: int
     message_id: str
@@ -319,7 +321,7 @@ class SendReceipt(_message.Message):
     reason: str
     request_id: str
     status: SendReceipt.Status
-    def __init__(self, request_id: _Optional[str] = ..., message_id: _Optional[str] = ..., status: _Optional[_Union[SendReceipt.Status, str]] = ..., reason: _Optional[str] = ..., duplicate: bool = ..., acked: _Optional[int] = ..., eligible: _Optional[int] = ..., no_consumers: bool = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., message_id: _Optional[str] = ..., status: _Optional[_Union[SendReceipt.Status, str]] = ..., reason: _Optional[str] = ..., duplicate: bool = ..., acked: _Optional[int] = ..., eligible: _Optional[int] = ..., no_consumers: bool = ..., calls_only: bool = ...) -> None: ...
 
 class Tracking(_message.Message):
     __slots__ = ["mode", "timeout_ms"]

@@ -444,6 +444,7 @@ export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
  *   urn:aether:files  files in calls
  *   urn:aether:http   flow control and cancellation of HTTP calls
  *   urn:aether:http:server  the client serves HTTP calls
+ *   urn:aether:launcher  an orchestrator runs the replicas of one address
  *
  * @generated from message aether.v1.ExtensionDeclaration
  */

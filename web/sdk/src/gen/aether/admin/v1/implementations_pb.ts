@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/implementations.proto.
  */
 export const file_aether_admin_v1_implementations: GenFile = /*@__PURE__*/
-  fileDesc("CiVhZXRoZXIvYWRtaW4vdjEvaW1wbGVtZW50YXRpb25zLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiiAIKDkltcGxlbWVudGF0aW9uEhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXdvcmtzcGFjZRgCIAEoCRIPCgdwcm9maWxlGAMgASgJEkgKDWxhdW5jaF9wYXJhbXMYBCADKAsyMS5hZXRoZXIuYWRtaW4udjEuSW1wbGVtZW50YXRpb24uTGF1bmNoUGFyYW1zRW50cnkSEwoLb3ZlcnJpZGFibGUYBSADKAkSEgoKY3JlYXRlZF9ieRgGIAEoCRISCgpjcmVhdGVkX2F0GAcgASgDGjMKEUxhdW5jaFBhcmFtc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiWAodUmVnaXN0ZXJJbXBsZW1lbnRhdGlvblJlcXVlc3QSNwoOaW1wbGVtZW50YXRpb24YASABKAsyHy5hZXRoZXIuYWRtaW4udjEuSW1wbGVtZW50YXRpb24iWQoeUmVnaXN0ZXJJbXBsZW1lbnRhdGlvblJlc3BvbnNlEjcKDmltcGxlbWVudGF0aW9uGAEgASgLMh8uYWV0aGVyLmFkbWluLnYxLkltcGxlbWVudGF0aW9uIkMKGkxpc3RJbXBsZW1lbnRhdGlvbnNSZXF1ZXN0EhEKCXBhZ2Vfc2l6ZRgBIAEoBRISCgpwYWdlX3Rva2VuGAIgASgJInAKG0xpc3RJbXBsZW1lbnRhdGlvbnNSZXNwb25zZRI4Cg9pbXBsZW1lbnRhdGlvbnMYASADKAsyHy5hZXRoZXIuYWRtaW4udjEuSW1wbGVtZW50YXRpb24SFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIkgKG1JlbW92ZUltcGxlbWVudGF0aW9uUmVxdWVzdBIWCg5pbXBsZW1lbnRhdGlvbhgBIAEoCRIRCgl3b3Jrc3BhY2UYAiABKAkiVwocUmVtb3ZlSW1wbGVtZW50YXRpb25SZXNwb25zZRI3Cg5pbXBsZW1lbnRhdGlvbhgBIAEoCzIfLmFldGhlci5hZG1pbi52MS5JbXBsZW1lbnRhdGlvbkI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM");
+  fileDesc("CiVhZXRoZXIvYWRtaW4vdjEvaW1wbGVtZW50YXRpb25zLnByb3RvEg9hZXRoZXIuYWRtaW4udjEiiAIKDkltcGxlbWVudGF0aW9uEhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXdvcmtzcGFjZRgCIAEoCRIPCgdwcm9maWxlGAMgASgJEkgKDWxhdW5jaF9wYXJhbXMYBCADKAsyMS5hZXRoZXIuYWRtaW4udjEuSW1wbGVtZW50YXRpb24uTGF1bmNoUGFyYW1zRW50cnkSEwoLb3ZlcnJpZGFibGUYBSADKAkSEgoKY3JlYXRlZF9ieRgGIAEoCRISCgpjcmVhdGVkX2F0GAcgASgDGjMKEUxhdW5jaFBhcmFtc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiWAodUmVnaXN0ZXJJbXBsZW1lbnRhdGlvblJlcXVlc3QSNwoOaW1wbGVtZW50YXRpb24YASABKAsyHy5hZXRoZXIuYWRtaW4udjEuSW1wbGVtZW50YXRpb24iWQoeUmVnaXN0ZXJJbXBsZW1lbnRhdGlvblJlc3BvbnNlEjcKDmltcGxlbWVudGF0aW9uGAEgASgLMh8uYWV0aGVyLmFkbWluLnYxLkltcGxlbWVudGF0aW9uIkMKGkxpc3RJbXBsZW1lbnRhdGlvbnNSZXF1ZXN0EhEKCXBhZ2Vfc2l6ZRgBIAEoBRISCgpwYWdlX3Rva2VuGAIgASgJIp4BChtMaXN0SW1wbGVtZW50YXRpb25zUmVzcG9uc2USOAoPaW1wbGVtZW50YXRpb25zGAEgAygLMh8uYWV0aGVyLmFkbWluLnYxLkltcGxlbWVudGF0aW9uEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRIsCglsYXVuY2hlcnMYAyADKAsyGS5hZXRoZXIuYWRtaW4udjEuTGF1bmNoZXIijAEKCExhdW5jaGVyEg8KB2FkZHJlc3MYASABKAkSEAoIaWRlbnRpdHkYAiABKAkSFAoMbWluX3JlcGxpY2FzGAMgASgNEhQKDG1heF9yZXBsaWNhcxgEIAEoDRIQCghyZXBsaWNhcxgFIAEoDRIOCgZvbmxpbmUYBiABKA0SDwoHZmFpbHVyZRgHIAEoCSJIChtSZW1vdmVJbXBsZW1lbnRhdGlvblJlcXVlc3QSFgoOaW1wbGVtZW50YXRpb24YASABKAkSEQoJd29ya3NwYWNlGAIgASgJIlcKHFJlbW92ZUltcGxlbWVudGF0aW9uUmVzcG9uc2USNwoOaW1wbGVtZW50YXRpb24YASABKAsyHy5hZXRoZXIuYWRtaW4udjEuSW1wbGVtZW50YXRpb25CP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z");
 
 /**
  * Implementation is a registry entry. An orchestrator that announces its profile launches it.
@@ -149,6 +149,13 @@ export type ListImplementationsResponse = Message<"aether.admin.v1.ListImplement
    * @generated from field: string next_page_token = 2;
    */
   nextPageToken: string;
+
+  /**
+   * On the first page: up to 500 connected launchers, by address. They need no registry entry.
+   *
+   * @generated from field: repeated aether.admin.v1.Launcher launchers = 3;
+   */
+  launchers: Launcher[];
 };
 
 /**
@@ -157,6 +164,61 @@ export type ListImplementationsResponse = Message<"aether.admin.v1.ListImplement
  */
 export const ListImplementationsResponseSchema: GenMessage<ListImplementationsResponse> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_implementations, 4);
+
+/**
+ * Launcher is one `gateway run`.
+ *
+ * @generated from message aether.admin.v1.Launcher
+ */
+export type Launcher = Message<"aether.admin.v1.Launcher"> & {
+  /**
+   * The tb, ag or tu address that its replicas serve.
+   *
+   * @generated from field: string address = 1;
+   */
+  address: string;
+
+  /**
+   * @generated from field: string identity = 2;
+   */
+  identity: string;
+
+  /**
+   * @generated from field: uint32 min_replicas = 3;
+   */
+  minReplicas: number;
+
+  /**
+   * @generated from field: uint32 max_replicas = 4;
+   */
+  maxReplicas: number;
+
+  /**
+   * Its processes, and those of them that are connected.
+   *
+   * @generated from field: uint32 replicas = 5;
+   */
+  replicas: number;
+
+  /**
+   * @generated from field: uint32 online = 6;
+   */
+  online: number;
+
+  /**
+   * Its latest failure with the last lines of standard error, until a new replica works.
+   *
+   * @generated from field: string failure = 7;
+   */
+  failure: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.Launcher.
+ * Use `create(LauncherSchema)` to create a new message.
+ */
+export const LauncherSchema: GenMessage<Launcher> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_implementations, 5);
 
 /**
  * RemoveImplementationRequest names an entry.
@@ -180,7 +242,7 @@ export type RemoveImplementationRequest = Message<"aether.admin.v1.RemoveImpleme
  * Use `create(RemoveImplementationRequestSchema)` to create a new message.
  */
 export const RemoveImplementationRequestSchema: GenMessage<RemoveImplementationRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_implementations, 5);
+  messageDesc(file_aether_admin_v1_implementations, 6);
 
 /**
  * RemoveImplementationResponse is the removed entry.
@@ -199,5 +261,5 @@ export type RemoveImplementationResponse = Message<"aether.admin.v1.RemoveImplem
  * Use `create(RemoveImplementationResponseSchema)` to create a new message.
  */
 export const RemoveImplementationResponseSchema: GenMessage<RemoveImplementationResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_implementations, 6);
+  messageDesc(file_aether_admin_v1_implementations, 7);
 

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/pools.proto.
  */
 export const file_aether_admin_v1_pools: GenFile = /*@__PURE__*/
-  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvcG9vbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSKGAQoEUG9vbBIPCgdhZGRyZXNzGAEgASgJEg8KB2R1cmFibGUYAiABKAgSDwoHd29ya2VycxgDIAEoAxIRCglpbl9mbGlnaHQYBCABKAMSEAoIcmV0cnlpbmcYBSABKAMSDwoHYmFja2xvZxgGIAEoAxIVCg1iYWNrbG9nX2V4YWN0GAcgASgIIkkKEExpc3RQb29sc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIlIKEUxpc3RQb29sc1Jlc3BvbnNlEiQKBXBvb2xzGAEgAygLMhUuYWV0aGVyLmFkbWluLnYxLlBvb2wSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIiQKEURlbGV0ZVBvb2xSZXF1ZXN0Eg8KB2FkZHJlc3MYASABKAkiJQoSRGVsZXRlUG9vbFJlc3BvbnNlEg8KB2FkZHJlc3MYASABKAlCP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z");
+  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvcG9vbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSLgAQoEUG9vbBIPCgdhZGRyZXNzGAEgASgJEg8KB2R1cmFibGUYAiABKAgSDwoHd29ya2VycxgDIAEoAxIRCglpbl9mbGlnaHQYBCABKAMSEAoIcmV0cnlpbmcYBSABKAMSDwoHYmFja2xvZxgGIAEoAxIVCg1iYWNrbG9nX2V4YWN0GAcgASgIEhQKDHF1ZXVlZF9jYWxscxgIIAEoAxIVCg1ydW5uaW5nX2NhbGxzGAkgASgDEhQKDHF1ZXVlZF90YXNrcxgKIAEoAxIVCg1ydW5uaW5nX3Rhc2tzGAsgASgDIkkKEExpc3RQb29sc1JlcXVlc3QSDgoGcHJlZml4GAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIlIKEUxpc3RQb29sc1Jlc3BvbnNlEiQKBXBvb2xzGAEgAygLMhUuYWV0aGVyLmFkbWluLnYxLlBvb2wSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJIiQKEURlbGV0ZVBvb2xSZXF1ZXN0Eg8KB2FkZHJlc3MYASABKAkiJQoSRGVsZXRlUG9vbFJlc3BvbnNlEg8KB2FkZHJlc3MYASABKAlCP1o9Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvYWRtaW4vdjE7YWRtaW52MWIGcHJvdG8z");
 
 /**
  * Pool is the consumer group of the workers that share a tb address.
@@ -66,6 +66,30 @@ export type Pool = Message<"aether.admin.v1.Pool"> & {
    * @generated from field: bool backlog_exact = 7;
    */
   backlogExact: boolean;
+
+  /**
+   * The calls that a worker could begin now, and those that workers hold.
+   *
+   * @generated from field: int64 queued_calls = 8;
+   */
+  queuedCalls: bigint;
+
+  /**
+   * @generated from field: int64 running_calls = 9;
+   */
+  runningCalls: bigint;
+
+  /**
+   * The same for other tasks.
+   *
+   * @generated from field: int64 queued_tasks = 10;
+   */
+  queuedTasks: bigint;
+
+  /**
+   * @generated from field: int64 running_tasks = 11;
+   */
+  runningTasks: bigint;
 };
 
 /**

@@ -1,0 +1,206 @@
+// Package launcher runs the replicas of one address for `gateway run`. It reports its processes to the gateway
+// twice a second, and starts and drains them as the queue in the response requires.
+package launcher
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"log/slog"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+const (
+	reportEvery = 500 * time.Millisecond
+	// reportTimeout bounds a report with its retries.
+	reportTimeout = 6 * time.Second
+)
+
+// Gateway takes the launcher's reports. It is a [client.Client].
+type Gateway interface {
+	ReportReplicas(ctx context.Context, report *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, error)
+	// Err returns the permanent failure of the connection, or nil.
+	Err() error
+}
+
+// Exit is the end of a process.
+type Exit struct {
+	// Cause describes it in one line. Output has the last lines of standard error.
+	Cause, Output string
+	Success       bool
+}
+
+// Options configure [Run]. All are required.
+type Options struct {
+	Gateway  Gateway
+	Address  string
+	Min, Max int
+	// Idle is how long a replica above Min runs without work; 0 means for ever.
+	Idle time.Duration
+	// Process runs one replica, and drains it when ctx ends. It calls exited once, as early as it can,
+	// and returns when nothing is left of the replica.
+	Process func(ctx context.Context, start *aetherv1.LauncherStatus_Start, exited func(Exit))
+	// Ready is called when the gateway has accepted the first report.
+	Ready  func()
+	Logger *slog.Logger
+}
+
+// replica is a process that has not exited.
+type replica struct {
+	id, identity string
+	drain        context.CancelFunc
+	draining     bool
+	// status is nil before the first response. arrivedAt and endedAt are when a response first had those flags.
+	status             *aetherv1.LauncherStatus_Replica
+	arrivedAt, endedAt time.Time
+	activeAt           time.Time
+}
+
+type exitOf struct {
+	*replica
+	Exit
+}
+
+// launcher is the state of [Run], whose goroutine owns it.
+type launcher struct {
+	Options
+	scaler
+	exited    chan exitOf // has room for every replica
+	exits     []*aetherv1.LauncherReport_Exit
+	processes sync.WaitGroup
+}
+
+// Run keeps the replicas until ctx ends or the gateway rejects the launcher. It then drains them and waits for
+// them. While the gateway is unavailable, it leaves them running.
+func Run(ctx context.Context, o Options) error {
+	l := &launcher{Options: o, exited: make(chan exitOf, o.Max)}
+	defer l.shutDown(context.WithoutCancel(ctx))
+	ready, failing := sync.OnceFunc(o.Ready), false
+	for {
+		err := l.step(ctx, ready)
+		select {
+		case <-ctx.Done():
+			return nil
+		default:
+		}
+		if rejected(err) || l.Gateway.Err() != nil {
+			return cmp.Or(l.Gateway.Err(), err)
+		}
+		if err != nil && !failing {
+			l.Logger.Warn("the report to the gateway failed; retrying", "error", err)
+		}
+		failing = err != nil
+		select {
+		case <-ctx.Done():
+		case <-time.After(reportEvery):
+		case e := <-l.exited:
+			l.noteExit(e)
+		}
+	}
+}
+
+func rejected(err error) bool {
+	e, ok := errors.AsType[*client.Error](err)
+	return ok && slices.Contains([]client.Code{client.CodePermissionDenied, client.CodeInvalidArgument, client.CodeNotFound, client.CodeNotImplemented}, e.Code)
+}
+
+// step reports, and acts on the response.
+func (l *launcher) step(ctx context.Context, ready func()) error {
+	status, err := l.report(ctx, false)
+	if err != nil {
+		return err
+	}
+	ready()
+	now := time.Now()
+	l.observe(status, now)
+	l.drainUnneeded(status, now)
+	for range l.wanted(status, now) {
+		if status, err = l.report(ctx, true); status.GetStart() == nil {
+			return err
+		}
+		l.start(ctx, status.GetStart())
+	}
+	return nil
+}
+
+func (l *launcher) report(ctx context.Context, start bool) (*aetherv1.LauncherStatus, error) {
+	for len(l.exited) > 0 {
+		l.noteExit(<-l.exited)
+	}
+	report := &aetherv1.LauncherReport{Address: l.Address, Exits: l.exits, Start: start, Failure: l.failure, MinReplicas: uint32(l.Min), MaxReplicas: uint32(l.Max)}
+	for _, r := range l.replicas {
+		report.Running = append(report.Running, r.id)
+	}
+	ctx, cancel := context.WithTimeout(ctx, reportTimeout)
+	defer cancel()
+	status, err := l.Gateway.ReportReplicas(ctx, report)
+	if err == nil {
+		l.exits = nil
+	}
+	return status, err
+}
+
+func (l *launcher) start(ctx context.Context, start *aetherv1.LauncherStatus_Start) {
+	r := &replica{id: start.GetId(), identity: start.GetIdentity()}
+	ctx, r.drain = context.WithCancel(context.WithoutCancel(ctx))
+	l.replicas = append(l.replicas, r)
+	l.Logger.Info("starting a replica", "identity", r.identity, "replicas", len(l.replicas))
+	l.processes.Go(func() {
+		defer r.drain()
+		l.Process(ctx, start, func(e Exit) { l.exited <- exitOf{r, e} })
+	})
+}
+
+func (l *launcher) drain(r *replica, why string) {
+	if !r.draining {
+		l.Logger.Info("draining a replica", "identity", r.identity, "reason", why)
+		r.draining = true
+		r.drain()
+	}
+}
+
+// noteExit removes a replica, and adds its exit to the next report.
+func (l *launcher) noteExit(e exitOf) {
+	l.replicas = slices.DeleteFunc(l.replicas, func(r *replica) bool { return r == e.replica })
+	cause := ""
+	switch {
+	case e.status.GetEnded() && e.status.GetFailure() != "":
+		cause = e.status.GetFailure()
+	case !e.draining && (!e.Success || !e.status.GetArrived()):
+		cause = e.Cause
+	}
+	exit := &aetherv1.LauncherReport_Exit{Id: e.id}
+	l.exits = append(l.exits, exit)
+	if cause != "" || !e.draining {
+		l.backOff(time.Now())
+	}
+	if cause == "" {
+		l.Logger.Info("a replica has stopped", "identity", e.identity, "replicas", len(l.replicas))
+		return
+	}
+	exit.Failure = strings.TrimSpace(cause + "\n" + e.Output)
+	l.failure = exit.GetFailure()
+	l.Logger.Warn("a replica has failed", "identity", e.identity, "reason", cause, "replicas", len(l.replicas), "backoff", l.notBefore.Sub(l.failedAt))
+}
+
+// shutDown drains all replicas, and reports their exits for as long as the gateway responds.
+func (l *launcher) shutDown(ctx context.Context) {
+	for _, r := range l.replicas {
+		l.drain(r, "the launcher is stopping")
+	}
+	for len(l.replicas)+len(l.exits) > 0 {
+		if len(l.exits) == 0 {
+			l.noteExit(<-l.exited)
+		}
+		if _, err := l.report(ctx, false); err != nil {
+			break
+		}
+	}
+	l.processes.Wait()
+}

@@ -1,0 +1,182 @@
+package orchestrator
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/google/uuid"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/base/diagnostic"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// MaxReplicas bounds the replicas of one launcher, and maxAllReplicas those of one address.
+	MaxReplicas    = 256
+	maxAllReplicas = 4096
+	// maxFailure bounds the text of a failure, in bytes.
+	maxFailure = 4 << 10
+	// maxReported is where the counts of a status stop.
+	maxReported = 1000
+	// headStart is how long other launchers wait for a replica that is starting.
+	headStart = 10 * time.Second
+)
+
+// Report applies a launcher's report, and returns the demand of its address. It can be repeated.
+func (s *Service) Report(ctx context.Context, c *task.Caller, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, *wireerr.Error) {
+	a, rejected := s.checkReport(c, r)
+	if rejected != nil {
+		return nil, rejected
+	}
+	status, err := s.report(ctx, c, a, r)
+	if rejected, ok := errors.AsType[*wireerr.Error](err); ok || err == nil {
+		return status, rejected
+	}
+	return nil, wireerr.New(wireerr.Unavailable, "the replicas of %s cannot be read or stored now", a).Because(err)
+}
+
+func (s *Service) checkReport(c *task.Caller, r *aetherv1.LauncherReport) (address.Address, *wireerr.Error) {
+	a, err := address.Parse(r.GetAddress())
+	switch ids := reportedIDs(r); {
+	case err != nil || !CanLaunch(a):
+		return a, wireerr.New(wireerr.InvalidArgument, "%.256q is not a tb, ag or tu address", r.GetAddress())
+	case c.Principal.Kind != acl.Orchestrator || c.Implementation != a.Implementation() || !c.Worker.Covers(a.Workspace()):
+		return a, wireerr.New(wireerr.PermissionDenied, "a launcher of %s needs an orchestrator's credential for that implementation and workspace", a)
+	case !s.o.Exists(a.Workspace()):
+		return a, wireerr.New(wireerr.NotFound, "workspace %q does not exist", a.Workspace())
+	case len(ids) > 2*MaxReplicas || r.GetStart() && len(r.GetRunning()) >= MaxReplicas:
+		return a, wireerr.New(wireerr.InvalidArgument, "a launcher can have at most %d replicas", MaxReplicas)
+	case slices.ContainsFunc(ids, func(id string) bool { return uuid.Validate(id) != nil }):
+		return a, wireerr.New(wireerr.InvalidArgument, "the id of a replica is not a UUID")
+	}
+	return a, nil
+}
+
+// CanLaunch reports whether a process can be launched for a kind of address.
+func CanLaunch(a address.Address) bool {
+	return a.Prefix() == address.PrefixAgent || a.Prefix() == address.PrefixUniqueTask || a.Prefix() == address.PrefixTaskBroadcast
+}
+
+func reportedIDs(r *aetherv1.LauncherReport) []string {
+	ids := slices.Clone(r.GetRunning())
+	for _, exit := range r.GetExits() {
+		ids = append(ids, exit.GetId())
+	}
+	return ids
+}
+
+func (s *Service) report(ctx context.Context, c *task.Caller, a address.Address, r *aetherv1.LauncherReport) (*aetherv1.LauncherStatus, error) {
+	own, err := s.applyExits(ctx, c, a, r)
+	if err != nil {
+		return nil, err
+	}
+	status := &aetherv1.LauncherStatus{RequestId: r.GetRequestId(), Replicas: s.describeReplicas(ctx, r.GetRunning(), own)}
+	l := Launcher{
+		Identity: c.Identity, Address: a.String(), Min: r.GetMinReplicas(), Max: r.GetMaxReplicas(), Replicas: uint32(len(r.GetRunning())),
+		Failure: diagnostic.Clean(r.GetFailure(), maxFailure),
+	}
+	for _, replica := range status.GetReplicas() {
+		if replica.GetOnline() {
+			l.Online++
+		}
+	}
+	s.announce(l)
+	if err := s.o.Messages.Keep(ctx, a); err != nil {
+		return nil, err
+	}
+	d, err := s.queued(ctx, a, maxReported)
+	if err != nil {
+		return nil, err
+	}
+	status.QueuedTasks, status.QueuedMessages, status.Workers = uint32(d.QueuedCalls+d.QueuedTasks), uint32(min(d.QueuedJobs, maxReported)), uint32(d.Workers)
+	if s.launchers.wanted(c.Identity, s.o.Now()) {
+		status.QueuedTasks++
+	}
+	if !r.GetStart() && status.GetQueuedTasks()+status.GetQueuedMessages() == 0 {
+		return status, nil
+	}
+	active, err := s.reviewLaunches(ctx, c, a, r, status)
+	if err == nil && r.GetStart() && active < maxAllReplicas && (isPool(a.String()) || d.Workers+active == 0) {
+		status.Start, err = s.startReplica(ctx, c, a)
+	}
+	return status, err
+}
+
+// applyExits ends the replicas that have exited, and returns the others of the report. It ignores the ids of
+// other launchers.
+func (s *Service) applyExits(ctx context.Context, c *task.Caller, a address.Address, r *aetherv1.LauncherReport) (own []store.Task, err error) {
+	ids := reportedIDs(r)
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	found, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
+	for i := 0; i < len(found) && err == nil; i++ {
+		t := &found[i]
+		switch exit := slices.IndexFunc(r.GetExits(), func(e *aetherv1.LauncherReport_Exit) bool { return e.GetId() == t.ID }); {
+		case !machine.IsReplica(t) || t.Creator != c.Identity || t.Target != a.String():
+		case exit < 0:
+			own = append(own, *t)
+		default:
+			err = s.o.Tasks.EndReplica(ctx, t, diagnostic.Clean(r.GetExits()[exit].GetFailure(), maxFailure))
+		}
+	}
+	return own, err
+}
+
+func (s *Service) describeReplicas(ctx context.Context, ids []string, own []store.Task) (list []*aetherv1.LauncherStatus_Replica) {
+	activities := s.o.Tasks.Activities(ctx, own)
+	for _, id := range ids {
+		replica := &aetherv1.LauncherStatus_Replica{Id: id, Ended: true, Failure: "the gateway has no record of the replica"}
+		if i := slices.IndexFunc(own, func(t store.Task) bool { return t.ID == id }); i >= 0 {
+			t := &own[i]
+			activity, online := activities[t.HolderSession]
+			replica.Arrived, replica.Ended, replica.Failure = !t.StartedAt.IsZero(), t.TokenHash == "", t.Reason
+			replica.Online, replica.Load, replica.Activity = online, uint32(activity.Load), activity.Total
+		}
+		list = append(list, replica)
+	}
+	return list
+}
+
+// reviewLaunches ends the launches of an address that will start no process, and counts the others.
+func (s *Service) reviewLaunches(ctx context.Context, c *task.Caller, a address.Address, r *aetherv1.LauncherReport, status *aetherv1.LauncherStatus) (active int64, err error) {
+	launches, err := s.o.Store.Tasks(ctx, store.TaskFilter{Target: a.String(), Launches: true, Active: true}, store.TaskPage{}, maxAllReplicas)
+	for i := 0; i < len(launches) && err == nil; i++ {
+		switch t := &launches[i]; {
+		case t.State == store.TaskQueued:
+			_, err = s.o.Tasks.Change(ctx, t.ID, machine.YieldLaunch{})
+		case t.Creator == c.Identity && machine.IsReplica(t) && !slices.Contains(r.GetRunning(), t.ID):
+			err = s.o.Tasks.EndReplica(ctx, t, "") // the response with its token was lost, or the launcher has restarted
+		default:
+			active++
+			if t.Creator != c.Identity && machine.Launching(t) && s.o.Now().Sub(t.ChangedAt) < headStart {
+				status.StartingElsewhere = true
+			}
+		}
+	}
+	return active, err
+}
+
+// startReplica returns nil if a budget defers the start, or the identity has another launch.
+func (s *Service) startReplica(ctx context.Context, c *task.Caller, a address.Address) (start *aetherv1.LauncherStatus_Start, err error) {
+	if err := s.checkBudgets(ctx, a, c.Identity); errors.Is(err, errBudget) {
+		s.stats.OverBudget.Add(1)
+		return start, nil
+	} else if err != nil {
+		return nil, err
+	}
+	t, token, err := s.o.Tasks.StartReplica(ctx, c, a)
+	if token != "" {
+		s.stats.Started.Add(1)
+		start = &aetherv1.LauncherStatus_Start{Id: t.ID, Identity: t.Launch, Token: token, Url: s.o.PublicURL()}
+	}
+	return start, err
+}

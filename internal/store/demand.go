@@ -1,0 +1,14 @@
+package store
+
+import "context"
+
+// TaskCount counts calls and other tasks.
+type TaskCount struct{ Calls, Tasks int64 }
+
+// Demand counts the work of pools and targets. It reads no task that has ended or waits.
+type Demand interface {
+	// CountQueued counts the tasks of a queue that a worker could begin now, up to most.
+	CountQueued(ctx context.Context, q CallQueue, most int) (TaskCount, error)
+	// CountRunning counts the tasks that connected workers hold, for each pool that has any.
+	CountRunning(ctx context.Context) (map[Pool]TaskCount, error)
+}

@@ -1,0 +1,49 @@
+package tables
+
+import (
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+const (
+	callsAndTasks = `count(case when owner <> '' then 1 end), count(case when owner = '' then 1 end)`
+	// The conditions on holder_gateway select its index.
+	countRunning = `select workspace, implementation, ` + callsAndTasks + ` from tasks
+		where ended_at = 0 and holder_gateway <> '' and holder_gateway > '' and mode = 'pool' and state <> 'hibernated' group by implementation, workspace`
+)
+
+// CountQueued implements [store.Demand].
+func (t *Tables) CountQueued(ctx context.Context, queue store.CallQueue, most int) (n store.TaskCount, err error) {
+	q := &taskQuery{}
+	if queue.Target != "" {
+		q.where = []string{inTargetQueue, "target = " + q.arg(queue.Target)}
+	} else {
+		q.where = []string{inPoolQueue, "workspace = " + q.arg(queue.Pool.Workspace), "implementation = " + q.arg(queue.Pool.Implementation)}
+	}
+	if err := checkTexts(q.texts...); err != nil {
+		return n, err
+	}
+	query := q.text("select "+callsAndTasks+" from (select owner from tasks ", " order by owner limit "+q.arg(max(most, 1))+") as queued")
+	err = t.db.Read(ctx, "count a queue", func(r Reader) error {
+		_, err := one(r, query, q.args, &n.Calls, &n.Tasks)
+		return err
+	})
+	return n, err
+}
+
+// CountRunning implements [store.Demand].
+func (t *Tables) CountRunning(ctx context.Context) (map[store.Pool]store.TaskCount, error) {
+	type row struct {
+		store.Pool
+		store.TaskCount
+	}
+	rows, err := readRows(ctx, t, "count running tasks", countRunning, nil, func(r *row) []any {
+		return []any{&r.Workspace, &r.Implementation, &r.Calls, &r.Tasks}
+	})
+	counts := make(map[store.Pool]store.TaskCount, len(rows))
+	for _, r := range rows {
+		counts[r.Pool] = r.TaskCount
+	}
+	return counts, err
+}

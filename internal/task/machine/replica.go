@@ -1,0 +1,93 @@
+package machine
+
+import (
+	"strings"
+
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// TypeReplica is the type of a launch that a launcher has asked for. It has one attempt, because the
+// launcher decides on restarts. Its failure leaves the work of its address queued.
+const TypeReplica = "replica"
+
+// IsReplica reports whether a task is such a launch.
+func IsReplica(t *store.Task) bool { return t.Mode == store.TaskStart && t.Type == TypeReplica }
+
+// Cause returns the first line of a replica's failure. The other lines are output, which may hold secrets.
+func Cause(failure string) string {
+	cause, _, _ := strings.Cut(failure, "\n")
+	return cause
+}
+
+// LoggedReason returns a task's reason for logs and the audit.
+func LoggedReason(t *store.Task) string {
+	if IsReplica(t) {
+		return Cause(t.Reason)
+	}
+	return t.Reason
+}
+
+// StartReplica gives a new replica its token. Each replica of a pool launches an identity of its own, so a
+// pool can have several.
+type StartReplica struct {
+	Launcher  Holder
+	TokenHash string
+}
+
+func (in StartReplica) apply(c *Change) error {
+	c.Task.Launch = LaunchedIdentity(&c.Task)
+	return c.beginLaunch(in.Launcher, in.TokenHash)
+}
+
+// ReplicaExited ends a replica. One that has ended already only gets the failure as its reason.
+type ReplicaExited struct{ Failure string }
+
+func (in ReplicaExited) apply(c *Change) error {
+	switch t := &c.Task; {
+	case t.State.Over() && (in.Failure == "" || in.Failure == t.Reason):
+		return ErrUnchanged
+	case t.State.Over():
+		t.Reason = in.Failure
+		return nil
+	case in.Failure != "":
+		return c.move(Fail, in.Failure)
+	case t.State == store.TaskRunning:
+		return c.move(Complete, "")
+	}
+	return c.move(Cancel, "its launcher stopped it")
+}
+
+// WorkerExited takes a task from a process that has exited, without the grace window.
+type WorkerExited struct {
+	Identity string
+	// Session is the last session of the process. A task of another live session stays, because
+	// a new process may have the identity.
+	Session string
+	Why     string
+}
+
+func (in WorkerExited) apply(c *Change) error {
+	switch t := &c.Task; {
+	case !AssignedTo(t, in.Identity), t.Launch != "", Suspended(t.State), t.HolderGateway != "" && t.HolderSession != in.Session:
+		return ErrUnchanged
+	case t.State != store.TaskAssigned:
+		return c.loseWorker(in.Why)
+	case t.Mode == store.TaskSelf:
+		return ErrUnchanged
+	}
+	return c.move(Requeue, in.Why)
+}
+
+// YieldLaunch withdraws a launch that no orchestrator has taken, because a launcher serves its address.
+type YieldLaunch struct{}
+
+func (YieldLaunch) apply(c *Change) error {
+	switch t := &c.Task; {
+	case t.State != store.TaskQueued || t.Launch == "":
+		return ErrUnchanged
+	case t.Mode == store.TaskStart:
+		return c.move(Cancel, "a launcher serves the address")
+	}
+	c.Task.Launch = ""
+	return nil
+}
