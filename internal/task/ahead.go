@@ -26,15 +26,15 @@ type unstored struct {
 	running *store.Task
 }
 
-// createAssigned stores a new call and gives it to its target. If tried is false, it has stored
-// nothing. That is so if t is no call, has a grant or files, or may have to wait for its conversation, or if the
+// createAssigned stores a new task and gives it to its target. If tried is false, it has stored
+// nothing. That is so if t starts in a queue, has a grant or files, or may have to wait for its conversation, or if the
 // target is not connected to this gateway, has not adopted its earlier tasks yet, is full, or has a backlog.
-func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored store.Task, created, tried bool, err error) {
+func (s *Service) createAssigned(ctx context.Context, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, tried bool, err error) {
 	w := s.workers.find(t.Target)
-	if w == nil || !t.IsCall() || t.Grant.GrantID != "" || filesOf(t) != "" || w.needsAdmission(t) || !s.workers.adopted(w) {
+	if w == nil || startsQueued(r, t) || t.Grant.GrantID != "" || filesOf(t) != "" || w.needsAdmission(t) || !s.workers.adopted(w) {
 		return stored, false, false, nil
 	}
-	x := s.workers.reserve(w, offer{ID: t.ID, Mode: t.Mode, Call: true, New: true})
+	x := s.workers.reserve(w, offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall(), New: true})
 	if x == nil {
 		return stored, false, false, nil
 	}
@@ -56,10 +56,16 @@ func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored sto
 	return stored, created, true, err
 }
 
-// storeAssigned stores and delivers an assigned call, and replaces t with the stored task.
+// startsQueued reports whether a new task other than a call cannot be stored as assigned to its target.
+// The followers of a parent get each transition of its children.
+func startsQueued(r *aetherv1.CreateTaskRequest, t *store.Task) bool {
+	return !t.IsCall() && (t.Mode != store.TaskTargeted || t.Launch != "" || t.ParentID != "" || r.GetTargetIdentity() != "")
+}
+
+// storeAssigned stores and delivers an assigned task, and replaces t with the stored task.
 func (s *Service) storeAssigned(ctx context.Context, t *store.Task, w *Worker, x *slot) (created, delivered bool, err error) {
 	var u *unstored
-	if w.claimsPromptly.Load() {
+	if t.IsCall() && w.claimsPromptly.Load() {
 		u = &unstored{claims: make(chan *machine.Operation, 1), done: make(chan struct{})}
 		s.workers.setUnstored(x, u)
 		defer close(u.done)

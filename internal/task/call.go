@@ -56,10 +56,8 @@ func (s *Service) sameCall(ctx context.Context, first, t *store.Task) *wireerr.E
 // cachedCall returns the last revision that this gateway saw of a call that one of its
 // workers holds, or nil. It omits a child, whose revision does not cover the state of its parent.
 func (ws *workers) cachedCall(id string) *store.Task {
-	ws.mu.Lock()
-	defer ws.mu.Unlock()
-	if w := ws.holders[id]; w != nil && w.slots[id].row != nil && !w.slots[id].row.IsChild() {
-		return w.slots[id].row
+	if _, t := ws.holderOf(id); t != nil && t.IsCall() && !t.IsChild() {
+		return t
 	}
 	return nil
 }

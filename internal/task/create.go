@@ -79,7 +79,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if t.IsCall() {
 		s.events.Expect(c.Session, t.ID)
 	}
-	stored, created, tried, storeErr := s.createAssigned(ctx, t)
+	stored, created, tried, storeErr := s.createAssigned(ctx, r, t)
 	if !tried {
 		stored, created, storeErr = s.Create(ctx, *t)
 	}

@@ -181,7 +181,7 @@ func (s *Service) handleRelease(_ context.Context, request []byte) []byte {
 	return nil
 }
 
-// holderOf returns the local worker of a call and the last revision that it saw, or nils.
+// holderOf returns the local worker of a task and the last revision that it saw, or nils.
 func (ws *workers) holderOf(id string) (*Worker, *store.Task) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()

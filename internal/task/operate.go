@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -95,14 +96,26 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		return s.reply(ctx, in)
 	}
 	return s.request(ctx, op.GetTaskId(), update{
+		cached: s.workers.cachedTask(op),
 		input:  func(t *store.Task) (machine.Input, error) { return in, s.readQuestions(ctx, t, in) },
 		events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, in, t) },
 	})
 }
 
+// cachedTask is [workers.cachedCall] for the first claim or the completion of another task. The cache may
+// lack a confirmed notice, which these two changes replace with a new one.
+func (ws *workers) cachedTask(op *aetherv1.TaskOperation) *store.Task {
+	switch _, t := ws.holderOf(op.GetTaskId()); {
+	case t == nil || t.IsCall():
+	case op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE, op.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM && t.State == store.TaskAssigned:
+		return t
+	}
+	return nil
+}
+
 // request makes the change that a client or an operator asks for.
 func (s *Service) request(ctx context.Context, id string, u update) (*store.Task, *wireerr.Error) {
-	u.cached = s.workers.cachedCall(id)
+	u.cached = cmp.Or(u.cached, s.workers.cachedCall(id))
 	t, err := s.update(ctx, id, u)
 	switch {
 	case errors.Is(err, machine.ErrFinal):

@@ -134,7 +134,7 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	}
 	ws.clock++
 	x.workspace, x.rev, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, ws.clock, w
-	if t.IsCall() {
+	if t.IsCall() || counts && l == laneTasks && t.Launch == "" {
 		x.row = new(*t)
 		x.row.Payload = nil
 	}

@@ -105,7 +105,7 @@ type slot struct {
 	id, workspace string
 	rev           int64       // the last revision seen; 0: reserved, not yet stored
 	stamp         uint64      // workers.clock when rev was set
-	row           *store.Task // of a call: the last revision seen, without payload; read-only
+	row           *store.Task // of a call or an assigned task: the last revision seen, without payload; read-only
 	unstored      *unstored   // of a call that is delivered but not yet stored
 	sent          time.Time   // when the worker got the call's assignment
 	quiet         quiet
