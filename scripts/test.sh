@@ -141,6 +141,7 @@ computing_suites() {
 production_setups() {
 	stage installations go_test -count=1 -p 2 -run "^($installations)\$" ./test/e2e ./test/packages ./scripts
 	stage infra go_test -count=1 -parallel 3 -run "$setups" ./test/infra
+	stage "storage costs" go_test -count=1 ./internal/store/tables
 }
 
 installed_packages() {

@@ -153,7 +153,7 @@ type TaskEvents interface {
 	// question.
 	RestartTask(ctx context.Context, r TaskRestart) (stored Task, done bool, err error)
 	// LastTaskEvent returns a task's last event of a kind, or of any kind if that is
-	// empty. ok is false if there is none.
+	// empty. ok is false if there is none. The kind must not be [EventText].
 	LastTaskEvent(ctx context.Context, id string, kind TaskEventKind) (e TaskEvent, ok bool, err error)
 	// LastTransitions returns a task's last reset and its last status event of each name, in any
 	// order. Only their Seq, Kind and Name are set.

@@ -284,6 +284,7 @@ type TaskBeat struct {
 type Tasks interface {
 	TaskEvents
 	CallSteps
+	CallHistories
 	Trees
 	CallQueues
 	Demand

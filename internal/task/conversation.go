@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -45,6 +46,7 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 		return nil, s.storeError(err)
 	}
 	page, room := &aetherv1.ConversationResponse{RequestId: q.GetRequestId()}, maxPageBytes
+	reader := &contents{s: s}
 	for i := range calls {
 		t := &calls[i]
 		var entry *aetherv1.ConversationEntry
@@ -52,7 +54,7 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 			if t.Owner == s.actor(c).Owner() && !t.IsChild() && s.roles(c, t) == 0 {
 				continue // a rule hides it
 			}
-			entry, err = s.entry(ctx, t, pin, room)
+			entry, err = s.entry(ctx, reader, calls[i:min(limit, len(calls))], pin, room)
 			if errors.Is(err, store.ErrNotFound) {
 				continue // it was removed after the listing
 			}
@@ -100,24 +102,24 @@ func readsConversation(has machine.Role, t *store.Task) bool {
 	return t.IsCall() && (has&machine.Creator != 0 || has&machine.Assignee != 0 && !t.State.Over())
 }
 
-// entry folds a call into about room bytes. The request is never cut.
-func (s *Service) entry(ctx context.Context, t *store.Task, pin *pinned, room int) (*aetherv1.ConversationEntry, error) {
-	payload, err := s.o.Store.TaskPayload(ctx, t.ID)
+// entry folds the first of some calls into about room bytes. The request is never cut.
+func (s *Service) entry(ctx context.Context, reader *contents, calls []store.Task, pin *pinned, room int) (*aetherv1.ConversationEntry, error) {
+	content, err := reader.first(ctx, calls)
 	if err != nil {
 		return nil, err
 	}
-	t, lastSeq, err := s.asPinned(ctx, pin, t)
+	t, lastSeq, err := asPinned(content.Events, pin, &calls[0])
 	if err != nil {
 		return nil, err
 	}
-	folded, err := s.events.Fold(ctx, t, lastSeq, room-len(payload))
+	folded, err := taskevent.Fold(content.Events, t, lastSeq, room-len(content.Payload))
 	if err != nil {
 		return nil, err
 	}
 	return &aetherv1.ConversationEntry{
 		Task: s.Info(t), Events: folded.Events, LastSeq: uint64(folded.LastSeq), Truncated: folded.Truncated,
 		Request: &aetherv1.StoredEvent{
-			Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: machine.SpecOf(t).MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(),
+			Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: machine.SpecOf(t).MediaType, Data: content.Payload, AtMs: t.CreatedAt.UnixMilli(),
 			Files: file.Decode(filesOf(t), t.ID),
 		},
 	}, nil

@@ -29,7 +29,7 @@ func (s *Service) pinHistory(ctx context.Context, c *Caller, call *store.Task) (
 }
 
 // asPinned returns a call as a history shows it, and the last seq that the history has of it.
-func (s *Service) asPinned(ctx context.Context, p *pinned, t *store.Task) (then *store.Task, lastSeq int64, err error) {
+func asPinned(events store.EventSource, p *pinned, t *store.Task) (then *store.Task, lastSeq int64, err error) {
 	if p == nil {
 		return t, math.MaxInt64, nil
 	}
@@ -37,32 +37,27 @@ func (s *Service) asPinned(ctx context.Context, p *pinned, t *store.Task) (then 
 	case t.ID == p.call:
 		return t, 0, nil
 	case listed:
-		return s.rewind(ctx, t, func(e *store.TaskEvent) bool { return e.Seq <= seq })
+		return rewind(events, t, func(e *store.TaskEvent) bool { return e.Seq <= seq })
 	case t.Attempt > 1:
-		return s.rewind(ctx, t, func(e *store.TaskEvent) bool { return e.Attempt == 1 })
+		return rewind(events, t, func(e *store.TaskEvent) bool { return e.Attempt == 1 })
 	}
 	return t, math.MaxInt64, nil
 }
 
 // rewind returns a call as it was after its leading events for which within is true, and their last seq.
-func (s *Service) rewind(ctx context.Context, t *store.Task, within func(*store.TaskEvent) bool) (then *store.Task, lastSeq int64, err error) {
+func rewind(events store.EventSource, t *store.Task, within func(*store.TaskEvent) bool) (then *store.Task, lastSeq int64, err error) {
 	then = new(*t)
 	then.AssignedTo, then.Wait, then.Gate, then.DisconnectedAt = "", "", "", time.Time{}
-	for {
-		page, err := s.events.Read(ctx, t.ID, lastSeq)
-		for i := range page.Events {
-			e := &page.Events[i]
-			if !within(e) {
-				return then, lastSeq, nil
-			}
-			if lastSeq = e.Seq; e.Kind == store.EventStatus {
-				restoreStatus(then, e)
-			}
+	err = events(func(e *store.TaskEvent) bool {
+		if !within(e) {
+			return false
 		}
-		if err != nil || !page.More {
-			return then, lastSeq, err
+		if lastSeq = e.Seq; e.Kind == store.EventStatus {
+			restoreStatus(then, e)
 		}
-	}
+		return true
+	})
+	return then, lastSeq, err
 }
 
 // restoreStatus gives a task the status of an event.

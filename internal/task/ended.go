@@ -18,11 +18,14 @@ const (
 type ended struct {
 	mu  sync.Mutex
 	ids []string // at most maxChores; further ones are dropped and left to the recheck of the waiting task
+
+	unpacked unpacked
 }
 
-// noteEnded wakes the dependents of a task and cancels its children soon. It does not block.
+// noteEnded wakes the dependents of a task, cancels its children and packs its output soon. It does not block.
 func (s *Service) noteEnded(id string) {
 	e := &s.ended
+	e.unpacked.add(id)
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if len(e.ids) >= maxChores {

@@ -110,6 +110,7 @@ func (s *Service) page(ctx context.Context, explainer *explainer, f store.TaskFi
 	}
 	limit = min(limit, MaxPage)
 	key := filterKey(&f)
+	f.ByID = f.ByID && !f.HasOwnIndex()
 	after, err := decodePage(token, key)
 	if err != nil {
 		return nil, err

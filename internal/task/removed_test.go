@@ -21,6 +21,10 @@ func (r removedTasks) TaskPayload(ctx context.Context, _ string) ([]byte, error)
 	return r.taskStore.TaskPayload(ctx, "removed")
 }
 
+func (r removedTasks) CallContents(ctx context.Context, _ []string, maxBytes int) (map[string]store.CallContent, error) {
+	return r.taskStore.CallContents(ctx, []string{"removed"}, maxBytes)
+}
+
 func TestRemovedTaskIsNotTakenForAnEmptyOne(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {

@@ -88,7 +88,7 @@ func (s *Service) outline(t *store.Task) *Snapshot {
 
 // Fill adds the request and the events to an outline. They may be newer than its state.
 func (s *Service) Fill(ctx context.Context, x *Snapshot) *wireerr.Error {
-	entry, err := s.entry(ctx, &x.Task, nil, math.MaxInt) // the events of a task are bounded
+	entry, err := s.entry(ctx, &contents{s: s}, []store.Task{x.Task}, nil, math.MaxInt) // the events of a task are bounded
 	if err != nil {
 		return s.storeError(err)
 	}
@@ -129,7 +129,7 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	if q.Target.Prefix() == address.PrefixTaskBroadcast {
 		f.Modes, f.Implementation = []store.TaskMode{store.TaskPool}, q.Target.Implementation()
 	} else {
-		f.Target = q.Target.String()
+		f.Target, f.Implementation = q.Target.String(), q.Target.Implementation()
 	}
 	if q.State != "" {
 		f.States = []store.TaskState{q.State}

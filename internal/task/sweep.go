@@ -3,6 +3,7 @@ package task
 import (
 	"context"
 	"errors"
+	"math"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
@@ -15,8 +16,6 @@ const (
 	// the pages of queues.
 	sweepPage = 200
 	maxPages  = 20
-	// maxPurged is how many events of expired tasks one run deletes.
-	maxPurged = 30_000
 	// repairEvery is the interval of the jobs that make up for lost notices and dead gateways.
 	repairEvery = 3 * time.Second
 	// renotifyAfter is the delay before an unconfirmed notice to a creator is repeated.
@@ -40,12 +39,16 @@ func (s *Service) jobs() []maintenance.Job {
 		{Name: "admit blocked calls", Every: repairEvery, Elected: true, Run: s.sweepThreads},
 		{Name: "explain queued launches", Every: unclaimedAfter, Elected: true, Run: s.explainUnclaimed},
 		{Name: "cancel the calls of removed users", Every: time.Second, Elected: true, Run: s.cancelCallsOfRemoved},
-		{Name: "expire tasks", Every: time.Minute, AtStart: true, Elected: true, Run: s.expireTasks},
 	}
 	for i := range jobs {
 		jobs[i].Timeout = storeTimeout
 	}
-	return jobs
+	// These work in short transactions until they are done. A limit on a run would let them fall behind the writers.
+	return append(jobs,
+		maintenance.Job{Name: "pack output", Every: packEvery, Run: s.packOutput},
+		maintenance.Job{Name: "expire tasks", Every: time.Minute, AtStart: true, Elected: true, Run: s.expireTasks},
+		maintenance.Job{Name: "delete the events of deleted tasks", Every: repairEvery, Elected: true, Run: s.purgeEvents},
+	)
 }
 
 // flush writes and publishes what the last second has buffered, and repeats the chores that a
@@ -68,7 +71,7 @@ func (s *Service) repairLocal(ctx context.Context) error {
 // repairCluster is the part of the repair that the elected gateway does.
 func (s *Service) repairCluster(ctx context.Context) error {
 	s.releaseOrphans(ctx)
-	return errors.Join(s.sweepTargets(ctx), s.launchPools(ctx), s.sweepSelfAssigned(ctx), s.renotifyAll(ctx), s.failLongQueued(ctx), s.purgeEvents(ctx))
+	return errors.Join(s.sweepTargets(ctx), s.launchPools(ctx), s.sweepSelfAssigned(ctx), s.renotifyAll(ctx), s.failLongQueued(ctx))
 }
 
 // sweepDue handles the tasks whose deadline passed at least overdue ago.
@@ -192,7 +195,7 @@ func (s *Service) failLongQueued(ctx context.Context) error {
 }
 
 func (s *Service) purgeEvents(ctx context.Context) error {
-	_, err := s.o.Store.PurgeTaskEvents(ctx, maxPurged)
+	_, err := s.o.Store.PurgeTaskEvents(ctx, math.MaxInt64)
 	return err
 }
 

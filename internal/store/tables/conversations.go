@@ -14,12 +14,14 @@ const (
 	renameConversation = `update conversations set title = $4, renamed = 1 where ` + isConversation
 	touchConversation  = `update conversations set used_at = $4 where ` + isConversation + ` and used_at < $4`
 
-	selectPinned   = `select seqs from call_histories where task_id = $1`
-	insertPinned   = `insert into call_histories (task_id, workspace, seqs) values ($1, $2, $3)`
-	unsettledCalls = `select id, (select max(seq) from task_events where task_id = tasks.id) from tasks
-		where ` + ofConversation + ` and (created_at, id) < ($4, $5) and (ended_at = 0 or attempt > 1) and gate <> 'replaced'
-		order by created_at desc, id desc limit $6`
-	lockCall = `select 1 from tasks where id = $1`
+	// insertPinned lists the last seq of each unsettled call, as JSON. orKeepPinned returns an earlier list instead.
+	insertPinned = `insert into call_histories (task_id, workspace, seqs) select id, workspace,
+		(select '{' || coalesce(string_agg('"' || id || '":' || (select max(seq) from task_events where task_id = u.id), ','), '') || '}' from
+			(select id from tasks where ` + ofConversation + ` and (created_at, id) < ($4, $5) and (ended_at = 0 or attempt > 1) and gate <> 'replaced'
+				order by created_at desc, id desc limit $6) as u)
+		from tasks where id = $5`
+	orKeepPinned = ` on conflict (task_id) do update set workspace = excluded.workspace returning seqs`
+	lockCall     = `select 1 from tasks where id = $1`
 )
 
 // ListConversations implements [store.Conversations].
@@ -74,27 +76,15 @@ func (t *Tables) TouchConversation(ctx context.Context, key store.ConversationKe
 
 // PinHistory implements [store.Conversations].
 func (t *Tables) PinHistory(ctx context.Context, call *store.Task) (seqs map[string]int64, err error) {
-	const what = "pin the history of a call"
 	var stored string
-	var found bool
-	read := func(r Reader) (err error) {
-		found, err = one(r, selectPinned, []any{call.ID}, &stored)
+	err = t.db.Write(ctx, "pin the history of a call", func(w Writer) error {
+		args := keyArgs(call.Thread().ConversationKey, millis(call.CreatedAt), call.ID, store.MaxPinned)
+		found, err := one(w, insertPinned+t.o.ForUpdate+orKeepPinned, args, &stored)
+		if err == nil && !found {
+			return store.ErrNotFound
+		}
 		return err
-	}
-	if err = t.db.Read(ctx, what, read); err == nil && !found {
-		err = t.db.Transact(ctx, what, func(w Writer) (err error) {
-			if err := t.lockCall(w, call.ID); err != nil {
-				return err
-			}
-			if err := read(w); err != nil || found {
-				return err
-			}
-			if stored, err = unsettled(w, call); err == nil {
-				_, err = w.Exec(insertPinned, call.ID, call.Workspace, stored)
-			}
-			return err
-		})
-	}
+	})
 	if err == nil {
 		err = json.Unmarshal([]byte(stored), &seqs)
 	}
@@ -108,21 +98,4 @@ func (t *Tables) lockCall(w Writer, id string) error {
 		return store.ErrNotFound
 	}
 	return err
-}
-
-// unsettled returns the result of [Tables.PinHistory] as it is now, in JSON.
-func unsettled(r Reader, call *store.Task) (string, error) {
-	seqs := map[string]int64{}
-	err := r.Query(unsettledCalls, keyArgs(call.Thread().ConversationKey, millis(call.CreatedAt), call.ID, store.MaxPinned), func(scan Scan) error {
-		var id string
-		var seq int64
-		err := scan(&id, &seq)
-		seqs[id] = seq
-		return err
-	})
-	if err != nil {
-		return "", err
-	}
-	encoded, err := json.Marshal(seqs)
-	return string(encoded), err
 }

@@ -39,26 +39,14 @@ var insertEvents = &Bulk{
 	Rows: insertEvent + `select * from ` + eventArrays + unlessTaken,
 }
 
-// insertSuccessors is insertEvents for events whose predecessor is stored. A writer's cached seq is
-// too high after a restore of the database, and a reader cannot pass a hole.
+// insertSuccessors is insertEvents for events that follow the last stored one. A writer's cached seq is
+// too high after a restore of the database, and a reader cannot pass a hole. A seq inside a pack has no row
+// that would reject a stale writer.
 var insertSuccessors = &Bulk{
 	Row: insertEvent + `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13
-		where exists (select 1 from task_events where task_id = $1 and seq = $2 - 1)` + unlessTaken,
+		where (select max(seq) from task_events where task_id = $1) = $2 - 1` + unlessTaken,
 	Rows: insertEvent + `select * from ` + eventArrays + ` as e (` + eventColumns + `)
-		where (select true from task_events p where p.task_id = e.task_id and p.seq = e.seq - 1)` + unlessTaken,
-}
-
-// selectEvents returns the cursor's index, the task's last seq, and an event.
-var selectEvents = &Bulk{
-	Row: `select $1, (select max(seq) from task_events where task_id = $2), ` + eventColumns + ` from task_events
-		where task_id = $2 and seq > $3 and seq <= $3 + $4
-			and bytes < (select bytes from task_events where task_id = $2 and seq = $3 + 1) + $5
-		order by seq`,
-	Rows: `select c.i, e.* from unnest($1::bigint[], $2::text[], $3::bigint[]) as c (i, id, after), lateral (
-		select (select max(seq) from task_events where task_id = c.id), ` + eventColumns + ` from task_events
-		where task_id = c.id and seq > c.after and seq <= c.after + $4::bigint
-			and bytes < (select bytes from task_events where task_id = c.id and seq = c.after + 1) + $5::bigint
-		order by seq offset 0) as e`,
+		where (select max(p.seq) from task_events p where p.task_id = e.task_id) = e.seq - 1` + unlessTaken,
 }
 
 // scanEvent reads eventColumns, which follow the columns for before.
@@ -318,33 +306,6 @@ func (t *Tables) LastTransitions(ctx context.Context, id string) (events []store
 	return events, err
 }
 
-// ReadTaskEvents implements [store.TaskEvents].
-func (t *Tables) ReadTaskEvents(ctx context.Context, cursors []store.TaskCursor, limit, maxBytes int) ([]store.TaskEventPage, error) {
-	n := len(cursors)
-	indexes, ids, after := make([]int64, n), make([]string, n), make([]int64, n)
-	for i, c := range cursors {
-		indexes[i], ids[i], after[i] = int64(i), c.TaskID, c.After
-	}
-	if err := checkTexts(ids...); err != nil {
-		return nil, err
-	}
-	var pages []store.TaskEventPage
-	err := t.db.Read(ctx, "read task events", func(r Reader) error {
-		pages = make([]store.TaskEventPage, n)
-		_, err := r.Bulk(selectEvents, n, func(scan Scan) error {
-			var i, last int64
-			e, err := scanEvent(scan, &i, &last)
-			pages[i] = store.TaskEventPage{Events: append(pages[i].Events, e), More: e.Seq < last}
-			return err
-		}, indexes, ids, after, int64(max(limit, 1)), int64(max(maxBytes, 1)))
-		return err
-	})
-	if err != nil {
-		return nil, err
-	}
-	return pages, nil
-}
-
 // PurgeTaskEvents implements [store.TaskEvents].
 func (t *Tables) PurgeTaskEvents(ctx context.Context, most int64) (total int64, err error) {
 	const what = "delete the events of deleted tasks"
@@ -355,15 +316,10 @@ func (t *Tables) PurgeTaskEvents(ctx context.Context, most int64) (total int64, 
 		var removed int64
 		err := t.db.Transact(ctx, what, func(w Writer) (err error) {
 			removed = 0
-			for _, purge := range []string{purgeEvents, purgeSteps} {
-				n, err := w.Exec(purge, expireBatch)
-				if err != nil {
-					return err
-				}
-				removed += n
+			step := func(query string, row func(Scan) error) Step {
+				return Step{&Bulk{query, query}, 1, row, []any{expireBatch}}
 			}
-			_, err = w.Exec(purgeTrash, expireBatch)
-			return err
+			return w.Pipeline(step(purgeEvents+" returning 1", countInto(&removed)), step(purgeSteps+" returning 1", countInto(&removed)), step(purgeTrash, nil))
 		})
 		if err != nil {
 			return total, err

@@ -3,6 +3,7 @@ package tables
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 type taskQuery struct {
 	with  string
 	where []string
+	split []string // a task also meets one of these; see ranges
 	args  []any
 	texts []string
 }
@@ -122,9 +124,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	}
 	q.seen(f)
 	q.children(f)
-	if f.Around != "" {
-		q.where = append(q.where, "("+q.identity("creator", f.Around)+" or "+q.identity("assigned_to", f.Around)+" or "+q.identity("target", f.Around)+")")
-	}
+	q.split = q.ranges(f)
 	if f.Awaits != "" {
 		q.where = append(q.where, "id in (select task from task_waits where awaited = "+q.arg(f.Awaits)+")")
 	}
@@ -133,8 +133,14 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	}
 	among(q, "id", " in ", f.IDs)
 	among(q, "launch", " in ", f.LaunchOf)
-	among(q, "workspace", " in ", f.Workspaces)
-	among(q, "state", " in ", f.States)
+	if f.HasOwnIndex() {
+		among(q, "cast(workspace as text)", " in ", f.Workspaces) // SQLite, which has no statistics, then ignores that index
+	} else {
+		among(q, "workspace", " in ", f.Workspaces)
+	}
+	if !f.ByState() {
+		among(q, "state", " in ", f.States)
+	}
 	among(q, "state", " not in ", f.NotStates)
 	q.modes(f.Modes)
 	among(q, "class", " not in ", f.NotClasses)
@@ -176,8 +182,17 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	if f.HolderGateway != "" {
 		q.where = append(q.where, "holder_gateway <> ''")
 	}
-	if f.Calls || f.Owner != "" {
+	if f.ByChange && f.ContextID == "" {
+		q.where = append(q.where, "changed_at >= 0")
+		if slices.Equal(f.Modes, []store.TaskMode{store.TaskPool}) {
+			q.where = append(q.where, "target = ''")
+		}
+	}
+	if f.Calls || f.Owner != "" || f.RootCaller != "" {
 		q.where = append(q.where, "owner <> ''")
+	}
+	if f.RootCaller != "" {
+		q.where = append(q.where, "created_at >= 0")
 	}
 	if f.NoCalls {
 		q.where = append(q.where, "owner = ''")
@@ -215,9 +230,12 @@ var inPhase = map[store.TaskPhase]string{
 
 // text builds the query from its select clause, the conditions, and the clauses after them.
 func (q *taskQuery) text(selected, rest string) string {
-	where := ""
-	if len(q.where) > 0 {
-		where = "where " + strings.Join(q.where, " and ")
+	where, all := "", slices.Clip(q.where)
+	if len(q.split) > 0 {
+		all = append(all, "("+strings.Join(q.split, " or ")+")")
+	}
+	if len(all) > 0 {
+		where = "where " + strings.Join(all, " and ")
 	}
 	return q.with + selected + where + rest
 }
@@ -244,7 +262,7 @@ func (t *Tables) Tasks(ctx context.Context, f store.TaskFilter, after store.Task
 	if after != (store.TaskPage{}) {
 		q.where = append(q.where, "("+order+", id) < ("+q.arg(millis(after.CreatedAt))+", "+q.arg(after.ID)+")")
 	}
-	return t.listTasks(ctx, q.text(selectTasks, " order by "+order+" desc, id desc limit "+q.arg(max(limit, 1))), q.args)
+	return t.listNewest(ctx, q, order, limit)
 }
 
 // QueuedTasks implements [store.Tasks].
@@ -343,7 +361,7 @@ func (t *Tables) CountTasks(ctx context.Context, f store.TaskFilter, most int) (
 	if err != nil {
 		return 0, err
 	}
-	query := q.text("select count(*) from (select 1 from tasks ", " limit "+q.arg(max(most, 1))+") as counted")
+	query := q.counting(most)
 	var n int64
 	err = t.db.Read(ctx, "count tasks", func(r Reader) error {
 		_, err := one(r, query, q.args, &n)

@@ -41,11 +41,16 @@ func (s *Service) At(ctx context.Context, id string, seq int64) (store.TaskEvent
 	return pages[0].Events[0], nil
 }
 
+// Source returns the events of a task, which it reads page by page.
+func (s *Service) Source(ctx context.Context, id string) store.EventSource {
+	return func(take func(*store.TaskEvent) bool) error { return s.each(ctx, id, 0, take) }
+}
+
 // Fold folds the events of a task up to lastSeq into at most maxBytes. It omits the output of
 // attempts before t.Attempt, and stops before a later attempt.
-func (s *Service) Fold(ctx context.Context, t *store.Task, lastSeq int64, maxBytes int) (*Folded, error) {
+func Fold(events store.EventSource, t *store.Task, lastSeq int64, maxBytes int) (*Folded, error) {
 	f := &Folded{}
-	err := s.each(ctx, t.ID, 0, func(e *store.TaskEvent) bool {
+	err := events(func(e *store.TaskEvent) bool {
 		if e.Attempt > t.Attempt || e.Seq > lastSeq {
 			return false
 		}

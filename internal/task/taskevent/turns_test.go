@@ -43,7 +43,7 @@ func (c *cluster) restart(want ...string) {
 
 func (c *cluster) wantFolded(maxBytes int, truncated bool, want ...string) {
 	c.t.Helper()
-	f, err := c.here.Fold(c.t.Context(), new(c.task("a")), math.MaxInt64, maxBytes)
+	f, err := Fold(c.here.Source(c.t.Context(), "a"), new(c.task("a")), math.MaxInt64, maxBytes)
 	if err != nil {
 		c.t.Fatal(err)
 	}

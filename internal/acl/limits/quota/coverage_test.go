@@ -65,8 +65,8 @@ var unguardedWrites = map[string]string{
 	"LinkFile":   byFileRefs, "AdvanceFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
 	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
-	"DelegateGrants": noGrowth,
-	"RevokeGrants":   byGrants, "RevokeGrantsOf": byGrants,
+	"DelegateGrants": noGrowth, "PackOutput": noGrowth,
+	"RevokeGrants": byGrants, "RevokeGrantsOf": byGrants,
 }
 
 // removal matches the writes that only remove data.

@@ -1,0 +1,47 @@
+package task
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+)
+
+const (
+	// packEvery is the interval of packing. A turn waits for one to two of them, so that its last writes and
+	// its readers are done.
+	packEvery = 5 * time.Second
+	// packPage is the number of calls in one request to the store.
+	packPage = 500
+	// maxUnpacked bounds the calls that wait. The output of further ones stays as it was written.
+	maxUnpacked = 100_000
+)
+
+// unpacked holds the tasks that have ended or asked a question at this gateway. Packing only saves space, so the list is not stored.
+type unpacked struct {
+	mu     sync.Mutex
+	recent []string
+	due    []string // only packOutput uses it
+}
+
+func (u *unpacked) add(id string) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if len(u.recent) < maxUnpacked {
+		u.recent = append(u.recent, id)
+	}
+}
+
+func (s *Service) packOutput(ctx context.Context) error {
+	u := &s.ended.unpacked
+	for page := range slices.Chunk(u.due, packPage) {
+		if err := s.o.Store.PackOutput(ctx, page); err != nil {
+			return err // the next run repeats the page
+		}
+		u.due = u.due[len(page):]
+	}
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	u.due, u.recent = u.recent, nil
+	return nil
+}
