@@ -34,6 +34,7 @@ x-gateway-environment: &gateway-environment
   AETHER_REDIS_URL: redis://redis:6379/0
   AETHER_REDIS_PASSWORD_FILE: /run/secrets/redis_password
   AETHER_JWT_KEY_FILE: /run/secrets/signing.hs256
+  AETHER_FILES_URL: /data/files
   AETHER_WORKSPACES_AUTO_CREATE: ${AETHER_WORKSPACES_AUTO_CREATE:-}
   AETHER_LOG_LEVEL: ${AETHER_LOG_LEVEL:-}
 
@@ -44,6 +45,7 @@ x-gateway-service: &gateway-service
   stop_grace_period: 30s
   volumes:
     - gateway-secrets:/run/secrets
+    - files:/data
   expose: ["50051", "8080", "9464"]
   # The gateway waits for RabbitMQ and Redis by itself; that they are asked for here keeps its
   # log short.
@@ -222,6 +224,7 @@ services:
       start_period: 30s
 
 volumes:
+  files:
   rabbitmq:
   postgres:
   # Copies of deploy/secrets. Compose's own secrets would have to exist before the first start.

@@ -31,7 +31,7 @@ check() {
 	"$venv/bin/kubernetes-validate" --strict "$temp/objects.yaml"
 }
 check
-check --set replicas=1,config.redis=null,migrate=false,disruptionBudget.enabled=false
+check --set replicas=1,files.existingClaim=files,config.redis=null,migrate=false,disruptionBudget.enabled=false
 check --set tls.existingSecret=tls,secrets.redisPassword=redis,strategy=Recreate,service.type=LoadBalancer,service.annotations.a=b \
 	--set 'imagePullSecrets[0].name=a,podLabels.a=b,podAnnotations.a=b,priorityClassName=a,nodeSelector.a=b,tolerations[0].key=a' \
 	--set 'extraEnv[0].name=A,extraEnv[0].value=b,extraVolumes[0].name=a,extraVolumeMounts[0].name=a,extraVolumeMounts[0].mountPath=/a'

@@ -37,6 +37,12 @@ tls:
   # A Secret of type kubernetes.io/tls. Without it, the gRPC and HTTP ports serve plain text.
   existingSecret: ""
 
+# Files in calls need storage that all gateways share. For S3, set config.files.url in place of a claim,
+# and pass AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in extraEnv.
+files:
+  # A PersistentVolumeClaim. More than one gateway needs the access mode ReadWriteMany.
+  existingClaim: ""
+
 drain:
   # How long a terminating pod keeps serving, until the Service has stopped sending it new clients.
   delaySeconds: 5
@@ -61,7 +67,7 @@ podMonitor:
 resources:
   requests: {cpu: 250m, memory: 512Mi}
 
-# An existing service account; empty is the namespace's default.
+# An existing service account; empty is the namespace's default. To return to that in an upgrade, write default.
 serviceAccountName: ""
 # Mount the token and the CA of the service account. The gateway needs them only to
 # accept Kubernetes as an identity provider.

@@ -29,7 +29,7 @@ func TestChartIsValid(t *testing.T) {
 	output(t, exec.Command(root+"/scripts/helm.sh"))
 	for set, says := range map[string]string{
 		"config.redis=null": "needs Redis", "secrets.existingSecret=": "secrets.existingSecret", "image.tag=": "image.tag",
-		"config.postgres=null": "config.postgres.url", "replicaCount=3": "replicaCount",
+		"config.postgres=null": "config.postgres.url", "replicaCount=3": "replicaCount", "files.existingClaim=a,config.files.url=/b": "either",
 	} {
 		if out, err := helmTemplate(set).CombinedOutput(); err == nil || !strings.Contains(string(out), says) {
 			t.Errorf("--set %s: %v\n%.500s", set, err, out)
@@ -45,11 +45,12 @@ func TestChartSetsItsVariablesAndTheServiceAccount(t *testing.T) {
 		"tls.existingSecret=tls,service.httpPort=443":                                {`"https://aether.shop.svc:443"`, "http://aether"},
 		"config.http.public_url=https://agents.example":                              {"https://agents.example", variable},
 		"extraEnv[0].name=" + variable + ",extraEnv[0].value=https://agents.example": {"https://agents.example", "//aether.shop.svc"},
-		"migrate=true":                     {`"aether,aether.shop,aether.shop.svc,aether.shop.svc.cluster.local"`, "other_hosts"},
-		"config.http.other_hosts={inside}": {"- inside", "OTHER_HOSTS"},
-		"extraEnv[0].name=AETHER_OPS_ADDR,extraEnv[0].value=:9465": {":9465", ":9464"},
-		"serviceAccountName=gateway":                               {`serviceAccountName: "gateway"`, "automountServiceAccountToken: true"},
-		"automountServiceAccountToken=true":                        {"automountServiceAccountToken: true", "automountServiceAccountToken: false"},
+		"files.existingClaim=shared":                                                 {`claimName: "shared"`, "emptyDir"},
+		"migrate=true":                                                               {`"aether,aether.shop,aether.shop.svc,aether.shop.svc.cluster.local"`, "other_hosts"},
+		"config.http.other_hosts={inside}":                                           {`"inside"`, "OTHER_HOSTS"},
+		"extraEnv[0].name=AETHER_OPS_ADDR,extraEnv[0].value=:9465":                   {":9465", ":9464"},
+		"serviceAccountName=gateway":                                                 {`serviceAccountName: "gateway"`, "automountServiceAccountToken: true"},
+		"automountServiceAccountToken=true":                                          {"automountServiceAccountToken: true", "automountServiceAccountToken: false"},
 	} {
 		cmd := helmTemplate(set)
 		cmd.Args = append(cmd.Args, "--namespace", "shop")

@@ -19,6 +19,11 @@
 {{- if .Values.tls.existingSecret }}
 {{- $_ := merge $env (dict "AETHER_TLS_CERT_FILE" (print $secrets "-tls/tls.crt") "AETHER_TLS_KEY_FILE" (print $secrets "-tls/tls.key")) }}
 {{- end }}
+{{- $claim := (.Values.files).existingClaim }}
+{{- if $claim }}
+{{- if include "aether.config" (list . "files" "url") }}{{ fail "set either files.existingClaim or config.files.url" }}{{ end }}
+{{- $_ := set $env "AETHER_FILES_URL" "/data/files" }}
+{{- end }}
 {{- /* Server-side apply rejects a repeated variable, so extraEnv replaces the chart's own. */}}
 {{- $extra := dict }}
 {{- range .Values.extraEnv }}{{ $_ := set $extra .name true }}{{ end }}
@@ -58,6 +63,7 @@ spec:
         runAsUser: 65532
         runAsGroup: 65532
         fsGroup: 65532
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: gateway
@@ -107,6 +113,9 @@ spec:
             {{- if .Values.tls.existingSecret }}
             - {name: tls, mountPath: {{ $secrets }}-tls, readOnly: true}
             {{- end }}
+            {{- if $claim }}
+            - {name: files, mountPath: /data}
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}{{ toYaml . | nindent 12 }}{{ end }}
       volumes:
         - name: config
@@ -117,6 +126,10 @@ spec:
         {{- with .Values.tls.existingSecret }}
         - name: tls
           secret: {secretName: {{ quote . }}, defaultMode: 288}
+        {{- end }}
+        {{- if $claim }}
+        - name: files
+          persistentVolumeClaim: {claimName: {{ quote $claim }}}
         {{- end }}
         {{- with .Values.extraVolumes }}{{ toYaml . | nindent 8 }}{{ end }}
       topologySpreadConstraints:
