@@ -21,11 +21,13 @@ def send_mail(text: str) -> str:
 
 
 tools = [aether.langgraph.tool("tb::demo::researcher"), send_mail]
-model = ChatOpenAI(model=os.environ["MODEL"], stream_usage=True).bind_tools(tools)
+model = ChatOpenAI(model=os.environ["MODEL"], stream_usage=True)
+# An interrupt repeats its whole node, so each tool call gets its own.
+planner = model.bind_tools(tools, parallel_tool_calls=False)
 
 
 async def plan(state: MessagesState) -> MessagesState:
-    return {"messages": [await model.ainvoke(state["messages"])]}
+    return {"messages": [await planner.ainvoke(state["messages"])]}
 
 
 graph = StateGraph(MessagesState).add_node(plan).add_node(ToolNode(tools))

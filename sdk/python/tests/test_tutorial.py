@@ -11,6 +11,10 @@ from shell import free_address, install, lines, terminal
 PAGE = (ROOT / "docs/tutorial.md").read_text()
 STEPS = PAGE.partition("\n## ")[2]  # The test's environment replaces the installation.
 
+# The frameworks start slowly, so frameworks/test_application.py plays this section.
+APPLICATION = re.search(r"## An application\n.*?(?=\n## )", STEPS, re.DOTALL)[0]
+BASICS = STEPS.replace(APPLICATION, "")
+
 # An agent stops after its first word while the file `hold` exists, so no crash comes too late.
 PAUSE = "await asyncio.sleep(1)"
 HOLD = "while os.path.exists('hold'): await asyncio.sleep(0.01)"
@@ -22,8 +26,8 @@ STACK = """scripts/secrets.sh deploy/secrets &&
     bin/gateway dev --data-dir stack & }"""
 
 
-def blocks(language: str) -> list[str]:
-    return re.findall(rf"```{language}\n(.*?)```", STEPS, re.DOTALL)
+def blocks(language: str, text: str = STEPS) -> list[str]:
+    return re.findall(rf"```{language}\n(.*?)```", text, re.DOTALL)
 
 
 @pytest.fixture
@@ -40,8 +44,8 @@ def checkout(program: str, tmp_path: Path) -> Path:
 
 async def test_tutorial(checkout: Path) -> None:
     addr = free_address()
-    scripts = iter(blocks("sh"))
-    sessions = iter(blocks("console"))
+    scripts = iter(blocks("sh", BASICS))
+    sessions = iter(blocks("console", BASICS))
     hold = checkout / "hold"
 
     async with terminal(checkout, addr) as first, terminal(checkout, addr) as second:
