@@ -8,7 +8,7 @@ from typing import Annotated, TypedDict
 
 import pytest
 from langchain_core.language_models import BaseChatModel, GenericFakeChatModel
-from langchain_core.messages import AIMessage, AIMessageChunk
+from langchain_core.messages import AIMessage, AIMessageChunk, ToolMessage
 from langchain_core.outputs import ChatGenerationChunk
 from langgraph.channels import DeltaChannel
 from langgraph.func import entrypoint, task
@@ -186,6 +186,46 @@ async def test_equal_approvals_are_each_asked(world, nested):
         await answer.reply(reply)
     assert await answer.text() == "Hi.\n\napprove deny\n\ndeny approve"
     assert "reset" not in await kinds(user, answer)
+
+
+@pytest.mark.parametrize("fault", ["error", "crash"])
+async def test_replayed_reply_does_not_answer_the_next_interrupt(world, monkeypatch, fault):
+    faults, reached, end = [fault], asyncio.Event(), Nodes.end
+
+    def pay(_):
+        first = interrupt("First?")
+        if faults == ["error"]:
+            raise ValueError(faults.pop())
+        return {"messages": [("ai", first + interrupt("Second?"))]}
+
+    async def end_only_inner_nodes(nodes, task_id, *args):
+        if nodes.open[task_id].name == "outer":
+            reached.set()
+            await agent._connection.done.wait()
+        await end(nodes, task_id, *args)
+
+    # LangGraph cannot show the state of a subgraph that the node builds.
+    graph = chain(outer=lambda state: chain(pay=pay).compile().invoke(state))
+    agent, _, answer = await start(world, graph, attempts=2)
+    await asked(answer)
+    if fault == "crash":
+        monkeypatch.setattr(Nodes, "end", end_only_inner_nodes)
+    await answer.reply("a")
+    if fault == "crash":
+        await reached.wait()
+        await crash(agent)
+        monkeypatch.undo()
+        await serving(world, graph)
+    assert (await asked(answer)).message == "Second?"
+    await answer.reply("b")
+    assert await answer.text() == "ab"
+
+
+async def test_long_tool_result_is_reported_in_part(world):
+    result = {"messages": [ToolMessage("x" * 2_000_000, tool_call_id="1"), ("ai", "Done.")]}
+    _, user, answer = await start(world, chain(tools=lambda _: result))
+    report, text = await outline(user, answer)
+    assert (len(report["result"]) <= 1 << 16, text) == (True, "Done.")
 
 
 async def test_text_before_an_interrupt_is_shown_and_not_doubled(world):

@@ -152,6 +152,24 @@ async def test_history_has_the_tools_of_one_caller_once(world, monkeypatch):
         assert await (await user.call(client.address, "more", context_id="chat")).text() == expected
 
 
+async def test_binary_request_stays_in_the_history(world):
+    image = bytes(range(256)) * 3500
+
+    async def stream(messages, _):
+        yield str(messages[0].parts[0].content[0].data == image)
+
+    client = await serving(world, Agent(FunctionModel(stream_function=stream)))
+    user = await world.user()
+    for content, media_type in ((image, "image/png"), ("again", "")):
+        answer = await user.call(client.address, content, media_type=media_type, context_id="chat")
+        assert await answer.text() == "True"
+
+
+async def test_malformed_arguments_are_the_tools_error(world):
+    _, user, answer = await start(world, Agent(using(("pay", "{broken")), tools=[pay]))
+    assert "error" in (await outline(user, answer))[1]
+
+
 async def test_fallback_is_replayed(world):
     failures, spare = [], using(("pay", "{}"))
 

@@ -1,7 +1,5 @@
 """The application of docs/tutorial.md, typed into two shells."""
 
-import re
-
 from gateway import ROOT
 from shell import free_address, lines, terminal
 from test_tutorial import APPLICATION, blocks, checkout
@@ -27,7 +25,9 @@ async def test_tutorial_application(checkout):
         first.type(blocks("sh")[0])
         await first.wait()
         await first.wait("ready grpc=")
-        first.type(f"export no_proxy='*'\n{model}until [ -s model.log ]; do sleep 0.1; done\n{agents}")
+        first.type(
+            f"export no_proxy='*'\n{model}until [ -s model.log ]; do sleep 0.1; done\n{agents}"
+        )
         await first.wait()
         second.type("".join(f"{line[2:]}\n" for line in session if line.startswith("$")))
         assert lines(await second.wait()) == [s for s in session if not s.startswith("$")]

@@ -8,6 +8,7 @@ from typing import Any, TypedDict
 
 from pydantic_core import to_json
 
+from .. import _checks as check
 from .._answer import WhenBusy
 from .._call import Call
 from .._card import Card
@@ -16,6 +17,8 @@ from .._question import Reply, build_question
 from .._turn import CallHandler
 from ..errors import InvalidArgument
 from .records import digest
+
+_MAX_REPORT = 64 << 10
 
 APPROVE, DENY = "approve", "deny"
 
@@ -29,7 +32,7 @@ class AdapterOptions(TypedDict, total=False):
     input: Callable[[Call], Any]
     """Returns the framework's input. The default is a user message with the text and the files."""
     approvers: Sequence[str]
-    """The ids of the only users who may approve a tool call. The default is the caller."""
+    """The ids of the only users who may reply to questions. The default is the caller."""
     concurrency: int
     attempts: int
     when_busy: WhenBusy | None
@@ -68,20 +71,27 @@ def jsonable(value: object) -> Any:
     return json.loads(to_json(value, bytes_mode="base64", inf_nan_mode="null", fallback=str))
 
 
+def excerpt(value: object) -> Any:
+    """As `jsonable`, but a long value becomes the start of its text. The model gets all of it."""
+    value = jsonable(value)
+    text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
+    return value if len(text.encode()) <= _MAX_REPORT else check.diagnostic(text, _MAX_REPORT)
+
+
 async def ask(
     call: Call,
     occasion: str,
+    options: AdapterOptions,
     text: str,
     data: object = None,
     choices: Sequence[str] | None = None,
-    approvers: Sequence[str] | None = None,
 ) -> Reply:
     """As `Call.ask`, but the reply is valid only for one occasion.
 
     A framework that continues from a checkpoint skips its earlier questions. An equal question
     would otherwise get the reply to one of those.
     """
-    spec = build_question(text, data, choices, approvers, None)
+    spec = build_question(text, data, choices, options.get("approvers"), None)
     spec.key = digest(occasion, spec.key)
     return await call._ask(spec, text)
 
@@ -92,7 +102,7 @@ async def approve(
     """Asks whether a tool call, with `id`, `name` and `arguments`, may run."""
     text = text or f"Run the tool {tool_call['name']}?"
     data = {"tool_call": jsonable(tool_call)}
-    reply = await ask(call, occasion, text, data, [APPROVE, DENY], options.get("approvers"))
+    reply = await ask(call, occasion, options, text, data, [APPROVE, DENY])
     return reply.text == APPROVE
 
 

@@ -84,7 +84,7 @@ async def answer(graph: Graph, options: Options, call: Call) -> object:
         )
     while state.tasks:
         await _pass_breakpoint(graph, state, call, options)
-        replies = await collect_replies(call, state, options)
+        replies = await collect_replies(call, state, saver.answered_interrupts(), options)
         state = await advance(Command(resume=replies) if replies else None)
     return await _result(graph, state.values, options, reporter.has_text)
 
@@ -122,7 +122,7 @@ async def _pass_breakpoint(
     if listed := ", ".join(sorted(names)):
         occasion = state.config["configurable"]["checkpoint_id"]
         text = f"Continue with {listed}?"
-        reply = await ask(call, occasion, text, None, [APPROVE, DENY], options.get("approvers"))
+        reply = await ask(call, occasion, options, text, None, [APPROVE, DENY])
         if reply.text != APPROVE:
             raise Drop(f"{reply.by} denied {listed}")
 

@@ -12,18 +12,22 @@ from .._event import decode_value
 
 
 async def collect_replies(
-    call: Call, state: StateSnapshot, options: AdapterOptions
+    call: Call, state: StateSnapshot, answered: set[str], options: AdapterOptions
 ) -> dict[str, Any]:
     """Asks about each pending interrupt, and returns the values that resume them, by id."""
-    return {i.id: await _reply(call, i, values, options) for i, values in _pending(state)}
+    return {
+        i.id: await _reply(call, i, values, options)
+        for i, values in _pending(state)
+        if i.id not in answered
+    }
 
 
 def _pending(state: StateSnapshot) -> Iterator[tuple[Interrupt[Any], Any]]:
     unanswered = {interrupt.id for interrupt in state.interrupts}
     for task in state.tasks:
         # After a crash, a subgraph may be ahead of what its parent has stored.
-        if isinstance(task.state, StateSnapshot) and (inner := list(_pending(task.state))):
-            yield from inner
+        if isinstance(task.state, StateSnapshot) and task.state.tasks:
+            yield from _pending(task.state)
             continue
         for interrupt in task.interrupts:
             if interrupt.id in unanswered:
@@ -51,7 +55,7 @@ async def _reply(
             case {"action_requests": list(actions), "review_configs": _}:
                 return await _review(call, interrupt.id, actions, values, options)
         text, choices = given or text, data.get("choices")
-    reply = await ask(call, interrupt.id, text, data, choices)
+    reply = await ask(call, interrupt.id, options, text, data, choices)
     schema = interrupt.response_schema
     if isinstance(schema, dict) and schema.get("type") != "string":
         with contextlib.suppress(ValueError):

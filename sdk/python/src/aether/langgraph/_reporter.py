@@ -16,7 +16,7 @@ from langgraph.types import Command
 from pydantic import BaseModel
 
 from .._adapter.records import digest
-from .._adapter.serving import SEPARATOR, jsonable
+from .._adapter.serving import SEPARATOR, excerpt
 from ._nodes import Node, Nodes, task_id_of
 
 P = ParamSpec("P")
@@ -151,7 +151,7 @@ class Reporter(BaseCallbackHandler):
             elif isinstance(message, ToolMessage) and message.tool_call_id:
                 failed = message.status == "error"
                 outcome = (
-                    {"error": message.text} if failed else {"result": jsonable(message.content)}
+                    {"error": message.text} if failed else {"result": excerpt(message.content)}
                 )
                 self._once(node, node.writer.tool_result, message.tool_call_id, **outcome)
 
@@ -162,7 +162,7 @@ class Reporter(BaseCallbackHandler):
             _end_speech(run)
         for use in message.tool_calls:
             if use["id"]:
-                fields = {"name": use["name"], "arguments": jsonable(use["args"])}
+                fields = {"name": use["name"], "arguments": excerpt(use["args"])}
                 self._once(node, node.writer.tool_call, use["id"], **fields)
 
     def _once(self, node: Node, write: Callable[..., Any], tool_id: str, **fields: Any) -> None:

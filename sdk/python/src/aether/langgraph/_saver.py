@@ -16,6 +16,8 @@ from langgraph.checkpoint.base import (
     get_checkpoint_metadata,
 )
 from langgraph.checkpoint.serde.base import SerializerProtocol
+from langgraph.checkpoint.serde.types import INTERRUPT, RESUME
+from langgraph.types import Interrupt
 
 from .._adapter.records import Records, digest
 from ..errors import InvalidArgument
@@ -118,6 +120,15 @@ class Saver(BaseCheckpointSaver[int]):
             for path in {p.rpartition("/")[0]: p for p in self._paths(_thread(thread_id))}.values():
                 await self._keep_only(path)
 
+    def answered_interrupts(self) -> set[str]:
+        """Returns the ids of the interrupts whose replies the tasks have stored.
+
+        After a failure LangGraph still lists them, and would give a repeated reply to the task's
+        next interrupt.
+        """
+        tasks = map(self._read, self._records.names(_WRITES))
+        return {key for task in tasks for key, answered in task["answered"].items() if answered}
+
     # A plain node runs in a thread, and its subgraphs use the blocking methods.
 
     def get_tuple(self, config: RunnableConfig) -> CheckpointTuple | None:
@@ -152,8 +163,8 @@ class Saver(BaseCheckpointSaver[int]):
         """Stores a task's writes. Its results count only while `_holds(condition)`."""
         name = f"{_WRITES}{_path(config)}/{digest(task_id)}"
         async with self._writing:
-            earlier = self._valid(self._read(name)) if name in self._records else []
-            merged = {write[0]: write for write in earlier}
+            earlier = self._read(name) if name in self._records else {}
+            merged = {write[0]: write for write in self._valid(earlier)} if earlier else {}
             for position, (channel, value) in enumerate(writes):
                 index = WRITES_IDX_MAP.get(channel, position)
                 if index < 0 or index not in merged:
@@ -162,6 +173,7 @@ class Saver(BaseCheckpointSaver[int]):
                 "task": task_id,
                 "path": task_path,
                 "condition": condition,
+                "answered": _answered(earlier.get("answered", {}), dict(writes)),
                 "writes": [merged[index] for index in sorted(merged)],
             }
             await self._records.put(name, ormsgpack.packb(record))
@@ -217,6 +229,14 @@ class Saver(BaseCheckpointSaver[int]):
                 for _, channel, value in self._valid(task)
             ],
         )
+
+
+def _answered(earlier: dict[str, bool], writes: dict[str, Any]) -> dict[str, bool]:
+    """Returns for each interrupt of a task whether the task has its reply."""
+    raised = writes.get(INTERRUPT)
+    listed = raised if isinstance(raised, Sequence) else [raised]
+    pending = {item.id: False for item in listed if isinstance(item, Interrupt)}
+    return (dict.fromkeys(earlier, True) if RESUME in writes else earlier) | pending
 
 
 def _thread(thread_id: object) -> str:

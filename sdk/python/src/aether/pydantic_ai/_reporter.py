@@ -7,7 +7,7 @@ from pydantic_ai import DeferredToolRequests, DeferredToolResults, RunContext, m
 from pydantic_ai.capabilities import AbstractCapability
 from pydantic_ai.models import ModelRequestContext
 
-from .._adapter.serving import SEPARATOR, AdapterOptions, approve, ask, jsonable
+from .._adapter.serving import SEPARATOR, AdapterOptions, approve, ask, excerpt, jsonable
 from .._event import decode_value
 from ._durability import Journal
 
@@ -57,7 +57,8 @@ class Reporter(AbstractCapability[Any]):
         outputs = {tool.name for tool in request_context.model_request_parameters.output_tools}
         for part in response.parts:
             if isinstance(part, messages.BaseToolCallPart) and part.tool_name not in outputs:
-                await self._call.tool_call(**_fields(part))
+                arguments = excerpt(part.args_as_dict())
+                await self._call.tool_call(part.tool_call_id, part.tool_name, arguments)
             elif isinstance(part, messages.BaseToolReturnPart):  # The provider has run the tool.
                 await self._write_result(part)
         return response
@@ -77,7 +78,9 @@ class Reporter(AbstractCapability[Any]):
             results.approvals[part.tool_call_id] = approved
         for part in requests.calls:
             text = f"What is the result of the tool {part.tool_name}?"
-            reply = await ask(self._call, occasion, text, {"tool_call": _fields(part)})
+            reply = await ask(
+                self._call, occasion, self._options, text, {"tool_call": _fields(part)}
+            )
             results.calls[part.tool_call_id] = (
                 decode_value(reply.media_type, reply.data) if reply.media_type else reply.text
             )
@@ -85,7 +88,7 @@ class Reporter(AbstractCapability[Any]):
 
     async def _write_result(self, part: messages.BaseToolReturnPart) -> None:
         if part.outcome == "success":
-            await self._call.tool_result(part.tool_call_id, jsonable(part.content))
+            await self._call.tool_result(part.tool_call_id, excerpt(part.content))
         else:
             await self._call.tool_result(part.tool_call_id, error=part.content or part.outcome)
 
