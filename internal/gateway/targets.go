@@ -24,6 +24,9 @@ func (g *Gateway) Targets(ctx context.Context, workspace string) ([]address.Addr
 			targets = append(targets, a)
 		}
 	}
+	for _, launcher := range g.Orchestration.Launchers("") {
+		add(address.Parse(launcher.Address))
+	}
 	registered, err := g.Registry.List(ctx)
 	if err != nil {
 		return nil, wireerr.New(wireerr.Unavailable, "cannot read the registered implementations; retry").Because(err)
