@@ -148,6 +148,7 @@ installed_packages() {
 	stage "TypeScript package" scripts/web.sh package
 	stage "Python package" scripts/python.sh test tests/test_install.py
 	stage "Python frameworks" scripts/python.sh test tests/frameworks
+	stage "sign-in and example application" go_test -count=1 ./test/infra/oidc
 }
 
 # measure NAME PACKAGE TESTS is a stage of the bounds tier. It prints each measurement.
