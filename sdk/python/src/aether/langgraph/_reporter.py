@@ -4,7 +4,7 @@ import asyncio
 import dataclasses
 import functools
 from collections.abc import Callable, Collection, Iterator
-from typing import Any, Concatenate, ParamSpec
+from typing import Any
 from uuid import UUID
 
 from langchain_core.callbacks import BaseCallbackHandler
@@ -18,8 +18,6 @@ from pydantic import BaseModel
 from .._adapter.records import digest
 from .._adapter.serving import SEPARATOR, excerpt
 from ._nodes import Node, Nodes, task_id_of
-
-P = ParamSpec("P")
 
 _TEXT = "text"
 """The fingerprint of a node that has written to the main output."""
@@ -38,13 +36,11 @@ class _Run:
     pieces: asyncio.Queue[tuple[str, str] | None] | None = None
 
 
-def _in_loop(
-    method: Callable[Concatenate["Reporter", P], None],
-) -> Callable[..., None]:
+def _in_loop(method: Callable[..., None]) -> Callable[..., None]:
     """Moves a callback from a plain node's thread to the event loop."""
 
     @functools.wraps(method)
-    def callback(self: "Reporter", /, *args: P.args, **kwargs: P.kwargs) -> None:
+    def callback(self: "Reporter", /, *args: Any, **kwargs: Any) -> None:
         if asyncio._get_running_loop() is self.loop:
             method(self, *args, **kwargs)
         else:
