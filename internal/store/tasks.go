@@ -368,6 +368,11 @@ type TaskWrite struct {
 	// Task is as for CreateTask or UpdateTask. If Done, it becomes the stored task.
 	Task   Task
 	Create bool
+	// Output are numbered events that precede those of a transition. Either all writes of a group have
+	// some or none has, so that concurrent groups lock in one order. Step is stored with an update.
+	// Done is false if the first seq is taken, or if the storage quota cannot admit them at once.
+	Output []TaskEvent
+	Step   *CallStep
 
 	// Done is false if the revision has changed, or if the id or the idempotency key
 	// of a new task exists. It is also false for a new task that the storage quota leaves to

@@ -21,6 +21,7 @@ var taskEventTests = []test{
 	{"AppendFollowsTheLastEvent", appendFollowsTheLastEvent},
 	{"AppendsRaceWithTransitions", appendsRaceWithTransitions},
 	{"UpdateWithEventsIsAtomic", updateWithEventsIsAtomic},
+	{"SavedOutputAndStepsAreAtomic", savedOutputAndStepsAreAtomic},
 	{"RestartRepeatsOutputBetweenItsStatuses", restartRepeatsOutputBetweenItsStatuses},
 	{"EventPagesAreBounded", eventPagesAreBounded},
 	{"EventsExpireWithTheirTask", eventsExpireWithTheirTask},
@@ -348,5 +349,30 @@ func awaitedTasks(t *testing.T, b *fixture) {
 	got, readErr := b.s.AwaitedTasks(ctx, []string{"a", "b", "c"})
 	if slices.Sort(got); !slices.Equal(got, []string{"a", "c"}) || err != nil || readErr != nil {
 		t.Errorf("the awaited tasks are %q: %v, %v", got, err, readErr)
+	}
+}
+
+func savedOutputAndStepsAreAtomic(t *testing.T, b *fixture) {
+	var finishes, steps []*store.TaskWrite
+	for i, id := range []string{"current", "appended", "changed"} {
+		b.createTask(task(i, id))
+		w := &store.TaskWrite{Task: b.task(id), Output: b.following(id, "one", "two")}
+		steps = append(steps, &store.TaskWrite{Task: w.Task, Step: &store.CallStep{Name: "step"}})
+		w.Task.State = store.TaskCompleted
+		finishes = append(finishes, w)
+	}
+	b.appendEvents(b.following("appended", "other"))
+	b.change("changed", func(t *store.Task) { t.Holder = "another" })
+	if err := errors.Join(b.s.SaveTasks(t.Context(), finishes), b.s.SaveTasks(t.Context(), steps)); err != nil {
+		t.Fatal(err)
+	}
+	b.wantHistory("current", "1 status queued", "1 text one", "1 text two", "1 status completed")
+	b.wantHistory("appended", "1 status queued", "1 text other")
+	b.wantHistory("changed", "1 status queued")
+	for i, w := range finishes {
+		stored, err := b.s.CallSteps(t.Context(), store.StepQuery{TaskID: w.Task.ID})
+		if err != nil || w.Done != (i == 0) || w.Done != (len(w.Events) == 3) || steps[i].Done != (i == 1) || steps[i].Done != (len(stored) == 1) {
+			t.Errorf("%s: output %v with %d events, step %v with %d rows: %v", w.Task.ID, w.Done, len(w.Events), steps[i].Done, len(stored), err)
+		}
 	}
 }

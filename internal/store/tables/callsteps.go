@@ -8,12 +8,34 @@ import (
 )
 
 const (
-	putStep = `insert into call_steps (task_id, name, workspace, attempt, failed, media_type, size, data, files)
-		values ($1, $2, $3, $4, $5, $6, $7, $8, $9)
-		on conflict (task_id, name) do update set attempt = excluded.attempt, failed = excluded.failed,
+	insertStep  = `insert into call_steps (task_id, name, workspace, attempt, failed, media_type, size, data, files) `
+	replaceStep = ` on conflict (task_id, name) do update set attempt = excluded.attempt, failed = excluded.failed,
 			media_type = excluded.media_type, size = excluded.size, data = excluded.data, files = excluded.files`
 	stepColumns = `select name, attempt, failed, media_type, size, files`
 )
+
+var putSteps = &Bulk{
+	Row: insertStep + `select $1, $2, $3, $4, $5, $6, $7, $8, $9 where (select write_id from tasks where id = $1) = $10` + replaceStep,
+	Rows: insertStep + `select * from unnest($1::text[], $2::text[], $3::text[], $4::bigint[], $5::bigint[], $6::text[], $7::bigint[], $8::bytea[], $9::text[])
+		as s (task_id) where (select write_id from tasks where id = s.task_id) = $10` + replaceStep,
+}
+
+// saveSteps returns the statement that stores the steps of the tasks that a write has updated.
+func (ws taskWrites) saveSteps(ids []string, writeID string) Step {
+	var tasks, names, workspaces, types, files []string
+	var attempts, failed, sizes []int64
+	var data [][]byte
+	for _, id := range ids {
+		if s := ws[id].Step; s != nil {
+			tasks, names, workspaces, types = append(tasks, id), append(names, s.Name), append(workspaces, ws[id].Task.Workspace), append(types, s.MediaType)
+			attempts, failed, sizes = append(attempts, int64(s.Attempt)), append(failed, flag(s.Failed)), append(sizes, s.Size())
+			if data, files = append(data, s.Data), append(files, s.Files); s.Data == nil {
+				data[len(data)-1] = []byte{}
+			}
+		}
+	}
+	return Step{putSteps, len(tasks), nil, []any{tasks, names, workspaces, attempts, failed, types, sizes, data, files, writeID}}
+}
 
 // UpdateTaskWithStep implements [store.CallSteps].
 func (t *Tables) UpdateTaskWithStep(ctx context.Context, task store.Task, events []store.TaskEvent, step store.CallStep) (store.Task, bool, error) {
@@ -24,15 +46,11 @@ func (t *Tables) UpdateTaskWithStep(ctx context.Context, task store.Task, events
 	if err != nil {
 		return store.Task{}, false, err
 	}
-	if step.Data == nil {
-		step.Data = []byte{}
-	}
 	return t.updateAfter(ctx, task, events, func(w Writer, task store.Task, writeID string) error {
-		_, err := w.Exec(putStep, task.ID, step.Name, task.Workspace, step.Attempt, flag(step.Failed), step.MediaType, step.Size(), step.Data, step.Files)
-		if err != nil {
+		if err := update(w, &task, task.TransitionEvents(), writeID); err != nil {
 			return err
 		}
-		return update(w, &task, task.TransitionEvents(), writeID)
+		return w.Pipeline(taskWrites{task.ID: {Task: task, Step: &step}}.saveSteps([]string{task.ID}, writeID))
 	})
 }
 

@@ -81,7 +81,7 @@ func (ws taskWrites) steps(ids []string, writeID string) []Step {
 	var first, transitions []store.TaskEvent
 	for _, id := range ids {
 		w := ws[id]
-		w.Done, w.Events = false, nil
+		w.Events = slices.Clip(w.Output)
 		switch t := &w.Task; {
 		case w.Create:
 			w.Events = t.FirstEvents()
@@ -98,6 +98,7 @@ func (ws taskWrites) steps(ids []string, writeID string) []Step {
 		{insertTasks, len(inserts), ws.markDone, []any{inserts}},
 		{updateTasks, len(updates), ws.markDone, []any{updates}},
 		{updateLaunches, len(launches), ws.markDone, []any{launches}},
+		ws.saveSteps(ids, writeID),
 		{insertFirstEvents, len(first), nil, append(eventArgs(first), writeID)},
 	}, appendSteps(transitions, writeID, ws.addEvent)...)
 }
@@ -158,11 +159,24 @@ func (t *Tables) save(ctx context.Context, what string, writes []*store.TaskWrit
 	}
 	slices.Sort(ids) // concurrent transactions lock in one order
 	var tried []string
-	err := t.db.Write(ctx, what, func(w Writer) error {
+	write, hasOutput := t.db.Write, slices.ContainsFunc(writes, func(w *store.TaskWrite) bool { return len(w.Output) > 0 })
+	if hasOutput {
+		write = t.db.Transact
+	}
+	err := write(ctx, what, func(w Writer) (err error) {
+		for _, x := range ws {
+			x.Done, x.Events = false, nil
+		}
+		current := ids
+		if hasOutput {
+			if current, err = ws.insertOutput(w, ids); err != nil {
+				return err
+			}
+		}
 		// A try whose response was lost may have committed, even while this one waited for its locks.
 		// Each try has its own id, so that this one then adds no events.
 		writeID := uuid.NewString()
-		steps := ws.steps(ids, writeID)
+		steps := ws.steps(current, writeID)
 		for _, earlier := range tried {
 			steps = append(steps, Step{selectWritten, len(ids), ws.markDone, []any{ids, earlier}})
 		}
@@ -178,7 +192,14 @@ func (t *Tables) save(ctx context.Context, what string, writes []*store.TaskWrit
 
 // prepare validates a write, and gives its task the values that will be stored.
 func prepare(w *store.TaskWrite) error {
-	if err := checkTask(&w.Task); err != nil {
+	err := checkTask(&w.Task)
+	if len(w.Output) > 0 {
+		err = cmp.Or(err, checkEvents(w.Output))
+	}
+	if w.Step != nil {
+		err = cmp.Or(err, checkTexts(w.Step.Name, w.Step.MediaType))
+	}
+	if err != nil {
 		return err
 	}
 	w.Task = rounded(w.Task)

@@ -43,6 +43,18 @@ func (m *Meter) ReserveEvents(ctx context.Context, workspace string, bytes, tota
 	return m.reserve(ctx, write{workspace, bytes, acceptedWork})
 }
 
+// HasRoom reports whether bytes of events fit by the last count. It reserves nothing, and does not block.
+func (m *Meter) HasRoom(workspace string, bytes int64) bool {
+	w := write{workspace, bytes, acceptedWork}
+	if m.exempt(w) {
+		return true
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	a := m.account(workspace)
+	return a.stored+a.unseen()+bytes <= m.room(w)
+}
+
 // CreateTask admits the retry of a stored request, and the launch of an agent for its backlog.
 func (g guarded) CreateTask(ctx context.Context, t store.Task) (store.Task, bool, error) {
 	if t.Mode == store.TaskStart {
@@ -95,12 +107,15 @@ func (g guarded) WriteState(ctx context.Context, call *store.Task, w store.State
 func (g guarded) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
 	admitted := make([]*store.TaskWrite, 0, len(writes))
 	for _, w := range writes {
+		if need := needOf(w); need.bytes > 0 {
+			done, ok := g.m.try(need)
+			if !ok {
+				continue
+			}
+			defer done()
+		}
 		if !w.Create {
 			g.fitReason(&w.Task)
-		} else if done, ok := g.m.try(write{w.Task.Workspace, w.Task.Size(), newWork}); ok {
-			defer done()
-		} else {
-			continue
 		}
 		admitted = append(admitted, w)
 	}
@@ -108,6 +123,23 @@ func (g guarded) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 		return nil
 	}
 	return g.Store.SaveTasks(ctx, admitted)
+}
+
+// needOf returns the room that a write of a task needs; see [Meter.ReserveEvents] for short output.
+func needOf(w *store.TaskWrite) write {
+	if w.Create {
+		return write{w.Task.Workspace, w.Task.Size(), newWork}
+	}
+	need := write{w.Task.Workspace, 0, acceptedWork}
+	if w.Step != nil {
+		need.bytes = w.Step.Size()
+	}
+	if n := len(w.Output); n > 0 && w.Output[n-1].Bytes > store.TaskOverhead {
+		for i := range w.Output {
+			need.bytes += w.Output[i].Size()
+		}
+	}
+	return need
 }
 
 func (g guarded) UpdateTask(ctx context.Context, t store.Task) (store.Task, bool, error) {
