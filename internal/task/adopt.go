@@ -161,6 +161,6 @@ func (s *Service) recall(ctx context.Context, t *store.Task) bool {
 	if !ok || entry.Instance == s.o.Presence.Self().ID {
 		return false
 	}
-	response, err := s.o.Peers.Call(ctx, entry.Instance, kindRecall, encode(assignRequest{offer{ID: t.ID}, t.AssignedTo}))
+	response, err := s.o.Peers.Call(ctx, entry.Instance, kindRecall, encode(newAssignRequest(offer{ID: t.ID}, t.AssignedTo)))
 	return err == nil && len(response) > 0
 }

@@ -130,6 +130,11 @@ func (s *Service) write(ctx context.Context, c *machine.Change, events []store.T
 		}
 	}
 	c.Task.NotifiedRev = s.notifiedRev(c)
+	if w := sharedWrite(c, events, step); w != nil {
+		if err := s.saveTogether(ctx, w); err != nil || w.Done {
+			return w, err
+		} // a write of its own can wait for the quota
+	}
 	if step != nil {
 		stored, done, err := s.o.Store.UpdateTaskWithStep(ctx, c.Task, events, *step)
 		return &store.TaskWrite{Task: stored, Done: done}, err

@@ -79,7 +79,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if t.IsCall() {
 		s.events.Expect(c.Session, t.ID)
 	}
-	stored, created, tried, storeErr := s.createAssigned(ctx, r, t)
+	stored, created, tried, storeErr := s.createAtTarget(ctx, c, r, t)
 	if !tried {
 		stored, created, storeErr = s.Create(ctx, *t)
 	}
@@ -169,9 +169,14 @@ func (s *Service) dispatchNew(ctx context.Context, c *Caller, r *aetherv1.Create
 	case t.Launch != "":
 		s.dispatch(t)
 	case t.Mode == store.TaskTargeted:
+		if t.Payload == nil {
+			t.Payload = []byte{} // deliver would read it from the store
+		}
 		first := offerOf(t)
 		first.New = true
 		switch assigned, held := s.assignTarget(ctx, t.Target, first); {
+		case assigned && t.IsCall(): // the response needs no more than this
+			t.State, t.AssignedTo = store.TaskAssigned, t.Target
 		case assigned:
 			if now, ok, err := s.o.Store.Task(ctx, t.ID); err == nil && ok {
 				*t = now

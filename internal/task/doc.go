@@ -10,8 +10,8 @@
 // A call is a task whose output is stored as events (package taskevent). Each assignment of it is a
 // turn. A call reaches its worker as follows:
 //   - [Service.CreateFor] validates the request and checks that the caller may send to the target.
-//   - If the target is connected to this gateway and has room, the service stores the call as
-//     already assigned (ahead.go). It stores any other call as queued. It also queues a call that
+//   - If the target is connected and has room, its gateway stores the call as already assigned
+//     (ahead.go, delegate.go). The service stores any other call as queued. It also queues a call that
 //     has a grant, or that would overtake the queued calls of its target.
 //   - The service offers a queued call to its target, or to the least loaded worker of its pool
 //     (offer.go). A worker on another gateway gets the offer by RPC. If there is no worker and the

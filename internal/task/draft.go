@@ -3,8 +3,6 @@ package task
 import (
 	"errors"
 
-	"github.com/google/uuid"
-
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -61,12 +59,12 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	if err != nil {
 		return nil, address.Address{}, err
 	}
-	id, noID := uuid.NewV7()
+	id, noID := s.events.NewID()
 	if noID != nil {
 		return nil, address.Address{}, wireerr.New(wireerr.TaskCreateFailed, "cannot generate an id")
 	}
 	t := &store.Task{
-		ID: id.String(), Type: r.GetTaskType(), Creator: c.Identity, ContextID: r.GetContextId(), CorrelationID: r.GetCorrelationId(),
+		ID: id, Type: r.GetTaskType(), Creator: c.Identity, ContextID: r.GetContextId(), CorrelationID: r.GetCorrelationId(),
 		IdempotencyKey: r.GetIdempotencyKey(), Class: int32(r.GetTaskClass()), Priority: int32(r.GetPriority()),
 		MaxAttempts: attempts, Payload: r.GetPayload(),
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -62,6 +63,25 @@ type candidateRequest struct {
 type assignRequest struct {
 	offer
 	Identity string `json:"identity"`
+	// Row saves the worker's gateway the reads of a small call. Only the same Build uses it, because
+	// another one may have other fields.
+	Row   *store.Task `json:"row,omitempty"`
+	Build string      `json:"build,omitempty"`
+}
+
+// maxCarriedRow bounds the payload and the spec of [assignRequest.Row], in bytes.
+const maxCarriedRow = 4 << 10
+
+func carriable(t *store.Task) bool {
+	return t.IsCall() && !t.IsChild() && t.Rev <= 1 && len(t.Payload)+len(t.Spec) <= maxCarriedRow
+}
+
+func newAssignRequest(o offer, identity string) assignRequest {
+	q := assignRequest{offer: o, Identity: identity}
+	if t := o.row; t != nil && carriable(t) {
+		q.Row, q.Build = t, version.String()
+	}
+	return q
 }
 
 func encode(v any) []byte {
@@ -90,6 +110,9 @@ func (s *Service) handleAssign(ctx context.Context, request []byte) []byte {
 	var q assignRequest
 	if json.Unmarshal(request, &q) != nil {
 		return nil
+	}
+	if q.Build == version.String() {
+		q.row = q.Row
 	}
 	if w := s.workers.find(q.Identity); w != nil && s.assignLocal(ctx, q.offer, w) {
 		return []byte("ok")
@@ -149,7 +172,7 @@ func (s *Service) assignTo(ctx context.Context, t offer, c candidate) bool {
 		w := s.workers.find(c.Identity)
 		return w != nil && s.assignLocal(ctx, t, w)
 	}
-	response, err := s.o.Peers.Call(ctx, c.gateway, kindAssign, encode(assignRequest{t, c.Identity}))
+	response, err := s.o.Peers.Call(ctx, c.gateway, kindAssign, encode(newAssignRequest(t, c.Identity)))
 	assigned := err == nil && len(response) > 0
 	if assigned && t.Call {
 		s.workers.rotation.served(t.row, s.o.Now().UnixMilli())

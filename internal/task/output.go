@@ -98,6 +98,9 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 	if err := s.events.Subscribe(c.Session, r, last, sink, s.readableBy(c)); err != nil {
 		return nil, err
 	}
+	if r.GetUntil() != aetherv1.SubscribeTaskEvents_UNTIL_STORED {
+		s.events.Join(t.ID, t.HolderGateway)
+	}
 	return s.subscribed(c, r, t, last.Seq), nil
 }
 

@@ -4,6 +4,8 @@ import (
 	"context"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
 // gatherSaves is the group size beyond which a statement's fixed cost matters little.
@@ -48,13 +50,29 @@ func (s *Service) save(ctx context.Context, t store.Task, create bool) (w *store
 	return w, err
 }
 
+// sharedWrite returns the write of a call's step, or of its completion with output. These are frequent,
+// so they share statements too. It returns nil for any other change.
+func sharedWrite(c *machine.Change, events []store.TaskEvent, step *store.CallStep) *store.TaskWrite {
+	switch t := &c.Task; {
+	case !t.IsCall() || t.Launch != "":
+	case step != nil && len(events) == 0, step == nil && len(events) > 0 && t.State == store.TaskCompleted:
+		return &store.TaskWrite{Task: *t, Output: events, Step: step}
+	}
+	return nil
+}
+
 func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
 	defer yield(ctx)()
-	q := &s.updates
-	if w.Create {
+	q, size := &s.updates, int64(len(w.Task.Payload)+len(w.Task.Spec)+len(w.Task.Reason))
+	switch {
+	case w.Create:
 		q = &s.creates
+	case w.Step != nil:
+		size += w.Step.Size()
+	case len(w.Output) > 0:
+		q, size = &s.finishes, size+taskevent.Size(w.Output)
 	}
-	if err := q.Do(ctx, w.Task.ID, len(w.Task.Payload)+len(w.Task.Spec)+len(w.Task.Reason), w); err != nil {
+	if err := q.Do(ctx, w.Task.ID, int(size), w); err != nil {
 		return err
 	}
 	return w.Err

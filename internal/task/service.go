@@ -8,8 +8,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/google/uuid"
-
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
@@ -39,6 +37,7 @@ type Router interface {
 // Peers makes RPCs to other gateways.
 type Peers interface {
 	Handle(kind string, f rpc.Handler)
+	HandleFrequent(kind string, f rpc.Handler)
 	Call(ctx context.Context, to, kind string, request []byte) ([]byte, error)
 	CallAll(ctx context.Context, kind string, request []byte) (responses []rpc.Response, certain bool)
 }
@@ -81,6 +80,8 @@ type Options struct {
 	Accepting func() bool
 	// Reserve is [taskevent.Options.Reserve].
 	Reserve taskevent.Reserve
+	// HasRoom is [taskevent.Options.HasRoom].
+	HasRoom func(workspace string, bytes int64) bool
 	// Files keeps the files of calls; nil: requests with files are rejected.
 	Files *file.Service
 	// Maintenance runs the periodic jobs, and must be closed before the service; nil: none run.
@@ -156,6 +157,7 @@ type Service struct {
 	events      *taskevent.Service
 	creates     batch.Queue[*store.TaskWrite]
 	updates     batch.Queue[*store.TaskWrite]
+	finishes    batch.Queue[*store.TaskWrite] // the updates with output
 	ended       ended
 	workers     workers
 	chores      chores
@@ -187,10 +189,15 @@ func New(o Options) *Service {
 	s.uptime.since = s.o.Now()
 	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
 	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
+	s.finishes.Flush, s.finishes.Gather = s.flushSaves, gatherSaves
 	s.workers.init()
-	s.events = taskevent.New(taskevent.Options{Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, OnRemote: s.workers.observeRemote, Logger: s.o.Logger, Now: s.o.Now})
+	s.events = taskevent.New(taskevent.Options{
+		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
+		OnRemote: s.workers.observeRemote, OnReader: s.workers.readerJoined,
+	})
 	s.chores.init(s)
 	s.o.Peers.Handle(kindCandidate, s.handleCandidate)
+	s.o.Peers.HandleFrequent(kindCreate, s.handleCreate)
 	s.o.Peers.Handle(kindAssign, s.handleAssign)
 	s.o.Peers.Handle(kindRecall, s.handleRecall)
 	s.o.Peers.Handle(kindLend, s.handleLend)
@@ -199,6 +206,7 @@ func New(o Options) *Service {
 	s.o.Peers.Handle(kindRelease, s.handleRelease)
 	s.o.Peers.Handle(kindActivity, s.handleActivity)
 	s.o.Peers.Handle(kindExited, s.handleExited)
+	s.o.Peers.Handle(kindFollow, s.handleFollow)
 	s.stops = []func(){
 		s.o.Presence.Listen(kindReported, s.onReportNotice),
 		s.o.Presence.Listen(kindLaunchQueued, func(presence.Notice) { s.chores.add(chore{kind: choreLaunches}) }),
@@ -226,6 +234,7 @@ func (s *Service) Close() {
 	s.events.Close()
 	s.creates.Wait()
 	s.updates.Wait()
+	s.finishes.Wait()
 	ctx, cancel := context.WithTimeout(context.Background(), storeTimeout)
 	defer cancel()
 	s.writeHeartbeats(ctx)
@@ -238,11 +247,11 @@ const storeTimeout = 5 * time.Second
 // initialise gives a new task its id, times and defaults.
 func (s *Service) initialise(t *store.Task) error {
 	if t.ID == "" {
-		id, err := uuid.NewV7()
+		id, err := s.events.NewID()
 		if err != nil {
 			return err
 		}
-		t.ID = id.String()
+		t.ID = id
 	}
 	now := s.o.Now()
 	if t.CreatedAt.IsZero() {

@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -22,8 +23,8 @@ func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep)
 		return err
 	}
 	step := &store.CallStep{Name: p.GetName(), Failed: p.GetFailed()}
-	return s.record(ctx, c, r, step, func(t *store.Task, in *machine.Record) ([]store.TaskEvent, error) {
-		stored, err := s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID, First: step.Name, Last: step.Name})
+	rejected := s.record(ctx, c, r, step, func(t *store.Task, in *machine.Record) ([]store.TaskEvent, error) {
+		stored, err := s.storedStep(ctx, t, step.Name)
 		switch {
 		case err != nil:
 			return nil, err
@@ -45,6 +46,37 @@ func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep)
 		}
 		return s.events.Void(j, func(d *store.EventDetail) bool { return d.Step == step.Name }), nil
 	})
+	if rejected == nil {
+		s.workers.noteStep(r.GetTaskId(), step.Name)
+	}
+	return rejected
+}
+
+// maxNotedSteps bounds the names of steps in a slot. Each further step costs a read.
+const maxNotedSteps = 64
+
+// storedStep returns a call's step of a name, if it has one. It needs no read if the slot knows all names.
+func (s *Service) storedStep(ctx context.Context, t *store.Task, name string) ([]store.CallStep, error) {
+	var known []string
+	s.workers.mu.Lock()
+	if w := s.workers.holders[t.ID]; w != nil {
+		known = w.slots[t.ID].steps
+	}
+	s.workers.mu.Unlock()
+	if len(known) == int(t.Replay.Steps) && !slices.Contains(known, name) {
+		return nil, nil
+	}
+	return s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID, First: name, Last: name})
+}
+
+func (ws *workers) noteStep(id, name string) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	if w := ws.holders[id]; w != nil {
+		if x := w.slots[id]; len(x.steps) < maxNotedSteps && !slices.Contains(x.steps, name) {
+			x.steps = append(x.steps, name)
+		}
+	}
 }
 
 // replays reports whether a call's current attempt uses a stored step. It runs a step again that failed

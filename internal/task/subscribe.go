@@ -3,12 +3,25 @@ package task
 import (
 	"context"
 	"slices"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
+
+const (
+	// kindFollow is the RPC that asks for all transitions. A gateway that misses followTimeout gets the
+	// request again at the next poll.
+	kindFollow    = "task.follow"
+	followTimeout = 250 * time.Millisecond
+)
+
+func (s *Service) handleFollow(_ context.Context, gateway []byte) []byte {
+	s.events.AddFollowing(string(gateway))
+	return nil
+}
 
 // Subscribe starts or ends a subscription to a task's status. If the task last changed after
 // the requested start time, the subscriber gets that change at once; earlier changes are not
@@ -37,6 +50,11 @@ func (s *Service) subscribe(ctx context.Context, c *Caller, op *aetherv1.TaskSub
 	if op.GetStartTimestampUnixMs() < 0 {
 		return "", wireerr.New(wireerr.InvalidArgument, "start_timestamp_unix_ms is negative")
 	}
+	s.events.PrepareFollow(func() {
+		ctx, cancel := context.WithTimeout(ctx, followTimeout)
+		defer cancel()
+		s.o.Peers.CallAll(ctx, kindFollow, []byte(s.o.Presence.Self().ID))
+	})
 	t, err := s.visible(ctx, c, op.GetTaskId())
 	if err != nil {
 		return "", err

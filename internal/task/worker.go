@@ -108,14 +108,16 @@ type slot struct {
 	row           *store.Task // of a call or an assigned task: the last revision seen, without payload; read-only
 	unstored      *unstored   // of a call that is delivered but not yet stored
 	sent          time.Time   // when the worker got the call's assignment
+	steps         []string    // of a call: some names of its stored steps
 	quiet         quiet
 	loan
-	lane         lane
-	endingTurn   bool // the worker is ending its turn, so the response replaces TurnEnded
-	counts       bool // the slot counts against the limit of its lane
-	busy         bool // a goroutine is assigning or adopting the task
-	announced    bool // the session got the assignment, or needs none
-	wasAnnounced bool // like announced, but a restore of the database does not reset it
+	lane          lane
+	endingTurn    bool // the worker is ending its turn, so the response replaces TurnEnded
+	knowsAudience bool // see [Service.Audience]
+	counts        bool // the slot counts against the limit of its lane
+	busy          bool // a goroutine is assigning or adopting the task
+	announced     bool // the session got the assignment, or needs none
+	wasAnnounced  bool // like announced, but a restore of the database does not reset it
 }
 
 // workers indexes this gateway's workers. A goroutine that holds mu may take only the locks of the

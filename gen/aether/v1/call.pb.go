@@ -476,7 +476,9 @@ type AppendTaskEventsResponse struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
 	// The seq of the task's last event.
-	LastSeq       uint64 `protobuf:"varint,2,opt,name=last_seq,json=lastSeq,proto3" json:"last_seq,omitempty"`
+	LastSeq uint64 `protobuf:"varint,2,opt,name=last_seq,json=lastSeq,proto3" json:"last_seq,omitempty"`
+	// Extension urn:aether:live.
+	Audience      Audience `protobuf:"varint,170,opt,name=audience,proto3,enum=aether.v1.Audience" json:"audience,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -525,6 +527,13 @@ func (x *AppendTaskEventsResponse) GetLastSeq() uint64 {
 	return 0
 }
 
+func (x *AppendTaskEventsResponse) GetAudience() Audience {
+	if x != nil {
+		return x.Audience
+	}
+	return Audience_AUDIENCE_UNSPECIFIED
+}
+
 // SubscribeTaskEvents streams the stored events of a task and then new ones, in order, each once.
 // The sender must be allowed to read the task. A session can have 1,024 subscriptions, which end
 // with it.
@@ -552,7 +561,13 @@ type SubscribeTaskEvents struct {
 	// The response has no task.
 	OmitTask bool `protobuf:"varint,8,opt,name=omit_task,json=omitTask,proto3" json:"omit_task,omitempty"`
 	// As TaskOperation.end_user.
-	EndUser       string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
+	EndUser string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
+	// Extension urn:aether:live. Text arrives before it is stored, as TEXT events with seq 0. The stored
+	// events then lack that text, or are omitted. If such text is never stored, the subscriber gets a RESET
+	// and the valid output again, all with seq 0. It has no effect with skip_output.
+	Live bool `protobuf:"varint,170,opt,name=live,proto3" json:"live,omitempty"`
+	// With live: the position of the last event that the subscriber has read. It replaces after_seq.
+	Position      *LivePosition `protobuf:"bytes,171,opt,name=position,proto3" json:"position,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -648,6 +663,20 @@ func (x *SubscribeTaskEvents) GetEndUser() string {
 		return x.EndUser
 	}
 	return ""
+}
+
+func (x *SubscribeTaskEvents) GetLive() bool {
+	if x != nil {
+		return x.Live
+	}
+	return false
+}
+
+func (x *SubscribeTaskEvents) GetPosition() *LivePosition {
+	if x != nil {
+		return x.Position
+	}
+	return nil
 }
 
 // SubscribeTaskEventsResponse confirms a subscription.
@@ -1108,7 +1137,7 @@ var File_aether_v1_call_proto protoreflect.FileDescriptor
 
 const file_aether_v1_call_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/task.proto\"\xe0\x01\n" +
+	"\x14aether/v1/call.proto\x12\taether.v1\x1a\x14aether/v1/live.proto\x1a\x14aether/v1/task.proto\"\xe0\x01\n" +
 	"\n" +
 	"ServeCalls\x12\x1d\n" +
 	"\n" +
@@ -1130,11 +1159,12 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x03 \x01(\x04R\x04turn\x12\x16\n" +
 	"\x06offset\x18\x04 \x01(\x04R\x06offset\x12.\n" +
-	"\x06events\x18\x05 \x03(\v2\x16.aether.v1.StoredEventR\x06events\"T\n" +
+	"\x06events\x18\x05 \x03(\v2\x16.aether.v1.StoredEventR\x06events\"\x86\x01\n" +
 	"\x18AppendTaskEventsResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x19\n" +
-	"\blast_seq\x18\x02 \x01(\x04R\alastSeq\"\x8b\x03\n" +
+	"\blast_seq\x18\x02 \x01(\x04R\alastSeq\x120\n" +
+	"\baudience\x18\xaa\x01 \x01(\x0e2\x13.aether.v1.AudienceR\baudience\"\xd6\x03\n" +
 	"\x13SubscribeTaskEvents\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12'\n" +
@@ -1146,7 +1176,9 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\vskip_output\x18\a \x01(\bR\n" +
 	"skipOutput\x12\x1b\n" +
 	"\tomit_task\x18\b \x01(\bR\bomitTask\x12\x1a\n" +
-	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\"C\n" +
+	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\x12\x13\n" +
+	"\x04live\x18\xaa\x01 \x01(\bR\x04live\x124\n" +
+	"\bposition\x18\xab\x01 \x01(\v2\x17.aether.v1.LivePositionR\bposition\"C\n" +
 	"\x05Until\x12\x15\n" +
 	"\x11UNTIL_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rUNTIL_WAITING\x10\x01\x12\x10\n" +
@@ -1229,25 +1261,29 @@ var file_aether_v1_call_proto_goTypes = []any{
 	(*ConversationEntry)(nil),           // 13: aether.v1.ConversationEntry
 	(WhenBusy)(0),                       // 14: aether.v1.WhenBusy
 	(*StoredEvent)(nil),                 // 15: aether.v1.StoredEvent
-	(*TaskInfo)(nil),                    // 16: aether.v1.TaskInfo
+	(Audience)(0),                       // 16: aether.v1.Audience
+	(*LivePosition)(nil),                // 17: aether.v1.LivePosition
+	(*TaskInfo)(nil),                    // 18: aether.v1.TaskInfo
 }
 var file_aether_v1_call_proto_depIdxs = []int32{
 	14, // 0: aether.v1.ServeCalls.when_busy:type_name -> aether.v1.WhenBusy
 	15, // 1: aether.v1.AppendTaskEvents.events:type_name -> aether.v1.StoredEvent
-	0,  // 2: aether.v1.SubscribeTaskEvents.until:type_name -> aether.v1.SubscribeTaskEvents.Until
-	16, // 3: aether.v1.SubscribeTaskEventsResponse.task:type_name -> aether.v1.TaskInfo
-	15, // 4: aether.v1.TaskEventBatch.events:type_name -> aether.v1.StoredEvent
-	1,  // 5: aether.v1.TaskEventBatch.end:type_name -> aether.v1.TaskEventBatch.End
-	15, // 6: aether.v1.TaskEventBatch.status:type_name -> aether.v1.StoredEvent
-	13, // 7: aether.v1.ConversationResponse.entries:type_name -> aether.v1.ConversationEntry
-	16, // 8: aether.v1.ConversationEntry.task:type_name -> aether.v1.TaskInfo
-	15, // 9: aether.v1.ConversationEntry.request:type_name -> aether.v1.StoredEvent
-	15, // 10: aether.v1.ConversationEntry.events:type_name -> aether.v1.StoredEvent
-	11, // [11:11] is the sub-list for method output_type
-	11, // [11:11] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	16, // 2: aether.v1.AppendTaskEventsResponse.audience:type_name -> aether.v1.Audience
+	0,  // 3: aether.v1.SubscribeTaskEvents.until:type_name -> aether.v1.SubscribeTaskEvents.Until
+	17, // 4: aether.v1.SubscribeTaskEvents.position:type_name -> aether.v1.LivePosition
+	18, // 5: aether.v1.SubscribeTaskEventsResponse.task:type_name -> aether.v1.TaskInfo
+	15, // 6: aether.v1.TaskEventBatch.events:type_name -> aether.v1.StoredEvent
+	1,  // 7: aether.v1.TaskEventBatch.end:type_name -> aether.v1.TaskEventBatch.End
+	15, // 8: aether.v1.TaskEventBatch.status:type_name -> aether.v1.StoredEvent
+	13, // 9: aether.v1.ConversationResponse.entries:type_name -> aether.v1.ConversationEntry
+	18, // 10: aether.v1.ConversationEntry.task:type_name -> aether.v1.TaskInfo
+	15, // 11: aether.v1.ConversationEntry.request:type_name -> aether.v1.StoredEvent
+	15, // 12: aether.v1.ConversationEntry.events:type_name -> aether.v1.StoredEvent
+	13, // [13:13] is the sub-list for method output_type
+	13, // [13:13] is the sub-list for method input_type
+	13, // [13:13] is the sub-list for extension type_name
+	13, // [13:13] is the sub-list for extension extendee
+	0,  // [0:13] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_call_proto_init() }
@@ -1255,6 +1291,7 @@ func file_aether_v1_call_proto_init() {
 	if File_aether_v1_call_proto != nil {
 		return
 	}
+	file_aether_v1_live_proto_init()
 	file_aether_v1_task_proto_init()
 	type x struct{}
 	out := protoimpl.TypeBuilder{

@@ -981,7 +981,9 @@ type CallRequest struct {
 	// The W3C trace context. A linked call without one inherits that of its parent.
 	Traceparent string `protobuf:"bytes,145,opt,name=traceparent,proto3" json:"traceparent,omitempty"`
 	// Extension urn:aether:files. At most 32 attachments.
-	Files         []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
+	Files []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
+	// Also subscribes to the call, if that needs no read; see CreateTaskResponse.subscribed.
+	Subscribe     *CallSubscription `protobuf:"bytes,170,opt,name=subscribe,proto3" json:"subscribe,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1068,6 +1070,13 @@ func (x *CallRequest) GetTraceparent() string {
 func (x *CallRequest) GetFiles() []*FileRef {
 	if x != nil {
 		return x.Files
+	}
+	return nil
+}
+
+func (x *CallRequest) GetSubscribe() *CallSubscription {
+	if x != nil {
+		return x.Subscribe
 	}
 	return nil
 }
@@ -1416,7 +1425,9 @@ type StoredEvent struct {
 	ChildSeq uint64 `protobuf:"varint,144,opt,name=child_seq,json=childSeq,proto3" json:"child_seq,omitempty"`
 	// Extension urn:aether:files. An INPUT event has files like a request. A DATA event has at most
 	// one, and the gateway sets its media_type and data to a text placeholder.
-	Files         []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
+	Files []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
+	// Set in a live subscription; see SubscribeTaskEvents.live.
+	Position      *LivePosition `protobuf:"bytes,170,opt,name=position,proto3" json:"position,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1563,6 +1574,13 @@ func (x *StoredEvent) GetFiles() []*FileRef {
 	return nil
 }
 
+func (x *StoredEvent) GetPosition() *LivePosition {
+	if x != nil {
+		return x.Position
+	}
+	return nil
+}
+
 // CreateTaskResponse answers a CreateTaskRequest.
 type CreateTaskResponse struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -1577,8 +1595,10 @@ type CreateTaskResponse struct {
 	// Never logged.
 	TaskToken        string `protobuf:"bytes,8,opt,name=task_token,json=taskToken,proto3" json:"task_token,omitempty"`
 	AuthorityGrantId string `protobuf:"bytes,9,opt,name=authority_grant_id,json=authorityGrantId,proto3" json:"authority_grant_id,omitempty"`
-	unknownFields    protoimpl.UnknownFields
-	sizeCache        protoimpl.SizeCache
+	// The subscription of CallRequest.subscribe has begun. Otherwise the client sends SubscribeTaskEvents.
+	Subscribed    bool `protobuf:"varint,170,opt,name=subscribed,proto3" json:"subscribed,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CreateTaskResponse) Reset() {
@@ -1672,6 +1692,13 @@ func (x *CreateTaskResponse) GetAuthorityGrantId() string {
 		return x.AuthorityGrantId
 	}
 	return ""
+}
+
+func (x *CreateTaskResponse) GetSubscribed() bool {
+	if x != nil {
+		return x.Subscribed
+	}
+	return false
 }
 
 // RetryPolicy controls the retries of a failed task.
@@ -4071,11 +4098,72 @@ func (x *WorkflowResponse) GetRequestId() string {
 	return ""
 }
 
+// CallSubscription stands for a SubscribeTaskEvents from the first event, with UNTIL_WAITING.
+type CallSubscription struct {
+	state          protoimpl.MessageState `protogen:"open.v1"`
+	SubscriptionId string                 `protobuf:"bytes,1,opt,name=subscription_id,json=subscriptionId,proto3" json:"subscription_id,omitempty"`
+	MaxBytes       uint64                 `protobuf:"varint,2,opt,name=max_bytes,json=maxBytes,proto3" json:"max_bytes,omitempty"`
+	Live           bool                   `protobuf:"varint,3,opt,name=live,proto3" json:"live,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
+}
+
+func (x *CallSubscription) Reset() {
+	*x = CallSubscription{}
+	mi := &file_aether_v1_task_proto_msgTypes[29]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallSubscription) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallSubscription) ProtoMessage() {}
+
+func (x *CallSubscription) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_task_proto_msgTypes[29]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallSubscription.ProtoReflect.Descriptor instead.
+func (*CallSubscription) Descriptor() ([]byte, []int) {
+	return file_aether_v1_task_proto_rawDescGZIP(), []int{29}
+}
+
+func (x *CallSubscription) GetSubscriptionId() string {
+	if x != nil {
+		return x.SubscriptionId
+	}
+	return ""
+}
+
+func (x *CallSubscription) GetMaxBytes() uint64 {
+	if x != nil {
+		return x.MaxBytes
+	}
+	return 0
+}
+
+func (x *CallSubscription) GetLive() bool {
+	if x != nil {
+		return x.Live
+	}
+	return false
+}
+
 var File_aether_v1_task_proto protoreflect.FileDescriptor
 
 const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
-	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\"\xae\t\n" +
+	"\x14aether/v1/task.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/file.proto\x1a\x14aether/v1/live.proto\"\xae\t\n" +
 	"\x11CreateTaskRequest\x12\x1b\n" +
 	"\ttask_type\x18\x01 \x01(\tR\btaskType\x12\x1c\n" +
 	"\tworkspace\x18\x02 \x01(\tR\tworkspace\x12F\n" +
@@ -4108,7 +4196,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xb8\x02\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xf4\x02\n" +
 	"\vCallRequest\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x01 \x01(\tR\tmediaType\x12.\n" +
@@ -4119,7 +4207,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\breplaces\x18\x8f\x01 \x01(\tR\breplaces\x12\x1a\n" +
 	"\bend_user\x18\x90\x01 \x01(\tR\aendUser\x12!\n" +
 	"\vtraceparent\x18\x91\x01 \x01(\tR\vtraceparent\x12)\n" +
-	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"\xc4\x01\n" +
+	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x12:\n" +
+	"\tsubscribe\x18\xaa\x01 \x01(\v2\x1b.aether.v1.CallSubscriptionR\tsubscribe\"\xc4\x01\n" +
 	"\n" +
 	"CallParent\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x12\n" +
@@ -4153,7 +4242,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\bborrowed\x18\x92\x01 \x01(\bR\bborrowed\x12\x1c\n" +
 	"\tparent_id\x18\x93\x01 \x01(\tR\bparentId\x12.\n" +
 	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x12)\n" +
-	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"\xd6\x04\n" +
+	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"\x8c\x05\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4173,7 +4262,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x04step\x18\x8e\x01 \x01(\tR\x04step\x12\x1a\n" +
 	"\bchild_id\x18\x8f\x01 \x01(\tR\achildId\x12\x1c\n" +
 	"\tchild_seq\x18\x90\x01 \x01(\x04R\bchildSeq\x12)\n" +
-	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"k\n" +
+	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x124\n" +
+	"\bposition\x18\xaa\x01 \x01(\v2\x17.aether.v1.LivePositionR\bposition\"k\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vKIND_STATUS\x10\x01\x12\r\n" +
@@ -4182,7 +4272,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
 	"KIND_INPUT\x10\x04\x12\x0e\n" +
 	"\n" +
-	"KIND_RESET\x10\x05\"\xb0\x02\n" +
+	"KIND_RESET\x10\x05\"\xd1\x02\n" +
 	"\x12CreateTaskResponse\x12\x18\n" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -4196,7 +4286,10 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"assignedTo\x12\x1d\n" +
 	"\n" +
 	"task_token\x18\b \x01(\tR\ttaskToken\x12,\n" +
-	"\x12authority_grant_id\x18\t \x01(\tR\x10authorityGrantId\"\xda\x02\n" +
+	"\x12authority_grant_id\x18\t \x01(\tR\x10authorityGrantId\x12\x1f\n" +
+	"\n" +
+	"subscribed\x18\xaa\x01 \x01(\bR\n" +
+	"subscribed\"\xda\x02\n" +
 	"\vRetryPolicy\x12!\n" +
 	"\fmax_attempts\x18\x01 \x01(\x05R\vmaxAttempts\x124\n" +
 	"\abackoff\x18\x02 \x01(\x0e2\x1a.aether.v1.BackoffStrategyR\abackoff\x12(\n" +
@@ -4476,7 +4569,11 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
 	"\x05error\x18\x02 \x01(\tR\x05error\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x06 \x01(\tR\trequestId*|\n" +
+	"request_id\x18\x06 \x01(\tR\trequestId\"l\n" +
+	"\x10CallSubscription\x12'\n" +
+	"\x0fsubscription_id\x18\x01 \x01(\tR\x0esubscriptionId\x12\x1b\n" +
+	"\tmax_bytes\x18\x02 \x01(\x04R\bmaxBytes\x12\x12\n" +
+	"\x04live\x18\x03 \x01(\bR\x04live*|\n" +
 	"\x12TaskAssignmentMode\x12$\n" +
 	" TASK_ASSIGNMENT_MODE_SELF_ASSIGN\x10\x00\x12!\n" +
 	"\x1dTASK_ASSIGNMENT_MODE_TARGETED\x10\x01\x12\x1d\n" +
@@ -4540,7 +4637,7 @@ func file_aether_v1_task_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 12)
-var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 37)
+var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 38)
 var file_aether_v1_task_proto_goTypes = []any{
 	(TaskAssignmentMode)(0),                   // 0: aether.v1.TaskAssignmentMode
 	(TaskClass)(0),                            // 1: aether.v1.TaskClass
@@ -4583,24 +4680,26 @@ var file_aether_v1_task_proto_goTypes = []any{
 	(*RunningTasks)(nil),                      // 38: aether.v1.RunningTasks
 	(*WorkflowOperation)(nil),                 // 39: aether.v1.WorkflowOperation
 	(*WorkflowResponse)(nil),                  // 40: aether.v1.WorkflowResponse
-	nil,                                       // 41: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	nil,                                       // 42: aether.v1.CreateTaskRequest.MetadataEntry
-	nil,                                       // 43: aether.v1.TaskAssignment.MetadataEntry
-	nil,                                       // 44: aether.v1.TaskAssignment.LaunchParamsEntry
-	nil,                                       // 45: aether.v1.TaskInfo.MetadataEntry
-	nil,                                       // 46: aether.v1.WaitSpec.InputMatchEntry
-	nil,                                       // 47: aether.v1.TaskProgressEvent.MetadataEntry
-	nil,                                       // 48: aether.v1.RunningTasks.TurnsEntry
-	(*AuthorizationContext)(nil),              // 49: aether.v1.AuthorizationContext
-	(*FileRef)(nil),                           // 50: aether.v1.FileRef
-	(*PrincipalRef)(nil),                      // 51: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 52: aether.v1.AuthorityRequestEvent
+	(*CallSubscription)(nil),                  // 41: aether.v1.CallSubscription
+	nil,                                       // 42: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	nil,                                       // 43: aether.v1.CreateTaskRequest.MetadataEntry
+	nil,                                       // 44: aether.v1.TaskAssignment.MetadataEntry
+	nil,                                       // 45: aether.v1.TaskAssignment.LaunchParamsEntry
+	nil,                                       // 46: aether.v1.TaskInfo.MetadataEntry
+	nil,                                       // 47: aether.v1.WaitSpec.InputMatchEntry
+	nil,                                       // 48: aether.v1.TaskProgressEvent.MetadataEntry
+	nil,                                       // 49: aether.v1.RunningTasks.TurnsEntry
+	(*AuthorizationContext)(nil),              // 50: aether.v1.AuthorizationContext
+	(*FileRef)(nil),                           // 51: aether.v1.FileRef
+	(*LivePosition)(nil),                      // 52: aether.v1.LivePosition
+	(*PrincipalRef)(nil),                      // 53: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 54: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
-	41, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
-	42, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
-	49, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	42, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
+	43, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
+	50, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
 	1,  // 4: aether.v1.CreateTaskRequest.task_class:type_name -> aether.v1.TaskClass
 	19, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
 	2,  // 6: aether.v1.CreateTaskRequest.priority:type_name -> aether.v1.TaskPriority
@@ -4608,64 +4707,66 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	13, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
 	14, // 9: aether.v1.CallRequest.parent:type_name -> aether.v1.CallParent
 	6,  // 10: aether.v1.CallRequest.when_busy:type_name -> aether.v1.WhenBusy
-	50, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
-	7,  // 12: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
-	17, // 13: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
-	50, // 14: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
-	8,  // 15: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
-	3,  // 16: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
-	15, // 17: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
-	50, // 18: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
-	4,  // 19: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
-	3,  // 20: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
-	43, // 21: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
-	44, // 22: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
-	1,  // 23: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
-	3,  // 24: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
-	16, // 25: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
-	9,  // 26: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
-	23, // 27: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
-	3,  // 28: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
-	3,  // 29: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
-	1,  // 30: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
-	1,  // 31: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
-	3,  // 32: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	51, // 33: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
-	2,  // 34: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
-	2,  // 35: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
-	27, // 36: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
-	27, // 37: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
-	10, // 38: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
-	28, // 39: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
-	17, // 40: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
-	27, // 41: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
-	3,  // 42: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	45, // 43: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
-	1,  // 44: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
-	28, // 45: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
-	2,  // 46: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
-	20, // 47: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	5,  // 48: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	46, // 49: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	29, // 50: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
-	15, // 51: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
-	29, // 52: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	11, // 53: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	34, // 54: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	35, // 55: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	36, // 56: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	37, // 57: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 58: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 59: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	47, // 60: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 61: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	52, // 62: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	48, // 63: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	64, // [64:64] is the sub-list for method output_type
-	64, // [64:64] is the sub-list for method input_type
-	64, // [64:64] is the sub-list for extension type_name
-	64, // [64:64] is the sub-list for extension extendee
-	0,  // [0:64] is the sub-list for field type_name
+	51, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
+	41, // 12: aether.v1.CallRequest.subscribe:type_name -> aether.v1.CallSubscription
+	7,  // 13: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
+	17, // 14: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
+	51, // 15: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
+	8,  // 16: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
+	3,  // 17: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
+	15, // 18: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
+	51, // 19: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
+	52, // 20: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
+	4,  // 21: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
+	3,  // 22: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
+	44, // 23: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
+	45, // 24: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
+	1,  // 25: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
+	3,  // 26: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
+	16, // 27: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
+	9,  // 28: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
+	23, // 29: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
+	3,  // 30: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
+	3,  // 31: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
+	1,  // 32: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
+	1,  // 33: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
+	3,  // 34: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
+	53, // 35: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	2,  // 36: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
+	2,  // 37: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
+	27, // 38: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
+	27, // 39: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
+	10, // 40: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
+	28, // 41: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
+	17, // 42: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
+	27, // 43: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
+	3,  // 44: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
+	46, // 45: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	1,  // 46: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
+	28, // 47: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
+	2,  // 48: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
+	20, // 49: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	5,  // 50: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
+	47, // 51: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	29, // 52: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	15, // 53: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
+	29, // 54: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 55: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	34, // 56: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	35, // 57: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	36, // 58: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	37, // 59: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 60: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 61: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	48, // 62: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 63: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	54, // 64: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	49, // 65: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	66, // [66:66] is the sub-list for method output_type
+	66, // [66:66] is the sub-list for method input_type
+	66, // [66:66] is the sub-list for extension type_name
+	66, // [66:66] is the sub-list for extension extendee
+	0,  // [0:66] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -4675,6 +4776,7 @@ func file_aether_v1_task_proto_init() {
 	}
 	file_aether_v1_authority_proto_init()
 	file_aether_v1_file_proto_init()
+	file_aether_v1_live_proto_init()
 	file_aether_v1_task_proto_msgTypes[21].OneofWrappers = []any{
 		(*TaskEvent_StatusChanged)(nil),
 		(*TaskEvent_Progress)(nil),
@@ -4687,7 +4789,7 @@ func file_aether_v1_task_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_task_proto_rawDesc), len(file_aether_v1_task_proto_rawDesc)),
 			NumEnums:      12,
-			NumMessages:   37,
+			NumMessages:   38,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

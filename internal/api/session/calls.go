@@ -81,6 +81,9 @@ func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callR
 	case *aetherv1.AppendTaskEvents:
 		response := &aetherv1.AppendTaskEventsResponse{RequestId: r.GetRequestId()}
 		response.LastSeq, err = tasks.Append(ctx, c, r)
+		if err == nil && s.negotiated(extensionLive) {
+			response.Audience = tasks.Audience(c, r.GetTaskId())
+		}
 		answer.Payload = &aetherv1.DownstreamMessage_AppendTaskEvents{AppendTaskEvents: response}
 	case *aetherv1.SubscribeTaskEvents:
 		p := &aetherv1.DownstreamMessage_SubscribeTaskEvents{}

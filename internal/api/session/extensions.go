@@ -17,10 +17,11 @@ const (
 	extensionTasks = "urn:aether:tasks"
 	extensionCalls = "urn:aether:calls"
 	extensionApps  = "urn:aether:apps"
+	extensionLive  = "urn:aether:live"
 	extensionFiles = "urn:aether:files"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionFiles, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

@@ -50,6 +50,8 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.callOp(p.ServeCalls)
 	case *aetherv1.UpstreamMessage_AppendTaskEvents:
 		s.callOp(p.AppendTaskEvents)
+	case *aetherv1.UpstreamMessage_LiveOutput:
+		s.showOutput(p.LiveOutput)
 	case *aetherv1.UpstreamMessage_SubscribeTaskEvents:
 		s.callOp(p.SubscribeTaskEvents)
 	case *aetherv1.UpstreamMessage_UnsubscribeTaskEvents:

@@ -26,6 +26,8 @@ type Tasks interface {
 	Subscribe(ctx context.Context, c *task.Caller, op *aetherv1.TaskSubscriptionOperation, give func(*aetherv1.TaskEvent)) *aetherv1.TaskSubscriptionOperationResponse
 	ServeCalls(c *task.Caller, r *aetherv1.ServeCalls) *wireerr.Error
 	Append(ctx context.Context, c *task.Caller, r *aetherv1.AppendTaskEvents) (uint64, *wireerr.Error)
+	Show(session string, r *aetherv1.LiveOutput)
+	Audience(c *task.Caller, id string) aetherv1.Audience
 	SubscribeEvents(ctx context.Context, c *task.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) (*aetherv1.SubscribeTaskEventsResponse, *wireerr.Error)
 	SubscribeNew(c *task.Caller, r *aetherv1.SubscribeTaskEvents, sink taskevent.Sink) *aetherv1.SubscribeTaskEventsResponse
 	UnsubscribeEvents(session, id string)
@@ -174,6 +176,9 @@ func (s *frameHandler) doTask(ctx context.Context, c *task.Caller, m proto.Messa
 	switch r := m.(type) {
 	case *aetherv1.CreateTaskRequest:
 		answer, err := tasks.CreateFor(ctx, c, r)
+		if subscribe := r.GetCall().GetSubscribe(); err == nil && subscribe != nil {
+			answer.Subscribed = s.subscribeCreated(c, answer.GetTaskId(), subscribe)
+		}
 		switch {
 		case r.GetRequestId() != "":
 			return &aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_CreateTask{CreateTask: answer}}

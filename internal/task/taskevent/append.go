@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"strconv"
-	"sync"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -34,83 +33,9 @@ const (
 
 var errRaces = errors.New("taskevent: too many concurrent writes")
 
-// tail caches the end of a task's history for one session. A stale tail does no
-// harm: every transition takes the next seq, so the store rejects the append.
-type tail struct {
-	lock chan struct{} // held during an append, and guards session, task and last
-
-	session string // empty: nothing is cached
-	task    store.Task
-	last    store.TaskEvent
-
-	users int  // guarded by tails.mu
-	used  bool // since the last eviction; guarded by tails.mu
-}
-
-// tails holds the tails of recent appends. The request rate limits bound their number.
-type tails struct {
-	mu      sync.Mutex
-	by      map[string]*tail
-	loading chan struct{}
-}
-
-func (ts *tails) init() { ts.by, ts.loading = map[string]*tail{}, make(chan struct{}, maxLoading) }
-
-func (ts *tails) acquire(id string) *tail {
-	ts.mu.Lock()
-	defer ts.mu.Unlock()
-	t := ts.by[id]
-	if t == nil {
-		t = &tail{lock: make(chan struct{}, 1)}
-		ts.by[id] = t
-	}
-	t.users++
-	t.used = true
-	return t
-}
-
-func (ts *tails) release(t *tail) {
-	ts.mu.Lock()
-	defer ts.mu.Unlock()
-	t.users--
-}
-
-// lock waits until no other goroutine writes to a task through its tail.
-func (ts *tails) lock(ctx context.Context, id string) (t *tail, unlock func(), err error) {
-	t = ts.acquire(id)
-	select {
-	case t.lock <- struct{}{}:
-		return t, func() {
-			<-t.lock
-			ts.release(t)
-		}, nil
-	case <-ctx.Done():
-		ts.release(t)
-		return nil, nil, ctx.Err()
-	}
-}
-
-// Lock holds back this gateway's appends to a task until unlock is called.
-func (s *Service) Lock(ctx context.Context, id string) (unlock func(), err error) {
-	_, unlock, err = s.tails.lock(ctx, id)
-	return unlock, err
-}
-
-// evict drops the tails that no append has used since the last call.
-func (ts *tails) evict() {
-	ts.mu.Lock()
-	defer ts.mu.Unlock()
-	for id, t := range ts.by {
-		if t.users == 0 && !t.used {
-			delete(ts.by, id)
-		}
-		t.used = false
-	}
-}
-
 // Append stores a worker's output and returns the task's last seq. holds returns
-// an error unless the session holds the task in w's turn. Append calls it for the
-// first write and after each transition, so a steady writer costs no read.
+// an error unless the session holds the task in w's turn. Append reads the task only
+// if its head is not cached or is stale, so a steady writer costs no read.
 //
 // The error is one of holds, a [*wireerr.Error], [store.ErrNotFound], or a failure
 // of the store that leaves the outcome open.
@@ -120,65 +45,58 @@ func (s *Service) Append(ctx context.Context, id, session string, w Write, holds
 		return 0, err
 	}
 	defer unlock()
+	shown := t.unstored.Load()
 	for range maxRaces {
-		cached := t.session == session && uint64(t.task.Turn) == w.Turn
+		h := t.head.Load()
+		cached := h.heldBy(session, w.Turn) && holds(h.task) == nil
 		if !cached {
-			if err := s.load(ctx, t, id, holds); err != nil {
+			if h, err = s.load(ctx, id, session, holds); err != nil {
 				return 0, err
+			}
+			t.head.Store(h)
+		}
+		events, err := s.number(ctx, h.task, &h.last, w)
+		if len(events) == 0 && !cached { // only a write proves that the cache is current
+			return h.last.Seq, err
+		}
+		if len(events) > 0 {
+			stored, err := s.commit(ctx, h, events)
+			if err != nil {
+				t.head.CompareAndSwap(h, nil)
+				return 0, err
+			}
+			if last := events[len(events)-1]; stored {
+				t.head.CompareAndSwap(h, newHead(session, h.task, last))
+				t.unstored.Add(-shown)
+				return last.Seq, nil
 			}
 		}
-		t.session = ""
-		events, err := s.number(ctx, &t.task, &t.last, w)
-		switch {
-		case cached && len(events) == 0:
-			continue // only a write proves that the cache is current
-		case err != nil:
-			return 0, err
-		case len(events) > 0:
-			total := events[len(events)-1].Bytes
-			done, err := s.o.Reserve(ctx, t.task.Workspace, total-t.last.Bytes, total)
-			if err != nil {
-				return 0, err
-			}
-			stored, err := s.commit(ctx, events)
-			done()
-			if err != nil {
-				return 0, err
-			}
-			if !stored {
-				continue
-			}
-			t.last = events[len(events)-1]
-		}
-		t.session, t.last.Data = session, nil
-		return t.last.Seq, nil
+		t.head.CompareAndSwap(h, nil)
 	}
 	return 0, errRaces
 }
 
-// load fills a tail. It reads the task after the event, so a transition that the
+// load reads a head. It reads the task after the event, so a transition that the
 // task does not show takes the seq after that event.
-func (s *Service) load(ctx context.Context, t *tail, id string, holds func(*store.Task) error) (err error) {
+func (s *Service) load(ctx context.Context, id, session string, holds func(*store.Task) error) (*head, error) {
 	select {
 	case s.tails.loading <- struct{}{}:
 		defer func() { <-s.tails.loading }()
 	case <-ctx.Done():
-		return ctx.Err()
+		return nil, ctx.Err()
 	}
-	t.session = ""
-	t.last, err = s.Last(ctx, id)
+	last, err := s.Last(ctx, id)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	var found bool
-	t.task, found, err = s.o.Store.Task(ctx, id)
+	task, found, err := s.o.Store.Task(ctx, id)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if !found {
-		return store.ErrNotFound
+		return nil, store.ErrNotFound
 	}
-	return holds(&t.task)
+	return newHead(session, &task, last), holds(&task)
 }
 
 // Last returns a task's last event, or [store.ErrNotFound].
@@ -195,6 +113,13 @@ func (s *Service) Last(ctx context.Context, id string) (store.TaskEvent, error) 
 // events it also fails if the storage quota has no room. The errors are those of
 // [Service.Append].
 func (s *Service) Prepare(ctx context.Context, t *store.Task, w Write) ([]store.TaskEvent, error) {
+	if w.Turn != 0 {
+		if h := s.tails.drop(t.ID); h.heldBy(t.HolderSession, w.Turn) { // if it is stale, the next try reads
+			if rows, _ := s.number(ctx, t, &h.last, w); len(rows) > 0 {
+				return rows, nil
+			}
+		}
+	}
 	last, err := s.Last(ctx, t.ID)
 	if err != nil {
 		return nil, err

@@ -13,20 +13,23 @@ type pending struct {
 	err    error
 }
 
-// commit stores a batch together with those of other tasks, and reports false if
-// its first seq is not the next.
-func (s *Service) commit(ctx context.Context, events []store.TaskEvent) (bool, error) {
-	p, bytes := &pending{events: events}, 0
-	for i := range events {
-		bytes += int(events[i].Size())
+// commit admits a batch to the quota, and stores it together with those of other tasks. It reports
+// false if its first seq is not the next.
+func (s *Service) commit(ctx context.Context, after *head, events []store.TaskEvent) (bool, error) {
+	total := events[len(events)-1].Bytes
+	done, err := s.o.Reserve(ctx, after.task.Workspace, total-after.last.Bytes, total)
+	if err != nil {
+		return false, err
 	}
-	if err := s.commits.Do(ctx, events[0].TaskID, bytes, p); err != nil {
+	defer done()
+	p := &pending{events: events}
+	if err := s.commits.Do(ctx, events[0].TaskID, int(Size(events)), p); err != nil {
 		return false, err
 	}
 	return p.stored, p.err
 }
 
-// flush stores a group in one statement. The ids of a group fit into a notice.
+// flush stores a group in one statement.
 func (s *Service) flush(group []*pending) {
 	batches := make([][]store.TaskEvent, len(group))
 	for i, p := range group {
@@ -35,15 +38,14 @@ func (s *Service) flush(group []*pending) {
 	ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
 	defer cancel()
 	stored, err := s.o.Store.AppendTaskEvents(ctx, batches)
-	ids := make([]string, len(group))
+	out := s.newOutbox()
 	for i, p := range group {
-		ids[i] = p.events[0].TaskID
-		p.stored, p.err = err == nil && stored[i], err
-		if p.stored {
-			s.hub.offer(p.events)
-		} else {
-			s.wake(ids[i]) // an earlier try of the statement may have stored it
+		u := &update{ID: p.events[0].TaskID, Stored: true} // an earlier try of the statement may have stored it
+		if p.stored, p.err = err == nil && stored[i], err; p.stored {
+			u.Events = p.events
 		}
+		s.apply(u, nil)
+		out.addAppend(u)
 	}
-	s.notify(ids)
+	out.send()
 }

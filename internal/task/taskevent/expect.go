@@ -15,10 +15,12 @@ const maxExpected = 1024
 type expected struct {
 	session string
 	task    *store.Task // nil until it is stored; read-only
+	taskSeq int64       // the last seq at that revision
 	events  []store.TaskEvent
+	pieces  pieceQueue
 }
 
-// Expect collects the status events of a call that a session is about to create,
+// Expect collects the events of a call that a session is about to create,
 // so that the session's first subscription needs no read.
 func (s *Service) Expect(session, id string) {
 	h := &s.hub
@@ -29,17 +31,27 @@ func (s *Service) Expect(session, id string) {
 	}
 }
 
-// changed passes the events of a transition that this gateway has stored to the task's subscribers.
-func (h *hub) changed(t store.Task, events []store.TaskEvent) {
-	t.Payload = nil
+// Created completes an expected call that another gateway has stored, and whose update has arrived.
+func (s *Service) Created(t *store.Task) {
+	h := &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if e := h.expected[t.ID]; e != nil && events[0].Seq == int64(len(e.events))+1 && len(e.events)+len(events) <= maxFresh {
-		e.task, e.events = &t, append(e.events, events...)
-	} else {
-		delete(h.expected, t.ID)
+	if e := h.expected[t.ID]; e != nil && len(e.events) > 0 {
+		e.task, e.taskSeq = t, int64(len(t.FirstEvents()))
 	}
-	h.pass(events)
+}
+
+// collect adds events to an expected call, or discards that. t is the task after them, or nil. The caller
+// holds h.mu.
+func (h *hub) collect(t *store.Task, events []store.TaskEvent) {
+	e := h.expected[events[0].TaskID]
+	if e == nil || events[0].Seq != int64(len(e.events))+1 || len(e.events)+len(events) > maxFresh || Size(events) > maxCarried {
+		delete(h.expected, events[0].TaskID)
+		return
+	}
+	if e.events = append(e.events, events...); t != nil {
+		e.task, e.taskSeq = t, int64(len(e.events))
+	}
 }
 
 // SubscribeExpected is [Service.Subscribe] for the first subscription to a call that
@@ -54,7 +66,7 @@ func (s *Service) SubscribeExpected(session string, r *aetherv1.SubscribeTaskEve
 		t = e.task
 	}
 	h.mu.Unlock()
-	if t == nil || r.GetAfterSeq() > 0 || r.GetUntil() == aetherv1.SubscribeTaskEvents_UNTIL_STORED || !allowed(t) {
+	if t == nil || startOf(r) > 0 || r.GetUntil() == aetherv1.SubscribeTaskEvents_UNTIL_STORED || !allowed(t) {
 		return nil, 0
 	}
 	h.mu.Lock()
@@ -63,10 +75,10 @@ func (s *Service) SubscribeExpected(session string, r *aetherv1.SubscribeTaskEve
 		return nil, 0
 	}
 	delete(h.expected, id)
-	x := &subscription{session: session, request: r, sink: sink, allowed: allowed, fresh: slices.Clip(e.events)}
+	x := &subscription{session: session, request: r, sink: sink, allowed: allowed, fresh: slices.Clip(e.events), pieces: e.pieces}
 	if h.add(x) != nil {
 		return nil, 0
 	}
 	h.enqueue(x)
-	return e.task, int64(len(e.events))
+	return e.task, e.taskSeq
 }

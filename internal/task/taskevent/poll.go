@@ -15,6 +15,7 @@ const pollPage = 200
 // poll reads all subscribed and followed tasks, and so replaces lost notices. It authorises the
 // subscriptions again, and makes those that were idle since the last poll read their events.
 func (s *Service) poll() {
+	s.tails.evict()
 	s.hub.mu.Lock()
 	clear(s.hub.expected)
 	s.hub.mu.Unlock()

@@ -25,7 +25,8 @@ const (
 // job is a subscription's pending work at the time it left the queue.
 type job struct {
 	*subscription
-	events []store.TaskEvent // nil: read the store
+	read   bool // it needs the store
+	events []store.TaskEvent
 	fail   *wireerr.Error
 }
 
@@ -56,9 +57,13 @@ func (h *hub) take() []job {
 	jobs := make([]job, 0, len(h.queue))
 	for _, x := range h.queue {
 		if !x.removed {
-			jobs = append(jobs, job{x, x.fresh, x.failure})
+			jobs = append(jobs, job{x, x.stale, x.fresh, x.failure})
 		}
-		x.queued, x.stale, x.fresh, x.idle = false, false, nil, false
+		if pieces := x.pieces.take(); x.live != nil {
+			x.live.pending.add(pieces...)
+		}
+		x.idle = x.idle && !x.stale && x.fresh == nil
+		x.queued, x.stale, x.fresh = false, false, nil
 	}
 	h.queue = nil
 	return jobs
@@ -98,7 +103,7 @@ func (s *Service) round(jobs []job) (later []*subscription, backoff time.Duratio
 			})
 		case !x.sink.Ready():
 			later = append(later, x)
-		case j.events != nil && j.events[0].Seq == x.last.Seq+1:
+		case !j.read && (j.events == nil || j.events[0].Seq == x.last.Seq+1):
 			s.deliver(x, store.TaskEventPage{Events: j.events})
 		default:
 			c := store.TaskCursor{TaskID: x.request.GetTaskId(), After: x.last.Seq}
@@ -133,7 +138,7 @@ func (s *Service) round(jobs []job) (later []*subscription, backoff time.Duratio
 	return later, sinkBackoff
 }
 
-// deliver sends the page that follows a subscription's cursor.
+// deliver sends the page that follows a subscription's cursor, and the pieces that follow the page.
 func (s *Service) deliver(x *subscription, page store.TaskEventPage) {
 	r, b := x.request, &aetherv1.TaskEventBatch{}
 	full := func() bool { return r.GetMaxBytes() > 0 && x.sent >= r.GetMaxBytes() }
@@ -143,14 +148,21 @@ func (s *Service) deliver(x *subscription, page store.TaskEventPage) {
 			page.More = true
 			break
 		}
-		x.last = *e
-		if e.Kind != store.EventStatus {
-			x.last.Data = nil
-		}
-		if !r.GetSkipOutput() || !isOutput(e) {
-			b.Events = append(b.Events, Wire(e))
+		w, rewound := x.pass(e)
+		if w != nil {
+			b.Events = append(b.Events, w)
 			bytes += int(e.Size())
 			x.sent += uint64(e.Size())
+		}
+		if rewound {
+			page.More = true
+			break
+		}
+	}
+	if x.live != nil && !page.More && !full() {
+		for _, w := range x.live.advance(&x.last) {
+			b.Events = append(b.Events, w)
+			x.sent += uint64(store.TaskEventOverhead + len(w.GetName()) + len(w.GetData()))
 		}
 	}
 	x.cursor.Store(cursorAt(&x.last))
@@ -173,6 +185,23 @@ func (s *Service) deliver(x *subscription, page store.TaskEventPage) {
 	} else if len(b.GetEvents()) > 0 {
 		x.send(b)
 	}
+}
+
+// pass moves the cursor to the next event, and returns what the subscriber gets of it, or nil. rewound
+// reports that the cursor has moved back instead; see [liveReader.pass].
+func (x *subscription) pass(e *store.TaskEvent) (w *aetherv1.StoredEvent, rewound bool) {
+	if x.last = *e; e.Kind != store.EventStatus {
+		x.last.Data = nil
+	}
+	switch {
+	case x.live != nil:
+		if w, rewound = x.live.pass(e); rewound {
+			x.last = store.TaskEvent{Seq: int64(x.live.seq)}
+		}
+	case !x.request.GetSkipOutput() || !isOutput(e):
+		w = Wire(e)
+	}
+	return w, rewound
 }
 
 // finish sends the last batch. It first removes the subscription, so that the client can reuse

@@ -7,15 +7,16 @@
 // ended, without a read before each write.
 //
 // A subscription is a cursor into the stored events. One goroutine serves all subscriptions
-// (serve.go): from memory if this gateway has just stored the next events, and otherwise from
-// the store. Notices between gateways only wake subscribers. A follower (follow.go) is the base
-// protocol's subscription, which gets the notices of transitions. One poll covers lost notices for both.
+// (serve.go): from memory if the next events have just arrived, and otherwise from the store. A follower
+// (follow.go) is the base protocol's subscription, which gets the transitions. A gateway sends its
+// writes (update.go) to the gateways that need them (watch.go). One poll covers lost notices.
+//
+// A live subscription also gets text before it is stored (live.go, livereader.go).
 package taskevent
 
 import (
 	"context"
 	"log/slog"
-	"strings"
 	"sync"
 	"time"
 
@@ -34,13 +35,18 @@ type Presence interface {
 // storage quota. Unless it fails, the caller calls done when the store has answered.
 type Reserve func(ctx context.Context, workspace string, bytes, total int64) (done func(), err error)
 
-// Options configure a [Service]. All but Reserve and OnRemote are required.
+// Options configure a [Service]. All but Reserve, HasRoom, OnRemote and OnReader are required.
 type Options struct {
 	Store    store.Tasks
 	Presence Presence
 	// Reserve is nil if there is no quota.
 	Reserve Reserve
-	// OnRemote gets the transitions that other gateways store, unless a notice is lost. It must not block.
+	// HasRoom estimates whether the quota has room for bytes of events. It must not block.
+	HasRoom func(workspace string, bytes int64) bool
+	// OnReader gets the id of a task that has a new reader on any gateway. It must not block.
+	OnReader func(id string)
+	// OnRemote gets the transitions that other gateways store for the tasks of this one's workers, and
+	// some others, unless a notice is lost. It must not block.
 	OnRemote func(*Transition)
 	Logger   *slog.Logger
 	Now      func() time.Time
@@ -50,6 +56,7 @@ type Options struct {
 // must be closed.
 type Service struct {
 	o      Options
+	self   string // this gateway's instance id
 	ctx    context.Context
 	cancel context.CancelFunc
 	wg     sync.WaitGroup
@@ -59,13 +66,11 @@ type Service struct {
 	commits    batch.Queue[*pending]
 	hub        hub
 	followers  followers
+	watchers   watchers
 	restarting chan struct{} // a semaphore of maxRestarting
 }
 
 const (
-	// kindAppended is the notice of new events. Its payload is task ids, separated
-	// by spaces.
-	kindAppended = "task.appended"
 	// storeTimeout bounds a store call that no request owns.
 	storeTimeout = 5 * time.Second
 	// pollEvery is how often idle subscriptions read the store and all are
@@ -81,17 +86,25 @@ func New(o Options) *Service {
 	if o.OnRemote == nil {
 		o.OnRemote = func(*Transition) {}
 	}
-	s := &Service{o: o, restarting: make(chan struct{}, maxRestarting)}
+	if o.OnReader == nil {
+		o.OnReader = func(string) {}
+	}
+	if o.HasRoom == nil {
+		o.HasRoom = func(string, int64) bool { return true }
+	}
+	s := &Service{o: o, self: o.Presence.Self().ID, restarting: make(chan struct{}, maxRestarting)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.commits.Flush = s.flush
 	s.tails.init()
 	s.hub.init()
+	s.watchers.init()
 	s.stops = []func(){
-		o.Presence.Listen(kindAppended, func(n presence.Notice) { s.wake(strings.Fields(string(n.Payload))...) }),
-		o.Presence.Listen(kindChanged, s.onTransition),
+		o.Presence.Listen(kindUpdates, s.onUpdates),
+		o.Presence.Listen(kindWatch, s.onWatch),
 	}
 	s.wg.Go(s.serve)
-	s.wg.Go(s.tick)
+	s.wg.Go(func() { s.tick(s.poll) })
+	s.wg.Go(func() { s.tick(s.renewWatches) }) // a slow store must not delay it
 	return s
 }
 
@@ -105,7 +118,7 @@ func (s *Service) Close() {
 	s.wg.Wait()
 }
 
-func (s *Service) tick() {
+func (s *Service) tick(job func()) {
 	tick := time.NewTicker(pollEvery)
 	defer tick.Stop()
 	for {
@@ -113,29 +126,9 @@ func (s *Service) tick() {
 		case <-s.ctx.Done():
 			return
 		case <-tick.C:
-			s.tails.evict()
-			s.poll()
+			job()
 		}
 	}
-}
-
-// Announce wakes a task's subscribers on all gateways. It does not block.
-func (s *Service) Announce(id string) {
-	s.wake(id)
-	s.notify([]string{id})
-}
-
-// notify wakes subscribers on the other gateways. The poll replaces a lost notice.
-func (s *Service) notify(ids []string) {
-	if len(ids) > 0 && !s.alone() {
-		_ = s.o.Presence.Send("", kindAppended, []byte(strings.Join(ids, " ")))
-	}
-}
-
-// alone reports whether this gateway is certainly the only one.
-func (s *Service) alone() bool {
-	list, certain := s.o.Presence.Instances()
-	return certain && len(list) < 2
 }
 
 func (s *Service) warn(what string, err error) {

@@ -46,7 +46,7 @@ func run(t *testing.T, test func(t *testing.T, c *cluster)) {
 		}
 		defer db.Close()
 		c := &cluster{t: t, db: &watchedStore{taskStore: db}}
-		a, b := &link{c: c}, &link{c: c}
+		a, b := &link{c: c, id: "here"}, &link{c: c, id: "there"}
 		a.peer, b.peer = b, a
 		c.here, c.there = c.gateway(a), c.gateway(b)
 		defer c.here.Close()
@@ -60,6 +60,7 @@ func (c *cluster) gateway(l *link) *Service {
 	return New(Options{
 		Store: c.db, Presence: l, Logger: slog.New(slog.DiscardHandler), Now: time.Now,
 		OnRemote: func(x *Transition) { c.remote.add(x.ID + " " + string(x.To)) },
+		HasRoom:  func(_ string, bytes int64) bool { return c.quota.Load() == 0 || bytes <= c.quota.Load() },
 		Reserve: func(_ context.Context, _ string, bytes, _ int64) (func(), error) {
 			if limit := c.quota.Load(); limit > 0 && bytes > limit {
 				return nil, wireerr.New(wireerr.QuotaExceeded, "the workspace is full")
@@ -71,13 +72,18 @@ func (c *cluster) gateway(l *link) *Service {
 
 // link carries a gateway's notices to its peer.
 type link struct {
-	presence.Directory // only Instances is used
+	presence.Directory // only Self and Instances are used
+	id                 string
 	c                  *cluster
 	peer               *link
 	listeners          sync.Map // by kind
 }
 
-func (l *link) Instances() ([]presence.Instance, bool) { return make([]presence.Instance, 2), true }
+func (l *link) Instances() ([]presence.Instance, bool) {
+	return []presence.Instance{l.Self(), l.peer.Self()}, true
+}
+
+func (l *link) Self() presence.Instance { return presence.Instance{ID: l.id} }
 
 func (l *link) Listen(kind string, f func(presence.Notice)) func() {
 	l.listeners.Store(kind, f)
@@ -86,7 +92,7 @@ func (l *link) Listen(kind string, f func(presence.Notice)) func() {
 
 func (l *link) Send(_, kind string, payload []byte) error {
 	if f, ok := l.peer.listeners.Load(kind); ok && !l.c.loseNotices.Load() {
-		f.(func(presence.Notice))(presence.Notice{Payload: payload})
+		f.(func(presence.Notice))(presence.Notice{From: l.id, Payload: payload})
 	}
 	return nil
 }

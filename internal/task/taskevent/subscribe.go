@@ -34,6 +34,7 @@ type subscription struct {
 	request *aetherv1.SubscribeTaskEvents
 	sink    Sink
 	allowed func(*store.Task) bool
+	live    *liveReader // nil unless it is live; only the serving goroutine uses its fields
 
 	// Only the serving goroutine uses these.
 	last store.TaskEvent // the event at the cursor; only its Seq if it was not read
@@ -45,9 +46,10 @@ type subscription struct {
 	// hub.mu guards these.
 	queued  bool              // it is in hub.queue
 	stale   bool              // the store may have events beyond fresh
-	fresh   []store.TaskEvent // consecutive events that this gateway has just stored
-	failure *wireerr.Error    // ends the subscription
-	idle    bool              // it was not served since the last poll
+	fresh   []store.TaskEvent // consecutive events that have just been stored
+	pieces  pieceQueue
+	failure *wireerr.Error // ends the subscription
+	idle    bool           // it was not served since the last poll
 	removed bool
 	parent  string // see [Service.Await]
 }
@@ -69,12 +71,12 @@ func (h *hub) init() {
 // Subscribe streams a task's events to a sink. last is an event from [Service.Last].
 // allowed reports whether the session may still read the task; the poll calls it.
 func (s *Service) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last store.TaskEvent, sink Sink, allowed func(*store.Task) bool) *wireerr.Error {
-	switch {
-	case r.GetAfterSeq() > uint64(last.Seq):
-		return wireerr.New(wireerr.OutOfRange, "after_seq is %d, but the task's last event is %d", r.GetAfterSeq(), last.Seq).
+	switch after := startOf(r); {
+	case after > uint64(last.Seq):
+		return wireerr.New(wireerr.OutOfRange, "after_seq is %d, but the task's last event is %d", after, last.Seq).
 			With("last_seq", strconv.FormatInt(last.Seq, 10))
-	case r.GetAfterSeq() < uint64(last.Seq) || last.Kind != store.EventStatus:
-		last = store.TaskEvent{Seq: int64(r.GetAfterSeq())}
+	case after < uint64(last.Seq) || last.Kind != store.EventStatus:
+		last = store.TaskEvent{Seq: int64(after)}
 	}
 	x, h := &subscription{session: session, request: r, sink: sink, allowed: allowed, last: last}, &s.hub
 	h.mu.Lock()
@@ -101,6 +103,7 @@ func (h *hub) add(x *subscription) *wireerr.Error {
 	case len(own) >= maxSubscriptions:
 		return wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions to task events", maxSubscriptions).After(pollEvery)
 	}
+	x.live = newLiveReader(r)
 	x.cursor.Store(cursorAt(&x.last))
 	h.sessions.put(session, id, x)
 	h.tasks.put(r.GetTaskId(), x, struct{}{})
@@ -128,29 +131,23 @@ func (s *Service) Forget(session string) {
 	}
 }
 
-// wake makes this gateway's subscribers of some tasks read the store. It does not block.
-func (s *Service) wake(ids ...string) {
+// wake makes this gateway's subscribers of a task read the store. It does not block.
+func (s *Service) wake(id string) {
 	h := &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	for _, id := range ids {
-		delete(h.expected, id)
-		for x := range h.tasks[id] {
-			h.wake(x)
-		}
+	delete(h.expected, id)
+	for x := range h.tasks[id] {
+		h.wake(x)
 	}
 }
 
-// offer passes a stored batch to the task's subscribers, which saves them a read.
-func (h *hub) offer(events []store.TaskEvent) {
+// offer passes a stored batch to the task's subscribers, which saves them a read. t is the task after
+// it, or nil.
+func (h *hub) offer(t *store.Task, events []store.TaskEvent) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	delete(h.expected, events[0].TaskID)
-	h.pass(events)
-}
-
-// pass is offer for a caller that holds h.mu, which wake, enqueue and remove also require.
-func (h *hub) pass(events []store.TaskEvent) {
+	h.collect(t, events)
 	for x := range h.tasks[events[0].TaskID] {
 		switch n := len(x.fresh); {
 		case x.stale, n > 0 && (n+len(events) > maxFresh || x.fresh[n-1].Seq+1 != events[0].Seq):
@@ -164,7 +161,7 @@ func (h *hub) pass(events []store.TaskEvent) {
 	}
 }
 
-// wake makes a subscription read the store.
+// wake makes a subscription read the store. The caller holds h.mu, as it does for enqueue and remove.
 func (h *hub) wake(x *subscription) {
 	x.stale, x.fresh = true, nil
 	h.enqueue(x)

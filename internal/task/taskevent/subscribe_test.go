@@ -212,7 +212,7 @@ func TestPollEndsAReaderOfEventsThatTheDatabaseHasLost(t *testing.T) {
 	run(t, func(t *testing.T, c *cluster) {
 		k := c.subscribe(c.there, &request{})
 		k.want(t, "QUEUED", "RUNNING")
-		c.there.hub.offer([]store.TaskEvent{{TaskID: "a", Seq: 3, Kind: store.EventText, Data: []byte("lost")}})
+		c.there.hub.offer(nil, []store.TaskEvent{{TaskID: "a", Seq: 3, Kind: store.EventText, Data: []byte("lost")}})
 		k.want(t, "lost")
 		c.move("a", store.TaskCancelled, "") // its event takes the lost seq
 		time.Sleep(2 * pollEvery)

@@ -1,14 +1,6 @@
 package taskevent
 
-import (
-	"encoding/json"
-
-	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/store"
-)
-
-// kindChanged is the notice of a [Transition].
-const kindChanged = "task.changed"
+import "github.com/aether-gateway/gateway/internal/store"
 
 // Transition is a change of a task's state or attempt. From is empty for a new task.
 type Transition struct {
@@ -69,26 +61,17 @@ func (s *Service) Publish(before *store.Task, w *store.TaskWrite) {
 		}
 		c.From = before.State
 	}
-	s.followers.dispatch(c)
-	if len(w.Events) > 0 {
-		s.hub.changed(w.Task, w.Events)
-	} else if c.storesEvent() {
-		s.wake(c.ID)
+	t := w.Task
+	t.Payload = nil
+	if n := len(w.Events); n > 0 && t.IsCall() && t.State == store.TaskRunning && t.HolderGateway == s.self {
+		s.tails.begin(newHead(t.HolderSession, &t, w.Events[n-1]))
 	}
-	if !s.alone() {
-		payload, _ := json.Marshal(c)                   // it has only strings and numbers
-		_ = s.o.Presence.Send("", kindChanged, payload) // the poll replaces a lost notice
+	var further []string
+	switch {
+	case !t.IsCall(), t.Launch != "", before != nil && before.Launch != "":
+		further = []string{""}
+	case before != nil && before.AssignedTo != "":
+		further = []string{before.HolderGateway} // all gateways, if the worker's is unknown
 	}
-}
-
-func (s *Service) onTransition(n presence.Notice) {
-	c := &Transition{}
-	if json.Unmarshal(n.Payload, c) != nil || c.ID == "" {
-		return
-	}
-	s.o.OnRemote(c)
-	s.followers.dispatch(c)
-	if c.storesEvent() {
-		s.wake(c.ID)
-	}
+	s.publish(&update{ID: t.ID, Transition: c, Stored: c.storesEvent(), Events: w.Events}, &t, further...)
 }

@@ -12,6 +12,7 @@ from .connection_pb2 import *
 from .file_pb2 import *
 from .gateway_pb2 import *
 from .kv_pb2 import *
+from .live_pb2 import *
 from .messaging_pb2 import *
 from .progress_pb2 import *
 from .task_pb2 import *

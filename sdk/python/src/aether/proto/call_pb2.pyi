@@ -1,3 +1,4 @@
+from aether.proto import live_pb2 as _live_pb2
 from aether.proto import task_pb2 as _task_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
@@ -22,12 +23,14 @@ class AppendTaskEvents(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., offset: _Optional[int] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ...) -> None: ...
 
 class AppendTaskEventsResponse(_message.Message):
-    __slots__ = ["last_seq", "request_id"]
+    __slots__ = ["audience", "last_seq", "request_id"]
+    AUDIENCE_FIELD_NUMBER: _ClassVar[int]
     LAST_SEQ_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    audience: _live_pb2.Audience
     last_seq: int
     request_id: str
-    def __init__(self, request_id: _Optional[str] = ..., last_seq: _Optional[int] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., last_seq: _Optional[int] = ..., audience: _Optional[_Union[_live_pb2.Audience, str]] = ...) -> None: ...
 
 class ConversationEntry(_message.Message):
     __slots__ = ["events", "last_seq", "request", "task", "truncated"]
@@ -94,13 +97,15 @@ class ServeCallsResponse(_message.Message):
     def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class SubscribeTaskEvents(_message.Message):
-    __slots__ = ["after_seq", "end_user", "max_bytes", "omit_task", "request_id", "skip_output", "subscription_id", "task_id", "until"]
+    __slots__ = ["after_seq", "end_user", "live", "max_bytes", "omit_task", "position", "request_id", "skip_output", "subscription_id", "task_id", "until"]
     class Until(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     AFTER_SEQ_FIELD_NUMBER: _ClassVar[int]
     END_USER_FIELD_NUMBER: _ClassVar[int]
+    LIVE_FIELD_NUMBER: _ClassVar[int]
     MAX_BYTES_FIELD_NUMBER: _ClassVar[int]
     OMIT_TASK_FIELD_NUMBER: _ClassVar[int]
+    POSITION_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     SKIP_OUTPUT_FIELD_NUMBER: _ClassVar[int]
     SUBSCRIPTION_ID_FIELD_NUMBER: _ClassVar[int]
@@ -111,14 +116,16 @@ class SubscribeTaskEvents(_message.Message):
     UNTIL_WAITING: SubscribeTaskEvents.Until
     after_seq: int
     end_user: str
+    live: bool
     max_bytes: int
     omit_task: bool
+    position: _live_pb2.LivePosition
     request_id: str
     skip_output: bool
     subscription_id: str
     task_id: str
     until: SubscribeTaskEvents.Until
-    def __init__(self, request_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., until: _Optional[_Union[SubscribeTaskEvents.Until, str]] = ..., max_bytes: _Optional[int] = ..., skip_output: bool = ..., omit_task: bool = ..., end_user: _Optional[str] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., until: _Optional[_Union[SubscribeTaskEvents.Until, str]] = ..., max_bytes: _Optional[int] = ..., skip_output: bool = ..., omit_task: bool = ..., end_user: _Optional[str] = ..., live: bool = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ...) -> None: ...
 
 class SubscribeTaskEventsResponse(_message.Message):
     __slots__ = ["last_seq", "request_id", "task"]

@@ -1,5 +1,6 @@
 from aether.proto import authority_pb2 as _authority_pb2
 from aether.proto import file_pb2 as _file_pb2
+from aether.proto import live_pb2 as _live_pb2
 from google.protobuf.internal import containers as _containers
 from google.protobuf.internal import enum_type_wrapper as _enum_type_wrapper
 from google.protobuf import descriptor as _descriptor
@@ -96,13 +97,14 @@ class CallParent(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ..., link: _Optional[_Union[CallParent.Link, str]] = ..., ordinal: _Optional[int] = ...) -> None: ...
 
 class CallRequest(_message.Message):
-    __slots__ = ["deadline_ms", "end_user", "files", "media_type", "parent", "replaces", "traceparent", "when_busy"]
+    __slots__ = ["deadline_ms", "end_user", "files", "media_type", "parent", "replaces", "subscribe", "traceparent", "when_busy"]
     DEADLINE_MS_FIELD_NUMBER: _ClassVar[int]
     END_USER_FIELD_NUMBER: _ClassVar[int]
     FILES_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
     PARENT_FIELD_NUMBER: _ClassVar[int]
     REPLACES_FIELD_NUMBER: _ClassVar[int]
+    SUBSCRIBE_FIELD_NUMBER: _ClassVar[int]
     TRACEPARENT_FIELD_NUMBER: _ClassVar[int]
     WHEN_BUSY_FIELD_NUMBER: _ClassVar[int]
     deadline_ms: int
@@ -111,9 +113,20 @@ class CallRequest(_message.Message):
     media_type: str
     parent: CallParent
     replaces: str
+    subscribe: CallSubscription
     traceparent: str
     when_busy: WhenBusy
-    def __init__(self, media_type: _Optional[str] = ..., parent: _Optional[_Union[CallParent, _Mapping]] = ..., deadline_ms: _Optional[int] = ..., when_busy: _Optional[_Union[WhenBusy, str]] = ..., replaces: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ...) -> None: ...
+    def __init__(self, media_type: _Optional[str] = ..., parent: _Optional[_Union[CallParent, _Mapping]] = ..., deadline_ms: _Optional[int] = ..., when_busy: _Optional[_Union[WhenBusy, str]] = ..., replaces: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., subscribe: _Optional[_Union[CallSubscription, _Mapping]] = ...) -> None: ...
+
+class CallSubscription(_message.Message):
+    __slots__ = ["live", "max_bytes", "subscription_id"]
+    LIVE_FIELD_NUMBER: _ClassVar[int]
+    MAX_BYTES_FIELD_NUMBER: _ClassVar[int]
+    SUBSCRIPTION_ID_FIELD_NUMBER: _ClassVar[int]
+    live: bool
+    max_bytes: int
+    subscription_id: str
+    def __init__(self, subscription_id: _Optional[str] = ..., max_bytes: _Optional[int] = ..., live: bool = ...) -> None: ...
 
 class CreateTaskRequest(_message.Message):
     __slots__ = ["assignment_mode", "authorization", "call", "completion_event", "context_id", "correlation_id", "idempotency_key", "launch_param_overrides", "metadata", "payload", "priority", "request_id", "retry_policy", "root_task_id", "separate_launch", "target_agent_id", "target_identity", "target_implementation", "task_class", "task_type", "workspace"]
@@ -176,13 +189,14 @@ class CreateTaskRequest(_message.Message):
     def __init__(self, task_type: _Optional[str] = ..., workspace: _Optional[str] = ..., assignment_mode: _Optional[_Union[TaskAssignmentMode, str]] = ..., target_agent_id: _Optional[str] = ..., launch_param_overrides: _Optional[_Mapping[str, str]] = ..., metadata: _Optional[_Mapping[str, str]] = ..., payload: _Optional[bytes] = ..., target_implementation: _Optional[str] = ..., authorization: _Optional[_Union[_authority_pb2.AuthorizationContext, _Mapping]] = ..., request_id: _Optional[str] = ..., target_identity: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., context_id: _Optional[str] = ..., retry_policy: _Optional[_Union[RetryPolicy, _Mapping]] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., idempotency_key: _Optional[str] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., separate_launch: bool = ..., call: _Optional[_Union[CallRequest, _Mapping]] = ...) -> None: ...
 
 class CreateTaskResponse(_message.Message):
-    __slots__ = ["assigned_to", "authority_grant_id", "error_code", "error_message", "request_id", "status", "success", "task_id", "task_token"]
+    __slots__ = ["assigned_to", "authority_grant_id", "error_code", "error_message", "request_id", "status", "subscribed", "success", "task_id", "task_token"]
     ASSIGNED_TO_FIELD_NUMBER: _ClassVar[int]
     AUTHORITY_GRANT_ID_FIELD_NUMBER: _ClassVar[int]
     ERROR_CODE_FIELD_NUMBER: _ClassVar[int]
     ERROR_MESSAGE_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     STATUS_FIELD_NUMBER: _ClassVar[int]
+    SUBSCRIBED_FIELD_NUMBER: _ClassVar[int]
     SUCCESS_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TASK_TOKEN_FIELD_NUMBER: _ClassVar[int]
@@ -192,10 +206,11 @@ class CreateTaskResponse(_message.Message):
     error_message: str
     request_id: str
     status: str
+    subscribed: bool
     success: bool
     task_id: str
     task_token: str
-    def __init__(self, success: bool = ..., task_id: _Optional[str] = ..., status: _Optional[str] = ..., error_code: _Optional[str] = ..., error_message: _Optional[str] = ..., request_id: _Optional[str] = ..., assigned_to: _Optional[str] = ..., task_token: _Optional[str] = ..., authority_grant_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, success: bool = ..., task_id: _Optional[str] = ..., status: _Optional[str] = ..., error_code: _Optional[str] = ..., error_message: _Optional[str] = ..., request_id: _Optional[str] = ..., assigned_to: _Optional[str] = ..., task_token: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., subscribed: bool = ...) -> None: ...
 
 class HibernationDescriptor(_message.Message):
     __slots__ = ["checkpoint_key", "escalation_policy", "resume_session_id", "wake_event_types"]
@@ -255,7 +270,7 @@ class RunningTasks(_message.Message):
     def __init__(self, turns: _Optional[_Mapping[str, int]] = ...) -> None: ...
 
 class StoredEvent(_message.Message):
-    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "files", "kind", "media_type", "name", "origin_seq", "paused", "question", "seq", "status", "step"]
+    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "files", "kind", "media_type", "name", "origin_seq", "paused", "position", "question", "seq", "status", "step"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
@@ -276,6 +291,7 @@ class StoredEvent(_message.Message):
     NAME_FIELD_NUMBER: _ClassVar[int]
     ORIGIN_SEQ_FIELD_NUMBER: _ClassVar[int]
     PAUSED_FIELD_NUMBER: _ClassVar[int]
+    POSITION_FIELD_NUMBER: _ClassVar[int]
     QUESTION_FIELD_NUMBER: _ClassVar[int]
     SEQ_FIELD_NUMBER: _ClassVar[int]
     STATUS_FIELD_NUMBER: _ClassVar[int]
@@ -292,11 +308,12 @@ class StoredEvent(_message.Message):
     name: str
     origin_seq: int
     paused: bool
+    position: _live_pb2.LivePosition
     question: Question
     seq: int
     status: TaskStatus
     step: str
-    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ...) -> None: ...
+    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ...) -> None: ...
 
 class TaskAssignment(_message.Message):
     __slots__ = ["assigned_at", "assigned_to", "attempt", "call", "checkpoint_key", "inherited", "launch_params", "metadata", "payload", "profile", "resume_session_id", "specifier", "status", "target_implementation", "task_class", "task_id", "task_type", "turn", "workspace"]
