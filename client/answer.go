@@ -53,6 +53,8 @@ type Answer struct {
 	child    *child // nil unless [Call.Call] or [Call.Relay] made the call
 	after    uint64 // the seq of AfterEvent
 	seq      uint64 // of the last event that was yielded
+	live     bool
+	position *aetherv1.LivePosition // of that event, if the answer is live
 	status   TaskStatus
 	text     strings.Builder
 	question atomic.Uint64
@@ -101,7 +103,7 @@ func (a *Answer) Events(ctx context.Context) iter.Seq2[AnswerEvent, error] {
 }
 
 func (a *Answer) note(e *AnswerEvent) {
-	a.seq, a.status = e.Seq, cmp.Or(e.Status, a.status)
+	a.seq, a.status = cmp.Or(e.Seq, a.seq), cmp.Or(e.Status, a.status)
 	if e.Kind == EventReset {
 		a.text.Reset()
 	}
@@ -166,7 +168,8 @@ func (a *Answer) Reply(ctx context.Context, text string) error {
 func (a *Answer) ReplyData(ctx context.Context, mediaType string, data []byte) error {
 	question := a.Question()
 	if question == 0 && a.after > 0 {
-		_, err := a.readEvents(ctx, a.after-1, func(e AnswerEvent) bool {
+		stored := &Answer{ID: a.ID, c: a.c, endUser: a.endUser}
+		_, err := stored.readEvents(ctx, a.after-1, func(e AnswerEvent) bool {
 			question = e.Question
 			return false
 		})

@@ -61,7 +61,7 @@ func (call *Call) callChild(ctx context.Context, to, text string, relay bool, op
 	}
 	a.child = &child{parent: call, id: a.ID, to: to, detached: link == aetherv1.CallParent_LINK_DETACHED}
 	if relay {
-		a.child = all.relay(a.child)
+		a.child, a.live = all.relay(a.child), false // a replay finds relayed events by their seq
 	}
 	return a, nil
 }

@@ -29,7 +29,7 @@ const (
 
 // AnswerEvent is one stored event of a call.
 type AnswerEvent struct {
-	// Seq counts from 1, without holes.
+	// Seq counts from 1, without holes. With [WithLiveOutput] it has holes, and can be 0.
 	Seq     uint64
 	Attempt int
 	Kind    EventKind

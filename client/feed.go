@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"strconv"
 	"strings"
@@ -96,9 +97,8 @@ func (l *link) unsubscribe(id string) {
 func (a *Answer) readEvents(ctx context.Context, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
 	for stopped := false; !stopped; {
 		end, err := a.subscribe(ctx, after, func(e *aetherv1.StoredEvent) bool {
-			if e.GetSeq() > after { // a retried subscription repeats events
-				after, stopped = e.GetSeq(), !yield(newEvent(e))
-			}
+			after, a.position = cmp.Or(e.GetSeq(), after), e.GetPosition()
+			stopped = !yield(newEvent(e))
 			return !stopped
 		})
 		switch {
@@ -117,9 +117,15 @@ func (a *Answer) readEvents(ctx context.Context, after uint64, yield func(Answer
 // session ended or yield stopped it.
 func (a *Answer) subscribe(ctx context.Context, after uint64, yield func(*aetherv1.StoredEvent) bool) (end *aetherv1.TaskEventBatch, err error) {
 	c := a.c
-	id := feedPrefix + strconv.FormatUint(c.requestSeq.Add(1), 36)
-	f := c.feeds.open(id)
+	var id string
+	var f *feed
 	var l *link
+	// Each try has a subscription of its own, so that no event arrives twice.
+	trying := func(on *link) {
+		c.feeds.close(id)
+		id = feedPrefix + strconv.FormatUint(c.requestSeq.Add(1), 36)
+		f, l = c.feeds.open(id), on
+	}
 	defer func() {
 		if c.feeds.close(id); end == nil && l != nil {
 			go l.unsubscribe(id)
@@ -129,10 +135,10 @@ func (a *Answer) subscribe(ctx context.Context, after uint64, yield func(*aether
 		frame: func(request string) *aetherv1.UpstreamMessage {
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: &aetherv1.SubscribeTaskEvents{
 				RequestId: request, SubscriptionId: id, TaskId: a.ID, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
-				MaxBytes: feedBytes, OmitTask: true, EndUser: a.endUser,
+				MaxBytes: feedBytes, OmitTask: true, EndUser: a.endUser, Live: a.live, Position: a.position,
 			}}}
 		},
-		trying: func(on *link) { l = on }, idempotent: always, patient: true, extension: callExtension(a.endUser != ""),
+		trying: trying, idempotent: always, patient: true, extension: callExtension(a.endUser != ""),
 	})
 	for err == nil {
 		select {

@@ -299,6 +299,8 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 		l.codec.spliced = nil
 	case *aetherv1.DownstreamMessage_TaskEventBatch:
 		l.eventBatch(f.TaskEventBatch, frame)
+	case *aetherv1.DownstreamMessage_ReaderJoined:
+		c.serving.readerJoined(f.ReaderJoined)
 	case *aetherv1.DownstreamMessage_TurnEnded:
 		c.serving.turnEnded(f.TurnEnded)
 	case *aetherv1.DownstreamMessage_RunningTasks:

@@ -207,6 +207,8 @@ func (c *Client) newCallRequest(ctx context.Context, to, text string, opts []Cal
 }
 
 func (c *Client) createCall(ctx context.Context, r *aetherv1.CreateTaskRequest, extension string) (*Answer, error) {
+	live := r.GetCall().GetSubscribe().GetLive()
+	r.Call.Subscribe = nil // the answer subscribes when it is read
 	frame, err := c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			r.RequestId = id
@@ -221,5 +223,5 @@ func (c *Client) createCall(ctx context.Context, r *aetherv1.CreateTaskRequest, 
 	if err != nil {
 		return nil, err
 	}
-	return &Answer{ID: frame.GetCreateTask().GetTaskId(), c: c, endUser: r.GetCall().GetEndUser()}, nil
+	return &Answer{ID: frame.GetCreateTask().GetTaskId(), c: c, live: live, endUser: r.GetCall().GetEndUser()}, nil
 }

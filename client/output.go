@@ -37,6 +37,8 @@ type output struct {
 	room     sync.Cond // the buffer has room, events are stored, or an error is set
 	events   []*aetherv1.StoredEvent
 	buffered int
+	live     liveWriter
+	flushing int                                // the callers of flush that wait
 	added    uint64                             // the number of events of the turn
 	partial  map[textStream][]byte              // the first bytes of an incomplete character
 	stored   map[string]*aetherv1.WrittenOutput // by name: what a replay still has to skip
@@ -141,6 +143,7 @@ func (o *output) join(step, child, name string, text []byte, limit int) *aetherv
 	}
 	last.Data = append(last.Data, text...)
 	o.buffered += len(text)
+	o.show(last, text)
 	return last
 }
 
@@ -216,11 +219,14 @@ func (o *output) endStep(step *stepOutput) (split bool) {
 func (o *output) flush() error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	o.flushing++
+	defer func() { o.flushing-- }()
 	for want := o.added; o.offset < want; o.room.Wait() {
 		if o.unsent != nil {
 			return o.unsent
 		}
 		signalOnce(o.urgent)
+		signalOnce(o.wake)
 	}
 	return nil
 }
@@ -249,6 +255,7 @@ func (o *output) add(e *aetherv1.StoredEvent) {
 	o.events = append(o.events, e)
 	o.added++
 	o.buffered += eventCost + len(e.GetData())
+	o.show(e, e.GetData())
 	signalOnce(o.wake)
 }
 
@@ -290,6 +297,7 @@ func (o *output) take() (events []*aetherv1.StoredEvent, due, more bool) {
 	}
 	events, due = slices.Clone(o.events[:n]), n > 0 || o.check
 	o.events, o.check = slices.Delete(o.events, 0, n), false
+	o.live.spent, o.live.outdated = 0, false
 	o.buffered -= size + n*eventCost
 	o.room.Broadcast()
 	return events, due, len(o.events) > 0
@@ -306,6 +314,7 @@ func (o *output) send(ctx context.Context, finish <-chan struct{}) (_ []*aetherv
 	}()
 	pace := time.NewTimer(0)
 	defer pace.Stop()
+	var last time.Time // when the last append began
 	for more := false; ; {
 		if !more {
 			select {
@@ -317,6 +326,7 @@ func (o *output) send(ctx context.Context, finish <-chan struct{}) (_ []*aetherv
 			case <-o.wake:
 			case <-finish:
 			}
+			o.linger(last.Add(liveInterval), finish)
 		}
 		finished := isClosed(finish)
 		events, due, remain := o.take()
@@ -328,6 +338,7 @@ func (o *output) send(ctx context.Context, finish <-chan struct{}) (_ []*aetherv
 			continue
 		}
 		pace.Reset(coalesceFor)
+		last = time.Now()
 		if err := o.append(ctx, events); err != nil {
 			return nil, err
 		}
@@ -344,7 +355,7 @@ func isClosed(c <-chan struct{}) bool {
 }
 
 func (o *output) append(ctx context.Context, events []*aetherv1.StoredEvent) error {
-	_, err := o.c.persist(ctx, query{
+	response, err := o.c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_AppendTaskEvents{AppendTaskEvents: &aetherv1.AppendTaskEvents{
 				RequestId: id, TaskId: o.task, Turn: o.turn, Offset: o.offset, Events: events,
@@ -357,6 +368,9 @@ func (o *output) append(ctx context.Context, events []*aetherv1.StoredEvent) err
 	}
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	if !o.live.outdated {
+		o.live.audience = response.GetAppendTaskEvents().GetAudience()
+	}
 	o.offset += uint64(len(events))
 	o.room.Broadcast()
 	return nil

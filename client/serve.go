@@ -61,6 +61,8 @@ type callServer struct {
 
 // serving is a client's part as a worker for calls.
 type serving struct {
+	pieces pieceQueue
+
 	announcing chan struct{} // a lock, so that no announcement overtakes a newer one
 
 	mu     sync.Mutex

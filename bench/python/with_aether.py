@@ -17,7 +17,7 @@ class Caller:
         self._client = client
 
     async def call(self, request: str) -> AsyncIterator[str]:
-        async for event in await self._client.call(_TARGET, request):
+        async for event in await self._client.call(_TARGET, request, live=True):
             if event.text:
                 yield event.text
 

@@ -153,6 +153,9 @@ func (l *applications) follow(p *process, t *tree) {
 	ctx, cancel := context.WithCancel(p.Context())
 	defer cancel()
 	options := []client.CallOption{client.WithCallKey(t.key), client.InConversation(t.conversation), client.WithCallAttempts(manyAttempts)}
+	if l.dice(p.Name+t.key+" live").IntN(2) == 0 {
+		options = append(options, client.WithLiveOutput())
+	}
 	if t.deadline > 0 {
 		options = append(options, client.WithCallDeadline(t.deadline))
 	}

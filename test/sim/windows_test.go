@@ -59,7 +59,8 @@ func (l *calls) follow(p *process, c *call, id string) bool {
 	d := l.dice(p.Name + c.key)
 	ctx, cancel := context.WithCancel(p.Context())
 	defer cancel()
-	answer, err := p.client.Attach(ctx, id)
+	options := oneOf(l.dice(p.Name+c.key+" live"), nil, []client.AttachOption{client.AttachLive()}, []client.AttachOption{client.AttachLive()})
+	answer, err := p.client.Attach(ctx, id, options...)
 	if err == nil && c.stopAfter > 0 {
 		p.spawn(func() {
 			if world.Sleep(ctx, c.stopAfter) {
@@ -67,9 +68,10 @@ func (l *calls) follow(p *process, c *call, id string) bool {
 			}
 		})
 	}
+	var shown shownText
 	for err == nil {
 		var text string
-		text, err = answer.Text(ctx)
+		text, err = l.readAnswer(ctx, p, answer, &shown, c.created)
 		if !p.Alive() {
 			return false
 		}

@@ -3,7 +3,7 @@ import type { Content } from "./content.js";
 import { encodeContent, textOf } from "./content.js";
 import { needsApps } from "./create.js";
 import { AetherError } from "./errors.js";
-import type { Feeds } from "./feeds.js";
+import type { Cursor, Feeds } from "./feeds.js";
 import type { TaskEventBatch } from "./gen/aether/v1/call_pb.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as Kind, TaskOperation_OpType as Op, TaskQuery_OpType as Query, TaskStatus } from "./gen/aether/v1/task_pb.js";
@@ -15,7 +15,7 @@ import type { Rpc } from "./rpc.js";
 
 /** One stored event of a call. */
 export interface AnswerEvent {
-  /** Counts from 1, without holes. */
+  /** Counts from 1, without holes. With the option `live` it has holes, and can be 0. */
   readonly seq: number;
   readonly attempt: number;
   /** At "reset", discard the earlier output. The output that remains valid follows again. A later gateway may add kinds. */
@@ -68,7 +68,7 @@ export function eventOf(e: StoredEvent): AnswerEvent {
  * one place at a time; `attach` makes further readers.
  */
 export class Answer implements AsyncIterable<AnswerEvent> {
-  #seq: bigint;
+  readonly #cursor: Cursor;
   #status: string = "";
   #text: string = "";
   #question: number = 0;
@@ -81,10 +81,10 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     readonly id: string,
     private readonly rpc: Rpc,
     private readonly feeds: Feeds,
-    { afterSeq = 0, endUser = "" }: { afterSeq?: number | undefined; endUser?: string } = {},
+    { afterSeq = 0, endUser = "", live = false }: { live?: boolean | undefined; afterSeq?: number | undefined; endUser?: string } = {},
   ) {
     if (!(Number.isSafeInteger(afterSeq) && afterSeq >= 0)) throw invalid(`afterSeq is ${afterSeq}`);
-    this.#seq = BigInt(afterSeq);
+    this.#cursor = { afterSeq: BigInt(afterSeq), live };
     this.#afterSeq = afterSeq;
     this.#endUser = endUser;
   }
@@ -110,13 +110,14 @@ export class Answer implements AsyncIterable<AnswerEvent> {
    * while the call sleeps. `signal` stops the reading with its reason; the call continues.
    */
   async *events(options: { signal?: AbortSignal } = {}): AsyncGenerator<AnswerEvent, void> {
-    for await (const batch of this.feeds.read(this.id, this.#endUser, () => this.#seq, options.signal)) {
+    for await (const batch of this.feeds.read(this.id, this.#endUser, () => this.#cursor, options.signal)) {
       for (const stored of batch.events) {
         options.signal?.throwIfAborted();
         const pending: Promise<void> | undefined = this.received(stored, batch);
         if (pending !== undefined) await pending;
         const e: AnswerEvent = eventOf(stored);
-        this.#seq = stored.seq;
+        this.#cursor.afterSeq = stored.seq || this.#cursor.afterSeq;
+        if (stored.position) this.#cursor.position = stored.position;
         this.#status = e.status || this.#status;
         this.#text = e.kind === "reset" ? "" : this.#text + e.text;
         this.#question = e.question ?? this.#question;
@@ -174,7 +175,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     signal?.addEventListener("abort", abort);
     try {
       signal?.throwIfAborted();
-      for await (const batch of this.feeds.read(this.id, this.#endUser, (): bigint => BigInt(this.#afterSeq - 1), reading.signal)) {
+      for await (const batch of this.feeds.read(this.id, this.#endUser, (): Cursor => ({ afterSeq: BigInt(this.#afterSeq - 1) }), reading.signal)) {
         if (batch.events[0]) return eventOf(batch.events[0]).question ?? 0;
       }
       return 0;

@@ -57,7 +57,7 @@ export class Children {
     const child: Child = this.#children.get(id) ?? { id, to, relayed: undefined, copied: stored !== undefined, detached, settled: false };
     if (relay) child.relayed ??= stored ?? 0n;
     this.#children.set(id, child);
-    return new ChildAnswer(run, child, options.endUser ?? "");
+    return new ChildAnswer(run, child, options.endUser ?? "", options.live);
   }
 
   /** Reads the relayed children to their end, and throws if one of them does not complete. */
@@ -73,8 +73,9 @@ class ChildAnswer extends Answer {
   readonly #run: Run;
   readonly #child: Child;
 
-  constructor(run: Run, child: Child, endUser: string) {
-    super(child.id, run.host.rpc, run.host.feeds, { endUser });
+  constructor(run: Run, child: Child, endUser: string, live: boolean = false) {
+    // A relay copies only stored events, which a replay finds by their seq.
+    super(child.id, run.host.rpc, run.host.feeds, { endUser, live: live && child.relayed === undefined });
     this.#run = run;
     this.#child = child;
   }

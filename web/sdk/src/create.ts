@@ -44,6 +44,8 @@ export interface AskOptions extends EndUserOptions {
   /** The id of a call of the same conversation. That call and all later ones are cancelled, and leave the conversation. */
   replaces?: string;
   priority?: Priority;
+  /** Yields text before it is stored, with `seq` 0. If it is never stored, a "reset" and the stored output follow. */
+  live?: boolean;
   /** The W3C trace context. A call that a handler makes inherits that of its parent. */
   traceparent?: string;
 }

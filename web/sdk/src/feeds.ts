@@ -3,6 +3,7 @@ import { AetherError } from "./errors.js";
 import { Waker } from "./events.js";
 import type { TaskEventBatch } from "./gen/aether/v1/call_pb.js";
 import { SubscribeTaskEvents_Until as Until, TaskEventBatch_End as End } from "./gen/aether/v1/call_pb.js";
+import type { LivePosition } from "./gen/aether/v1/live_pb.js";
 import { randomId } from "./ids.js";
 import type { Link } from "./link.js";
 import type { Rpc } from "./rpc.js";
@@ -11,6 +12,13 @@ import type { Rpc } from "./rpc.js";
 const feedBytes: bigint = 1n << 20n;
 /** Tells the SDK's subscriptions from those of raw frames. */
 const prefix: string = "sdk-";
+
+/** Where a subscription begins. */
+export interface Cursor {
+  afterSeq: bigint;
+  live?: boolean;
+  position?: LivePosition;
+}
 
 /** One subscription to task events. */
 interface Feed {
@@ -51,7 +59,7 @@ export class Feeds {
   }
 
   /** Yields the batches after `cursor()`, and subscribes again whenever a subscription ends. The reader stops it. */
-  async *read(taskId: string, endUser: string, cursor: () => bigint, signal: AbortSignal | undefined): AsyncGenerator<TaskEventBatch, void> {
+  async *read(taskId: string, endUser: string, cursor: () => Cursor, signal: AbortSignal | undefined): AsyncGenerator<TaskEventBatch, void> {
     for (;;) {
       const feed: Feed = await this.rpc.persist((options: CallOptions) => this.subscribe(taskId, endUser, cursor(), options), signal);
       // A released handler never resumes its loop, so the abort itself ends the subscription.
@@ -76,7 +84,7 @@ export class Feeds {
   }
 
   /** Each try has a subscription id of its own, so no batch arrives twice. */
-  private async subscribe(taskId: string, endUser: string, afterSeq: bigint, options: CallOptions): Promise<Feed> {
+  private async subscribe(taskId: string, endUser: string, cursor: Cursor, options: CallOptions): Promise<Feed> {
     const feed: Feed = { id: prefix + randomId(), batches: [], waker: new Waker() };
     const repeat = (link: Link): boolean => {
       feed.link = link;
@@ -84,7 +92,7 @@ export class Feeds {
     };
     this.#open.set(feed.id, feed);
     try {
-      const value = { subscriptionId: feed.id, taskId, endUser, afterSeq, until: Until.WAITING, maxBytes: feedBytes };
+      const value = { subscriptionId: feed.id, taskId, endUser, ...cursor, omitTask: true, until: Until.WAITING, maxBytes: feedBytes };
       await this.rpc.request({ case: "subscribeTaskEvents", value }, "subscribeTaskEvents", { ...options, repeat });
       return feed;
     } catch (e) {

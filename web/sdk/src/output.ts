@@ -5,12 +5,15 @@ import { deferred, Waker } from "./events.js";
 import type { WrittenOutput } from "./gen/aether/v1/application_pb.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as Kind } from "./gen/aether/v1/task_pb.js";
+import { LiveWriter } from "./live.js";
 import { invalid } from "./options.js";
 import type { Rpc } from "./rpc.js";
 import { byteLength, wellFormed } from "./text.js";
 
 /** The least time between two appends of a call that keeps up. */
 const coalesceMs: number = 50;
+/** The same while {@link LiveWriter.relaxed} holds. */
+const relaxedMs: number = 500;
 /** Beyond this many buffered bytes a write waits. */
 const maxBuffered: number = 1 << 20;
 /** The gateway's limit of events in one request. */
@@ -55,6 +58,8 @@ export class Output {
   #buffered: number = 0;
   #room: Deferred<void> | undefined; // set while the buffer is full
   #pause: AbortController | undefined;
+  #linger: AbortController | undefined; // ends the wait for relaxedMs
+  readonly #live: LiveWriter;
   #check: boolean = false;
   #closed: { reason: unknown } | undefined;
 
@@ -62,7 +67,9 @@ export class Output {
     private readonly rpc: Rpc,
     private readonly taskId: string,
     private readonly turn: bigint,
-  ) {}
+  ) {
+    this.#live = new LiveWriter(rpc, taskId, turn);
+  }
 
   /** Whether an output of a step ends inside a character. "" means the output outside steps, here and in the writes. */
   incomplete(step: string): boolean {
@@ -140,7 +147,13 @@ export class Output {
   /** Makes the sender ask the gateway whether the turn still holds. */
   recheck(): void {
     this.#check = true;
+    this.readerJoined();
     this.#waker.wake();
+  }
+
+  readerJoined(): void {
+    this.#live.forgetAudience();
+    this.#linger?.abort();
   }
 
   /** Rejects further writes, and lets {@link send} finish. */
@@ -180,10 +193,21 @@ export class Output {
       const paced: Promise<void> = sleep(this.rpc.clock, coalesceMs, this.#pause.signal);
       if (more) this.#pause.abort();
       const value = { taskId: this.taskId, turn: this.turn, offset: this.offset, events };
-      await this.rpc.request({ case: "appendTaskEvents", value }, "appendTaskEvents", { patient: true, signal });
+      this.#live.beginAppend();
+      const { audience } = await this.rpc.request({ case: "appendTaskEvents", value }, "appendTaskEvents", { patient: true, signal });
+      this.#live.endAppend(audience);
       this.offset += BigInt(events.length);
       await paced;
+      if (this.#live.relaxed && !this.#pause.signal.aborted) {
+        this.#linger = this.#pause;
+        await sleep(this.rpc.clock, relaxedMs - coalesceMs, this.#linger.signal);
+      }
     }
+  }
+
+  private show({ name, mediaType, content, size, originSeq }: Buffered, joined: boolean): void {
+    this.#live.add(name, typeof content === "string" && mediaType === "" && !originSeq ? content : undefined, size, joined);
+    if (!this.#live.relaxed) this.#linger?.abort();
   }
 
   /** Buffers an event. Text joins the text before it, if both have the same output and source and neither is repeated. */
@@ -195,11 +219,13 @@ export class Output {
         last.size += event.size;
         last.childSeq = event.childSeq;
         this.#buffered += event.size;
+        this.show(event, true);
         return;
       }
     }
     this.#events.push(event);
     this.#buffered += eventCost + event.size;
+    this.show(event, false);
     this.#waker.wake();
   }
 

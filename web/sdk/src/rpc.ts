@@ -8,6 +8,7 @@ import { appsExtension, callsExtension } from "./extensions.js";
 import type { TaskOperationSchema } from "./gen/aether/v1/task_pb.js";
 import { randomId } from "./ids.js";
 import type { Link } from "./link.js";
+import { Pieces } from "./live.js";
 import type { ResponseKind, ResponseOf } from "./responses.js";
 import { rejection, responseOf } from "./responses.js";
 import { diagnostic } from "./text.js";
@@ -37,6 +38,8 @@ export class Rpc {
   maxPayload: number = 1_000_000;
   /** The last session has the extension urn:aether:apps. */
   apps: boolean = false;
+  /** The live output of the last session. */
+  pieces: Pieces | undefined;
 
   constructor(
     readonly clock: Clock,
@@ -46,6 +49,7 @@ export class Rpc {
   /** A session has begun. */
   begin(link: Link): void {
     this.maxPayload = Number(link.ack.maxPayloadBytes) || this.maxPayload;
+    this.pieces = new Pieces(link);
     this.apps = link.supports(appsExtension);
   }
 
@@ -65,7 +69,7 @@ export class Rpc {
 
   /** Applies a task operation once. A rejection by the gateway has the detail `rejected`. */
   async operate(operation: Operation, o: RpcOptions): Promise<void> {
-    const frame: Frame = { case: "taskOp", value: { ...operation, operationId: randomId(), reason: diagnostic(operation.reason ?? "") } };
+    const frame: Frame = { case: "taskOp", value: { ...operation, operationId: randomId(), omitTask: true, reason: diagnostic(operation.reason ?? "") } };
     const send = async (options: CallOptions): Promise<void> => {
       const { success, error } = await this.request(frame, "taskOp", options);
       if (!success) throw rejection(error);

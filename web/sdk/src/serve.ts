@@ -142,6 +142,10 @@ export class Serving {
     if (held && held.assignment.turn <= turn) held.end(turnEnded());
   }
 
+  readerJoined(taskId: string): void {
+    this.#latest.get(taskId)?.run.output.readerJoined();
+  }
+
   releaseCall({ taskId, turn }: ReleaseCall): void {
     const held: Turn | undefined = this.#latest.get(taskId);
     if (held?.assignment.turn === turn) held.run.releaseSlot();

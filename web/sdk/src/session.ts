@@ -446,9 +446,9 @@ export class Session {
    * Returns the answer of an earlier call. ERR_NOT_FOUND if it does not exist or belongs to another principal. The answer
    * begins with its first event, or after the event `afterSeq`; reading throws ERR_OUT_OF_RANGE if that is beyond the end.
    */
-  async attach(taskId: string, options: EndUserOptions & { afterSeq?: number } = {}): Promise<Answer> {
+  async attach(taskId: string, options: EndUserOptions & Pick<AskOptions, "live"> & { afterSeq?: number } = {}): Promise<Answer> {
     const endUser = endUserOf(options);
-    const answer = new Answer(taskId, this.#rpc, this.#feeds, { afterSeq: options.afterSeq, endUser });
+    const answer = new Answer(taskId, this.#rpc, this.#feeds, { afterSeq: options.afterSeq, live: options.live, endUser });
     if (endUser && !this.#rpc.apps) throw unsupported(appsExtension);
     const { task } = await this.taskQuery({ op: TaskQuery_OpType.GET, taskId }, options);
     if (endUser && task?.endUser !== endUser) throw new AetherError("ERR_NOT_FOUND", `there is no task ${taskId}`);
@@ -505,7 +505,7 @@ export class Session {
   async call(first: string | Frame, second?: Content | CallOptions, options: AskOptions = {}): Promise<Answer | DownstreamMessage[]> {
     if (typeof first !== "string") return this.execute(first, second as CallOptions | undefined);
     const id = await createCall(this.#rpc, first, second as Content, options, this.#serving.parent());
-    return new Answer(id, this.#rpc, this.#feeds, { endUser: endUserOf(options) });
+    return new Answer(id, this.#rpc, this.#feeds, { live: options.live, endUser: endUserOf(options) });
   }
 
   private execute(frame: Frame, options: CallOptions = {}): Promise<DownstreamMessage[]> {
@@ -578,6 +578,8 @@ export class Session {
         return this.#emitter.emit("frame", frame);
       case "turnEnded":
         return this.#serving.turnEnded(payload.value);
+      case "readerJoined":
+        return this.#serving.readerJoined(payload.value.taskId);
       case "releaseCall":
         return this.#serving.releaseCall(payload.value);
       case "runningTasks":

@@ -2,7 +2,8 @@
 
 import contextlib
 import io
-import uuid
+import os
+import time
 from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping
 from typing import Literal, TypeAlias, TypedDict
 
@@ -11,7 +12,7 @@ from . import _hold, _trace
 from . import proto as pb
 from ._connection import Connection
 from ._event import Content, Event, decode_value, encode_content
-from ._feeds import Feeds
+from ._feeds import Feeds, position_after
 from ._query import query
 from ._session import APPS, CALLS
 from ._taskinfo import MAX_ATTEMPTS, TaskInfo, TaskStatus
@@ -60,19 +61,27 @@ class CallOptions(TypedDict, total=False):
     """The person for whom a service calls. It gives no rights."""
     priority: Priority | None
     """Orders queued calls. That of a user orders only the user's own calls."""
+    live: bool
+    """Yields text before it is stored, with `seq` 0. If it is never stored, a `reset` follows."""
     traceparent: str
     """The W3C trace context. The default is OpenTelemetry's current span, then the parent's."""
 
 
-async def make_call(connection: Connection, to: str, content: Content, options: CallOptions) -> str:
-    """Stores a call, and returns its id. In a handler of the same client it names the parent."""
+async def make_call(
+    connection: Connection, feeds: Feeds, to: str, content: Content, options: CallOptions
+) -> "Answer":
+    """Stores a call. In a handler of the same client it names the parent."""
     request = build_call(connection, to, content, options)
-    request.idempotency_key = request.idempotency_key or str(uuid.uuid4())
+    request.idempotency_key = request.idempotency_key or _new_id()
     hold = _hold.current.get()
     if hold is not None and hold.connection is connection and not (hold.lost or hold.returned):
         request.call.parent.task_id, request.call.parent.turn = hold.call_id, hold.turn
     uses_apps = any(map(options.get, _APPS_OPTIONS))
-    return await create_call(connection, request, APPS if uses_apps else CALLS)
+    live = bool(options.get("live"))
+    call_id, early = await feeds.create(request, APPS if uses_apps else CALLS, live=live)
+    answer = Answer(connection, feeds, call_id, 0, options.get("end_user", ""), live=live)
+    answer._early = early
+    return answer
 
 
 def build_call(
@@ -125,18 +134,16 @@ def _set_apps_options(call: pb.CallRequest, options: CallOptions) -> None:
         call.traceparent = check.text("traceparent", traceparent, check.MAX_NAME)
 
 
-async def create_call(connection: Connection, request: pb.CreateTaskRequest, requires: str) -> str:
-    response: pb.CreateTaskResponse = await query(
-        connection, pb.UpstreamMessage(create_task=request), idempotent=True, requires=requires
-    )
-    return response.task_id
+def _new_id() -> str:
+    """Returns a unique id. Rising ones are cheaper to index."""
+    return f"{time.time_ns():x}{os.urandom(10).hex()}"
 
 
 async def operate(
     connection: Connection, operation: pb.TaskOperation, *, patient: bool = False
 ) -> None:
     """Applies an operation to a call exactly once."""
-    operation.operation_id = str(uuid.uuid4())
+    operation.operation_id, operation.omit_task = _new_id(), True
     frame = pb.UpstreamMessage(task_op=operation)
     requires = APPS if operation.end_user else CALLS
     await query(connection, frame, idempotent=True, requires=requires, patient=patient)
@@ -178,7 +185,14 @@ class Answer:
     """Gets each event before the reader does."""
 
     def __init__(
-        self, connection: Connection, feeds: Feeds, call_id: str, after: int = 0, end_user: str = ""
+        self,
+        connection: Connection,
+        feeds: Feeds,
+        call_id: str,
+        after: int = 0,
+        end_user: str = "",
+        *,
+        live: bool = False,
     ) -> None:
         self.id = call_id
         self.status: TaskStatus | None = None
@@ -187,19 +201,29 @@ class Answer:
         self._feeds = feeds
         self._end_user = end_user
         self._after = self._seq = after
+        self._position = pb.LivePosition(seq=after) if live else None
+        self._early = ""
+        self._taken = 0
         self._text = io.StringIO(newline="")
 
     def __repr__(self) -> str:
         return f"<Answer {self.id}>"
 
     async def __aiter__(self) -> AsyncGenerator[Event, None]:
-        async with contextlib.aclosing(self._batches()) as batches:
-            async for batch in batches:
-                for stored in batch.events:
-                    if self._observe is not None:
-                        await self._observe(stored)
-                    if stored.seq > self._seq:  # Another iteration may have taken it.
-                        yield self._take(Event._decode(stored))
+        # Another iteration may take events. Live ones have no seq, so this one then starts again.
+        overtaken = True
+        while overtaken:
+            taken = self._taken
+            async with contextlib.aclosing(self._batches()) as batches:
+                async for batch in batches:
+                    for stored in batch.events:
+                        if self._observe is not None:
+                            await self._observe(stored)
+                        if taken == self._taken if self._position else stored.seq > self._seq:
+                            taken += 1
+                            yield self._take(stored)
+                    if overtaken := self._position is not None and taken != self._taken:
+                        break
         if error := self._outcome(Event._decode(batch.status)):
             raise error
 
@@ -253,7 +277,9 @@ class Answer:
         return TaskInfo._decode((await query(self._connection, frame, idempotent=True)).task)
 
     def _batches(self) -> AsyncGenerator[pb.TaskEventBatch, None]:
-        return self._feeds.read(self.id, self._seq, end_user=self._end_user)
+        return self._feeds.read(
+            self.id, self._seq, end_user=self._end_user, position=self._position, early=self._early
+        )
 
     def _outcome(self, last: Event) -> AetherError | None:
         """Returns the exception that ends an iteration at a status."""
@@ -280,8 +306,11 @@ class Answer:
                         return Event._decode(batch.events[0]).question
         return 0
 
-    def _take(self, event: Event) -> Event:
-        self._seq = event.seq
+    def _take(self, stored: pb.StoredEvent) -> Event:
+        event = Event._decode(stored)
+        self._seq = event.seq or self._seq
+        self._position = self._position and position_after(stored)
+        self._taken += 1
         self.status = event.status or self.status
         self.question = event.question or self.question
         if event.kind == "reset":

@@ -6,7 +6,7 @@ import hashlib
 from collections.abc import AsyncGenerator
 
 from . import proto as pb
-from ._answer import Answer, CallOptions, build_call, create_call
+from ._answer import Answer, CallOptions, build_call
 from ._event import Content, Event
 from ._feeds import Feeds
 from ._hold import Hold
@@ -46,11 +46,11 @@ class Children:
         parent.link = pb.CallParent.LINK_DETACHED if detached else pb.CallParent.LINK_CHILD
         self._ordinals[same] += 1
         try:
-            child_id = await create_call(hold.connection, request, APPS)
+            child_id, _ = await self.feeds.create(request, APPS, live=False)
         except TurnEnded:
             await hold.lose_now()
             raise
-        answer = ChildAnswer(self, child_id, to, relay=relay)
+        answer = ChildAnswer(self, child_id, to, relay=relay, live=bool(options.get("live")))
         if relay and not detached:
             self._relaying.append(answer)
         return answer
@@ -73,8 +73,11 @@ class Children:
 class ChildAnswer(Answer):
     """The answer of a child. After its parent's handler has returned, it is like any other."""
 
-    def __init__(self, children: Children, call_id: str, to: str, *, relay: bool) -> None:
-        super().__init__(children.hold.connection, children.feeds, call_id)
+    def __init__(
+        self, children: Children, call_id: str, to: str, *, relay: bool, live: bool
+    ) -> None:
+        # A relay copies only stored events, which it finds again by their seq.
+        super().__init__(children.hold.connection, children.feeds, call_id, live=live and not relay)
         self._children = children
         self._hold = children.hold
         self._to = to

@@ -173,13 +173,14 @@ class Client:
         launches it if its implementation is registered. Only `Answer.cancel` or a `deadline` stops
         it. In a handler it inherits the user and the trace context; `Call.call` makes a child.
         """
-        call_id = await make_call(self._connection, to, content, options)
-        return Answer(self._connection, self._feeds, call_id, 0, options.get("end_user", ""))
+        return await make_call(self._connection, self._feeds, to, content, options)
 
-    async def attach(self, call_id: str, *, after: int = 0, end_user: str = "") -> Answer:
+    async def attach(
+        self, call_id: str, *, after: int = 0, end_user: str = "", live: bool = False
+    ) -> Answer:
         """Returns the answer of an earlier call, from the event after the `seq` in `after`.
 
-        With `end_user`, the call of another end user is `NotFound`.
+        With `end_user`, the call of another end user is `NotFound`. `live` is as for `call`.
         """
         check.integer("after", after, 0, check.MAX_INT64)
         if check.text("end_user", end_user, check.MAX_NAME):
@@ -188,7 +189,7 @@ class Client:
                 pass
         else:
             await self.tasks.get(call_id)
-        return Answer(self._connection, self._feeds, call_id, after, end_user)
+        return Answer(self._connection, self._feeds, call_id, after, end_user, live=live)
 
     def questions(self, *, workspace: str = "", end_user: str = "") -> AsyncIterator[Question]:
         """Iterates over the open questions that this principal may answer, newest call first."""

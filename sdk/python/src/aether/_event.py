@@ -34,7 +34,7 @@ class Event:
     """One stored event of a call.
 
     Attributes:
-        seq: Counts from 1, without holes.
+        seq: Counts from 1, without holes. With `live=True` it has holes, and can be 0.
         kind: `reset` voids all earlier output. The output that remains valid follows again.
         text: The next piece of the main output. It is empty for all other events.
         name: The output that the event belongs to; empty for the main output.

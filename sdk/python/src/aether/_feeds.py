@@ -9,24 +9,41 @@ from . import _fork, _status
 from . import proto as pb
 from ._connection import Connection, Part
 from ._link import Link
-from ._query import ask, query_backoff, require
-from ._session import APPS, CALLS
+from ._query import ask, query, query_backoff, require
+from ._session import APPS, CALLS, LIVE
 from .errors import AetherError, UnknownOutcome
 
 WINDOW = 1 << 20
 """The bytes of events per subscription. It bounds the memory of a slow reader."""
 
+_MAX_EARLY = 256
+"""With this many subscriptions, a new call gets none before it is read."""
+
+_EARLY_WINDOW = 64 << 10
+_KEEP_EARLY = 0.5
+"""The seconds for which the subscription of a new call waits for its reader, at least."""
+
 _Batch = pb.TaskEventBatch
+_LAST = (_Batch.END_TERMINAL, _Batch.END_WAITING, _Batch.END_STORED)
+_ERROR = _Batch.END_ERROR
 _Subscribe = pb.SubscribeTaskEvents
 
 
 class _Feed:
     """The received batches of one subscription."""
 
-    def __init__(self) -> None:
+    def __init__(self, link: Link, subscription_id: str) -> None:
+        self.link = link
+        self.id = subscription_id
         self.batches: collections.deque[pb.TaskEventBatch] = collections.deque()
         self.open = True
         self.changed = asyncio.Event()
+
+    @property
+    def outdated(self) -> bool:
+        """Whether it has ended at a status that a reply or a retry may have changed since."""
+        final = self.batches and self.batches[-1].status.status == pb.TASK_STATUS_COMPLETED
+        return not self.open and not final
 
     async def next(self) -> pb.TaskEventBatch | None:
         """Returns the next batch, or None if the session ended before it."""
@@ -44,40 +61,76 @@ class Feeds(Part):
         self._connection = connection
         self._ids = itertools.count(1)
         self._feeds: dict[str, _Feed] = {}
+        self._early: dict[str, _Feed] = {}
+        """The subscriptions that began with their calls and have no reader yet."""
+        self._expiring = False
         connection.routes["task_event_batch"] = self._on_batch
 
+    async def create(
+        self, request: pb.CreateTaskRequest, requires: str, *, live: bool
+    ) -> tuple[str, str]:
+        """Stores a call and subscribes to it. Returns its id, and `early` for `read`."""
+        frame = pb.UpstreamMessage(create_task=request)
+        link, feed, subscribed = self._connection.link, None, False
+        # To the gateway, a subscription to a linked call means that its parent waits.
+        allowed = len(self._feeds) < _MAX_EARLY and not request.call.HasField("parent")
+        if allowed and link and link.supports(LIVE):
+            feed = self._open(link)
+            wanted = frame.create_task.call.subscribe
+            wanted.subscription_id, wanted.max_bytes, wanted.live = feed.id, _EARLY_WINDOW, live
+        try:
+            response = await query(self._connection, frame, idempotent=True, requires=requires)
+            subscribed = response.subscribed and link is self._connection.link
+        finally:
+            if feed and not subscribed:
+                self._close(feed)
+        if not feed or not subscribed:
+            return response.task_id, ""
+        self._early[feed.id] = feed
+        if not self._expiring:
+            self._expire([])
+        return response.task_id, feed.id
+
     async def read(
-        self, task_id: str, after: int, *, end_user: str = "", outline: bool = False
+        self,
+        task_id: str,
+        after: int,
+        *,
+        end_user: str = "",
+        outline: bool = False,
+        position: pb.LivePosition | None = None,
+        early: str = "",
     ) -> AsyncGenerator[pb.TaskEventBatch, None]:
         """Yields the batches after an event, once each. The last has the call's `status`.
 
         Args:
             outline: Yield only the events that are already stored, without the output.
+            position: Makes the reader live, from there.
+            early: The subscription from `create`. Only the first reader gets it.
         """
         backoff = query_backoff()
+        feed = self._early.pop(early, None)
+        if feed and feed.outdated:
+            self._close(feed)
+            feed = None
         while True:
-            link = await self._connection.usable_link()
-            require(link, APPS if end_user else CALLS)
-            request = _Subscribe(
-                subscription_id=str(next(self._ids)),
-                task_id=task_id,
-                after_seq=after,
-                until=_Subscribe.UNTIL_STORED if outline else _Subscribe.UNTIL_WAITING,
-                skip_output=outline,
-                end_user=end_user,
-                max_bytes=WINDOW,
-            )
-            feed = self._feeds[request.subscription_id] = _Feed()
+            subscribed = feed is not None
+            if feed is None:
+                link = await self._connection.usable_link()
+                require(link, APPS if end_user else CALLS)
+                feed = self._open(link)
             try:
-                await ask(link, pb.UpstreamMessage(subscribe_task_events=request))
+                if not subscribed:
+                    await _subscribe(feed, task_id, after, end_user, outline, position)
                 while (batch := await feed.next()) is not None:
-                    if batch.events:
-                        after = batch.events[-1].seq
+                    if events := batch.events:
+                        after = events[-1].seq
+                        position = position and position_after(events[-1])
                         backoff.reset()
                     yield batch
-                    if batch.end in (_Batch.END_TERMINAL, _Batch.END_WAITING, _Batch.END_STORED):
+                    if (end := batch.end) in _LAST:
                         return
-                    if batch.end == _Batch.END_ERROR:
+                    if end == _ERROR:
                         raise _status.from_code(batch.error_code, batch.error_message)
             except UnknownOutcome:
                 continue
@@ -86,9 +139,26 @@ class Feeds(Part):
                     raise
                 await asyncio.sleep(backoff.next(error.retry_after))
             finally:
-                del self._feeds[request.subscription_id]
-                if feed.open:
-                    _unsubscribe(link, request.subscription_id)
+                self._close(feed)
+                feed = None
+
+    def _open(self, link: Link) -> _Feed:
+        feed = _Feed(link, str(next(self._ids)))
+        self._feeds[feed.id] = feed
+        return feed
+
+    def _close(self, feed: _Feed) -> None:
+        del self._feeds[feed.id]
+        if feed.open:
+            _unsubscribe(self._connection.link or feed.link, feed.id)
+
+    def _expire(self, waiting: list[str]) -> None:
+        for early in waiting:
+            if feed := self._early.pop(early, None):
+                self._close(feed)
+        self._expiring = bool(self._early)
+        if self._expiring:
+            self._connection.loop.call_later(_KEEP_EARLY, self._expire, list(self._early))
 
     def detach(self) -> None:
         for feed in self._feeds.values():
@@ -102,6 +172,34 @@ class Feeds(Part):
             feed.changed.set()
         elif not batch.end:  # The first unsubscribe may have overtaken its subscription.
             _unsubscribe(link, batch.subscription_id)
+
+
+def position_after(event: pb.StoredEvent) -> pb.LivePosition:
+    """Returns a live reader's position. A gateway without live output sends none."""
+    return event.position if event.HasField("position") else pb.LivePosition(seq=event.seq)
+
+
+async def _subscribe(
+    feed: _Feed,
+    task_id: str,
+    after: int,
+    end_user: str,
+    outline: bool,
+    position: pb.LivePosition | None,
+) -> None:
+    request = _Subscribe(
+        subscription_id=feed.id,
+        task_id=task_id,
+        after_seq=after,
+        until=_Subscribe.UNTIL_STORED if outline else _Subscribe.UNTIL_WAITING,
+        skip_output=outline,
+        omit_task=True,
+        end_user=end_user,
+        max_bytes=WINDOW,
+        live=position is not None,
+        position=position,
+    )
+    await ask(feed.link, pb.UpstreamMessage(subscribe_task_events=request))
 
 
 def _unsubscribe(link: Link, subscription_id: str) -> None:

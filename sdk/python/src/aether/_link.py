@@ -25,6 +25,7 @@ log = logging.getLogger("aether")
 
 _METHOD = "/aether.v1.AetherGateway/Connect"
 _MISSED_HEARTBEATS = 3
+_MAX_PIECES = 32
 _DRAIN_TIMEOUT = 30.0
 """How long the client listens to a draining gateway that named no time."""
 
@@ -71,11 +72,12 @@ class Link:
         self._half_close = False
         self._return_at = 0.0
         self._tasks: set[asyncio.Task[None]] = set()
-        # Both are bounded by the callers that wait.
+        # All three are bounded by the callers that wait.
         self._outbox: collections.deque[tuple[bytes, asyncio.Future[Any] | None]] = (
             collections.deque()
         )
         self._responses: dict[str, asyncio.Future[Any]] = {}
+        self._live: list[pb.UpstreamMessage] = []
 
     @classmethod
     async def open(
@@ -173,6 +175,13 @@ class Link:
             self._outbox.append((_batch.encode(frame), None))
             self._wake.set()
 
+    def live_output(self) -> pb.LiveOutput:
+        """Returns the frame for one more piece. It goes before the queued requests."""
+        if not self._live or len(self._live[-1].live_output.pieces) == _MAX_PIECES:
+            self._live.append(pb.UpstreamMessage())
+            self._wake.set()
+        return self._live[-1].live_output
+
     async def write(self, frame: pb.UpstreamMessage) -> None:
         """Queues a frame, and waits until the writer has taken it."""
         encoded = _batch.encode(frame)
@@ -269,6 +278,8 @@ class Link:
         while True:
             self._wake.clear()
             frames = owner.outgoing(self)
+            frames += [frame.SerializeToString() for frame in self._live]
+            self._live.clear()
             for _ in range(min(len(self._outbox), _batch.MAX_FRAMES)):
                 encoded, taken = self._outbox.popleft()
                 frames.append(encoded)

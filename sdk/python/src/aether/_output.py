@@ -5,16 +5,15 @@ import codecs
 import collections
 import contextlib
 import dataclasses
+import math
 from collections.abc import Iterable, Iterator
 
 from . import _fork
 from . import proto as pb
 from ._connection import Connection
+from ._live import INTERVAL, LiveWriter
 from ._query import query
 from .errors import AetherError, InvalidArgument, TurnEnded
-
-INTERVAL = 0.05
-"""The least time between two appends, unless a batch is full. The first append is immediate."""
 
 _MAX_EVENTS = 256
 _MAX_BATCH = 256 << 10
@@ -65,6 +64,8 @@ class Characters:
     def complete(self, name: str, text: str | bytes) -> bytes:
         """Returns the whole characters as UTF-8. Invalid text changes nothing."""
         before = self._rest.get(name)
+        if before is None and isinstance(text, str) and text.isascii():
+            return text.encode()
         rest: bytes | str
         try:
             if isinstance(text, bytes) and not isinstance(before, str):
@@ -120,7 +121,10 @@ class Output:
         self._paused = False
         self._closed: AetherError | asyncio.CancelledError | None = None
         self._work = asyncio.Event()
-        self._urgent = asyncio.Event()
+        self._live = LiveWriter(connection, task_id, turn)
+        self._urgent = False
+        self._due = asyncio.Event()
+        """Wakes a pump that waits for its interval."""
         self._changed = asyncio.Event()
 
     def restore(self, written: Iterable[pb.WrittenOutput]) -> None:
@@ -171,7 +175,7 @@ class Output:
         added = self._added
         while self.offset < added and not self._closed:
             if self._pieces:
-                self._urgent.set()
+                self._hurry()
             self._changed.clear()
             await self._changed.wait()
         self._check_open()
@@ -189,35 +193,49 @@ class Output:
     def recheck(self) -> None:
         """Asks whether the turn still runs, because its end may have been lost with a session."""
         self._work.set()
+        self.reader_joined()
+
+    def reader_joined(self) -> None:
+        self._live.forget_audience()
+        self._due.set()
 
     def close(self, reason: AetherError | asyncio.CancelledError | None = None) -> None:
         """Rejects further writes with the first reason, and makes `pump` return."""
         self._closed = self._closed or reason or TurnEnded("the handler has returned")
-        for event in (self._work, self._urgent, self._changed):
-            event.set()
+        self._hurry()
+        self._work.set()
+        self._changed.set()
 
     async def pump(self) -> list[pb.StoredEvent]:
         """Appends output until `close`. Returns the last batch, for the turn's last operation."""
+        loop, last = self._connection.loop, -math.inf
         while True:
             await self._work.wait()
+            while not self._urgent and (due := last + self._live.interval) > loop.time():
+                self._due.clear()
+                timer = loop.call_at(due, self._due.set)
+                await self._due.wait()
+                timer.cancel()
             batch = self._take()
             if self._closed and not self._pieces:
                 return batch
             if not self._closed and not self._pieces:
                 self._work.clear()
-                self._urgent.clear()
-            due = asyncio.get_running_loop().time() + INTERVAL
+                self._urgent = False
+            last = loop.time()
             await self._append(batch)
-            with contextlib.suppress(TimeoutError):
-                async with asyncio.timeout_at(due):
-                    await self._urgent.wait()
+
+    def _hurry(self) -> None:
+        self._urgent = True
+        self._due.set()
 
     async def _append(self, events: list[pb.StoredEvent]) -> None:
         request = pb.AppendTaskEvents(
             task_id=self._task_id, turn=self._turn, offset=self.offset, events=events
         )
         frame = pb.UpstreamMessage(append_task_events=request)
-        await query(self._connection, frame, idempotent=True, patient=True)
+        self._live.begin_append()
+        self._live.end_append(await query(self._connection, frame, idempotent=True, patient=True))
         self.offset += len(events)
         self._changed.set()
 
@@ -246,9 +264,14 @@ class Output:
             self._pieces.append(piece)
             self._added += 1
         self._size += len(piece.data)
+        relaxed = self._live.interval > INTERVAL
+        plain = not piece.media_type and not piece.origin_seq
+        self._live.add(piece.name, piece.data, joined=self._pieces[-1] is last, plain=plain)
+        if relaxed and self._live.interval == INTERVAL:
+            self._due.set()
         self._work.set()
         if self._full:
-            self._urgent.set()
+            self._hurry()
 
     def _take(self) -> list[pb.StoredEvent]:
         batch: list[pb.StoredEvent] = []

@@ -50,6 +50,7 @@ class Server(Part):
         self._latest: dict[str, Turn] = {}
         self._stopped = False
         connection.routes["turn_ended"] = self._on_turn_ended
+        connection.routes["reader_joined"] = self._on_reader_joined
         connection.routes["release_call"] = self._on_release_call
 
     def serve(self, service: Service) -> None:
@@ -105,6 +106,10 @@ class Server(Part):
         turn = self._latest.get(frame.task_id)
         if turn is not None and turn.number <= frame.turn:
             turn.end()
+
+    def _on_reader_joined(self, link: Link, frame: pb.ReaderJoined) -> None:
+        if turn := self._latest.get(frame.task_id):
+            turn.output.reader_joined()
 
     def _on_release_call(self, link: Link, frame: pb.ReleaseCall) -> None:
         turn = self._latest.get(frame.task_id)

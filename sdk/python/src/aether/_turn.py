@@ -163,6 +163,7 @@ class Turn:
         _hold.current.set(self._hold)
         try:
             await self._invoke(handler)
+            self.output.close()  # Before the pump wakes, so that a short answer ends in one frame.
             outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
         except BaseException as error:
             if self._connection.is_interruption(error):

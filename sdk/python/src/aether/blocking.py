@@ -200,8 +200,12 @@ class Client(View[_client.Client]):
     def call(self, to: str, content: Content, **options: Unpack[_answer.CallOptions]) -> Answer:
         return Answer(self._bridge.wait(self._target.call(to, content, **options)), self._bridge)
 
-    def attach(self, call_id: str, *, after: int = 0, end_user: str = "") -> Answer:
-        answer = self._bridge.wait(self._target.attach(call_id, after=after, end_user=end_user))
+    def attach(
+        self, call_id: str, *, after: int = 0, end_user: str = "", live: bool = False
+    ) -> Answer:
+        answer = self._bridge.wait(
+            self._target.attach(call_id, after=after, end_user=end_user, live=live)
+        )
         return Answer(answer, self._bridge)
 
     def questions(self, *, workspace: str = "", end_user: str = "") -> Iterator[Question]:

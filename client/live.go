@@ -1,0 +1,121 @@
+package client
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+// WithLiveOutput makes the answer yield text before it is stored, with Seq 0. If such text is never
+// stored, an EventReset and the stored output follow. [Call.Relay] ignores it.
+func WithLiveOutput() CallOption {
+	return func(r *aetherv1.CreateTaskRequest) { r.Call.Subscribe = &aetherv1.CallSubscription{Live: true} }
+}
+
+// AttachLive is [WithLiveOutput] for [Client.Attach].
+func AttachLive() AttachOption { return func(a *Answer) { a.live = true } }
+
+const (
+	// liveInterval replaces coalesceFor while all readers are live and have got the buffered output.
+	liveInterval = 500 * time.Millisecond
+	// liveBudget bounds the bytes of a turn's pieces between two appends, with pieceCost for each. A
+	// faster writer's text waits for the next append.
+	liveBudget = 16 << 10
+	pieceCost  = 128
+	// maxPieces bounds the pieces of one frame.
+	maxPieces = 32
+)
+
+// liveWriter is the state of a turn's live output. The output's lock guards it.
+type liveWriter struct {
+	audience  aetherv1.Audience
+	outdated  bool   // a reader has joined since the last append began
+	spent     int    // of liveBudget; it is beyond that if some buffered output was not sent
+	lastBytes uint64 // of the turn's last event
+}
+
+// show sends live readers the data that has just become the end of the last event. The lock is held.
+func (o *output) show(e *aetherv1.StoredEvent, data []byte) {
+	w, previous := &o.live, o.live.lastBytes
+	w.lastBytes, w.spent = uint64(len(e.GetData())), w.spent+pieceCost+len(data)
+	plain := e.GetKind() == aetherv1.StoredEvent_KIND_TEXT && e.GetMediaType() == "" && e.GetOriginSeq() == 0
+	if plain && w.audience != aetherv1.Audience_AUDIENCE_STORED && w.spent <= liveBudget {
+		o.c.serving.pieces.put(o.c, &aetherv1.LivePiece{
+			TaskId: o.task, Turn: o.turn, Event: o.added, Offset: w.lastBytes - uint64(len(data)), PreviousBytes: previous, Name: e.GetName(), Text: data,
+		})
+		return
+	}
+	w.spent = liveBudget + 1
+	signalOnce(o.wake)
+}
+
+// relaxed reports whether the next append can wait for liveInterval.
+func (o *output) relaxed() bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	awaited := o.flushing > 0 || o.check
+	return o.live.audience == aetherv1.Audience_AUDIENCE_LIVE && o.live.spent <= liveBudget && !awaited
+}
+
+// linger delays an append until a time, as long as no reader needs it.
+func (o *output) linger(until time.Time, finish <-chan struct{}) {
+	for o.relaxed() {
+		select {
+		case <-o.wake:
+		case <-time.After(time.Until(until)):
+			return
+		case <-finish:
+			return
+		}
+	}
+}
+
+func (sv *serving) readerJoined(r *aetherv1.ReaderJoined) {
+	sv.mu.Lock()
+	defer sv.mu.Unlock()
+	if t := sv.latest[r.GetTaskId()]; t != nil {
+		o := t.call.out
+		o.mu.Lock()
+		defer o.mu.Unlock()
+		o.live.audience, o.live.outdated = aetherv1.Audience_AUDIENCE_UNSPECIFIED, true
+		signalOnce(o.wake)
+	}
+}
+
+// pieceQueue batches the pieces of all turns, whose budgets bound it. Its goroutine runs only while
+// pieces are queued.
+type pieceQueue struct {
+	mu      sync.Mutex
+	pieces  []*aetherv1.LivePiece
+	sending bool
+}
+
+func (q *pieceQueue) put(c *Client, p *aetherv1.LivePiece) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if q.pieces = append(q.pieces, p); !q.sending {
+		q.sending = true
+		go q.send(c)
+	}
+}
+
+func (q *pieceQueue) take() []*aetherv1.LivePiece {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	pieces := q.pieces
+	q.pieces, q.sending = nil, len(pieces) > 0
+	return pieces
+}
+
+func (q *pieceQueue) send(c *Client) {
+	for all := q.take(); len(all) > 0; all = q.take() {
+		for pieces := range slices.Chunk(all, maxPieces) {
+			if l, err := c.connected(); err == nil && l.supports(extensionLive) {
+				payload := &aetherv1.UpstreamMessage_LiveOutput{LiveOutput: &aetherv1.LiveOutput{Pieces: pieces}}
+				_ = l.postFrame(l.ctx, &aetherv1.UpstreamMessage{Payload: payload}) // the text follows in an append
+			}
+		}
+	}
+}
