@@ -95,7 +95,7 @@ func (c *callCmd) Run(p *program) error {
 		defer cancelClosing()
 		_ = conn.Close(closing)
 	}()
-	answer, err := c.begin(ctx, conn, options)
+	answer, err := c.begin(ctx, conn, options, isCharDevice(p.stdout))
 	if c.Attach != "" && client.CodeOf(err) == client.CodeNotFound {
 		if q := questionOf(ctx, conn, c.Attach); q != nil {
 			return c.approve(ctx, p, to, q)
@@ -144,9 +144,15 @@ func (c *callCmd) findWorkspace(p *program) error {
 	})
 }
 
-func (c *callCmd) begin(ctx context.Context, conn *client.Client, options []client.CallOption) (*client.Answer, error) {
+// begin makes the call, or attaches to it. Only a terminal gets live output, because a pipe's reader
+// cannot tell that text was withdrawn.
+func (c *callCmd) begin(ctx context.Context, conn *client.Client, options []client.CallOption, terminal bool) (*client.Answer, error) {
+	var reading []client.AttachOption
+	if terminal {
+		options, reading = append(options, client.WithLiveOutput()), append(reading, client.AttachLive())
+	}
 	if c.Attach != "" {
-		answer, err := conn.Attach(ctx, c.Attach)
+		answer, err := conn.Attach(ctx, c.Attach, reading...)
 		switch {
 		case err != nil:
 		case c.Question != nil:

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
@@ -17,6 +19,9 @@ import (
 
 // seqKey is the metadata key of the last stored event that a task or an update contains.
 const seqKey = "seq"
+
+// liveExtension asks for text before it is stored. It is not the default, because such an update has seq 0.
+const liveExtension = "urn:aether:live"
 
 // view is a call as an A2A task.
 type view struct {
@@ -99,7 +104,8 @@ func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLe
 	if subscribes {
 		follow = x.caller.FollowToEnd
 	}
-	for u, err := range follow(ctx, call.Task.ID, call.LastSeq) {
+	live := slices.Contains(strings.Fields(strings.ReplaceAll(x.extensions, ",", " ")), liveExtension)
+	for u, err := range follow(ctx, call.Task.ID, call.LastSeq, live) {
 		if err != nil {
 			yield(nil, x.taskFailed(v.TaskID, err))
 			return

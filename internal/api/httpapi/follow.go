@@ -75,22 +75,23 @@ func (s *sink) close() {
 }
 
 // Follow yields a call's events after a seq, up to one that is Last. That one comes even if its seq
-// is not after the given one. Follow fails when the credential ends or the gateway stops.
-func (c *Caller) Follow(ctx context.Context, id string, after uint64) iter.Seq2[Update, error] {
-	return c.follow(ctx, &aetherv1.SubscribeTaskEvents{TaskId: id, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING})
+// is not after the given one. Follow fails when the credential ends or the gateway stops. live is as in
+// [aetherv1.SubscribeTaskEvents].
+func (c *Caller) Follow(ctx context.Context, id string, after uint64, live bool) iter.Seq2[Update, error] {
+	return c.follow(ctx, &aetherv1.SubscribeTaskEvents{TaskId: id, AfterSeq: after, Live: live, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING})
 }
 
 // FollowToEnd is [Caller.Follow] across the call's questions. Only the end is Last.
-func (c *Caller) FollowToEnd(ctx context.Context, id string, after uint64) iter.Seq2[Update, error] {
-	return c.follow(ctx, &aetherv1.SubscribeTaskEvents{TaskId: id, AfterSeq: after})
+func (c *Caller) FollowToEnd(ctx context.Context, id string, after uint64, live bool) iter.Seq2[Update, error] {
+	return c.follow(ctx, &aetherv1.SubscribeTaskEvents{TaskId: id, AfterSeq: after, Live: live})
 }
 
 func (c *Caller) follow(ctx context.Context, r *aetherv1.SubscribeTaskEvents) iter.Seq2[Update, error] {
 	return func(yield func(Update, error) bool) {
 		for backoffs := 0; ; backoffs++ {
-			before := r.GetAfterSeq()
+			before, position := r.GetAfterSeq(), r.GetPosition()
 			full, err := c.followOnce(ctx, r, yield)
-			if r.GetAfterSeq() != before {
+			if r.GetAfterSeq() != before || r.GetPosition() != position {
 				backoffs = 0
 			}
 			if !full || backoffs == maxBackoffs {
@@ -143,8 +144,9 @@ func (c *Caller) followOnce(ctx context.Context, r *aetherv1.SubscribeTaskEvents
 // yieldBatch advances r past a batch, and reports whether further ones are wanted.
 func yieldBatch(b *aetherv1.TaskEventBatch, r *aetherv1.SubscribeTaskEvents, yield func(Update, error) bool) bool {
 	for _, e := range b.GetEvents() {
-		r.AfterSeq = e.GetSeq()
-		if e.GetSeq() != b.GetStatus().GetSeq() && !yield(Update{Event: e}, nil) {
+		r.AfterSeq, r.Position = e.GetSeq(), e.GetPosition()
+		last := b.GetStatus() != nil && e.GetSeq() == b.GetStatus().GetSeq()
+		if !last && !yield(Update{Event: e}, nil) {
 			return false
 		}
 	}
