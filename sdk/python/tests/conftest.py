@@ -33,6 +33,7 @@ def gateway(program, tmp_path_factory):
         tmp_path_factory.mktemp("gateway"),
         AETHER_RETRY_INITIAL_DELAY="10ms",
         AETHER_RETRY_MAX_ATTEMPTS="3",
+        AETHER_FILES_MAX_SIZE="8MiB",
     ).start()
     yield running
     running.stop()

@@ -160,7 +160,7 @@ async def test_bad_calls_are_typed(world):
         ("ERR_INVALID_ARGUMENT", user.call(f"ga::{world.name}", "")),
         ("ERR_INVALID_ARGUMENT", user.call(agent.address, {"n": float("nan")})),
         ("ERR_INVALID_ARGUMENT", user.call(agent.address, "{", media_type="application/json")),
-        ("ERR_PAYLOAD_TOO_LARGE", user.call(agent.address, "x" * (2 << 20))),
+        ("ERR_PAYLOAD_TOO_LARGE", user.call(agent.address, "x" * (9 << 20))),
     ]:
         with pytest.raises(aether.AetherError) as raised:
             await operation

@@ -24,6 +24,7 @@ from ._checks import Payload
 from ._client import Client, connect
 from ._conversation import CallRecord, ChatMessage, Conversation
 from ._event import Content, Event, EventKind
+from ._files import File, StoredFile
 from ._grants import Grant, Grants, GrantTerms
 from ._http import HTTPBody, HTTPOptions, HTTPResponse
 from ._keys import Keys, KeyScope
@@ -94,6 +95,7 @@ __all__ = [
     "DuplicateIdentity",
     "Event",
     "EventKind",
+    "File",
     "Filter",
     "Forked",
     "Grant",
@@ -134,6 +136,7 @@ __all__ = [
     "StaleQuestion",
     "Step",
     "StepFailed",
+    "StoredFile",
     "TaskInfo",
     "TaskStatus",
     "Tasks",

@@ -4,7 +4,7 @@ import contextlib
 import io
 import os
 import time
-from collections.abc import AsyncGenerator, Awaitable, Callable, Mapping
+from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Iterable, Mapping
 from typing import Literal, TypeAlias, TypedDict
 
 from . import _checks as check
@@ -13,6 +13,7 @@ from . import proto as pb
 from ._connection import Connection
 from ._event import Content, Event, decode_value, encode_content
 from ._feeds import Feeds, position_after
+from ._files import Attachment, Files, StoredFile, content_limit
 from ._query import query
 from ._session import APPS, CALLS
 from ._taskinfo import MAX_ATTEMPTS, TaskInfo, TaskStatus
@@ -51,6 +52,8 @@ class CallOptions(TypedDict, total=False):
     metadata: Mapping[str, str] | None
     media_type: str
     """The default is plain text for a str, and JSON for a dict or list."""
+    files: Iterable[Attachment] | None
+    """Files to upload, and files of other calls."""
     deadline: float | None
     """The seconds after which the call fails, whether it is queued, running or waiting."""
     when_busy: WhenBusy | None
@@ -78,10 +81,31 @@ async def make_call(
         request.call.parent.task_id, request.call.parent.turn = hold.call_id, hold.turn
     uses_apps = any(map(options.get, _APPS_OPTIONS))
     live = bool(options.get("live"))
-    call_id, early = await feeds.create(request, APPS if uses_apps else CALLS, live=live)
+    async with attaching(connection, request, options):
+        call_id, early = await feeds.create(request, APPS if uses_apps else CALLS, live=live)
     answer = Answer(connection, feeds, call_id, 0, options.get("end_user", ""), live=live)
     answer._early = early
     return answer
+
+
+def attaching(
+    connection: Connection, request: pb.CreateTaskRequest, options: CallOptions, call_id: str = ""
+) -> contextlib.AbstractAsyncContextManager[None]:
+    """Uploads the files of a request, and surrounds its creation. `call_id` is its parent."""
+    if not options.get("files") and len(request.payload) <= connection.session.max_payload:
+        return contextlib.nullcontext()
+    return _attaching(Files(connection, request.call.end_user), request, options, call_id)
+
+
+@contextlib.asynccontextmanager
+async def _attaching(
+    files: Files, request: pb.CreateTaskRequest, options: CallOptions, call_id: str
+) -> AsyncIterator[None]:
+    content = request.call.media_type, request.payload, options.get("files")
+    async with files.attach(*content, request.workspace, call_id) as stored:
+        request.call.media_type, request.payload, refs = stored
+        request.call.files.extend(refs)
+        yield
 
 
 def build_call(
@@ -90,7 +114,7 @@ def build_call(
     """Checks the arguments of a call."""
     if unknown := options.keys() - CallOptions.__optional_keys__:
         raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
-    limit = connection.session.max_payload
+    limit = content_limit(connection)
     media_type, payload = encode_content(content, options.get("media_type", ""), limit)
     request = pb.CreateTaskRequest(
         payload=payload,
@@ -156,16 +180,21 @@ async def send_reply(
     content: Content,
     media_type: str,
     end_user: str,
+    files: Iterable[Attachment] | None,
+    workspace: str = "",
 ) -> None:
-    media_type, data = encode_content(content, media_type, connection.session.max_payload)
+    media_type, data = encode_content(content, media_type, content_limit(connection))
     resume = pb.TaskOperation(
         op=pb.TaskOperation.OP_TYPE_RESUME,
         task_id=call_id,
-        events=[pb.StoredEvent(kind=pb.StoredEvent.KIND_INPUT, media_type=media_type, data=data)],
         question=question,
         end_user=end_user,
     )
-    await operate(connection, resume)
+    place = workspace, "" if workspace else call_id  # An approver cannot read the call.
+    async with Files(connection, end_user).attach(media_type, data, files, *place) as stored:
+        kind, (media_type, data, refs) = pb.StoredEvent.KIND_INPUT, stored
+        resume.events.add(kind=kind, media_type=media_type, data=data, files=refs)
+        await operate(connection, resume)
 
 
 class Answer:
@@ -179,6 +208,7 @@ class Answer:
         id: The call's task id, for `Client.attach`.
         status: The status as of the last event that was read; None before the first.
         question: The id of the last question that was read; 0 before the first.
+        files: The valid files from `Call.write_file`, as far as the answer was read.
     """
 
     _observe: Callable[[pb.StoredEvent], Awaitable[None]] | None = None
@@ -197,8 +227,10 @@ class Answer:
         self.id = call_id
         self.status: TaskStatus | None = None
         self.question = 0
+        self.files: list[StoredFile] = []
         self._connection = connection
         self._feeds = feeds
+        self._files = Files(connection, end_user)
         self._end_user = end_user
         self._after = self._seq = after
         self._position = pb.LivePosition(seq=after) if live else None
@@ -219,6 +251,8 @@ class Answer:
                     for stored in batch.events:
                         if self._observe is not None:
                             await self._observe(stored)
+                        if stored.files:
+                            await self._files.fetch(stored)
                         if taken == self._taken if self._position else stored.seq > self._seq:
                             taken += 1
                             yield self._take(stored)
@@ -239,7 +273,12 @@ class Answer:
         return self.partial_text
 
     async def reply(
-        self, content: Content, *, media_type: str = "", question: int | None = None
+        self,
+        content: Content,
+        *,
+        media_type: str = "",
+        question: int | None = None,
+        files: Iterable[Attachment] | None = None,
     ) -> None:
         """Answers the agent's question, and the call continues.
 
@@ -257,7 +296,9 @@ class Answer:
             question = self.question or await self._skipped_question()
         else:
             check.integer("question", question, 1, check.MAX_INT64)
-        await send_reply(self._connection, self.id, question, content, media_type, self._end_user)
+        await send_reply(
+            self._connection, self.id, question, content, media_type, self._end_user, files
+        )
 
     async def cancel(self, reason: object = "") -> None:
         """Cancels the call, its handler and its children, unless it has ended. The output stays."""
@@ -307,13 +348,16 @@ class Answer:
         return 0
 
     def _take(self, stored: pb.StoredEvent) -> Event:
-        event = Event._decode(stored)
+        event = Event._decode(stored, self._files)
         self._seq = event.seq or self._seq
         self._position = self._position and position_after(stored)
         self._taken += 1
         self.status = event.status or self.status
         self.question = event.question or self.question
         if event.kind == "reset":
+            self.files = []
             self._text = io.StringIO(newline="")
+        if event.kind == "data":
+            self.files += event.files
         self._text.write(event.text)
         return event

@@ -1,5 +1,6 @@
 """A call as its handler sees it."""
 
+import functools
 import json
 import math
 from collections.abc import Callable, Iterable, Mapping
@@ -13,6 +14,7 @@ from ._answer import Answer, CallOptions
 from ._children import Children
 from ._conversation import ChatMessage, read_history
 from ._event import Content, encode_content, text_of
+from ._files import Attachment, File, FileSource, StoredFile, content_limit
 from ._hold import Hold
 from ._output import Source
 from ._question import Reply, build_question
@@ -99,6 +101,8 @@ class Call(CallFields):
         """The call was cancelled, or this worker no longer holds it."""
         self.state = CallState(hold)
         """The private store of this conversation and target."""
+        self.files: list[StoredFile] = []
+        """The attachments of the request or reply."""
         self._hold = hold
         self._children = children
         self._replay = replay
@@ -115,9 +119,29 @@ class Call(CallFields):
     async def write_data(self, content: Content, *, name: str = "", media_type: str = "") -> None:
         """Adds a whole part, such as JSON or an image. A URL has the type `text/uri-list`."""
         check.text("name", name, check.MAX_NAME)
-        limit = self._hold.connection.session.max_payload
+        limit = content_limit(self._hold.connection)
         media_type, data = encode_content(content, media_type, limit)
-        await self._hold.output.data(self._source(), name, media_type or "text/plain", data)
+        hold, media_type = self._hold, media_type or "text/plain"
+        if len(data) <= hold.connection.session.max_payload:
+            await hold.output.data(self._source(), name, media_type, data)
+        else:
+            upload = functools.partial(hold.files.store_content, media_type, data, "", self.id)
+            await hold.output.file(self._source(), name, upload)
+
+    async def write_file(
+        self, file: Attachment | FileSource, name: str = "", media_type: str = ""
+    ) -> None:
+        """Adds a file to the output: a `File`, its arguments, or a `StoredFile` without a copy."""
+        if not isinstance(file, Attachment):
+            file = File(file, name, media_type)
+        elif name or media_type:
+            raise InvalidArgument("a File or StoredFile has its own name and media_type")
+        upload = functools.partial(self._hold.files.store, file, "", self.id)
+        await self._hold.output.file(self._source(), "", upload)
+
+    async def file(self, file_id: str) -> StoredFile:
+        """Returns a file of this call or of an earlier one of its conversation."""
+        return await self._hold.files.find(file_id, self.id)
 
     async def tool_call(self, id: str, name: str, arguments: Any = None) -> None:
         """Reports that the agent uses a tool, with JSON arguments. The id is unique in the call.
@@ -226,7 +250,8 @@ class Call(CallFields):
         ended = await self._require_replay("call.ask").waits.wait(spec, text)
         if not ended.HasField("reply"):
             raise QuestionExpired(f"no reply to the question {text[:256]!r}")
-        return Reply._decode(ended.reply)
+        await self._hold.files.fetch(ended.reply)
+        return Reply._decode(ended.reply, self._hold.files)
 
     async def sleep(self, seconds: float) -> None:
         """Releases the worker for a time, as `ask` does. Each run must pass the same time."""
@@ -234,6 +259,16 @@ class Call(CallFields):
         delay = max(math.ceil(check.number("seconds", seconds, check.MAX_SECONDS) * 1000), 1)
         reason = pb.WAIT_REASON_HIBERNATION
         await waits.wait(pb.WaitSpec(reason=reason, key=f"sleep:{delay}", timeout_ms=delay))
+
+    async def _fetch(self) -> None:
+        """Completes a request or reply that has files."""
+        call = self._assignment.call
+        if refs := call.input.files if self.resumed else call.files:
+            content = pb.StoredEvent(media_type=self.media_type, data=self.data, files=refs)
+            await self._hold.files.fetch(content)
+            self.media_type, self.data = content.media_type, content.data
+            self.text = text_of(self.media_type, self.data)
+            self.files = list(self._hold.files.wrap(content.files))
 
     async def _step(self, name: str, function: Function) -> Any:
         return await self._require_replay("call.step").steps.run(name, function)

@@ -3,12 +3,13 @@
 import collections
 import contextlib
 import hashlib
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Iterable
 
 from . import proto as pb
-from ._answer import Answer, CallOptions, build_call
+from ._answer import Answer, CallOptions, attaching, build_call
 from ._event import Content, Event
 from ._feeds import Feeds
+from ._files import Attachment
 from ._hold import Hold
 from ._session import APPS
 from ._steps import current_step, require_outside_step
@@ -40,16 +41,21 @@ class Children:
         require_outside_step(hold, "call.call")
         request = build_call(hold.connection, to, content, options)
         await hold.check()
-        same = (to, request.call.media_type, hashlib.sha256(request.payload).digest())
-        parent = request.call.parent
-        parent.task_id, parent.turn, parent.ordinal = hold.call_id, hold.turn, self._ordinals[same]
-        parent.link = pb.CallParent.LINK_DETACHED if detached else pb.CallParent.LINK_CHILD
-        self._ordinals[same] += 1
-        try:
-            child_id, _ = await self.feeds.create(request, APPS, live=False)
-        except TurnEnded:
-            await hold.lose_now()
-            raise
+        async with attaching(hold.connection, request, options, hold.call_id):
+            same = (to, request.call.media_type, _digest(request))
+            parent = request.call.parent
+            parent.task_id, parent.turn, parent.ordinal = (
+                hold.call_id,
+                hold.turn,
+                self._ordinals[same],
+            )
+            parent.link = pb.CallParent.LINK_DETACHED if detached else pb.CallParent.LINK_CHILD
+            self._ordinals[same] += 1
+            try:
+                child_id, _ = await self.feeds.create(request, APPS, live=False)
+            except TurnEnded:
+                await hold.lose_now()
+                raise
         answer = ChildAnswer(self, child_id, to, relay=relay, live=bool(options.get("live")))
         if relay and not detached:
             self._relaying.append(answer)
@@ -70,6 +76,12 @@ class Children:
         return wait_for(pb.WaitSpec(reason=reason, depends_on=children, wake_on_any=True))
 
 
+def _digest(request: pb.CreateTaskRequest) -> bytes:
+    """Is equal for requests with the same content, although each upload has a new id."""
+    files = [(f.sha256, f.name, f.media_type, f.content) for f in request.call.files]
+    return hashlib.sha256(repr(files).encode() + request.payload).digest()
+
+
 class ChildAnswer(Answer):
     """The answer of a child. After its parent's handler has returned, it is like any other."""
 
@@ -86,10 +98,15 @@ class ChildAnswer(Answer):
         self._settled = False
 
     async def reply(
-        self, content: Content, *, media_type: str = "", question: int | None = None
+        self,
+        content: Content,
+        *,
+        media_type: str = "",
+        question: int | None = None,
+        files: Iterable[Attachment] | None = None,
     ) -> None:
         await self._check_release()
-        await super().reply(content, media_type=media_type, question=question)
+        await super().reply(content, media_type=media_type, question=question, files=files)
         self._settled = False
 
     async def cancel(self, reason: object = "") -> None:

@@ -25,6 +25,7 @@ from ._conversation import (
 )
 from ._event import Content
 from ._feeds import Feeds
+from ._files import File, Files, StoredFile
 from ._follows import Follows
 from ._grants import Grants
 from ._http import HTTPCalls, HTTPOptions, HTTPResponse
@@ -190,6 +191,18 @@ class Client:
         else:
             await self.tasks.get(call_id)
         return Answer(self._connection, self._feeds, call_id, after, end_user, live=live)
+
+    async def upload(self, file: File, *, workspace: str = "", end_user: str = "") -> StoredFile:
+        """Stores a file for later calls. It expires after an hour unless a call contains it."""
+        if not isinstance(file, File):
+            raise InvalidArgument(f"upload takes an aether.File, not {type(file).__name__}")
+        files = Files(self._connection, scope(workspace, end_user)["end_user"])
+        return StoredFile(await files.store(file, workspace), files)
+
+    async def file(self, file_id: str, *, call_id: str = "", end_user: str = "") -> StoredFile:
+        """Returns an own upload, or a file of the call `call_id`. Any other is `NotFound`."""
+        check.text("end_user", end_user, check.MAX_NAME)
+        return await Files(self._connection, end_user).find(file_id, call_id)
 
     def questions(self, *, workspace: str = "", end_user: str = "") -> AsyncIterator[Question]:
         """Iterates over the open questions that this principal may answer, newest call first."""

@@ -17,14 +17,14 @@ from ._credentials import Credentials
 from ._link import Link
 from ._notifier import Notifier
 from ._retry import ReconnectPolicy
-from ._session import APPS, CALLS, FLOW, JOBS, LIVE, TASKS, Session
+from ._session import APPS, CALLS, FILES, FLOW, JOBS, LIVE, TASKS, Session
 from ._transport import open_channel
 from ._version import __version__
 from .errors import AetherError, Closed, Unauthenticated, Unavailable, Unsupported
 
 log = logging.getLogger("aether")
 
-_EXTENSIONS = (JOBS, FLOW, TASKS, CALLS, APPS, LIVE)
+_EXTENSIONS = (JOBS, FLOW, TASKS, CALLS, APPS, FILES, LIVE)
 
 _QUIET_RENEWAL_AFTER = 1.0
 """How long a session must have lasted for the client to replace its expired token at once."""

@@ -11,6 +11,7 @@ from . import proto as pb
 from ._activity import ACTIVITY
 from ._connection import Connection
 from ._event import Event, text_of
+from ._files import Files, StoredFile
 from ._query import pages, query
 from ._question import Question, QuestionFields
 from ._session import APPS, CALLS
@@ -21,6 +22,9 @@ Q = TypeVar("Q", bound=QuestionFields)
 
 MAX_HISTORY = 100
 """The number of calls in a history, which is also the largest page."""
+
+_MAX_FETCHED = 128 << 20
+"""The bytes of large content in a history. Older content stays a placeholder with its file."""
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -42,6 +46,11 @@ class ChatMessage:
     question_id: int = 0
     status: TaskStatus = dataclasses.field(default="unknown", compare=False)
 
+    @property
+    def files(self) -> tuple[StoredFile, ...]:
+        """The attachments of the caller, or the files that the agent wrote."""
+        return tuple(file for part in self.parts for file in part.files)
+
 
 @dataclasses.dataclass(frozen=True, slots=True)
 class CallRecord:
@@ -57,14 +66,14 @@ class CallRecord:
     truncated: bool
 
     @classmethod
-    def _decode(cls, entry: pb.ConversationEntry) -> Self:
+    def _decode(cls, entry: pb.ConversationEntry, files: Files | None = None) -> Self:
         call_id, status = entry.task.task_id, status_of(entry.task.status)
         message = functools.partial(ChatMessage, call_id, status=status)
         messages: list[ChatMessage] = []
-        for event in map(Event._decode, (entry.request, *entry.events)):
+        for event in (Event._decode(e, files) for e in (entry.request, *entry.events)):
             if event.kind == "input":
                 text = text_of(event.media_type, event.data)
-                parts = (event,) if event.media_type else ()
+                parts = (event,) if event.media_type or event.files else ()
                 messages.append(message("caller", text, parts=parts))
             elif event.kind == "status":
                 messages.append(message("agent", event.reason, True, question_id=event.question))
@@ -133,9 +142,14 @@ async def read_conversation(
 ) -> AsyncIterator[CallRecord]:
     """Yields the calls of a conversation, newest first."""
     frame = pb.UpstreamMessage(conversation_query=request)
+    files, room = Files(connection, request.end_user), _MAX_FETCHED
     async for page in pages(connection, frame, APPS if request.end_user else CALLS):
         for entry in page.entries:
-            yield CallRecord._decode(entry)
+            for event in (entry.request, *entry.events):
+                if event.files and event.files[0].content and event.files[0].size <= room:
+                    room -= event.files[0].size
+                    await files.fetch(event)
+            yield CallRecord._decode(entry, files)
 
 
 async def read_history(connection: Connection, call_id: str, finished: bool) -> list[ChatMessage]:

@@ -8,6 +8,7 @@ from typing import Any, Literal, Self, TypeAlias
 
 from . import _checks as check
 from . import proto as pb
+from ._files import Files, StoredFile
 from ._taskinfo import TaskStatus, status_of
 from ._time import from_milliseconds
 from .errors import InvalidArgument
@@ -46,6 +47,8 @@ class Event:
         choices: The only valid replies to a question; empty if any is valid.
         approvers: The only users who may reply to a question.
         by: The user id or the identity that replied, in an `input` event.
+        files: The attachments of an `input` event, or the file of a `data` event from
+            `Call.write_file`, whose `data` is then only a placeholder.
     """
 
     seq: int
@@ -63,13 +66,14 @@ class Event:
     choices: tuple[str, ...] = ()
     approvers: tuple[str, ...] = ()
     by: str = ""
+    files: tuple[StoredFile, ...] = ()
 
     def json(self) -> Any:
         """Parses `data` as JSON."""
         return json.loads(self.data)
 
     @classmethod
-    def _decode(cls, event: pb.StoredEvent) -> Self:
+    def _decode(cls, event: pb.StoredEvent, files: Files | None = None) -> Self:
         kind, data = _KINDS.get(event.kind, "unknown"), event.data
         is_status = kind == "status"
         asked = event.question if is_status and event.HasField("question") else None
@@ -89,6 +93,7 @@ class Event:
             choices=tuple(asked.choices) if asked else (),
             approvers=tuple(asked.approvers) if asked else (),
             by=event.by,
+            files=files.wrap(event.files) if files and event.files else (),
         )
 
 

@@ -9,6 +9,7 @@ from typing import Any
 from . import _fork
 from . import proto as pb
 from ._connection import Connection
+from ._files import Files
 from ._output import Output
 from ._query import query
 from ._session import APPS
@@ -28,6 +29,7 @@ class Hold:
         self.call_id: str = assignment.task_id
         self.turn: int = assignment.turn
         self.output = Output(connection, self.call_id, self.turn)
+        self.files = Files(connection)
         self.lose = lose
         self.lost = False
         """The gateway has ended the turn, or the worker has given it up, while the handler ran."""

@@ -63,7 +63,7 @@ class Link:
         self.draining = False
         """The gateway is shutting down, so new requests wait for the next session."""
         self.ended: asyncio.Future[AetherError] = asyncio.get_running_loop().create_future()
-        self._channel = channel
+        self.channel = channel
         self._stream = stream
         self._frames = frames
         self._batches = ack.batch
@@ -131,7 +131,7 @@ class Link:
         """Releases the stream's tasks and its connection."""
         self.fail(Closed("the client is closed"))
         self._stream.cancel()
-        await close_channel(self._channel)
+        await close_channel(self.channel)
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
     def fail(self, error: AetherError) -> None:

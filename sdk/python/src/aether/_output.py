@@ -4,9 +4,10 @@ import asyncio
 import codecs
 import collections
 import contextlib
+import copy
 import dataclasses
 import math
-from collections.abc import Iterable, Iterator
+from collections.abc import Awaitable, Callable, Iterable, Iterator
 
 from . import _fork
 from . import proto as pb
@@ -30,6 +31,7 @@ class _Piece:
     child_id: str = ""
     child_seq: int = 0
     origin_seq: int = 0
+    files: tuple[pb.FileRef, ...] = ()
 
     def continues(self, last: "_Piece") -> bool:
         """Whether both are text of the same output and source, and neither is repeated."""
@@ -48,6 +50,7 @@ class _Piece:
             child_id=self.child_id,
             child_seq=self.child_seq,
             origin_seq=self.origin_seq,
+            files=self.files,
         )
 
 
@@ -154,12 +157,27 @@ class Output:
         else:
             self._add(_Piece(name, media_type, bytearray(data), source.step))
 
+    async def file(
+        self, source: Source, name: str, upload: Callable[[], Awaitable[pb.FileRef]]
+    ) -> None:
+        """Adds a part that is a file. A replay that skips the part uploads nothing."""
+        await self._admit(source)
+        if (stored := source.stored.get(name)) and stored.parts:
+            stored.parts -= 1
+            return
+        file = await upload()
+        await self._admit(source)
+        self._add(_Piece(name, "text/plain", bytearray(), source.step, files=(file,)))
+
     def relay(self, child_id: str, event: pb.StoredEvent) -> None:
         """Copies a child's event after `wait_for_room`. A split could lose a part in a crash."""
         is_data = event.kind == pb.StoredEvent.KIND_DATA
         media_type = event.media_type if is_data else ""
         data = bytearray(event.data)
-        self._add(_Piece(event.name, media_type, data, "", child_id, event.seq, event.origin_seq))
+        files = tuple(map(copy.deepcopy, event.files))
+        self._add(
+            _Piece(event.name, media_type, data, "", child_id, event.seq, event.origin_seq, files)
+        )
 
     async def wait_for_room(self) -> None:
         _fork.check()

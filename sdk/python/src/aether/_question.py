@@ -13,6 +13,7 @@ from . import proto as pb
 from ._answer import send_reply
 from ._connection import Connection
 from ._event import JSON, Content, decode_value, encode_value, text_of
+from ._files import Attachment, Files, StoredFile
 from ._query import pages
 from ._session import APPS
 from ._time import from_milliseconds
@@ -35,14 +36,21 @@ class Reply:
     data: bytes
     media_type: str
     by: str
+    files: tuple[StoredFile, ...] = ()
 
     def json(self) -> Any:
         """Parses `data` as JSON."""
         return json.loads(self.data)
 
     @classmethod
-    def _decode(cls, event: pb.StoredEvent) -> Self:
-        return cls(text_of(event.media_type, event.data), event.data, event.media_type, event.by)
+    def _decode(cls, event: pb.StoredEvent, files: Files) -> Self:
+        return cls(
+            text_of(event.media_type, event.data),
+            event.data,
+            event.media_type,
+            event.by,
+            files.wrap(event.files),
+        )
 
 
 class QuestionFields:
@@ -83,10 +91,19 @@ class Question(QuestionFields):
         self._connection = connection
         self._end_user = end_user
 
-    async def reply(self, content: Content, *, media_type: str = "") -> None:
+    async def reply(
+        self, content: Content, *, media_type: str = "", files: Iterable[Attachment] | None = None
+    ) -> None:
         """Answers this question and no other. The errors are those of `Answer.reply`."""
         await send_reply(
-            self._connection, self.call_id, self.id, content, media_type, self._end_user
+            self._connection,
+            self.call_id,
+            self.id,
+            content,
+            media_type,
+            self._end_user,
+            files,
+            self.workspace,
         )
 
 

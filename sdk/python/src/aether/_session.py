@@ -16,6 +16,7 @@ FLOW = "urn:aether:flow"
 TASKS = "urn:aether:tasks"
 CALLS = "urn:aether:calls"
 APPS = "urn:aether:apps"
+FILES = "urn:aether:files"
 LIVE = "urn:aether:live"
 
 _FRAME_OVERHEAD = 64 << 10

@@ -13,6 +13,7 @@ from . import _threads
 from . import proto as pb
 from ._event import JSON, encode_value
 from ._failure import leaves
+from ._files import content_limit
 from ._hold import Hold
 from ._message import Drop, RetryAfter
 from ._output import Source
@@ -90,6 +91,7 @@ class Steps:
         if result is None:
             await self._admit()
             result = await self._execute(Step(self._hold, name), function)
+        await self._hold.files.fetch(result)
         if result.failed:
             raise _failure(result)
         return json.loads(result.data) if result.media_type == JSON else result.data
@@ -160,12 +162,15 @@ class Steps:
     async def _store(self, step: Step, function: _threads.Function) -> _Outcome:
         hold = self._hold
         cause = None
+        saved = None
         try:
             value = await _invoke(step, function)
             step.source.require_whole_characters()
-            limit = hold.connection.session.max_payload
+            limit = content_limit(hold.connection)
             media_type, data = encode_value("the result", value, limit)
             result = pb.CallStep(name=step.name, media_type=media_type, data=data)
+            media_type, data, files = await hold.files.spill(media_type, data, "", hold.call_id)
+            saved = pb.CallStep(name=step.name, media_type=media_type, data=data, files=files)
         except Exception as error:
             # A function can turn its cancellation into another exception.
             if step.abandoned or any(isinstance(e, RetryAfter | Drop) for e in leaves(error)):
@@ -174,7 +179,7 @@ class Steps:
             result = pb.CallStep(name=step.name, data=check.describe(error).encode(), failed=True)
         if step.source.wrote:
             await hold.output.flush()
-        await hold.request(pb.UpstreamMessage(save_step=pb.SaveStep(step=result)))
+        await hold.request(pb.UpstreamMessage(save_step=pb.SaveStep(step=saved or result)))
         if cause is None:
             return result
         failure = _failure(result)

@@ -189,6 +189,7 @@ class Turn:
             _trace.enter(self.call.traceparent)
             if self._replay is not None and self._has_journal:
                 self._children.relayed = await self._replay.restore()
+            await self.call._fetch()
             with Containment():
                 result = await handler(self.call)
             if not isinstance(result, NeedsInput):

@@ -1,16 +1,53 @@
 """The blocking views that a plain handler gets."""
 
 import asyncio
+import dataclasses
 import queue
-from collections.abc import Callable, Iterator
-from typing import Any, Unpack
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any, TypeVar, Unpack
 
-from . import _answer, _call, _message, _state
+from . import _answer, _call, _files, _message, _state
 from ._bridge import Bridge, Jobs, View, calls, iterates, waits
+from ._conversation import CallRecord, ChatMessage
 from ._event import Content, Event
 from ._hold import Hold
+from ._question import Reply
 from ._taskinfo import TaskStatus
 from ._threads import Function
+
+T = TypeVar("T")
+
+
+class StoredFile(_files.StoredFileFields, View[_files.StoredFile]):
+    """The blocking form of `aether.StoredFile`."""
+
+    def __init__(self, file: _files.StoredFile, bridge: Bridge) -> None:
+        _files.StoredFileFields.__init__(self, file._ref)
+        View.__init__(self, file, bridge)
+
+    def __iter__(self) -> Iterator[bytes]:
+        return self._bridge.iterate(self._target)
+
+    read = waits(_files.StoredFile.read)
+    save = waits(_files.StoredFile.save)
+    link = waits(_files.StoredFile.link)
+
+
+_FILE_HOLDERS = {Event: "files", Reply: "files", ChatMessage: "parts", CallRecord: "messages"}
+
+
+def with_blocking_files(value: T, bridge: Bridge) -> T:
+    """Returns a record whose files are blocking ones."""
+
+    def convert(item: Any) -> Any:
+        if isinstance(item, _files.StoredFile):
+            return StoredFile(item, bridge)
+        field = _FILE_HOLDERS[type(item)]
+        inner = tuple(map(convert, getattr(item, field)))
+        return dataclasses.replace(item, **{field: inner}) if inner else item
+
+    converted: T = convert(value)
+    return converted
 
 
 class Message(_message.MessageFields, View[_message.Message]):
@@ -45,12 +82,25 @@ class Answer(View[_answer.Answer]):
     def partial_text(self) -> str:
         return self._target.partial_text
 
+    @property
+    def files(self) -> list[StoredFile]:
+        return [StoredFile(file, self._bridge) for file in self._target.files]
+
     def __iter__(self) -> Iterator[Event]:
-        return self._bridge.iterate(self._target)
+        return (with_blocking_files(e, self._bridge) for e in self._bridge.iterate(self._target))
 
     # A child's answer overrides these methods, so `waits` would bind the wrong ones.
-    def reply(self, content: Content, *, media_type: str = "", question: int | None = None) -> None:
-        self._bridge.wait(self._target.reply(content, media_type=media_type, question=question))
+    def reply(
+        self,
+        content: Content,
+        *,
+        media_type: str = "",
+        question: int | None = None,
+        files: Iterable[_files.Attachment] | None = None,
+    ) -> None:
+        self._bridge.wait(
+            self._target.reply(content, media_type=media_type, question=question, files=files)
+        )
 
     def cancel(self, reason: object = "") -> None:
         self._bridge.wait(self._target.cancel(reason))
@@ -90,14 +140,15 @@ class Call(_call.CallFields, View[_call.Call]):
         _call.CallFields.__init__(self, call._assignment)
         View.__init__(self, call, _TurnBridge(bridge.loop, call._hold))
         self.state = CallState(call.state, self._bridge)
+        self.media_type, self.data, self.text = call.media_type, call.data, call.text
+        self.files = [StoredFile(file, self._bridge) for file in call.files]
 
     write = waits(_call.Call.write)
     write_data = waits(_call.Call.write_data)
     tool_call = waits(_call.Call.tool_call)
     tool_result = waits(_call.Call.tool_result)
     usage = waits(_call.Call.usage)
-    history = waits(_call.Call.history)
-    ask = waits(_call.Call.ask)
+    write_file = waits(_call.Call.write_file)
     sleep = waits(_call.Call.sleep)
 
     @property
@@ -108,6 +159,30 @@ class Call(_call.CallFields, View[_call.Call]):
     @property
     def step_key(self) -> str:
         return self._target.step_key
+
+    def file(self, file_id: str) -> StoredFile:
+        """As `aether.Call.file`."""
+        return StoredFile(self._bridge.wait(self._target.file(file_id)), self._bridge)
+
+    def history(self, *, finished: bool = False) -> list[ChatMessage]:
+        """As `aether.Call.history`."""
+        messages = self._bridge.wait(self._target.history(finished=finished))
+        return [with_blocking_files(message, self._bridge) for message in messages]
+
+    def ask(
+        self,
+        text: str,
+        *,
+        data: Any = None,
+        choices: Iterable[str] | None = None,
+        approvers: Iterable[str] | None = None,
+        timeout: float | None = None,
+    ) -> Reply:
+        """As `aether.Call.ask`."""
+        asking = self._target.ask(
+            text, data=data, choices=choices, approvers=approvers, timeout=timeout
+        )
+        return with_blocking_files(self._bridge.wait(asking), self._bridge)
 
     def step(self, name: str, function: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
         """As `aether.Call.step`. A plain function runs in the calling thread."""

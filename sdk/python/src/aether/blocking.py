@@ -20,14 +20,15 @@ from typing import Any, Self, TypeVar, Unpack, overload
 from . import _answer, _checkpoints, _client, _fork, _grants, _http, _keys, _question, _tasks
 from . import _checks as check
 from ._bridge import Bridge, View, iterates, waits
-from ._conversation import Conversation
+from ._conversation import CallRecord, Conversation
 from ._event import Content
+from ._files import File
 from ._options import Options
 from ._outgoing import SendOptions
 from ._server import ServeOptions
 from ._session import Session
 from ._shutdown import on_sigterm
-from ._views import Answer, Call, CallState, Message
+from ._views import Answer, Call, CallState, Message, StoredFile, with_blocking_files
 from .errors import Closed, Forked
 from .notices import Notice
 
@@ -42,6 +43,7 @@ __all__ = [
     "Keys",
     "Message",
     "Question",
+    "StoredFile",
     "Tasks",
     "connect",
 ]
@@ -192,7 +194,6 @@ class Client(View[_client.Client]):
     switch_workspace = waits(_client.Client.switch_workspace)
     purge_identity = waits(_client.Client.purge_identity)
     config = waits(_client.Client.config)
-    conversation = iterates(_client.Client.conversation)
     rename_conversation = waits(_client.Client.rename_conversation)
     delete_conversation = waits(_client.Client.delete_conversation)
     notices = iterates(_client.Client.notices)
@@ -207,6 +208,20 @@ class Client(View[_client.Client]):
             self._target.attach(call_id, after=after, end_user=end_user, live=live)
         )
         return Answer(answer, self._bridge)
+
+    def upload(self, file: File, *, workspace: str = "", end_user: str = "") -> StoredFile:
+        stored = self._target.upload(file, workspace=workspace, end_user=end_user)
+        return StoredFile(self._bridge.wait(stored), self._bridge)
+
+    def file(self, file_id: str, *, call_id: str = "", end_user: str = "") -> StoredFile:
+        found = self._target.file(file_id, call_id=call_id, end_user=end_user)
+        return StoredFile(self._bridge.wait(found), self._bridge)
+
+    def conversation(
+        self, context_id: str, *, workspace: str = "", end_user: str = ""
+    ) -> Iterator[CallRecord]:
+        found = self._target.conversation(context_id, workspace=workspace, end_user=end_user)
+        return (with_blocking_files(call, self._bridge) for call in self._bridge.iterate(found))
 
     def questions(self, *, workspace: str = "", end_user: str = "") -> Iterator[Question]:
         found = self._target.questions(workspace=workspace, end_user=end_user)
