@@ -1,9 +1,11 @@
 import type { CallOptions } from "./calls.js";
 import type { Content } from "./content.js";
-import { encodeContent, textOf } from "./content.js";
+import { textOf } from "./content.js";
 import { needsApps } from "./create.js";
 import { AetherError } from "./errors.js";
 import type { Cursor, Feeds } from "./feeds.js";
+import type { FilesOptions, StoredFile } from "./files.js";
+import { Files } from "./files.js";
 import type { TaskEventBatch } from "./gen/aether/v1/call_pb.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as Kind, TaskOperation_OpType as Op, TaskQuery_OpType as Query, TaskStatus } from "./gen/aether/v1/task_pb.js";
@@ -40,10 +42,12 @@ export interface AnswerEvent {
   readonly by?: string;
   /** Of output that follows a reset again: the `seq` at which it first ended. */
   readonly originSeq?: number;
+  /** The attachments of an input event, or the file of a data event from `writeFile`, whose `data` is then only a placeholder. */
+  readonly files?: readonly StoredFile[];
 }
 
 /** Converts a stored event. */
-export function eventOf(e: StoredEvent): AnswerEvent {
+export function eventOf(e: StoredEvent, files?: Files): AnswerEvent {
   const status: boolean = e.kind === Kind.STATUS;
   const asks: boolean = (e.status === TaskStatus.WAITING_INPUT || e.status === TaskStatus.WAITING_AUTHORITY) && !e.paused;
   return {
@@ -58,6 +62,7 @@ export function eventOf(e: StoredEvent): AnswerEvent {
     reason: status ? textOf("", e.data) : "",
     timestamp: new Date(Number(e.atMs)),
     ...(asks && { question: Number(e.seq), asked: questionOf(e) }),
+    ...(files && e.files.length > 0 && { files: files.wrap(e.files) }),
     ...(e.by !== "" && { by: e.by }),
     ...(e.originSeq > 0n && { originSeq: Number(e.originSeq) }),
   };
@@ -74,6 +79,8 @@ export class Answer implements AsyncIterable<AnswerEvent> {
   #question: number = 0;
   readonly #afterSeq: number;
   readonly #endUser: string;
+  readonly #files: Files;
+  #written: readonly StoredFile[] = [];
 
   /** @internal */
   constructor(
@@ -87,6 +94,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     this.#cursor = { afterSeq: BigInt(afterSeq), live };
     this.#afterSeq = afterSeq;
     this.#endUser = endUser;
+    this.#files = new Files(rpc, endUser);
   }
 
   /** The status as of the last event that was read; "" before the first. */
@@ -97,6 +105,11 @@ export class Answer implements AsyncIterable<AnswerEvent> {
   /** The id of the last question that was read; 0 before the first. */
   get question(): number {
     return this.#question;
+  }
+
+  /** The valid files from `writeFile`, as far as the answer was read. */
+  get files(): readonly StoredFile[] {
+    return this.#written;
   }
 
   [Symbol.asyncIterator](): AsyncIterator<AnswerEvent> {
@@ -115,7 +128,9 @@ export class Answer implements AsyncIterable<AnswerEvent> {
         options.signal?.throwIfAborted();
         const pending: Promise<void> | undefined = this.received(stored, batch);
         if (pending !== undefined) await pending;
-        const e: AnswerEvent = eventOf(stored);
+        const e: AnswerEvent = eventOf(stored.files.length > 0 ? await this.#files.fetch(stored, { ...options, patient: true }) : stored, this.#files);
+        if (e.kind === "reset") this.#written = [];
+        if (e.kind === "data" && e.files) this.#written = [...this.#written, ...e.files];
         this.#cursor.afterSeq = stored.seq || this.#cursor.afterSeq;
         if (stored.position) this.#cursor.position = stored.position;
         this.#status = e.status || this.#status;
@@ -158,12 +173,11 @@ export class Answer implements AsyncIterable<AnswerEvent> {
    * ERR_STALE_QUESTION while the call waits at another question, and ERR_INVALID_ARGUMENT while it waits at none.
    * A reply outside the question's choices is ERR_INVALID_ARGUMENT, and the question stays open.
    */
-  async reply(content: Content, options: CallOptions & { question?: number | undefined } = {}): Promise<void> {
-    const input = { kind: Kind.INPUT, ...encodeContent(content, this.rpc.maxPayload) };
+  async reply(content: Content, options: CallOptions & FilesOptions & { question?: number | undefined } = {}): Promise<void> {
     const named: number | undefined = options.question;
     if (named !== undefined && !(Number.isSafeInteger(named) && named > 0)) throw invalid(`${named} is not the id of a question`);
     const question: number = named ?? (this.#question || (await this.#skippedQuestion(options)));
-    await this.rpc.operate({ op: Op.RESUME, taskId: this.id, question: BigInt(question), events: [input], endUser: this.#endUser }, options);
+    await this.#files.reply({ taskId: this.id, question: BigInt(question), endUser: this.#endUser }, content, { ...options, taskId: this.id });
   }
 
   /** Returns the id of the event after which this reader attached, if that is a question; otherwise 0. */

@@ -5,6 +5,7 @@ import type { ChildOptions } from "./children.js";
 import { Children } from "./children.js";
 import type { Content } from "./content.js";
 import { textOf } from "./content.js";
+import type { Attachment, FileOptions, StoredFile, WireContent } from "./files.js";
 import type { ChatMessage } from "./history.js";
 import { readHistory } from "./history.js";
 import { invalid } from "./options.js";
@@ -50,6 +51,8 @@ export class Call extends ActivityWriter {
   readonly data: Uint8Array;
   /** "" for plain text. */
   readonly mediaType: string;
+  /** The attachments of the request or reply. */
+  readonly files: readonly StoredFile[];
   /** The id of the user at the root of the tree, or "". It gives no rights. */
   readonly user: string;
   /** The person for whom a service has made the root call, or "". It gives no rights. */
@@ -70,7 +73,7 @@ export class Call extends ActivityWriter {
   #children: Children | undefined;
 
   /** @internal */
-  constructor(run: Run) {
+  constructor(run: Run, content: WireContent) {
     super();
     const a = run.assignment;
     this.#run = run;
@@ -81,8 +84,9 @@ export class Call extends ActivityWriter {
     this.attempt = a.attempt;
     this.metadata = a.metadata;
     this.resumed = a.call?.input !== undefined;
-    this.data = a.call?.input?.data ?? a.payload;
-    this.mediaType = (a.call?.input ?? a.call)?.mediaType ?? "";
+    this.data = content.data;
+    this.mediaType = content.mediaType;
+    this.files = run.output.files.wrap(content.files);
     this.text = textOf(this.mediaType, this.data);
     this.user = a.call?.user ?? "";
     this.endUser = a.call?.endUser ?? "";
@@ -102,6 +106,17 @@ export class Call extends ActivityWriter {
   writeData(mediaType: string, data: Uint8Array | string, options: { name?: string } = {}): Promise<void> {
     if (this.#run.released) return never();
     return this.#writer()?.writeData(mediaType, data, options) ?? this.#run.output.data(options.name ?? "", mediaType, data, "");
+  }
+
+  /** Adds a file to the output. A StoredFile is not copied. */
+  writeFile(file: Attachment, options: FileOptions = {}): Promise<void> {
+    if (this.#run.released) return never();
+    return this.#writer()?.writeFile(file, options) ?? this.#run.output.file(file, options, "");
+  }
+
+  /** Returns a file of this call or of an earlier one of its conversation. */
+  file(id: string): Promise<StoredFile> {
+    return this.#run.guard((signal: AbortSignal) => this.#run.output.files.find(id, this.id, { signal, patient: true }));
   }
 
   /**
@@ -163,7 +178,9 @@ export class Call extends ActivityWriter {
 
   /** Runs a handler, and then relays the rest of its children. @internal */
   static async answer(run: Run, handler: CallHandler): Promise<void> {
-    const call: Call = new Call(run);
+    const { call: assigned, payload } = run.assignment;
+    const content: WireContent = assigned?.input ?? { mediaType: assigned?.mediaType ?? "", data: payload, files: assigned?.files ?? [] };
+    const call: Call = new Call(run, content.files.length > 0 ? await run.fetch(content) : content);
     await handler(call);
     if (call.#children) await call.#children.finish();
   }

@@ -2,10 +2,11 @@ import type { AnswerEvent } from "./answer.js";
 import { Answer } from "./answer.js";
 import type { CallOptions } from "./calls.js";
 import type { Content } from "./content.js";
-import { binaryString, encodeContent } from "./content.js";
+import { binaryString } from "./content.js";
 import type { AskOptions } from "./create.js";
 import { createCall } from "./create.js";
 import { AetherError } from "./errors.js";
+import type { FilesOptions, WireContent } from "./files.js";
 import type { TaskEventBatch } from "./gen/aether/v1/call_pb.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { CallParent_Link as Link, StoredEvent_Kind as Kind, TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.js";
@@ -46,13 +47,15 @@ export class Children {
     const { relay = false, detached = false } = options;
     run.outsideStep("call.call");
     if (run.journal && run.stopping) return never();
-    const encoded = encodeContent(content, run.host.rpc.maxPayload);
-    const same: string = JSON.stringify([to, encoded.mediaType]) + binaryString(encoded.data);
-    const ordinal: number = this.#ordinals.get(same) ?? 0;
-    this.#ordinals.set(same, ordinal + 1);
+    const ordinal = ({ mediaType, data, files }: WireContent): number => {
+      const same: string = JSON.stringify([to, mediaType, files.map((f) => [binaryString(f.sha256), f.name, f.mediaType, f.content])]) + binaryString(data);
+      const earlier: number = this.#ordinals.get(same) ?? 0;
+      this.#ordinals.set(same, earlier + 1);
+      return earlier;
+    };
     const parent = { ...run.fence, link: detached ? Link.DETACHED : Link.CHILD, ordinal };
     const patient: boolean = options.timeoutMs === undefined;
-    const id: string = await run.guard((signal: AbortSignal) => createCall(run.host.rpc, to, encoded, { ...options, signal, patient }, parent), options.signal);
+    const id: string = await run.guard((signal: AbortSignal) => createCall(run.host.rpc, to, content, { ...options, signal, patient }, parent), options.signal);
     const stored: bigint | undefined = run.journal?.relayed.get(id);
     const child: Child = this.#children.get(id) ?? { id, to, relayed: undefined, copied: stored !== undefined, detached, settled: false };
     if (relay) child.relayed ??= stored ?? 0n;
@@ -129,7 +132,7 @@ class ChildAnswer extends Answer {
     return output.relay(child.id, e);
   }
 
-  override async reply(content: Content, options?: CallOptions & { question?: number | undefined }): Promise<void> {
+  override async reply(content: Content, options?: CallOptions & FilesOptions & { question?: number | undefined }): Promise<void> {
     await super.reply(content, options);
     this.#child.settled = false;
   }

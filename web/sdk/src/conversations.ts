@@ -1,13 +1,13 @@
 import type { CallOptions } from "./calls.js";
 import type { Content } from "./content.js";
-import { encodeContent } from "./content.js";
 import type { EndUserOptions } from "./create.js";
 import { endUserOf } from "./create.js";
 import { appsExtension } from "./extensions.js";
+import type { FilesOptions } from "./files.js";
+import { Files } from "./files.js";
 import type { OpenQuestion as WireQuestion } from "./gen/aether/v1/application_pb.js";
 import { ConversationOperation_OpType as ConversationOp } from "./gen/aether/v1/application_pb.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
-import { StoredEvent_Kind as Kind, TaskOperation_OpType as Op } from "./gen/aether/v1/task_pb.js";
 import { checkLabel } from "./output.js";
 import type { Question } from "./question.js";
 import { questionOf } from "./question.js";
@@ -29,7 +29,7 @@ export interface OpenQuestion extends Question {
   readonly contextId: string;
   readonly askedAt: Date;
   /** Answers this question and no other. It throws as `Answer.reply` does. */
-  reply(content: Content, options?: CallOptions): Promise<void>;
+  reply(content: Content, options?: CallOptions & FilesOptions): Promise<void>;
 }
 
 /** An entry in the list of conversations. */
@@ -54,10 +54,8 @@ function scopeOf(o: ConversationOptions): { workspace: string; endUser: string }
 
 function openQuestionOf(rpc: Rpc, { taskId, event, target, workspace, contextId }: WireQuestion, endUser: string): OpenQuestion {
   const asked = event as StoredEvent;
-  const reply = async (content: Content, options: CallOptions = {}): Promise<void> => {
-    const input = { kind: Kind.INPUT, ...encodeContent(content, rpc.maxPayload) };
-    await rpc.operate({ op: Op.RESUME, taskId, question: asked.seq, events: [input], endUser }, options);
-  };
+  const reply = (content: Content, options: CallOptions & FilesOptions = {}): Promise<void> =>
+    new Files(rpc, endUser).reply({ taskId, question: asked.seq, endUser }, content, { ...options, workspace });
   return { ...questionOf(asked), callId: taskId, target, workspace, contextId, askedAt: new Date(Number(asked.atMs)), reply };
 }
 

@@ -1,7 +1,8 @@
 import type { CallOptions } from "./calls.js";
 import type { Content } from "./content.js";
-import { encodeContent } from "./content.js";
 import { appsExtension } from "./extensions.js";
+import type { FilesOptions, WireContent } from "./files.js";
+import { Files } from "./files.js";
 import { CallParent_Link as Link, TaskAssignmentMode, TaskPriority, WhenBusy as WireWhenBusy } from "./gen/aether/v1/task_pb.js";
 import { randomId } from "./ids.js";
 import { invalid, milliseconds } from "./options.js";
@@ -29,7 +30,7 @@ export interface EndUserOptions extends CallOptions {
 }
 
 /** The options of a call to an agent. */
-export interface AskOptions extends EndUserOptions {
+export interface AskOptions extends EndUserOptions, FilesOptions {
   /** Adds the call to this conversation, whose history the handler can read. */
   contextId?: string;
   /** An idempotency key. A repeated call returns the first call's answer; a different one is ERR_KEY_REUSED. */
@@ -55,7 +56,8 @@ export interface Parent {
   taskId: string;
   turn: bigint;
   link: Link;
-  ordinal?: number;
+  /** Counts the earlier children with the same content. */
+  ordinal?: (content: WireContent) => number;
 }
 
 const whenBusy: Record<WhenBusy, WireWhenBusy> = { queue: WireWhenBusy.QUEUE, interrupt: WireWhenBusy.INTERRUPT, reject: WireWhenBusy.REJECT, parallel: WireWhenBusy.PARALLEL };
@@ -92,7 +94,6 @@ export async function createCall(rpc: Rpc, to: string, content: Content, o: AskO
     throw invalid("a call goes to an address such as ag::workspace::implementation::specifier or tb::workspace::implementation");
   }
   if (o.attempts !== undefined && !(Number.isInteger(o.attempts) && o.attempts >= 1 && o.attempts <= 100)) throw invalid("attempts must be 1 to 100");
-  const { mediaType, data } = encodeContent(content, rpc.maxPayload);
   const child: boolean = parent !== undefined && parent.link !== Link.UNSPECIFIED;
   const extras = {
     deadlineMs: o.deadlineMs === undefined ? 0n : milliseconds("deadlineMs", o.deadlineMs),
@@ -105,14 +106,16 @@ export async function createCall(rpc: Rpc, to: string, content: Content, o: AskO
     workspace,
     ...(pool ? { assignmentMode: TaskAssignmentMode.POOL, targetImplementation: implementation } : { assignmentMode: TaskAssignmentMode.TARGETED, targetAgentId: to }),
     ...(o.attempts !== undefined && { retryPolicy: { maxAttempts: o.attempts } }),
-    payload: data,
-    call: { mediaType, ...extras, ...(parent && { parent }) },
     contextId: o.contextId ?? "",
     priority: lookUp("priority", priorities, o.priority),
     idempotencyKey: o.key || (child ? "" : randomId()), // the ordinal identifies a child
     metadata: { ...o.metadata },
   };
-  const answer = await rpc.request({ case: "createTask", value }, "createTask", { ...o, ...needsApps(child || Object.values(extras).some(Boolean)) });
-  if (!answer.success) throw rejection(`${answer.errorCode}: ${answer.errorMessage}`);
-  return answer.taskId;
+  const destination = { ...o, workspace, taskId: parent && child ? parent.taskId : "" };
+  return new Files(rpc, extras.endUser).attach(content, destination, async (wire: WireContent): Promise<string> => {
+    const call = { mediaType: wire.mediaType, files: wire.files, ...extras, ...(parent && { parent: { ...parent, ordinal: parent.ordinal?.(wire) ?? 0 } }) };
+    const answer = await rpc.request({ case: "createTask", value: { ...value, payload: wire.data, call } }, "createTask", { ...o, ...needsApps(child || Object.values(extras).some(Boolean)) });
+    if (!answer.success) throw rejection(`${answer.errorCode}: ${answer.errorMessage}`);
+    return answer.taskId;
+  });
 }

@@ -4,6 +4,8 @@ import { eventOf } from "./answer.js";
 import type { CallOptions } from "./calls.js";
 import { textOf } from "./content.js";
 import { needsApps } from "./create.js";
+import type { StoredFile } from "./files.js";
+import { Files } from "./files.js";
 import type { ConversationEntry } from "./gen/aether/v1/call_pb.js";
 import type { StoredEvent, TaskInfo } from "./gen/aether/v1/task_pb.js";
 import { TaskStatus } from "./gen/aether/v1/task_pb.js";
@@ -12,6 +14,8 @@ import type { Rpc } from "./rpc.js";
 
 /** How many calls of a conversation a history has. */
 const maxHistory: number = 100;
+/** The bytes of large content in a page. Older content stays a placeholder with its file. */
+const maxFetched: number = 128 << 20;
 
 /** A request or reply of the caller, or the output or a question of the agent. */
 export interface ChatMessage {
@@ -28,6 +32,8 @@ export interface ChatMessage {
   asked?: Question;
   /** The data events and named outputs, or the caller's data. */
   parts: AnswerEvent[];
+  /** The files of the parts, if they have any. */
+  files?: readonly StoredFile[];
 }
 
 /** One call of a conversation. */
@@ -55,10 +61,23 @@ export async function readConversation(
   options: CallOptions,
 ): Promise<ConversationPage> {
   const { entries, nextPageToken } = await rpc.request({ case: "conversationQuery", value: query }, "conversation", { ...options, ...needsApps(query.endUser) });
-  return { calls: entries.map(recordOf), nextPageToken };
+  const files: Files = new Files(rpc, query.endUser);
+  let room: number = maxFetched;
+  for (const e of entries.flatMap((entry: ConversationEntry): StoredEvent[] => [entry.request as StoredEvent, ...entry.events])) {
+    const [first] = e.files;
+    if (!first?.content || first.size > room) continue;
+    room -= Number(first.size);
+    Object.assign(e, await files.fetch(e, options));
+  }
+  return { calls: entries.map((entry: ConversationEntry): CallRecord => recordOf(entry, files)), nextPageToken };
 }
 
-function recordOf(entry: ConversationEntry): CallRecord {
+function withFiles(m: ChatMessage): ChatMessage {
+  const files: StoredFile[] = m.parts.flatMap((e: AnswerEvent): readonly StoredFile[] => e.files ?? []);
+  return files.length > 0 ? { ...m, files } : m;
+}
+
+function recordOf(entry: ConversationEntry, files: Files): CallRecord {
   const task = entry.task as TaskInfo;
   const messages: ChatMessage[] = [];
   const status: string = (TaskStatus[task.status] ?? "").toLowerCase();
@@ -67,11 +86,11 @@ function recordOf(entry: ConversationEntry): CallRecord {
     messages.push(m);
     return m;
   };
-  const events: AnswerEvent[] = [entry.request as StoredEvent, ...entry.events].map(eventOf);
+  const events: AnswerEvent[] = [entry.request as StoredEvent, ...entry.events].map((e: StoredEvent): AnswerEvent => eventOf(e, files));
   for (const e of events) {
     if (e.kind === "input") {
       const m: ChatMessage = add("caller", textOf(e.mediaType, e.data), false);
-      if (e.mediaType !== "") m.parts.push(e);
+      if (e.mediaType !== "" || e.files) m.parts.push(e);
     } else if (e.kind === "status") {
       Object.assign(add("agent", e.reason, true), { questionId: e.seq, asked: e.asked });
     } else {
@@ -81,7 +100,7 @@ function recordOf(entry: ConversationEntry): CallRecord {
       if (e.kind !== "text" || e.name !== "") m.parts.push(e);
     }
   }
-  return { task, messages, events, truncated: entry.truncated };
+  return { task, messages: messages.map(withFiles), events, truncated: entry.truncated };
 }
 
 /** Returns the messages before the one that the handler of a call is answering, oldest first. */
@@ -123,5 +142,5 @@ function alternating(messages: ChatMessage[]): ChatMessage[] {
     if (last?.role !== m.role) joined.push(m);
     else joined[joined.length - 1] = { ...m, text: [last.text, m.text].filter(Boolean).join("\n\n"), parts: [...last.parts, ...m.parts] };
   }
-  return joined;
+  return joined.map(withFiles);
 }

@@ -48,3 +48,5 @@ export type { MessageStatus } from "./gen/aether/v1/messaging_pb.js";
 export type { TaskInfo } from "./gen/aether/v1/task_pb.js";
 export { TaskStatus } from "./gen/aether/v1/task_pb.js";
 export { version } from "./version.js";
+export type { Attachment, FileOptions, FilesOptions } from "./files.js";
+export { StoredFile } from "./files.js";

@@ -72,6 +72,11 @@ export class Link {
   #cancelFlush: (() => void) | undefined;
   #ackingNext = false;
 
+  /** The base URL of the session's gateway. */
+  get url(): string {
+    return this.parts.url ?? "";
+  }
+
   private constructor(private readonly parts: LinkParts) {
     this.#client = createClient(AetherBrowser, parts.transport);
     this.ended = this.#end.promise;

@@ -2,13 +2,17 @@ import { sleep } from "./clock.js";
 import { bytesOf, textOf } from "./content.js";
 import type { Deferred } from "./events.js";
 import { deferred, Waker } from "./events.js";
+import type { Attachment, FileOptions } from "./files.js";
+import { Files } from "./files.js";
 import type { WrittenOutput } from "./gen/aether/v1/application_pb.js";
+import type { FileRef } from "./gen/aether/v1/file_pb.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { StoredEvent_Kind as Kind } from "./gen/aether/v1/task_pb.js";
 import { LiveWriter } from "./live.js";
 import { invalid } from "./options.js";
 import type { Rpc } from "./rpc.js";
 import { byteLength, wellFormed } from "./text.js";
+import type { Destination } from "./transfer.js";
 
 /** The least time between two appends of a call that keeps up. */
 const coalesceMs: number = 50;
@@ -22,7 +26,7 @@ const maxAppended: number = 256;
 const eventCost: number = 64;
 
 /** An event as a worker writes it. */
-export type Part = Pick<StoredEvent, "kind" | "name" | "mediaType" | "data" | "step" | "childId" | "childSeq"> & { originSeq?: bigint };
+export type Part = Pick<StoredEvent, "kind" | "name" | "mediaType" | "data" | "step" | "childId" | "childSeq"> & { originSeq?: bigint; files?: FileRef[] };
 
 /** A buffered event. Text stays a string until it is sent, so that joining is cheap. */
 interface Buffered extends Omit<Part, "kind" | "data"> {
@@ -38,6 +42,19 @@ interface Barrier {
   passed: Deferred<void>;
   /** The output that the sender withdraws there. */
   source: Source | undefined;
+  /** Uploads the event that takes this place. It resolves with none after a failure that the handler has got. */
+  upload?: (signal: AbortSignal) => Promise<Buffered[]>;
+}
+
+/** A promise that knows whether the program waits for it. */
+class Watched extends Promise<void> {
+  watched: boolean = false;
+
+  // biome-ignore lint/suspicious/noThenProperty: it is a promise
+  override then<A, B>(done?: ((value: undefined) => A | PromiseLike<A>) | null, failed?: ((reason: unknown) => B | PromiseLike<B>) | null): Promise<A | B> {
+    this.watched = true;
+    return super.then(done as () => A, failed);
+  }
 }
 
 /** Validates a name that the gateway stores. */
@@ -51,6 +68,7 @@ export function checkLabel(what: string, text: string): void {
 export class Output {
   /** The number of stored events. */
   offset: bigint = 0n;
+  readonly files: Files;
   readonly #events: (Buffered | Barrier)[] = [];
   readonly #partial = new Map<string, string>(); // by step and output: a high surrogate whose pair is to come
   readonly #stored = new Map<string, { textBytes: number; parts: number }>(); // by output: what a replay has yet to skip
@@ -68,6 +86,7 @@ export class Output {
     private readonly taskId: string,
     private readonly turn: bigint,
   ) {
+    this.files = new Files(rpc);
     this.#live = new LiveWriter(rpc, taskId, turn);
   }
 
@@ -108,20 +127,53 @@ export class Output {
   }
 
   data(name: string, mediaType: string, data: Uint8Array | string, step: string): Promise<void> {
-    const content: Uint8Array = bytesOf("the content", data, this.rpc.maxPayload);
+    const content: Uint8Array = bytesOf("the content", data, this.rpc.maxContent);
     checkLabel("the output's name", name);
     checkLabel("the media type", mediaType);
     if (mediaType === "") throw invalid("the media type is empty");
+    if (content.length > this.rpc.maxPayload) return this.upload(name, step, async (to) => (await this.files.spill({ mediaType, data: content }, to)).files);
     const stored = step === "" ? this.#stored.get(name) : undefined;
     if (stored?.parts) stored.parts--;
     else if (!this.#closed) this.add({ name, mediaType, content, size: content.length, step, childId: "", childSeq: 0n });
     return this.room();
   }
 
+  file(file: Attachment, options: FileOptions, step: string): Promise<void> {
+    return this.upload("", step, async (to) => [await this.files.store(file, { ...options, ...to })]);
+  }
+
+  /** Adds a part that is a file, in the order of the writes. A failure that the handler does not wait for fails the attempt. */
+  private upload(name: string, step: string, store: (to: Destination) => Promise<FileRef[]>): Promise<void> {
+    const stored = step === "" ? this.#stored.get(name) : undefined;
+    if (stored?.parts) {
+      stored.parts--;
+      return this.room();
+    }
+    if (this.#closed) return this.room();
+    const passed: Deferred<void> = deferred();
+    const result: Watched = new Watched((resolve) => resolve(passed.promise));
+    result.catch((): void => undefined);
+    result.watched = false;
+    const upload = async (signal: AbortSignal): Promise<Buffered[]> => {
+      try {
+        const files: FileRef[] = await store({ taskId: this.taskId, signal, patient: true });
+        this.#buffered += eventCost;
+        return [{ name, mediaType: "", content: new Uint8Array(), size: 0, step, childId: "", childSeq: 0n, files }];
+      } catch (e) {
+        if (!result.watched) throw e;
+        passed.reject(e);
+        return [];
+      }
+    };
+    this.#events.push({ passed, source: undefined, upload });
+    this.#waker.wake();
+    return result;
+  }
+
   /** Copies an output event of a child. */
-  relay(childId: string, { kind, name, mediaType, data, seq, originSeq }: StoredEvent): Promise<void> {
+  relay(childId: string, { kind, name, mediaType, data, seq, originSeq, files }: StoredEvent): Promise<void> {
     const content: string | Uint8Array = kind === Kind.TEXT ? textOf("", data) : data.slice();
-    if (!this.#closed) this.add({ name, mediaType, content, size: data.length, step: "", childId, childSeq: seq, originSeq });
+    if (!this.#closed) this.add({ name, mediaType, content, size: data.length, step: "", childId, childSeq: seq, originSeq, files });
     return this.room();
   }
 
@@ -182,7 +234,7 @@ export class Output {
       if (first && "passed" in first) {
         const value = { taskId: this.taskId, turn: this.turn, ...first.source };
         if (first.source) await this.rpc.request({ case: "voidOutput", value }, "callDone", { patient: true, signal });
-        this.#events.shift();
+        this.#events.splice(0, 1, ...(first.upload ? await first.upload(signal) : []));
         first.passed.resolve();
         continue;
       }

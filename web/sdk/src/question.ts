@@ -1,5 +1,6 @@
 import { bytesOf, bytesType, decodeValue, jsonType, textOf } from "./content.js";
 import { AetherError } from "./errors.js";
+import type { Files, StoredFile } from "./files.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { invalid } from "./options.js";
 import { maxDiagnostic } from "./text.js";
@@ -57,13 +58,15 @@ export class Reply {
   readonly mediaType: string;
   /** The id of the user who replied, or the identity of another principal. */
   readonly by: string;
+  readonly files: readonly StoredFile[];
 
   /** @internal */
-  constructor({ mediaType, data, by }: StoredEvent) {
+  constructor({ mediaType, data, by, files }: StoredEvent, source: Files) {
     this.text = textOf(mediaType, data);
     this.data = data;
     this.mediaType = mediaType;
     this.by = by;
+    this.files = source.wrap(files);
   }
 
   /** Parses the reply as JSON. */

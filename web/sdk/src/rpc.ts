@@ -4,7 +4,7 @@ import type { Clock } from "./clock.js";
 import { Backoff, sleep } from "./clock.js";
 import { AetherError } from "./errors.js";
 import type { Extension } from "./extensions.js";
-import { appsExtension, callsExtension } from "./extensions.js";
+import { appsExtension, callsExtension, filesExtension } from "./extensions.js";
 import type { TaskOperationSchema } from "./gen/aether/v1/task_pb.js";
 import { randomId } from "./ids.js";
 import type { Link } from "./link.js";
@@ -38,6 +38,10 @@ export class Rpc {
   maxPayload: number = 1_000_000;
   /** The last session has the extension urn:aether:apps. */
   apps: boolean = false;
+  /** The size above which the SDK rejects content. The gateway limits a file. */
+  maxContent: number = this.maxPayload;
+  /** The URL of the last session. */
+  url: string = "";
   /** The live output of the last session. */
   pieces: Pieces | undefined;
 
@@ -51,6 +55,8 @@ export class Rpc {
     this.maxPayload = Number(link.ack.maxPayloadBytes) || this.maxPayload;
     this.pieces = new Pieces(link);
     this.apps = link.supports(appsExtension);
+    this.maxContent = link.supports(filesExtension) ? Number.POSITIVE_INFINITY : this.maxPayload;
+    this.url = link.url;
   }
 
   /** Sends a frame with a new request id, and returns its response. */

@@ -5,6 +5,7 @@ import type { Deferred } from "./events.js";
 import { deferred } from "./events.js";
 import { appsExtension } from "./extensions.js";
 import type { Feeds } from "./feeds.js";
+import type { WireContent } from "./files.js";
 import type { TaskAssignment } from "./gen/aether/v1/task_pb.js";
 import { TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.js";
 import { Journal } from "./journal.js";
@@ -172,6 +173,11 @@ export class Run {
     } finally {
       branch.done();
     }
+  }
+
+  /** Completes content that has travelled as a file. */
+  fetch<T extends WireContent>(content: T): T | Promise<T> {
+    return content.files.length === 0 ? content : this.guard((signal: AbortSignal) => this.output.files.fetch(content, { signal, patient: true }));
   }
 
   /** Sends a request of urn:aether:apps. Without `timeoutMs` it retries as long as the handler may run. */

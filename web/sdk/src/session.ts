@@ -12,6 +12,8 @@ import type { Unsubscribe } from "./events.js";
 import { Emitter } from "./events.js";
 import type { Filter } from "./filters.js";
 import { checkFilters, wireFilters } from "./filters.js";
+import type { FileOptions } from "./files.js";
+import { Files, StoredFile } from "./files.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import type { MessageStatus } from "./gen/aether/v1/messaging_pb.js";
 import type { TaskFilterSchema, TaskInfo, TaskQueryResponse, TaskQuerySchema } from "./gen/aether/v1/task_pb.js";
@@ -436,6 +438,17 @@ export class Session {
     if (this.#closing) throw closed();
     this.drainOnSigterm();
     return this.#serving.serve(handler, options);
+  }
+
+  /** Stores a file for later calls. It expires after an hour unless a call contains it. `workspace` defaults to the principal's. */
+  async upload(file: Blob, options: EndUserOptions & FileOptions & { workspace?: string } = {}): Promise<StoredFile> {
+    const files: Files = new Files(this.#rpc, endUserOf(options));
+    return new StoredFile(await files.store(file, options), files);
+  }
+
+  /** Returns an own upload, or a file of the call `callId`. Any other is ERR_NOT_FOUND. */
+  async file(id: string, options: EndUserOptions & { callId?: string } = {}): Promise<StoredFile> {
+    return new Files(this.#rpc, endUserOf(options)).find(id, options.callId ?? "", options);
   }
 
   private drainOnSigterm(): void {

@@ -1,6 +1,7 @@
 import { ActivityWriter } from "./activity.js";
 import { bytesOf, bytesType, decodeValue, jsonType } from "./content.js";
 import { AetherError, reasonOf } from "./errors.js";
+import type { Attachment, FileOptions, WireContent } from "./files.js";
 import type { CallStep } from "./gen/aether/v1/application_pb.js";
 import type { Journal } from "./journal.js";
 import { digest } from "./journal.js";
@@ -22,6 +23,8 @@ export interface Step extends ActivityWriter {
   readonly signal: AbortSignal;
   /** As `call.write`. The output is valid only if the step's result is stored. */
   write(text: string, options?: { name?: string }): Promise<void>;
+  /** As `call.writeFile`. */
+  writeFile(file: Attachment, options?: FileOptions): Promise<void>;
   /** As `call.writeData`. */
   writeData(mediaType: string, data: Uint8Array | string, options?: { name?: string }): Promise<void>;
 }
@@ -55,6 +58,8 @@ export class StepRun extends ActivityWriter implements Step {
   readonly writeData = (mediaType: string, data: Uint8Array | string, options: { name?: string } = {}): Promise<void> =>
     this.#run.output.data(options.name ?? "", mediaType, data, this.#writer());
 
+  readonly writeFile = (file: Attachment, options: FileOptions = {}): Promise<void> => this.#run.output.file(file, options, this.#writer());
+
   #writer(): string {
     if (this.ended) throw invalid(`the step "${this.name}" has ended, and cannot write`);
     this.wrote = true;
@@ -78,8 +83,8 @@ export class Steps {
     this.run.life.signal.throwIfAborted();
     if (this.#used.has(name)) throw invalid(`the call already has a step "${name}"; in a loop, put an index into the name`);
     this.#used.add(name);
-    const stored: Result | undefined = journal.steps.get(name);
-    if (stored) return resultOf(name, stored);
+    const stored: CallStep | undefined = journal.steps.get(name);
+    if (stored) return resultOf(name, await this.run.fetch(stored));
     // The gateway would reject the result only after the side effect.
     if (journal.steps.size + ++this.#added > maxSteps) throw new AetherError("ERR_CALL_LIMIT", `a call has at most ${maxSteps} steps`);
     return this.run.track(this.#execute(name, work));
@@ -87,15 +92,17 @@ export class Steps {
 
   async #execute(name: string, work: (step: Step) => unknown): Promise<unknown> {
     const { run } = this;
-    const { maxPayload } = run.host.rpc;
+    const { maxPayload, maxContent } = run.host.rpc;
     const step: StepRun = new StepRun(run, name, await digest(`${run.fence.taskId}/${name}`));
     let result: Result;
     let cause: unknown;
+    let spilled: WireContent | undefined;
     try {
       try {
         step.signal.throwIfAborted();
-        result = encodeResult(await run.host.context.run({ run, step }, (): unknown => work(step)), maxPayload);
+        result = encodeResult(await run.host.context.run({ run, step }, (): unknown => work(step)), maxContent);
         if (run.output.incomplete(name)) throw invalid("the output ends inside a surrogate pair");
+        spilled = await run.output.files.spill(result, { taskId: run.fence.taskId, signal: step.signal, patient: true });
       } catch (e) {
         if (step.signal.aborted || steersAttempt(e)) throw e;
         cause = e;
@@ -104,7 +111,7 @@ export class Steps {
         step.ended = true;
       }
       if (step.wrote) await run.output.flush();
-      await run.request({ case: "saveStep", value: { ...run.fence, step: { name, ...result } } }, "callDone");
+      await run.request({ case: "saveStep", value: { ...run.fence, step: { name, ...result, ...spilled } } }, "callDone");
     } catch (e) {
       if (step.wrote && !step.signal.aborted) await run.output.withdraw({ step: name });
       throw e;

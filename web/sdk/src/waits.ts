@@ -23,7 +23,7 @@ export class Waits {
     const timeoutMs: bigint = options.timeoutMs === undefined ? 0n : milliseconds("timeoutMs", options.timeoutMs);
     const { reply } = await this.#wait(journal, digest(canonical), text, { reason: WaitReason.INPUT, question, timeoutMs });
     if (!reply) throw new AetherError("CLIENT_QUESTION_EXPIRED", `the question got no reply in time: ${text}`);
-    return new Reply(reply);
+    return new Reply(await this.run.fetch(reply), this.run.output.files);
   }
 
   async sleep(ms: number): Promise<void> {

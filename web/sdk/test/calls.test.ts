@@ -188,7 +188,7 @@ describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
       lone: (call) => call.write("a\uDC00"),
       incomplete: (call) => call.write("a\uD834"),
       json: (call) => call.writeData("application/json", "{"),
-      part: (call) => call.writeData("image/png", new Uint8Array(2 << 20)),
+      part: (call) => call.writeData("image/png", new Uint8Array(101 << 20)),
       endless: async (call) => {
         for (;;) await call.write(large, { name: "log" });
       },

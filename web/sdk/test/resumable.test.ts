@@ -166,7 +166,7 @@ describe("a resumable handler", { concurrency: 8, timeout: 120_000 }, () => {
       [/ask cannot be used inside the step "a"/, (call) => call.step("a", () => call.history().then(() => call.ask("?")))],
       [/call.call cannot be used inside/, (call) => call.step("a", () => call.call("tb::demo::misuse", ""))],
       [/step "a" failed: .*BigInt/, (call) => call.step("a", () => 1n)],
-      [/step "a" failed: ERR_PAYLOAD_TOO_LARGE/, (call) => call.step("a", () => "x".repeat(2 << 20))],
+      [/step "a" failed: ERR_PAYLOAD_TOO_LARGE/, (call) => call.step("a", () => new Uint8Array(101 << 20))],
       [/step "a" failed: .*surrogate pair/, (call) => call.step("a", (step) => step.write("\uD834"))],
       [/asks with call.ask/, (call) => call.needsInput("?")],
       [/approvers must be a list of 1 to 64/, (call) => call.ask("?", { approvers: [] })],
