@@ -48,16 +48,18 @@ type Answer struct {
 	// ID is the call's task id.
 	ID string
 
-	c        *Client
-	endUser  string
-	child    *child // nil unless [Call.Call] or [Call.Relay] made the call
-	after    uint64 // the seq of AfterEvent
-	seq      uint64 // of the last event that was yielded
-	live     bool
-	position *aetherv1.LivePosition // of that event, if the answer is live
-	status   TaskStatus
-	text     strings.Builder
-	question atomic.Uint64
+	c         *Client
+	endUser   string
+	workspace string // set for an approver, who cannot read the call
+	child     *child // nil unless [Call.Call] or [Call.Relay] made the call
+	after     uint64 // the seq of AfterEvent
+	seq       uint64 // of the last event that was yielded
+	live      bool
+	position  *aetherv1.LivePosition // of that event, if the answer is live
+	status    TaskStatus
+	text      strings.Builder
+	files     []*File
+	question  atomic.Uint64
 }
 
 // Question returns the id of the last question that was read; 0 before the first.
@@ -65,6 +67,9 @@ func (a *Answer) Question() uint64 { return a.question.Load() }
 
 // Status returns the status as of the last event that was read; "" before the first.
 func (a *Answer) Status() TaskStatus { return a.status }
+
+// Files returns the valid files from [Call.WriteFile], as far as the answer was read.
+func (a *Answer) Files() []*File { return a.files }
 
 // Task returns the call's current state.
 func (a *Answer) Task(ctx context.Context) (*TaskInfo, error) { return a.c.Task(ctx, a.ID) }
@@ -106,6 +111,10 @@ func (a *Answer) note(e *AnswerEvent) {
 	a.seq, a.status = cmp.Or(e.Seq, a.seq), cmp.Or(e.Status, a.status)
 	if e.Kind == EventReset {
 		a.text.Reset()
+		a.files = nil
+	}
+	if e.Kind == EventData {
+		a.files = append(a.files, e.Files...)
 	}
 	a.text.WriteString(e.Text)
 	a.noteQuestion(e)
@@ -166,6 +175,18 @@ func (a *Answer) Reply(ctx context.Context, text string) error {
 
 // ReplyData is [Answer.Reply] with data of a media type.
 func (a *Answer) ReplyData(ctx context.Context, mediaType string, data []byte) error {
+	return a.replyToLast(ctx, mediaType, data)
+}
+
+// ReplyFiles is [Answer.ReplyTo] with attachments. The question 0 is that of [Answer.Reply].
+func (a *Answer) ReplyFiles(ctx context.Context, question uint64, text string, files ...*File) error {
+	if question == 0 {
+		return a.replyToLast(ctx, "", []byte(text), files...)
+	}
+	return a.reply(ctx, question, "", []byte(text), files...)
+}
+
+func (a *Answer) replyToLast(ctx context.Context, mediaType string, data []byte, files ...*File) error {
 	question := a.Question()
 	if question == 0 && a.after > 0 {
 		stored := &Answer{ID: a.ID, c: a.c, endUser: a.endUser}
@@ -177,7 +198,7 @@ func (a *Answer) ReplyData(ctx context.Context, mediaType string, data []byte) e
 			return err
 		}
 	}
-	return a.reply(ctx, question, mediaType, data)
+	return a.reply(ctx, question, mediaType, data, files...)
 }
 
 // ReplyTo answers the question with that id; 0 is CodeInvalidArgument. If the question is
@@ -196,13 +217,22 @@ func (a *Answer) ReplyDataTo(ctx context.Context, question uint64, mediaType str
 }
 
 // reply answers a question; 0 means the open one.
-func (a *Answer) reply(ctx context.Context, question uint64, mediaType string, data []byte) error {
+func (a *Answer) reply(ctx context.Context, question uint64, mediaType string, data []byte, files ...*File) error {
 	if e := a.c.checkContent(mediaType, data); e != nil {
 		return e
 	}
+	x := transfers{c: a.c, endUser: a.endUser, workspace: a.workspace}
+	if a.workspace == "" {
+		x.call = a.ID
+	}
+	content, err := x.spill(ctx, &mediaType, &data)
+	if err != nil {
+		return err
+	}
+	defer x.abandon(ctx, content...)
 	return a.c.operateCall(ctx, false, &aetherv1.TaskOperation{
 		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: a.ID, Question: question, EndUser: a.endUser,
-		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: mediaType, Data: data}},
+		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: mediaType, Data: data, Files: append(content, refsOf(files...)...)}},
 	})
 }
 

@@ -50,8 +50,13 @@ func (call *Call) callChild(ctx context.Context, to, text string, relay bool, op
 	if r.GetCall().GetParent() != nil {
 		link = aetherv1.CallParent_LINK_DETACHED
 	}
+	done, err := call.c.spillRequest(ctx, r, call.ID)
+	if err != nil {
+		return nil, err
+	}
+	defer done()
 	all := &call.turn.children
-	content := digest([]byte(to), []byte(r.GetCall().GetMediaType()), r.GetPayload())
+	content := digest([]byte(to), []byte(r.GetCall().GetMediaType()), r.GetPayload(), fingerprint(r.GetCall().GetFiles()))
 	ordinal := all.takeOrdinal(content)
 	r.Call.Parent = &aetherv1.CallParent{TaskId: call.ID, Turn: call.out.turn, Link: link, Ordinal: ordinal}
 	a, err := call.c.createCall(ctx, r, extensionApps)
@@ -205,6 +210,9 @@ func (ch *child) relay(e AnswerEvent) (err error) {
 		err = out.relay(event)
 	case EventData:
 		event.Kind = aetherv1.StoredEvent_KIND_DATA
+		if len(e.refs) > 0 {
+			event.MediaType, event.Data, event.Files = "", nil, e.refs
+		}
 		err = out.relay(event)
 	case EventReset:
 		err = out.void(ch.parent.turn.ctx, "", ch.id)

@@ -147,20 +147,25 @@ func (c *Client) conversation(ctx context.Context, q *aetherv1.ConversationQuery
 		},
 		idempotent: always, extension: callExtension(q.GetEndUser() != ""),
 	})
+	room := uint64(maxFetched)
 	for _, entry := range frame.GetConversation().GetEntries() {
-		calls = append(calls, newCallRecord(entry))
+		events, err := transfers{c: c, endUser: q.GetEndUser()}.events(ctx, entry, &room)
+		if err != nil {
+			return nil, "", err
+		}
+		calls = append(calls, newCallRecord(entry, events))
 	}
 	return calls, frame.GetConversation().GetNextPageToken(), err
 }
 
-func newCallRecord(entry *aetherv1.ConversationEntry) CallRecord {
+func newCallRecord(entry *aetherv1.ConversationEntry, events []AnswerEvent) CallRecord {
 	r := CallRecord{Task: newTask(entry.GetTask()), Truncated: entry.GetTruncated()}
-	for _, w := range append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...) {
-		e, m := newEvent(w), ChatMessage{CallID: r.Task.ID, Role: RoleAgent, Status: r.Task.Status}
+	for _, e := range events {
+		m := ChatMessage{CallID: r.Task.ID, Role: RoleAgent, Status: r.Task.Status}
 		switch n := len(r.Messages); {
 		case e.Kind == EventInput:
 			m.Role, m.Text = RoleCaller, textOf(e.MediaType, e.Data)
-			if e.MediaType != "" {
+			if e.MediaType != "" || len(e.Files) > 0 {
 				m.Parts = []AnswerEvent{e}
 			}
 		case e.Kind == EventStatus:

@@ -53,6 +53,10 @@ type AnswerEvent struct {
 	Choices []string
 	// By is who replied, for an input event: a user id, or the identity of another principal.
 	By string
+	// Files are the attachments of an input event, or the file of a data event from [Call.WriteFile],
+	// whose Data is then only a placeholder.
+	Files []*File
+	refs  []*aetherv1.FileRef // as stored, for a relay
 }
 
 func newEvent(w *aetherv1.StoredEvent) AnswerEvent {
@@ -87,5 +91,5 @@ func (c *Client) checkContent(mediaType string, data []byte) *Error {
 	if mediaType == "" && !utf8.Valid(data) {
 		return refused(CodeInvalidArgument, "the text is not valid UTF-8")
 	}
-	return cmp.Or(checkText("the media type", mediaType, maxTaskText), checkSize("the content", len(data), c.payloadLimit()))
+	return cmp.Or(checkText("the media type", mediaType, maxTaskText), checkSize("the content", len(data), c.contentLimit()))
 }

@@ -96,12 +96,17 @@ func (l *link) unsubscribe(id string) {
 // the call ended or waits. Both results are nil if yield stopped it.
 func (a *Answer) readEvents(ctx context.Context, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
 	for stopped := false; !stopped; {
+		var unfetched error
 		end, err := a.subscribe(ctx, after, func(e *aetherv1.StoredEvent) bool {
+			var event AnswerEvent
+			if event, unfetched = (transfers{c: a.c, endUser: a.endUser}).event(ctx, e); unfetched != nil {
+				return false
+			}
 			after, a.position = cmp.Or(e.GetSeq(), after), e.GetPosition()
-			stopped = !yield(newEvent(e))
+			stopped = !yield(event)
 			return !stopped
 		})
-		switch {
+		switch err = cmp.Or(unfetched, err); {
 		case err != nil:
 			return nil, err
 		case end.GetStatus() != nil:

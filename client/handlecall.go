@@ -52,6 +52,8 @@ type Call struct {
 	Text      string
 	Data      []byte
 	MediaType string
+	// Files are the attachments of the request or reply.
+	Files []*File
 	// User is the id of the user at the root of the call's tree. EndUser is the person for
 	// whom a service made the root; see [WithEndUser]. Either may be empty, and neither gives
 	// any rights.
@@ -88,8 +90,10 @@ func newCall(c *Client, t *callTurn, a *aetherv1.TaskAssignment) *Call {
 		ID: a.GetTaskId(), Caller: info.GetCaller(), ContextID: info.GetContextId(), Attempt: int(a.GetAttempt()), Metadata: a.GetMetadata(),
 		Data: a.GetPayload(), MediaType: info.GetMediaType(), c: c, out: newOutput(c, a.GetTaskId(), a.GetTurn()),
 	}
+	t.files = info.GetFiles()
 	if input := info.GetInput(); input != nil {
 		call.Resumed, call.Data, call.MediaType = true, input.GetData(), input.GetMediaType()
+		t.files = input.GetFiles()
 	}
 	call.Text = textOf(call.MediaType, call.Data)
 	return call
@@ -123,6 +127,8 @@ func (call *Call) WriteData(name, mediaType string, data []byte) error {
 		return refused(CodeInvalidArgument, "the media type is empty")
 	case strings.EqualFold(strings.TrimSpace(essence), "application/json") && !json.Valid(data):
 		return refused(CodeInvalidArgument, "the data is not valid JSON")
+	case len(data) > call.c.payloadLimit():
+		return call.writeUploaded(name, func() ([]*aetherv1.FileRef, error) { return call.transfers().spill(call.turn.ctx, &mediaType, &data) })
 	}
 	return call.out.whole(call.step, &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, Name: name, MediaType: mediaType, Data: slices.Clone(data)})
 }
@@ -175,6 +181,7 @@ type callTurn struct {
 	borrowed bool    // it runs in the slot of a waiting ancestor
 	replay   *replay // nil unless the call is resumable
 	children children
+	files    []*aetherv1.FileRef // of the request or reply
 }
 
 func newCallTurn(c *Client, s *callServer, a *aetherv1.TaskAssignment) *callTurn {
@@ -293,7 +300,10 @@ func (t *callTurn) handle(ctx context.Context, s *callServer) *aetherv1.TaskOper
 			outcome <- op
 		}()
 		ctx := context.WithValue(ctx, handlerKey{t.call.c}, t.call)
-		err := s.handler(ctx, t.call)
+		err := t.call.fetch(ctx)
+		if err == nil {
+			err = s.handler(ctx, t.call)
+		}
 		if err == nil {
 			err = t.children.finishRelays(ctx)
 		}

@@ -23,7 +23,7 @@ func (c *Client) init(credential map[string]string, resume string) *aetherv1.Ini
 		Credentials: credential, ResumeSessionId: resume, Workspace: c.startIn(),
 		ClientSdk: "aether-go", ClientVersion: c.opts.Name, ClientBuildInfo: buildInfo(),
 		ClientInstance: c.instance, Card: c.opts.Card,
-		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionLive}},
+		Extensions: []*aetherv1.ExtensionDeclaration{{Uri: extensionJobs}, {Uri: extensionFlow}, {Uri: extensionTasks}, {Uri: extensionCalls}, {Uri: extensionApps}, {Uri: extensionFiles}, {Uri: extensionLive}},
 		Delivery: &aetherv1.DeliveryOptions{
 			AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, MaxUnacked: uint32(c.opts.MaxUnacked), Echo: c.opts.Echo, Batch: true,
 			Filters: c.filters.proto(), Prefetch: c.recv.firstPrefetch(), Durable: c.opts.Durable,

@@ -172,6 +172,11 @@ func (c *Client) Call(ctx context.Context, to, text string, opts ...CallOption) 
 	}
 	r.IdempotencyKey = cmp.Or(r.GetIdempotencyKey(), newMessageID()) // rising keys are cheaper to index
 	usesApps := call.GetDeadlineMs() != 0 || call.GetWhenBusy() != 0 || call.GetReplaces() != "" || call.GetEndUser() != "" || call.GetTraceparent() != ""
+	done, err := c.spillRequest(ctx, r, "")
+	if err != nil {
+		return nil, err
+	}
+	defer done()
 	return c.createCall(ctx, r, callExtension(usesApps))
 }
 

@@ -164,16 +164,30 @@ func splitIncomplete(b []byte) (whole, rest []byte) {
 func (o *output) whole(step *stepOutput, e *aetherv1.StoredEvent) error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if err := o.awaitRoom(step); err != nil {
+	if err := o.awaitRoom(step); err != nil || o.takeStoredPart(step, e.GetName()) {
 		return err
-	}
-	if stored := o.stored[e.GetName()]; stored.GetParts() > 0 && step == nil {
-		stored.Parts--
-		return nil
 	}
 	e.Step = step.writes()
 	o.add(e)
 	return nil
+}
+
+// skipPart reports whether a replay skips the next part, before the part is made.
+func (o *output) skipPart(step *stepOutput, name string) (bool, error) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	err := o.awaitRoom(step)
+	return err == nil && o.takeStoredPart(step, name), err
+}
+
+// takeStoredPart needs the lock.
+func (o *output) takeStoredPart(step *stepOutput, name string) bool {
+	stored := o.stored[name]
+	if stored.GetParts() == 0 || step != nil {
+		return false
+	}
+	stored.Parts--
+	return true
 }
 
 // relay buffers an event of a child.

@@ -53,7 +53,8 @@ type Reply struct {
 	Data      []byte
 	MediaType string
 	// By is who replied: a user id, or the identity of another principal.
-	By string
+	By    string
+	Files []*File
 }
 
 // Ask asks the caller a question, and holds no worker until the reply. It needs [ServeResumable].
@@ -83,7 +84,8 @@ func (call *Call) Ask(ctx context.Context, text string, opts ...AskOption) (Repl
 	case reply == nil:
 		return Reply{}, &Error{Code: CodeQuestionExpired, Message: "the question got no reply in time"}
 	}
-	return Reply{Text: textOf(reply.GetMediaType(), reply.GetData()), Data: reply.GetData(), MediaType: reply.GetMediaType(), By: reply.GetBy()}, nil
+	in, err := call.transfers().event(ctx, reply)
+	return Reply{Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files}, err
 }
 
 func (a *asking) waitSpec(text string) (*aetherv1.WaitSpec, *Error) {
@@ -190,10 +192,19 @@ func (q *Question) Reply(ctx context.Context, text string) error {
 
 // ReplyData is [Question.Reply] with data of a media type.
 func (q *Question) ReplyData(ctx context.Context, mediaType string, data []byte) error {
-	if q.c == nil {
+	return q.reply(ctx, mediaType, data)
+}
+
+// ReplyFiles is [Question.Reply] with attachments.
+func (q *Question) ReplyFiles(ctx context.Context, text string, files ...*File) error {
+	return q.reply(ctx, "", []byte(text), files...)
+}
+
+func (q *Question) reply(ctx context.Context, mediaType string, data []byte, files ...*File) error {
+	if q.c == nil || q.ID == 0 {
 		return refused(CodeInvalidArgument, "this question was not received by a client")
 	}
-	return (&Answer{ID: q.CallID, c: q.c, endUser: q.endUser}).ReplyDataTo(ctx, q.ID, mediaType, data)
+	return (&Answer{ID: q.CallID, c: q.c, endUser: q.endUser, workspace: q.Workspace}).reply(ctx, q.ID, mediaType, data, files...)
 }
 
 // Questions yields the questions that wait for this principal, newest call first: those of its own

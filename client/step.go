@@ -52,8 +52,10 @@ func RunStep[T any](ctx context.Context, call *Call, name string, fn func(ctx co
 			if err != nil {
 				return nil, err
 			}
-			return encodeStep(name, value, call.c.payloadLimit()), nil
+			return encodeStep(name, value, call.c.contentLimit()), nil
 		})
+	} else if err == nil {
+		_, err = call.transfers().fetch(ctx, step.GetFiles(), &step.MediaType, &step.Data)
 	}
 	switch {
 	case err != nil:
@@ -96,6 +98,11 @@ func (call *Call) runStep(ctx context.Context, name string, fn func(context.Cont
 	case split:
 		step = failedStep(name, errors.New("the step's output ends inside a UTF-8 character"))
 	}
+	stored := &aetherv1.CallStep{Name: name, MediaType: step.GetMediaType(), Data: step.GetData(), Failed: step.GetFailed()}
+	if stored.Files, err = call.transfers().spill(t.ctx, &stored.MediaType, &stored.Data); err != nil {
+		step = failedStep(name, fmt.Errorf("the step's result cannot be stored: %w", err))
+		stored = step
+	}
 	if inner.step.wrote {
 		if err := out.flush(); err != nil {
 			return nil, err
@@ -104,7 +111,7 @@ func (call *Call) runStep(ctx context.Context, name string, fn func(context.Cont
 	// The side effect has happened, so only the end of the turn stops this request.
 	_, err = call.c.appRequest(t.ctx, true, func(id string) *aetherv1.UpstreamMessage {
 		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SaveStep{SaveStep: &aetherv1.SaveStep{
-			RequestId: id, TaskId: call.ID, Turn: out.turn, Step: step,
+			RequestId: id, TaskId: call.ID, Turn: out.turn, Step: stored,
 		}}}
 	})
 	if lostTurn(err) {

@@ -118,6 +118,9 @@ func printAnswer(ctx context.Context, p *program, answer *client.Answer) (failur
 func printAnswerJSON(ctx context.Context, p *program, answer *client.Answer) error {
 	text, err := answer.Text(ctx)
 	result := map[string]any{"task_id": answer.ID, "status": answer.Status(), "text": text}
+	if files := answer.Files(); len(files) > 0 {
+		result["files"] = describeFiles(ctx, files)
+	}
 	if err != nil {
 		result["error"] = err.Error()
 	}
@@ -199,13 +202,13 @@ func (c *callCmd) approve(ctx context.Context, p *program, to *target, q *client
 	result := map[string]any{"task_id": q.CallID}
 	addQuestion(result, q)
 	var err error
-	if c.Text == "" && !c.Stdin {
+	if !c.hasInput() {
 		err = askedError(to, q.CallID, q)
 	} else {
 		if c.Question != nil {
 			q.ID = *c.Question
 		}
-		if err := q.Reply(ctx, c.Text); err != nil {
+		if err := q.ReplyFiles(ctx, c.Text, c.uploads...); err != nil {
 			return to.explain(err)
 		}
 		fmt.Fprintln(p.stderr, "replied; only the caller can read the answer")

@@ -12,27 +12,31 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/base/input"
-	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
 type callCmd struct {
-	To           string  `placeholder:"ADDRESS" help:"The agent (ag), unique task (tu) or pool (tb) to call."`
-	Attach       string  `placeholder:"TASK" help:"Print the answer of an earlier call instead. With --text or --stdin, first reply to its question."`
-	Question     *uint64 `placeholder:"ID" help:"The id of the question that the reply answers. The reply fails if that question is closed (default: the open question)."`
-	Text         string  `help:"The request, as text."`
-	Stdin        bool    `help:"Read the request from standard input."`
-	Conversation string  `placeholder:"ID" help:"Add the call to this conversation, whose history the agent can read."`
-	Once         string  `placeholder:"KEY" help:"An idempotency key: a repeated command prints the first call's answer."`
-	Attempts     int     `placeholder:"N" help:"The maximum number of attempts (default: that of the agent, usually 1)."`
-	Deadline     string  `placeholder:"D" help:"Fail the call after this time, such as 90s or 2h, whether it is queued, running or waiting."`
-	WhenBusy     string  `default:"" enum:",queue,interrupt,reject,parallel" placeholder:"WHAT" help:"What happens while an earlier call of the conversation is queued or running: queue, interrupt, reject or parallel (default: the agent decides)."`
-	Output       string  `default:"text" enum:"text,json" help:"Output format: text (the answer as it arrives), or json (one object at the end)."`
+	To           string   `placeholder:"ADDRESS" help:"The agent (ag), unique task (tu) or pool (tb) to call."`
+	Attach       string   `placeholder:"TASK" help:"Print the answer of an earlier call instead. With --text or --stdin, first reply to its question."`
+	Question     *uint64  `placeholder:"ID" help:"The id of the question that the reply answers. The reply fails if that question is closed (default: the open question)."`
+	Text         string   `help:"The request, as text."`
+	Stdin        bool     `help:"Read the request from standard input."`
+	File         []string `placeholder:"PATH" sep:"none" help:"Attach a file to the request or reply; repeatable."`
+	SaveFiles    string   `placeholder:"DIR" help:"Save the files of the answer in this directory, as N-NAME (default: print their download links)."`
+	Conversation string   `placeholder:"ID" help:"Add the call to this conversation, whose history the agent can read."`
+	Once         string   `placeholder:"KEY" help:"An idempotency key: a repeated command prints the first call's answer."`
+	Attempts     int      `placeholder:"N" help:"The maximum number of attempts (default: that of the agent, usually 1)."`
+	Deadline     string   `placeholder:"D" help:"Fail the call after this time, such as 90s or 2h, whether it is queued, running or waiting."`
+	WhenBusy     string   `default:"" enum:",queue,interrupt,reject,parallel" placeholder:"WHAT" help:"What happens while an earlier call of the conversation is queued or running: queue, interrupt, reject or parallel (default: the agent decides)."`
+	Output       string   `default:"text" enum:"text,json" help:"Output format: text (the answer as it arrives), or json (one object at the end)."`
 	clientFlags
+
+	uploads []*client.File
 }
 
 func (c *callCmd) check() error {
-	switch given := c.Text != "" || c.Stdin; {
+	switch given := c.hasInput(); {
 	case (c.To == "") == (c.Attach == ""):
 		return usagef("specify exactly one of --to ADDRESS and --attach TASK")
 	case c.Text != "" && c.Stdin, c.To != "" && !given:
@@ -70,9 +74,12 @@ func (c *callCmd) Run(p *program) error {
 		return err
 	}
 	if c.Stdin {
-		text, err := io.ReadAll(io.LimitReader(p.stdin, 4*(config.MaxPayloadLimit+2))) // in any encoding
+		text, err := io.ReadAll(io.LimitReader(p.stdin, file.DefaultMaxSize+1))
 		if err != nil {
 			return err
+		}
+		if len(text) > file.DefaultMaxSize {
+			return fmt.Errorf("standard input has more than %d bytes; use --file", file.DefaultMaxSize)
 		}
 		c.Text = string(input.Decode(text))
 	}
@@ -95,6 +102,10 @@ func (c *callCmd) Run(p *program) error {
 		defer cancelClosing()
 		_ = conn.Close(closing)
 	}()
+	defer c.discardFiles(ctx)
+	if err := c.uploadFiles(ctx, conn); err != nil {
+		return to.explain(err)
+	}
 	answer, err := c.begin(ctx, conn, options, isCharDevice(p.stdout))
 	if c.Attach != "" && client.CodeOf(err) == client.CodeNotFound {
 		if q := questionOf(ctx, conn, c.Attach); q != nil {
@@ -112,6 +123,9 @@ func (c *callCmd) Run(p *program) error {
 		err = printAnswerJSON(ctx, p, answer)
 	} else {
 		err = printAnswer(ctx, p, answer)
+	}
+	if ctx.Err() == nil {
+		err = cmp.Or(err, c.showFiles(ctx, p, answer.Files()))
 	}
 	e, _ := errors.AsType[*client.Error](err)
 	switch client.CodeOf(err) {
@@ -156,13 +170,13 @@ func (c *callCmd) begin(ctx context.Context, conn *client.Client, options []clie
 		switch {
 		case err != nil:
 		case c.Question != nil:
-			err = answer.ReplyTo(ctx, *c.Question, c.Text)
-		case c.Text != "" || c.Stdin:
-			err = answer.Reply(ctx, c.Text)
+			err = answer.ReplyFiles(ctx, *c.Question, c.Text, c.uploads...)
+		case c.hasInput():
+			err = answer.ReplyFiles(ctx, 0, c.Text, c.uploads...)
 		}
 		return answer, err
 	}
-	return conn.Call(ctx, c.To, c.Text, options...)
+	return conn.Call(ctx, c.To, c.Text, append(options, client.WithFiles(c.uploads...))...)
 }
 
 // options returns the options of a new call.
