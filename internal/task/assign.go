@@ -116,7 +116,7 @@ func (s *Service) deliver(ctx context.Context, t *store.Task, w *Worker, amend f
 		s.logFailure("reading the input of a task failed", err)
 		return false
 	}
-	if !w.Files && needsFiles(a.GetCall()) {
+	if !w.Files && needsFiles(a) {
 		return s.refuseFiles(ctx, t, w)
 	}
 	if a.GetCall() != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -261,9 +262,13 @@ func showFiles(c *Caller, entry *aetherv1.ConversationEntry, via string) {
 	}
 }
 
-// needsFiles reports whether the handler of an assignment works on files.
-func needsFiles(a *aetherv1.CallAssignment) bool {
-	return len(a.GetFiles())+len(a.GetInput().GetFiles()) > 0
+// needsFiles reports whether the handler of an assignment works on files that its content does not embed.
+func needsFiles(a *aetherv1.TaskAssignment) bool {
+	mediaType, data, refs := a.GetCall().GetMediaType(), a.GetPayload(), a.GetCall().GetFiles()
+	if reply := a.GetCall().GetInput(); reply != nil {
+		mediaType, data, refs = reply.GetMediaType(), reply.GetData(), reply.GetFiles()
+	}
+	return slices.ContainsFunc(refs, func(ref *aetherv1.FileRef) bool { return !transcript.Embeds(mediaType, data, ref) })
 }
 
 // refuseFiles fails the attempt of a call whose worker cannot fetch its files, and reports whether it could.

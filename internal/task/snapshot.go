@@ -31,6 +31,8 @@ type Snapshot struct {
 	Request *aetherv1.StoredEvent
 	Events  []*aetherv1.StoredEvent
 	LastSeq uint64
+	// Links has the download URLs of their files, by id. The reader sets it.
+	Links map[string]string
 }
 
 // Settled reports whether the call has ended or waits for its caller.

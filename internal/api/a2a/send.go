@@ -125,6 +125,9 @@ func (x *agentRequest) input(r *a2a.SendMessageRequest, whole bool) (in httpapi.
 	if in.Question != 0 {
 		in.Key += fmt.Sprint(":", in.Question)
 	}
+	if !whole {
+		x.attachFiles(&in, r.Message)
+	}
 	return in, nil
 }
 
@@ -141,7 +144,7 @@ func (x *agentRequest) start(ctx context.Context, r *a2a.SendMessageRequest, in 
 		metadata[transcript.ExtensionsKey] = x.extensions
 	}
 	id, err := x.caller.Start(ctx, httpapi.Request{
-		To: x.target, Type: machine.TypeA2A, Key: in.Key, MediaType: in.MediaType, Data: in.Data, Metadata: metadata,
+		To: x.target, Type: machine.TypeA2A, Key: in.Key, MediaType: in.MediaType, Data: in.Data, Files: in.Files, Metadata: metadata,
 		// A retry must have the same context id.
 		ContextID: cmp.Or(r.Message.ContextID, uuid.NewSHA1(uuid.Nil, []byte(in.Key)).String()),
 	})

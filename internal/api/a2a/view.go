@@ -35,6 +35,7 @@ func contextOf(call *httpapi.Call) string { return cmp.Or(call.Task.ContextID, c
 func viewOf(call *httpapi.Call) *view {
 	v := &view{call: call}
 	v.TaskID, v.ContextID = a2a.TaskID(call.Task.ID), contextOf(call)
+	v.Artifacts.Links = call.Links
 	if call.Request != nil {
 		call.Request.Name = call.Metadata[transcript.MessageIDKey]
 		v.Add(call.Request)
@@ -110,6 +111,7 @@ func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLe
 			yield(nil, x.taskFailed(v.TaskID, err))
 			return
 		}
+		v.Artifacts.Links = u.Links
 		event := v.Add(u.Event)
 		if update, ok := event.(*a2a.TaskStatusUpdateEvent); ok {
 			// A client stops reading at a settled state, so a superseded one is skipped.

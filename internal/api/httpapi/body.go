@@ -32,13 +32,14 @@ func (f *Frontend) readBody(w *writer, r *http.Request, limit int64) ([]byte, *w
 	if err := w.charge.claim.Grow(headCost(r)); err != nil {
 		return nil, err
 	}
-	_ = w.control.SetReadDeadline(time.Now().Add(f.o.ReadTimeout))
+	timeout := f.o.ReadTimeout * time.Duration(1+r.ContentLength/(4<<20))
+	_ = w.control.SetReadDeadline(time.Now().Add(timeout))
 	body, err := w.charge.claim.ReadAll(io.LimitReader(r.Body, limit+1))
 	switch full, isFull := errors.AsType[*wireerr.Error](err); {
 	case isFull:
 		return nil, full
 	case err != nil:
-		return nil, wireerr.New(wireerr.InvalidArgument, "the request body did not arrive within %s", f.o.ReadTimeout).Because(errSlowBody)
+		return nil, wireerr.New(wireerr.InvalidArgument, "the request body did not arrive within %s", timeout).Because(errSlowBody)
 	case int64(len(body)) > limit:
 		return nil, tooLarge()
 	}

@@ -37,6 +37,7 @@ type Caller struct {
 	credential *auth.Credential
 	task       *task.Caller
 	workspace  string
+	baseURL    string // of the links in its responses
 	generation uint32
 	accounts   []*limits.Account // one for each operation
 	charge     *charge

@@ -28,6 +28,7 @@ type Request struct {
 	// MediaType is that of Data; empty means text.
 	MediaType string
 	Data      []byte
+	Files     []File
 	Metadata  map[string]string
 }
 
@@ -37,6 +38,7 @@ type Input struct {
 	Key             string
 	Name, MediaType string
 	Data            []byte
+	Files           []File
 	// Interject also accepts the input while the call is queued or running.
 	Interject bool
 	// Question is the id of the question that the input answers; 0 means the open one.
@@ -61,8 +63,8 @@ func (c *Caller) Start(ctx context.Context, r Request) (id string, err error) {
 		return "", wireerr.New(wireerr.InvalidArgument, "%s is an MCP server, which takes no calls; its URL is %s", r.To, c.s.Cards.URL(&e))
 	}
 	create := &aetherv1.CreateTaskRequest{
-		TaskType: r.Type, Workspace: r.To.Workspace(), ContextId: r.ContextID, IdempotencyKey: r.Key, Payload: r.Data, Metadata: map[string]string{},
-		Call: &aetherv1.CallRequest{MediaType: r.MediaType}, SeparateLaunch: true,
+		TaskType: r.Type, Workspace: r.To.Workspace(), ContextId: r.ContextID, IdempotencyKey: r.Key, Metadata: map[string]string{},
+		SeparateLaunch: true,
 	}
 	maps.Copy(create.Metadata, r.Metadata)
 	maps.Copy(create.Metadata, c.Trace)
@@ -74,10 +76,16 @@ func (c *Caller) Start(ctx context.Context, r Request) (id string, err error) {
 	if n := e.Card.GetMaxAttempts(); n > 0 {
 		create.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: int32(n)}
 	}
-	ctx, cancel := forStore(ctx)
-	defer cancel()
-	created, rejected := c.s.Tasks.CreateFor(ctx, c.task, create)
-	return created.GetTaskId(), asError(rejected)
+	content := &aetherv1.StoredEvent{MediaType: r.MediaType, Data: r.Data}
+	err = c.withFiles(ctx, content, r.Files, func() error {
+		ctx, cancel := forStore(ctx)
+		defer cancel()
+		create.Payload, create.Call = content.GetData(), &aetherv1.CallRequest{MediaType: content.GetMediaType(), Files: content.GetFiles()}
+		created, rejected := c.s.Tasks.CreateFor(ctx, c.task, create)
+		id = created.GetTaskId()
+		return asError(rejected)
+	})
+	return id, err
 }
 
 // Outline returns a call of the route's workspace without its request and events. Another
@@ -110,7 +118,11 @@ func (c *Caller) fill(ctx context.Context, call *Call) (int64, error) {
 		return 0, err
 	}
 	charged := c.charge.costOfCalls(call)
-	return charged, asError(c.charge.hold(charged - reserved))
+	if err := c.charge.hold(charged - reserved); err != nil {
+		return 0, err
+	}
+	files, err := c.completeCalls(ctx, call)
+	return charged + files, err
 }
 
 // Read returns a call with its request and its output so far. It is ERR_RATE_LIMITED while the
@@ -179,5 +191,6 @@ func (c *Caller) List(ctx context.Context, f task.CallFilter) (*task.CallPage, e
 	if err := c.charge.hold(c.charge.costOfCalls(page.Calls...) - reserved); err != nil {
 		return nil, err
 	}
-	return page, nil
+	_, err := c.completeCalls(ctx, page.Calls...)
+	return page, err
 }

@@ -20,6 +20,8 @@ type Update struct {
 	// Last marks the status with which the call has ended or waits for its caller. Such a status
 	// without the mark has been superseded.
 	Last bool
+	// Links has the download URLs of the event's files, by id.
+	Links map[string]string
 }
 
 const (
@@ -90,7 +92,7 @@ func (c *Caller) follow(ctx context.Context, r *aetherv1.SubscribeTaskEvents) it
 	return func(yield func(Update, error) bool) {
 		for backoffs := 0; ; backoffs++ {
 			before, position := r.GetAfterSeq(), r.GetPosition()
-			full, err := c.followOnce(ctx, r, yield)
+			full, err := c.followOnce(ctx, r, c.completing(ctx, yield))
 			if r.GetAfterSeq() != before || r.GetPosition() != position {
 				backoffs = 0
 			}

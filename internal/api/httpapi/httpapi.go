@@ -6,6 +6,7 @@
 package httpapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -24,6 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -44,7 +46,7 @@ type Options struct {
 	// Challenge returns the WWW-Authenticate header for a request that is not authenticated, or whose
 	// token lacks a scope; default "Bearer". base is the result of [Frontend.BaseURL].
 	Challenge func(r *http.Request, base string, lacks *auth.ScopeError) string
-	// ReadTimeout is how long a body may take to arrive; default 10 s. WriteTimeout is how long a
+	// ReadTimeout is how long each 4 MiB of a body may take to arrive; default 10 s. WriteTimeout is how long a
 	// client may read nothing; default 60 s.
 	ReadTimeout, WriteTimeout time.Duration
 	// EndTimeout is how long a handler may write after its response has to end; default 1 s.
@@ -65,6 +67,7 @@ type Services struct {
 	Tasks    *task.Service
 	Events   store.TaskEvents
 	Cards    *card.Registry
+	Files    *file.Service
 	Now      func() time.Time
 }
 
@@ -263,8 +266,15 @@ func (f *Frontend) serve(w http.ResponseWriter, r *http.Request, route Route, ne
 	c.charge, held.claim = held, s.Memory.Claim(c.credential.Source(&c.Principal))
 	defer held.claim.Release()
 	out := &writer{ResponseWriter: w, control: http.NewResponseController(w), timeout: f.o.WriteTimeout, charge: held}
+	c.baseURL = f.BaseURL(r)
+	if s.hasFiles() {
+		route.MaxBody = cmp.Or(route.MaxBody, maxFileBody)
+	}
 	body, rejected := f.readBody(out, r, max(route.MaxBody, int64(2*s.Router.MaxPayload()+bodyOverhead)))
 	if rejected != nil {
+		if rejected.Code == wireerr.PayloadTooLarge && route.MaxBody == 0 {
+			rejected.Message += "; an operator enables larger requests with the key files.url"
+		}
 		return rejected
 	}
 	if err := c.account(r.Context(), body, route.Opaque); err != nil {

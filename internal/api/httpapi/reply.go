@@ -38,9 +38,12 @@ func IsNotFound(err error) bool { return err != nil && wireerr.From(err).Code ==
 // Reply answers a question of the caller's own call, or one that the caller names as its approver. It is
 // ERR_TURN_ENDED if the caller's own call has ended.
 func (c *Caller) Reply(ctx context.Context, id string, in Input) error {
-	return c.operate(ctx, &aetherv1.TaskOperation{
-		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, OperationId: in.Key, Interject: in.Interject, Question: in.Question,
-		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, Name: in.Name, MediaType: in.MediaType, Data: in.Data}},
+	input := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_INPUT, Name: in.Name, MediaType: in.MediaType, Data: in.Data}
+	return c.withFiles(ctx, input, in.Files, func() error {
+		return c.operate(ctx, &aetherv1.TaskOperation{
+			Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, OperationId: in.Key, Interject: in.Interject, Question: in.Question,
+			Events: []*aetherv1.StoredEvent{input},
+		})
 	})
 }
 

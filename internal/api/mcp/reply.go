@@ -15,6 +15,9 @@ import (
 // reply answers the question of a task.
 func reply(ctx context.Context, c *httpapi.Caller, in askInput) (err error) {
 	input := httpapi.Input{Data: []byte(in.Message)}
+	if input.Files, err = decodeFiles(in.Files); err != nil {
+		return err
+	}
 	if in.QuestionID != nil {
 		input.Question = *in.QuestionID
 	} else if input.Question, err = impliedQuestion(ctx, c, in); err != nil {

@@ -32,12 +32,13 @@ const instructions = "These tools reach the agents of one workspace. Find an age
 	"The work is durable: it continues after a tool has returned, and get_task reads it later."
 
 type askInput struct {
-	Agent       string   `json:"agent,omitempty" jsonschema:"The agent's address from list_agents. Required unless task_id is given."`
-	Message     string   `json:"message" jsonschema:"The request, or the answer to the agent's question. JSON text for an agent that has an input_schema."`
-	ContextID   string   `json:"context_id,omitempty" jsonschema:"The context_id of an earlier result, to continue that conversation."`
-	TaskID      string   `json:"task_id,omitempty" jsonschema:"The task whose question this message answers."`
-	QuestionID  *uint64  `json:"question_id,omitempty" jsonschema:"The question_id of the question that this message answers. Always pass it with task_id."`
-	WaitSeconds *float64 `json:"wait_seconds,omitempty" jsonschema:"How long to wait for the result: 0 to 25 seconds, by default 25."`
+	Agent       string      `json:"agent,omitempty" jsonschema:"The agent's address from list_agents. Required unless task_id is given."`
+	Message     string      `json:"message" jsonschema:"The request, or the answer to the agent's question. JSON text for an agent that has an input_schema."`
+	Files       []fileInput `json:"files,omitempty" jsonschema:"Attachments, of about 12 MB in all."`
+	ContextID   string      `json:"context_id,omitempty" jsonschema:"The context_id of an earlier result, to continue that conversation."`
+	TaskID      string      `json:"task_id,omitempty" jsonschema:"The task whose question this message answers."`
+	QuestionID  *uint64     `json:"question_id,omitempty" jsonschema:"The question_id of the question that this message answers. Always pass it with task_id."`
+	WaitSeconds *float64    `json:"wait_seconds,omitempty" jsonschema:"How long to wait for the result: 0 to 25 seconds, by default 25."`
 }
 
 type getInput struct {
@@ -111,7 +112,7 @@ func ask(ctx context.Context, c *httpapi.Caller, in askInput) (*sdk.CallToolResu
 	id := in.TaskID
 	switch {
 	case err != nil:
-	case in.Message == "":
+	case in.Message == "" && len(in.Files) == 0:
 		err = wireerr.New(wireerr.InvalidArgument, "message is empty")
 	case in.QuestionID != nil && (*in.QuestionID == 0 || *in.QuestionID > math.MaxInt64):
 		err = wireerr.New(wireerr.InvalidArgument, "question_id %d is not the id of a question; copy it from the result that asks, or omit it for a new request", *in.QuestionID)
@@ -144,8 +145,12 @@ func start(ctx context.Context, c *httpapi.Caller, in askInput) (string, error) 
 	if err != nil {
 		return "", err
 	}
+	files, err := decodeFiles(in.Files)
+	if err != nil {
+		return "", err
+	}
 	return c.Start(ctx, httpapi.Request{
-		To: agent.Address, Type: taskType, ContextID: cmp.Or(in.ContextID, uuid.NewString()), MediaType: mediaTypeOf(agent, in.Message), Data: []byte(in.Message),
+		To: agent.Address, Type: taskType, ContextID: cmp.Or(in.ContextID, uuid.NewString()), MediaType: mediaTypeOf(agent, in.Message), Data: []byte(in.Message), Files: files,
 	})
 }
 

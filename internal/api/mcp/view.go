@@ -29,6 +29,7 @@ type taskView struct {
 	State        string            `json:"state" jsonschema:"submitted, working, input_required, auth_required, completed, failed, rejected or cancelled"`
 	Output       string            `json:"output" jsonschema:"The agent's answer so far."`
 	Outputs      map[string]string `json:"outputs,omitempty" jsonschema:"Further text and JSON outputs, by name."`
+	Files        []fileView        `json:"files,omitempty" jsonschema:"The files of the answer."`
 	Truncated    bool              `json:"truncated,omitempty" jsonschema:"The task has more output than a result can hold."`
 	Question     string            `json:"question,omitempty" jsonschema:"What the agent asks, in the state input_required."`
 	QuestionID   uint64            `json:"question_id,omitempty" jsonschema:"The id of that question, for ask."`
@@ -44,7 +45,8 @@ type taskView struct {
 func show(call *httpapi.Call) (*sdk.CallToolResult, taskView) {
 	t := &call.Task
 	view := taskView{TaskID: t.ID, ContextID: t.ContextID, Agent: call.Target.String(), State: string(t.State)}
-	content := view.addOutput(transcript.Plain(call.Events))
+	events, files := view.addFiles(transcript.Plain(call.Events), call.Links)
+	content := append(view.addOutput(events), files...)
 	poll := fmt.Sprintf("Call get_task with task_id %s for the result, or cancel_task to stop it.", t.ID)
 	switch {
 	case call.Phase == store.PhaseSubmitted:
@@ -78,6 +80,9 @@ func (v *taskView) summary() string {
 	lines := []string{fmt.Sprintf("Task %s of %s: %s.", v.TaskID, v.Agent, v.State)}
 	if v.Truncated {
 		lines = append(lines, fmt.Sprintf("The output is truncated to %d bytes.", maxOutput))
+	}
+	for _, f := range v.Files {
+		lines = append(lines, fmt.Sprintf("The file %q can be downloaded for ten minutes: %s", f.Name, f.URL))
 	}
 	if v.Question != "" {
 		lines = append(lines, "The agent asks: "+v.Question)

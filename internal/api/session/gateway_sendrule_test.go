@@ -21,6 +21,8 @@ var notSends = map[protoreflect.Name]string{
 	"where_is": onlyReads, "connection_status_request": onlyReads, "resolve_authority_request": onlyReads,
 	"read_journal": onlyReads, "list_questions": onlyReads, "list_conversations": onlyReads,
 
+	"file_request": "a file reaches others only in a call",
+
 	"kv_op": onlyStores, "checkpoint_op": onlyStores, "authority_grant_op": onlyStores, "append_task_events": onlyStores, "live_output": onlyStores,
 	"save_step": onlyStores, "void_output": onlyStores, "conversation_op": onlyStores, "call_state_op": onlyStores,
 

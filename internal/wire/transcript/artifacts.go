@@ -18,6 +18,8 @@ const mainOutput = "output"
 type Artifacts struct {
 	// List has the artifacts in the order of their first part, with adjacent text joined.
 	List []*a2a.Artifact
+	// Links has the files of the next events.
+	Links Links
 
 	byID    map[a2a.ArtifactID]*folded
 	void    []a2a.ArtifactID // discarded by a reset; bounded by the call's events
@@ -41,7 +43,7 @@ func (a *Artifacts) DiscardParts() {
 
 // Reset discards all artifacts.
 func (a *Artifacts) Reset() {
-	*a = Artifacts{discard: a.discard, void: slices.AppendSeq(a.void, maps.Keys(a.byID))}
+	*a = Artifacts{Links: a.Links, discard: a.discard, void: slices.AppendSeq(a.void, maps.Keys(a.byID))}
 }
 
 // Withdraw returns the updates that empty the discarded artifacts which no later output has replaced.
@@ -74,7 +76,7 @@ func (a *Artifacts) Add(e *aetherv1.StoredEvent) *a2a.TaskArtifactUpdateEvent {
 	if a.hidden {
 		return nil
 	}
-	part := decode(e.GetMediaType(), e.GetData())
+	part, size := a.Links.part(e)
 	if e.GetKind() == aetherv1.StoredEvent_KIND_TEXT {
 		part = &a2a.Part{Content: a2a.Text(e.GetData()), MediaType: e.GetMediaType()}
 	}
@@ -88,7 +90,7 @@ func (a *Artifacts) Add(e *aetherv1.StoredEvent) *a2a.TaskArtifactUpdateEvent {
 		update.Metadata, n.Update = n.Update, nil
 		part.Filename, part.MediaType, part.Metadata = n.Filename, n.MediaType, n.Metadata
 		if n.LastChunk != nil {
-			*n.LastChunk -= len(e.GetData())
+			*n.LastChunk -= size
 			update.LastChunk = *n.LastChunk <= 0
 		}
 	}

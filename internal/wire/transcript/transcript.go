@@ -56,7 +56,7 @@ func (t *Transcript) Add(e *aetherv1.StoredEvent) a2a.Event {
 		if id == "" {
 			id = t.messageID(e.GetSeq())
 		}
-		t.History = append(t.History, t.own(DecodeRequest(e.GetMediaType(), e.GetData(), id).Message))
+		t.History = append(t.History, t.own(t.Artifacts.Links.message(e, id)))
 		t.question = nil
 	case aetherv1.StoredEvent_KIND_STATUS:
 		return t.addStatus(e)

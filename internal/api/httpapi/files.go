@@ -1,0 +1,174 @@
+package httpapi
+
+import (
+	"bytes"
+	"context"
+	"io"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+const (
+	// maxFileBody limits a body at a gateway with a file store. The protocols have their files in JSON,
+	// which is decoded in memory.
+	maxFileBody = 16 << 20
+	// maxInline bounds the bytes of files in one response or update. Further files have only a link.
+	maxInline = 12 << 20
+)
+
+// File is an attachment of a request or an input.
+type File struct {
+	Name, MediaType string
+	Data            []byte
+}
+
+func (s *Services) hasFiles() bool { return s.Files != nil && s.Files.MaxSize() > 0 }
+
+// Fits reports whether content needs no file.
+func (c *Caller) Fits(data []byte) bool { return len(data) <= c.s.Router.MaxPayload() }
+
+// MayAttach reports whether the gateway has a file store, and a call may have n attachments.
+func (c *Caller) MayAttach(n int) bool { return c.s.hasFiles() && n <= task.MaxAttachments }
+
+// withFiles uploads attachments and large content into e, and runs write. It then discards the uploads
+// that no call has taken.
+func (c *Caller) withFiles(ctx context.Context, e *aetherv1.StoredEvent, files []File, write func() error) error {
+	if len(files) > task.MaxAttachments {
+		return wireerr.New(wireerr.InvalidArgument, "%d files are attached; the limit is %d", len(files), task.MaxAttachments)
+	}
+	spills := !c.Fits(e.GetData())
+	isContent := spills && len(files) == 1 && files[0].MediaType == e.GetMediaType() && bytes.Equal(files[0].Data, e.GetData())
+	if spills && !isContent {
+		files = slices.Concat([]File{{MediaType: e.GetMediaType(), Data: e.GetData()}}, files)
+	}
+	for _, f := range files {
+		ticket, err := c.fileRequest(ctx, aetherv1.FileRequest_OP_TYPE_UPLOAD, &aetherv1.FileRef{Name: f.Name, MediaType: f.MediaType, Size: uint64(len(f.Data))})
+		if err != nil {
+			return err
+		}
+		defer c.fileRequest(ctx, aetherv1.FileRequest_OP_TYPE_DISCARD, ticket.GetFile()) //nolint:errcheck // the upload expires
+		if err := c.upload(ctx, ticket.GetTicket(), f.Data); err != nil {
+			return err
+		}
+		e.Files = append(e.Files, ticket.GetFile())
+	}
+	if isContent {
+		e.Files = append(e.Files, proto.CloneOf(e.GetFiles()[0]))
+	}
+	if spills {
+		e.Files[0].Content, e.MediaType, e.Data = true, "", nil
+	}
+	return write()
+}
+
+func (c *Caller) fileRequest(ctx context.Context, op aetherv1.FileRequest_OpType, ref *aetherv1.FileRef) (*aetherv1.FileResponse, error) {
+	ctx, cancel := forStore(ctx)
+	defer cancel()
+	response, err := c.s.Tasks.File(ctx, c.task, &aetherv1.FileRequest{Op: op, File: ref, Workspace: c.workspace})
+	return response, asError(err)
+}
+
+func (c *Caller) upload(ctx context.Context, ticket string, data []byte) error {
+	t, err := c.s.Files.Begin(ctx, ticket, file.Up, nil)
+	if err != nil {
+		return err
+	}
+	defer t.Close()
+	_, err = t.Receive(bytes.NewReader(data), int64(len(data)))
+	return err
+}
+
+// fileReader completes the events of one response, which the caller is known to be allowed to read.
+type fileReader struct {
+	c     *Caller
+	links map[string]string
+	// inlined is the size of the files that it has read, and charged their memory.
+	inlined, charged int64
+}
+
+// completeCalls is [fileReader.complete] for calls, whose output comes first. It returns the charge.
+func (c *Caller) completeCalls(ctx context.Context, calls ...*Call) (charged int64, err error) {
+	r := fileReader{c: c}
+	for _, call := range calls {
+		for i := 0; err == nil && i < len(call.Events); i++ {
+			call.Events[i], err = r.complete(ctx, call.Events[i])
+		}
+		if err == nil {
+			call.Request, err = r.complete(ctx, call.Request)
+		}
+		call.Links = r.links
+	}
+	return r.charged, err
+}
+
+// complete makes a link for each file of an event. It returns the event with the bytes in place of a
+// placeholder, if the response and the caller's memory have room.
+func (r *fileReader) complete(ctx context.Context, e *aetherv1.StoredEvent) (*aetherv1.StoredEvent, error) {
+	if len(e.GetFiles()) == 0 {
+		return e, nil
+	}
+	if r.links == nil {
+		r.links = map[string]string{}
+	}
+	for _, ref := range e.GetFiles() {
+		if link, err := r.c.s.Files.Link(ctx, ref.GetId(), r.c.Identity); err == nil {
+			r.links[ref.GetId()] = r.c.baseURL + file.Path + link.GetTicket()
+		} else if !IsNotFound(err) {
+			return nil, err
+		}
+	}
+	ref := e.GetFiles()[0]
+	size, isPlaceholder := int64(ref.GetSize()), ref.GetContent() || e.GetKind() == aetherv1.StoredEvent_KIND_DATA
+	if !isPlaceholder || r.links[ref.GetId()] == "" || r.inlined+size > maxInline || !r.hold(size) {
+		return e, nil
+	}
+	r.inlined += size
+	whole := proto.CloneOf(e) // subscribers may share an event
+	whole.MediaType, whole.Data = ref.GetMediaType(), make([]byte, size)
+	if err := r.read(ctx, ref.GetId(), whole.GetData()); err != nil || !r.hold(r.c.charge.costOf(whole)-size) {
+		return e, err
+	}
+	return whole, nil
+}
+
+func (r *fileReader) hold(bytes int64) bool {
+	if r.c.charge.hold(bytes) != nil {
+		return false
+	}
+	r.charged += bytes
+	return true
+}
+
+func (r *fileReader) read(ctx context.Context, id string, into []byte) error {
+	content, err := r.c.s.Files.Open(ctx, id)
+	if err == nil {
+		defer content.Close()
+		_, err = io.ReadFull(content, into)
+	}
+	if err != nil { // ERR_NOT_FOUND would be taken for that of the call
+		return wireerr.New(wireerr.Unavailable, "the file %s cannot be read from the file store", id).Because(err)
+	}
+	return nil
+}
+
+// completing returns a yield function that completes each update first.
+func (c *Caller) completing(ctx context.Context, yield func(Update, error) bool) func(Update, error) bool {
+	return func(u Update, err error) bool {
+		if len(u.Event.GetFiles()) == 0 {
+			return yield(u, err)
+		}
+		ctx, cancel := forStore(ctx)
+		defer cancel()
+		r := fileReader{c: c}
+		u.Event, err = r.complete(ctx, u.Event)
+		u.Links = r.links
+		defer c.charge.hold(-r.charged) //nolint:errcheck // only growth can fail
+		return yield(u, err) && err == nil
+	}
+}
