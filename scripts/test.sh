@@ -46,9 +46,9 @@ chaos='TestRound|TestDatabaseLosesItsLastSeconds'
 installations='TestLeaderKilled|TestLocalStack|TestInstalledPackagesRunACall'
 skipped="$chaos|TestDefects"
 
-# The tests of test/infra that CI runs. They need no further software.
+# The tests of test/infra that CI runs. They need no further software but SeaweedFS.
 setups='TestSentinelFailoverLosesNothing|TestSentinelMistakesAreNamed|TestRedisClusterIsRefused|TestRedisUserWithoutRightsIsRefused'
-setups="$setups|TestSwitchoverBetweenListedHosts|TestBrowsersOutlastADatabaseOutageBehindHAProxy|TestRabbitMQWithTLS"
+setups="$setups|TestSwitchoverBetweenListedHosts|TestBrowsersOutlastADatabaseOutageBehindHAProxy|TestRabbitMQWithTLS|TestLargestFileThroughTwoGateways"
 setups="^($setups)\$|^TestRollingRestartLosesNothing\$/^HAProxy\$"
 
 # Linking takes half as long without debug information. The linter vets.

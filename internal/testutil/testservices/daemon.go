@@ -90,6 +90,9 @@ func (d *Daemon) Start() {
 // Signal sends a signal to the program.
 func (d *Daemon) Signal(s syscall.Signal) { d.tb.Helper(); d.must(d.process.signal(s)) }
 
+// PID returns the id of the process.
+func (d *Daemon) PID() int { return d.process.pid }
+
 // Ended reports whether the program has ended, and with which error.
 func (d *Daemon) Ended() (bool, error) {
 	if !d.process.exited() {
