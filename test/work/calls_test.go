@@ -371,7 +371,7 @@ func TestBadOutputGetsAnErrorAndBreaksNoSession(t *testing.T) {
 				t.Errorf("%s lost %d sessions", p.Address(), n)
 			}
 		}
-	})
+	}, "AETHER_FILES_MAX_SIZE=1000000")
 }
 
 func TestCallCommandPrintsTheAnswerAndExitsWithItsOutcome(t *testing.T) {

@@ -7,6 +7,7 @@ import os
 import pytest
 
 import aether
+from aether._adapter.request import Attachment, read_request
 from world import asked, until
 
 LARGE = os.urandom(1_100_000)
@@ -92,6 +93,20 @@ async def test_reply_with_a_file_reaches_the_child_that_asked(world):
     await asked(answer)
     await answer.reply("", files=[aether.File(b"paid")])
     assert await answer.text() == "paid"
+
+
+async def test_model_gets_a_file_of_an_a2a_request_once(world):
+    user, seen, files = await world.user(), [], [aether.File(b"png", name="a.png")]
+
+    async def handle(call):
+        seen.append(await read_request(call))
+
+    to = (await world.serving(handle)).address
+    message = {"message": {"parts": [{"text": "look"}, {"raw": "cG5n"}]}}
+    for content, media_type in [(message, "application/a2a+json"), (b"png", "image/png")]:
+        await (await user.call(to, content, media_type=media_type, files=files)).text()
+    photo = Attachment("a.png", "image/png", b"png")
+    assert seen == [["look", photo], [photo]]
 
 
 async def test_rejected_files_leave_nothing(world):

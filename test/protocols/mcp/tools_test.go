@@ -142,7 +142,7 @@ func TestAskWaitsForAnOfflineAgent(t *testing.T) {
 
 func TestToolsRejectBadArguments(t *testing.T) {
 	t.Parallel()
-	g := startGateway(t)
+	g := startGateway(t, "AETHER_FILES_MAX_SIZE=1000000")
 	serveBilling(g, nil)
 	g.serve("secret", &client.Card{Name: "Secret"}, func(context.Context, *client.Call) error { return nil })
 	g.serve("cardless", nil, func(context.Context, *client.Call) error { return nil })

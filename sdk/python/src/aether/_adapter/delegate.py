@@ -25,7 +25,7 @@ class Delegate:
     async def answer(self, call: Call, request: str, **options: Unpack[CallOptions]) -> str:
         """Returns the child's text and JSON output."""
         if self._files:
-            options["files"] = call.files  # type: ignore[typeddict-unknown-key, attr-defined, unused-ignore]
+            options["files"] = call.files
         child = await call.call(self.address, request, **options)
         parts: list[str] = []
         async for event in child:

@@ -1,6 +1,8 @@
 """Turns a call's request into a model's input."""
 
 import dataclasses
+import hashlib
+import json
 
 from .._call import Call
 from .._message import Drop
@@ -18,11 +20,15 @@ class Attachment:
 
 async def read_request(call: Call) -> list[str | Attachment]:
     """Returns the content and the files. Text and JSON become text, which every model accepts."""
-    files = getattr(call, "files", ())
+    files = call.files
     if sum(file.size for file in files) > MAX_ATTACHED:
         raise Drop(f"the agent accepts at most {MAX_ATTACHED >> 20} MiB of files in a request")
     parts: list[str | Attachment] = []
-    if call.data or not files:
+    # An A2A request repeats its files in the content.
+    if files and call.media_type == "application/a2a+json":
+        others = (part for part in call.json()["message"]["parts"] if "raw" not in part)
+        parts += [part["text"] if "text" in part else json.dumps(part) for part in others]
+    elif not files or (call.data and hashlib.sha256(call.data).hexdigest() != files[0].sha256):
         text = _text(call.media_type or "text/plain", call.data)
         parts.append(Attachment("request", call.media_type, call.data) if text is None else text)
     for file in files:
