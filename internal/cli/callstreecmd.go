@@ -147,27 +147,23 @@ func stepState(s *adminv1.CallStep) string {
 	return "completed"
 }
 
-// appendRows draws a tree. branch precedes its first row, and indent the others.
+// appendRows draws a tree in the order of time. branch precedes its first row, and indent the others.
 func (t *callTree) appendRows(rows [][]string, branch, indent string) [][]string {
 	name := t.GetCallId()
 	if link := t.GetLink(); link != "" && link != "child" {
 		name += " (" + link + ")"
 	}
 	rows = append(rows, []string{branch + name, t.GetStatus(), t.GetTarget(), t.GetReason()})
-	last := len(t.steps) + len(t.children) - 1
-	lines := func(i int) (branch, below string) {
-		if i == last {
-			return indent + "└─ ", indent + "   "
+	for steps, children := t.steps, t.children; len(steps)+len(children) > 0; {
+		branch, below := indent+"├─ ", indent+"│  "
+		if len(steps)+len(children) == 1 {
+			branch, below = indent+"└─ ", indent+"   "
 		}
-		return indent + "├─ ", indent + "│  "
-	}
-	for i, step := range t.steps {
-		branch, _ := lines(i)
-		rows = append(rows, []string{branch + "step " + step.GetName(), stepState(step), "", ""})
-	}
-	for i, child := range t.children {
-		branch, below := lines(len(t.steps) + i)
-		rows = child.appendRows(rows, branch, below)
+		if len(steps) > 0 && (len(children) == 0 || steps[0].GetAtMs() <= children[0].GetCreatedAtMs()) {
+			rows, steps = append(rows, []string{branch + "step " + steps[0].GetName(), stepState(steps[0]), "", ""}), steps[1:]
+		} else {
+			rows, children = children[0].appendRows(rows, branch, below), children[1:]
+		}
 	}
 	return rows
 }
