@@ -111,7 +111,7 @@ func TestDurablePoolKeepsJobsWithoutAWorker(t *testing.T) {
 		if list := topics.GetTopics(); err != nil || len(list) != 1 || list[0].GetBacklog() != 20 {
 			t.Errorf("topics list gives %v, %v; want the pool with a backlog of 20", list, err)
 		}
-		if row := strings.Fields(strings.Split(d.cli("pools", "list"), "\n")[1]); strings.Join(row, " ") != d.pool()+" yes 0 0 0 20" {
+		if row := strings.Fields(strings.Split(d.cli("pools", "list"), "\n")[1]); strings.Join(row, " ") != d.pool()+" yes 0 0 0 20 0 0 0 0" {
 			t.Errorf("gateway pools list: %v", row)
 		}
 		d.connect(client.Options{Identity: d.worker(), Handler: log.handler("worker", nil)})
