@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { after, before, describe, test } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import type { ChatState } from "ai";
 import { AbstractChat, isToolUIPart, lastAssistantMessageIsCompleteWithApprovalResponses, validateUIMessages } from "ai";
 import type { CallMessage } from "../src/ai/index.js";
@@ -54,8 +55,10 @@ class Chat extends AbstractChat<CallMessage> {
     while (this.status === "streaming") await new Promise(setImmediate);
   }
 
-  shows(line: string): Promise<void> {
-    return this.#changed.until(() => this.lines.at(-1) === line);
+  /** Waits until the chat ends with a line, and until the gateway has stored its live text. */
+  async shows(line: string): Promise<void> {
+    await this.#changed.until(() => this.lines.at(-1) === line);
+    while (new Chat(this.aether, await this.aether.history("chat")).lines.at(-1) !== line) await setTimeout(50);
   }
 }
 
@@ -297,10 +300,27 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     await assertReloads(chat, await open());
   });
 
-  test("a file, a lone surrogate and a foreign workspace are typed errors", async () => {
+  test("file parts travel as files in both directions, and a reloaded message can be sent again", async () => {
+    const open = await serve("lea", async (call) => {
+      for (const file of call.files) await call.writeFile(new File([`${call.text} ${file.name} ${(await file.bytes()).length}`], "note.txt", { type: "text/plain" }));
+    });
+    const size = 5 << 20;
+    const chat = await open();
+    await chat.sendMessage({ text: "read", files: [{ type: "file", mediaType: "application/pdf", filename: "a.pdf", url: URL.createObjectURL(new Blob([new Uint8Array(size)])) }] });
+    const [reloaded, again] = [await open(), await open()];
+    await again.regenerate();
+    for (const c of [chat, reloaded, again]) {
+      const parts = c.messages.flatMap((m) => m.parts);
+      assert.deepEqual([c.error, ...parts.map((p) => (p.type === "file" ? (p.filename ?? p.mediaType) : p.type))], [undefined, "a.pdf", "text", "text/plain"]);
+      const [sent, received] = await Promise.all(parts.filter((p) => p.type === "file").map(async (p) => (await fetch(p.url)).text()));
+      assert.deepEqual([sent?.length, received], [size, `read a.pdf ${size}`]);
+    }
+  });
+
+  test("a file without its content, a lone surrogate and a foreign workspace are typed errors", async () => {
     const chat = await (await serve("fay", () => undefined))();
     const code = (c: Chat): string => (c.error as AetherError).code;
-    await chat.sendMessage({ files: [{ type: "file", mediaType: "image/png", url: "data:," }] });
+    await chat.sendMessage({ files: [{ type: "file", mediaType: "image/png", url: "photo.png" }] });
     assert.equal(code(chat), "ERR_INVALID_ARGUMENT");
     await chat.sendMessage({ text: "\uD834" });
     assert.match(chat.error?.message ?? "", /lone surrogate/);

@@ -2,6 +2,7 @@ import type { UIMessageChunk } from "ai";
 import type { Answer } from "../answer.js";
 import { AetherError } from "../errors.js";
 import { InputRequired } from "../question.js";
+import { linked } from "./fileparts.js";
 import { StreamFold } from "./fold.js";
 import type { CallMetadata } from "./parts.js";
 import { PartWriter } from "./writer.js";
@@ -27,7 +28,7 @@ async function* chunksOf(turn: Promise<Turn>, signal: AbortSignal): AsyncGenerat
   let paused: boolean = false;
   try {
     for await (const e of answer.events({ signal })) {
-      fold.add(e);
+      fold.add(await linked(e));
       if (e.kind === "input" && ++replies === index) yield start();
       if (replies >= index) yield* writer.write(fold.answer("running").parts);
     }

@@ -1,9 +1,9 @@
 import type { ToolUIPart } from "ai";
-import type { AnswerEvent } from "../answer.js";
 import { textOf } from "../content.js";
 import type { Question } from "../question.js";
 import type { StandardEvent, ToolInvocation } from "../toolevents.js";
 import { standardEventOf, toolApprovalOf } from "../toolevents.js";
+import type { LinkedEvent } from "./fileparts.js";
 import type { CallMessage, CallMetadata, Part } from "./parts.js";
 import { dataPart, isTool, messageId, questionMetadata, reasoning } from "./parts.js";
 
@@ -38,11 +38,11 @@ export class Fold {
   /** The approval that the last event asked for. */
   #pending: { asked: Question; tool: OpenTool } | undefined;
 
-  constructor(private readonly callId: string, request?: AnswerEvent) {
+  constructor(private readonly callId: string, request?: LinkedEvent) {
     if (request) this.#last.request = inputParts(request);
   }
 
-  add(e: AnswerEvent): void {
+  add(e: LinkedEvent): void {
     const pending = this.#pending;
     this.#pending = undefined;
     if (e.asked) {
@@ -56,6 +56,8 @@ export class Fold {
       this.#exchanges.push(this.#last);
     } else if (e.kind === "text") {
       this.#text(e.name, textOf("", e.data));
+    } else if (e.fileParts.length > 0) {
+      this.#last.parts.push(...e.fileParts);
     } else if (!this.#standard(standardEventOf(e))) {
       this.#last.parts.push(dataPart(e));
     }
@@ -142,30 +144,30 @@ export class Fold {
   }
 }
 
-function inputParts(e: AnswerEvent): Part[] {
+function inputParts(e: LinkedEvent): Part[] {
   const text: string = textOf(e.mediaType, e.data);
-  return [...(e.mediaType === "" ? [] : [dataPart(e)]), ...(text === "" ? [] : [{ type: "text" as const, text }])];
+  return [...e.fileParts, ...(e.mediaType === "" ? [] : [dataPart(e)]), ...(text === "" ? [] : [{ type: "text" as const, text }])];
 }
 
 /** Folds the events of a stream, in which a reset voids output and the output that remains valid follows again. */
 export class StreamFold {
-  #events: AnswerEvent[] = [];
+  #events: LinkedEvent[] = [];
   #fold: Fold | undefined;
 
   constructor(private readonly callId: string) {}
 
-  add(e: AnswerEvent): void {
-    const events: AnswerEvent[] = this.#events;
+  add(e: LinkedEvent): void {
+    const events: LinkedEvent[] = this.#events;
     if (e.kind === "reset") {
-      this.#events = events.filter((x: AnswerEvent): boolean => x.kind === "input" || x.asked !== undefined);
+      this.#events = events.filter((x: LinkedEvent): boolean => x.kind === "input" || x.asked !== undefined);
       this.#fold = undefined;
     } else if (e.asked || ["input", "text", "data"].includes(e.kind)) {
       const { originSeq } = e;
-      const last: AnswerEvent | undefined = events.at(-1);
+      const last: LinkedEvent | undefined = events.at(-1);
       // A retry asks the open question again, with a new id.
       const repeats: boolean = e.asked !== undefined && last?.asked?.text === e.asked.text && last.attempt < e.attempt;
       if (repeats) events.pop();
-      const at: number = originSeq === undefined ? events.length : events.findLastIndex((x: AnswerEvent): boolean => (x.originSeq ?? x.seq) <= originSeq) + 1;
+      const at: number = originSeq === undefined ? events.length : events.findLastIndex((x: LinkedEvent): boolean => (x.originSeq ?? x.seq) <= originSeq) + 1;
       if (repeats || at < events.length) this.#fold = undefined;
       events.splice(at, 0, e);
       this.#fold?.add(e);

@@ -9,6 +9,7 @@ import { invalid } from "../options.js";
 import type { Session } from "../session.js";
 import type { Turn } from "./chunks.js";
 import { streamOf } from "./chunks.js";
+import { filesOf, linked } from "./fileparts.js";
 import { Fold } from "./fold.js";
 import type { CallMessage, CallMetadata } from "./parts.js";
 import { repliesOf, requestedCall, statusOf } from "./parts.js";
@@ -19,10 +20,12 @@ export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends
   session: Session;
   /** The address of the agent, unique task or pool. */
   to: string;
-  /** Converts a user message into the content of a call. The default joins its text parts, and rejects other parts. */
+  /** Converts a user message into the content of a call. The default joins its text parts, sends its file parts as files, and rejects other parts. */
   content?: (message: M) => Content;
   /** A regenerated or edited request replaces its call, so that call and the later ones leave the stored conversation. */
   replace?: boolean;
+  /** Shows text before the gateway has stored it; default true. */
+  live?: boolean;
 }
 
 /** How many of its requests a transport can replace, beside those from `history`. It forgets the oldest. */
@@ -35,17 +38,17 @@ const usualHistory: number = 20;
 const stopped: readonly TaskStatus[] = [TaskStatus.CANCELLED, TaskStatus.FAILED, TaskStatus.REJECTED];
 
 function plainText({ parts }: UIMessage): string {
-  const texts: string[] = parts.map((part: UIMessage["parts"][number]): string => {
+  const texts: string[] = parts.filter((part) => part.type !== "file").map((part: UIMessage["parts"][number]): string => {
     if (part.type !== "text") throw invalid(`a call cannot carry a ${part.type} part; set the transport's content option`);
     return part.text;
   });
   return texts.join("\n\n");
 }
 
-function messagesOf(call: CallRecord): CallMessage[] {
+async function messagesOf(call: CallRecord): Promise<CallMessage[]> {
   const [request, ...events] = call.events ?? [];
-  const fold: Fold = new Fold(call.task.taskId, request);
-  for (const e of events) fold.add(e);
+  const fold: Fold = new Fold(call.task.taskId, request && (await linked(request)));
+  for (const e of events) fold.add(await linked(e));
   return fold.messages(statusOf(call));
 }
 
@@ -67,7 +70,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   async sendMessages({ chatId, messages, abortSignal }: Parameters<ChatTransport<M>["sendMessages"]>[0]): Promise<ReadableStream<UIMessageChunk>> {
     const last: M | undefined = messages.at(-1);
     const turn: Promise<Turn> = last?.role === "user"
-      ? this.send(chatId, last.id, (this.options.content ?? plainText)(last), messages.at(-2)?.metadata as CallMetadata | undefined)
+      ? this.send(chatId, last, (this.options.content ?? plainText)(last), messages.at(-2)?.metadata as CallMetadata | undefined)
       : this.approve(chatId, last);
     const forget = (): boolean => this.#sending.delete(turn);
     this.#sending.add(turn);
@@ -94,7 +97,9 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   /** The stored messages of the chat's last `limit` calls, oldest first, for the chat's `messages` option. */
   async history(chatId: string, { limit = usualHistory, ...options }: CallOptions & { limit?: number } = {}): Promise<CallMessage[]> {
     if (!(Number.isInteger(limit) && limit >= 1)) throw invalid(`the limit is ${limit}`);
-    return (await this.calls(chatId, limit, options)).reverse().flatMap(messagesOf);
+    const messages: CallMessage[] = [];
+    for (const call of await this.calls(chatId, limit, options)) messages.unshift(...(await messagesOf(call)));
+    return messages;
   }
 
   private async approve(chatId: string, message: M | undefined): Promise<Turn> {
@@ -108,25 +113,26 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
     return { answer, index: repliesOf(call) + 1 };
   }
 
-  private async send(chatId: string, messageId: string, content: Content, previous: CallMetadata | undefined): Promise<Turn> {
-    const { session, to, content: _, replace, ...options } = this.options;
+  private async send(chatId: string, message: M, content: Content, previous: CallMetadata | undefined): Promise<Turn> {
+    const { session, to, content: convert, replace, ...options } = this.options;
+    const files = convert ? [] : await filesOf(session, message);
     const [call] = previous?.status === "waiting_input" ? await this.calls(chatId, 1, {}) : [];
     if (call && call.task.taskId === previous?.callId && !stopped.includes(call.task.status)) {
       const answer = await this.attach(call, {});
       // A pause has no id. Its reply must not answer a question that the call has asked since.
       const paused: boolean = previous.questionId === 0 && !call.messages.at(-1)?.question;
-      await answer.reply(content, { question: paused ? undefined : previous.questionId });
+      await answer.reply(content, { question: paused ? undefined : previous.questionId, files });
       return { answer, index: repliesOf(call) + 1 };
     }
-    const request: string = JSON.stringify([chatId, messageId]);
-    const replaces: string | undefined = replace ? (this.#requests.get(request) ?? requestedCall(messageId)) : undefined;
-    const answer: Answer = await session.call(to, content, { ...options, contextId: chatId, ...(replaces && { replaces }) });
+    const request: string = JSON.stringify([chatId, message.id]);
+    const replaces: string | undefined = replace ? (this.#requests.get(request) ?? requestedCall(message.id)) : undefined;
+    const answer: Answer = await session.call(to, content, { ...options, live: options.live ?? true, contextId: chatId, files, ...(replaces && { replaces }) });
     if (replace && this.#requests.set(request, answer.id).size > maxRemembered) this.#requests.delete(this.#requests.keys().next().value as string);
     return { answer, index: 0 };
   }
 
   private attach(call: CallRecord, options: CallOptions): Promise<Answer> {
-    return this.options.session.attach(call.task.taskId, this.withEndUser(options));
+    return this.options.session.attach(call.task.taskId, { ...this.withEndUser(options), live: this.options.live ?? true });
   }
 
   private withEndUser(options: CallOptions): EndUserOptions {

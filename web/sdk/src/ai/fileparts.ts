@@ -1,0 +1,36 @@
+import type { FileUIPart, UIMessage } from "ai";
+import type { AnswerEvent } from "../answer.js";
+import type { StoredFile } from "../files.js";
+import { invalid } from "../options.js";
+import type { Session } from "../session.js";
+
+/** An event with a part for each of its files. */
+export interface LinkedEvent extends AnswerEvent {
+  readonly fileParts: readonly FileUIPart[];
+}
+
+/** Gets a download link for each file of an event. The AI SDK's stream drops `filename`, so only a user's files have one. */
+export async function linked(e: AnswerEvent): Promise<LinkedEvent> {
+  const fileParts: FileUIPart[] = [];
+  for (const file of e.files ?? []) {
+    const { id, callId, name, mediaType, size } = file;
+    fileParts.push({ type: "file", mediaType, url: await file.link(), ...(e.kind === "input" && { filename: name }), providerMetadata: { aether: { id, callId, name, size } } });
+  }
+  return { ...e, fileParts };
+}
+
+async function fileOf(session: Session, { url, mediaType, filename, providerMetadata }: FileUIPart): Promise<File | StoredFile> {
+  const { id, callId } = providerMetadata?.["aether"] ?? {};
+  if (typeof id === "string" && typeof callId === "string") return session.file(id, { callId });
+  // A transport on a server must not fetch the URLs that its users name.
+  if (!/^(?:data|blob):/.test(url)) throw invalid("a file part needs a data: or blob: URL");
+  const response: Response = await fetch(url).catch((): never => {
+    throw invalid("the URL of a file part is malformed or revoked");
+  });
+  return new File([await response.blob()], filename ?? "", { type: mediaType });
+}
+
+/** Returns the files of a user message. Those from the history are not uploaded again. */
+export function filesOf(session: Session, { parts }: UIMessage): Promise<(File | StoredFile)[]> {
+  return Promise.all(parts.filter((part) => part.type === "file").map((part: FileUIPart) => fileOf(session, part)));
+}
