@@ -1,6 +1,7 @@
 // The console, as people use it: by what it says and what its parts are for.
 
 import assert from 'node:assert/strict';
+import { buffer } from 'node:stream/consumers';
 import { alone, operatorToken, userToken } from './control.mjs';
 import { eventually, patience } from './scenario.mjs';
 
@@ -177,6 +178,18 @@ export class Console {
   async outline() {
     const texts = await this.get('chat-log').locator('.bubble-text, .markdown, summary, .file .name').allTextContents();
     return texts.map((text) => text.replace(/\s+/g, ' ').trim()).filter(Boolean);
+  }
+
+  /** Adds files to the draft: { name, mimeType, buffer }. */
+  async attach(...files) {
+    const [chooser] = await Promise.all([this.page.waitForEvent('filechooser'), this.button('Attach files').click()]);
+    await chooser.setFiles(files);
+  }
+
+  /** Returns the bytes of a file in the conversation. */
+  async download(name) {
+    const [download] = await Promise.all([this.page.waitForEvent('download'), this.get('chat-log').getByRole('button', { name }).click()]);
+    return buffer(await download.createReadStream());
   }
 
   bubble(direction, text) {

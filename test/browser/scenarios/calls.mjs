@@ -7,6 +7,9 @@ import { Console } from '../harness/console.mjs';
 import { eventually, scenario } from '../harness/scenario.mjs';
 import { numbered } from '../harness/visit.mjs';
 
+/** Waits until live text is stored, because a cancellation would void it before. */
+const stored = (call, text) => eventually('the stored output', async () => (await alone.run('tasks', 'show', call.id)).includes(text));
+
 scenario('calls: an answer continues after a reload and a broken connection', async ({ page, name }) => {
   const agent = await Agent.enter(name);
   const c = await Console.asUser(page, name, name);
@@ -39,6 +42,7 @@ scenario('calls: a second tab shows the running answer, and either tab stops it'
   await second.shows(early, 'running', ['first', 'before']);
   await early.write(' and after');
   for (const tab of [first, second]) await tab.shows(early, 'running', ['first', 'before and after']);
+  await stored(early, 'before and after');
   await second.button('Stop').click();
   await early.cancelled();
   for (const tab of [first, second]) {
@@ -51,6 +55,7 @@ scenario('calls: a second tab shows the running answer, and either tab stops it'
   const late = await agent.turn();
   await late.write('partial');
   for (const tab of [first, second]) await tab.shows(late, 'running', ['second', 'partial']);
+  await stored(late, 'partial');
   await page.keyboard.press('Escape');
   await late.cancelled();
   for (const tab of [first, second]) await tab.shows(late, 'cancelled', ['second', 'partial']);

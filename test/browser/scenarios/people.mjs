@@ -76,3 +76,22 @@ scenario('chat: an approver answers the question of another user’s call', asyn
   await c.says('tool', 'denied');
   await boss.get('request').waitFor({ state: 'detached' });
 });
+
+scenario('chat: files return to the form after a failure, and can be sent without text', async ({ page, name }) => {
+  const agent = await Agent.enter(name);
+  const c = await Console.asUser(page, name, name);
+  const [kept, removed] = ['<img src=x>.html', 'b.html'].map((file) => ({ name: file, mimeType: 'text/html', buffer: Buffer.from(file) }));
+  await c.to(`ag::${name}-elsewhere::agent::1`);
+  await c.attach(kept, removed);
+  await c.button('Send').click();
+  await c.says('call-error', 'ERR_PERMISSION_DENIED');
+  await c.button('Remove b.html').click();
+  await usableEverywhere(page, 'files');
+  await c.to(agent.address);
+  await c.button('Send').click();
+  await agent.turn();
+  for (const reload of [false, true]) {
+    if (reload) await page.reload();
+    assert.deepEqual([await c.download(kept.name), await c.outline()], [kept.buffer, [kept.name]]);
+  }
+});

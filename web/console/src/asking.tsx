@@ -42,7 +42,7 @@ export function Request({ question, agents, done }: { question: OpenQuestion; ag
   };
   return (
     <details class="request" data-testid="request">
-      <summary><Name text={`${agentName(agents, question.target)} asks you: ${line(question.text)}`} /></summary>
+      <summary><Name text={agentName(agents, question.target)} /> asks you: <Name class="excerpt" text={line(question.text)} /></summary>
       <Markdown text={question.text} />
       <Subject asked={question} />
       <Choices asked={question} choose={sent ? undefined : reply} />

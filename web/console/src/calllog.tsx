@@ -1,6 +1,7 @@
 import type { Progress } from "@aether-gateway/sdk";
 import type { ComponentChildren } from "preact";
 import { Choices, Subject } from "./asking.tsx";
+import { DraftFiles, StoredFiles } from "./files.tsx";
 import { plain } from "./format.ts";
 import { Markdown, Scrollable } from "./markdown.tsx";
 import { ProgressReport } from "./messagelog.tsx";
@@ -28,10 +29,11 @@ export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose }
       {thread.calls.map((call) => (
         <Call key={call.id} call={call} progress={progress.find((p) => p.taskId === call.id)} sendAsMessage={() => sendAsMessage(call)} choose={choose} />
       ))}
-      {thread.sending.map(({ key, text }) => (
+      {thread.sending.map(({ key, text, files }) => (
         <div key={key} class="bubble out state-sending">
           <p class="bubble-text"><bdi>{plain(text)}</bdi></p>
-          <p class="bubble-foot">sending…</p>
+          <DraftFiles files={files} />
+          <p class="bubble-foot">{files.length > 0 ? "uploading…" : "sending…"}</p>
         </div>
       ))}
     </>
@@ -66,6 +68,7 @@ function Bubble({ passage: p, children }: { passage: Passage; children: Componen
       {input ? <p class="bubble-text"><bdi>{plain(p.text)}</bdi></p> : <Markdown text={p.text} />}
       {p.asked ? <Subject asked={p.asked} /> : null}
       {p.asked?.approvers.length ? <p class="note">Only these users may reply: <Name text={p.asked.approvers.join(", ")} /></p> : null}
+      <StoredFiles files={p.files} />
       {p.attachments.map((a, i) => (
         <details key={`${i}${a.name}`} class="attachment">
           <summary><Name text={[a.name, a.mediaType].filter(Boolean).join(" · ")} />{a.cut ? " (truncated)" : ""}</summary>
@@ -115,7 +118,7 @@ function Status({ call, sendAsMessage }: { call: FollowedCall; sendAsMessage: ()
   return (
     <div class={`call-status${queued ? " delayed" : ""}${tone === "red" ? " bad-text" : ""}`} data-testid="call-status">
       <p><i class={`dot tone-${tone}`} /><bdi>{plain(text)}</bdi></p>
-      {queued && !t.started && t.attempt === 1 && t.passages.length === 1 && !call.queueReason.includes("launching") ? (
+      {queued && !t.started && t.attempt === 1 && t.passages.length === 1 && t.passages[0]?.files.length === 0 && !call.queueReason.includes("launching") ? (
         <p class="note">An agent that serves no calls never answers. <button type="button" class="small" onClick={sendAsMessage}>Use a message instead</button></p>
       ) : null}
     </div>

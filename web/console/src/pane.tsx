@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { CallLog } from "./calllog.tsx";
 import { type Agent, agentName, type Directory } from "./directory.ts";
+import { AttachButton, DraftFiles, maxFiles } from "./files.tsx";
 import { line } from "./format.ts";
 import { MessageLog } from "./messagelog.tsx";
 import { useScroll } from "./scroll.ts";
@@ -26,6 +27,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   const thread = useThread(talk.session, directory, calls ? address : "", contextId);
 
   const [text, setText] = useState("");
+  const [files, setFiles] = useState<readonly File[]>([]);
   /** The user has sent the draft before the chat was ready for it. */
   const [deferred, setDeferred] = useState(false);
   const [problem, setProblem] = useState("");
@@ -40,7 +42,7 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
   }, [talk, address, calls]);
 
   const closed = talk.link.state === "closed";
-  const canSend = text.trim() !== "";
+  const canSend = text.trim() !== "" || (calls && files.length > 0);
   const ready = talk.session !== undefined && (!calls || thread !== undefined);
   /** The chat has not yet chosen its first recipient. */
   const choosing = !directory?.ready || (agents === undefined && talk.workspace !== "");
@@ -64,8 +66,12 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
     const begun = draftFor.current;
     draftFor.current = undefined;
     const answered = begun && thread.calls.includes(begun.call) ? begun : question;
-    // The text returns to the form after a failure, for a correction or a retry.
-    if (!(await thread.send(text, answered))) setText((typed) => (typed === "" ? text : `${text}\n${typed}`));
+    setFiles([]);
+    // The draft returns to the form after a failure, for a correction or a retry.
+    if (!(await thread.send(text, answered, files))) {
+      setText((typed) => (typed === "" ? text : `${text}\n${typed}`));
+      setFiles((added) => [...files, ...added]);
+    }
     announce();
   };
   useEffect(() => {
@@ -75,6 +81,18 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
     // A button has opened this conversation. On a touch screen the focus would cover it with the keyboard.
     if (document.activeElement?.matches("body, button") && matchMedia("(hover: hover)").matches) box.current?.focus();
   }, [contextId]);
+  const attach = (added: FileList | null) => {
+    const all = [...files, ...Array.from(added ?? [])];
+    setProblem(all.length > maxFiles ? `A message can have at most ${maxFiles} files.` : "");
+    if (all.length <= maxFiles) setFiles(all);
+    box.current?.focus();
+  };
+  /** Attaches dropped or pasted files. Text that is copied from a document may come with a picture of itself. */
+  const receive = (e: Event, data: DataTransfer | null) => {
+    if (!calls || !data?.files.length || (e.type === "paste" && data.types.includes("text/plain"))) return;
+    e.preventDefault();
+    attach(data.files);
+  };
   const choose = async (asked: Question, choice: string) => {
     box.current?.focus();
     log.toEnd();
@@ -127,25 +145,27 @@ export function Pane({ talk, directory, announce, selection, agents }: Props) {
         {content()}
       </div>
       <form
-        class="compose"
+        class="compose" onDragOver={(e) => e.preventDefault()} onDrop={(e) => receive(e, e.dataTransfer)} onPaste={(e) => receive(e, e.clipboardData)}
         onSubmit={(e) => {
           e.preventDefault();
           void send();
         }}
       >
         <div class="compose-to">
-          <Field label="To" value={to} maxLength={256} placeholder="ag::demo::greeter::1" list="agents" onInput={(e) => setTo(e.currentTarget.value)} />
+          <Field label="To" value={to} maxLength={256} placeholder="ag::demo::greeter::1" list="agents" onInput={(e) => { setDeferred(false); setTo(e.currentTarget.value); }} />
           <datalist id="agents">{agents?.map((a) => <option key={a.address} value={a.address} />)}</datalist>
           <Modes mode={calls ? "calls" : "messages"} choose={chooseMode} takesCalls={takesCalls(address)} unread={talk.unread.get(address) ?? 0} />
         </div>
         <Trouble text={problem || (thread?.error ?? "")} id="call-error" />
         {question === undefined ? null : <p class="replying" id="replying">Replying to: <Name text={line(question.text)} /></p>}
+        {calls ? <DraftFiles files={files} remove={(file) => setFiles(files.filter((f) => f !== file))} /> : null}
         <div class="compose-text">
+          {calls ? <AttachButton add={attach} /> : null}
           <label class="field grow">
             <span class="label">Message</span>
             <textarea
               ref={box} rows={1} enterkeyhint="send" value={text} aria-describedby={question === undefined ? undefined : "replying"}
-              placeholder={canStop ? "Esc to stop" : "Write a message"}
+              placeholder={question ? "Write a reply" : canStop ? "Esc to stop" : "Write a message"}
               onInput={(e) => {
                 if (text === "") draftFor.current = question;
                 setText(e.currentTarget.value);

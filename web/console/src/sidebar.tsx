@@ -23,7 +23,7 @@ const maxPeers: number = 50;
 
 function day(at: Date): string {
   const today: boolean = at.toDateString() === new Date().toDateString();
-  return at.toLocaleString(undefined, today ? { timeStyle: "short" } : { day: "numeric", month: "short" });
+  return at.toLocaleString(undefined, today ? { timeStyle: "short", hourCycle: "h23" } : { day: "numeric", month: "short" });
 }
 
 /** Lists the agents and the user's conversations. */

@@ -102,7 +102,7 @@ export class Talk {
     } catch (e) {
       if (this.#over.signal.aborted) return;
       // A provider's groups may name workspaces that do not exist.
-      const barred = e instanceof AetherError && ["ERR_NOT_FOUND", "ERR_PERMISSION_DENIED"].includes(e.code);
+      const barred = e instanceof AetherError && ["ERR_INVALID_ARGUMENT", "ERR_PERMISSION_DENIED"].includes(e.code);
       if (barred && workspaces.length > 1) return this.open(workspaces.filter((w) => w !== workspace));
       this.#ended(e);
     }

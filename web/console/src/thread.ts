@@ -1,4 +1,4 @@
-import { AetherError, type Answer, type CallRecord, type Session, type TaskInfo } from "@aether-gateway/sdk";
+import { AetherError, type Answer, type CallRecord, type Session, type StoredFile, type TaskInfo } from "@aether-gateway/sdk";
 import { hintOf } from "./conversation.ts";
 import { randomId } from "./directory.ts";
 import { Transcript } from "./transcript.ts";
@@ -97,17 +97,26 @@ export interface Question {
   text: string;
 }
 
+/** A request or a reply of the user. */
+interface Outgoing {
+  key: string;
+  text: string;
+  files: readonly File[];
+  /** The first of those files, as far as they are uploaded. A retry must name the same uploads. */
+  uploads: StoredFile[];
+}
+
 /** The loaded part of one stored conversation. Its methods do not throw; they set {@link Thread.error}. */
 export class Thread {
   /** Oldest first. Only the user's actions add to them. */
   calls: readonly FollowedCall[] = [];
   /** The requests and replies that the gateway has not confirmed yet. */
-  sending: readonly { key: string; text: string }[] = [];
+  sending: readonly Outgoing[] = [];
   loaded = false;
   error = "";
   #earlier = "";
   /** The last request that failed. Its key makes a retry idempotent. */
-  #failed: { key: string; text: string } | undefined;
+  #failed: Outgoing | undefined;
   #listed: ReadonlySet<string> = new Set();
   /** Orders loads and sends, so that a page has all calls that this thread made before it. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -115,7 +124,7 @@ export class Thread {
   #closed = false;
 
   constructor(
-    private readonly session: Pick<Session, "attach" | "call" | "conversation">,
+    private readonly session: Pick<Session, "attach" | "call" | "conversation" | "upload">,
     readonly address: string,
     readonly contextId: string,
     private readonly changed: () => void,
@@ -179,15 +188,22 @@ export class Thread {
   }
 
   /** Replies to the question that the user saw, or makes a call if there was none. It returns whether the gateway stored the text. */
-  async send(text: string, question: Question | undefined): Promise<boolean> {
-    const request = this.#failed?.text === text ? this.#failed : { key: randomId(), text };
+  async send(text: string, question: Question | undefined, files: readonly File[] = []): Promise<boolean> {
+    const failed = this.#failed;
+    const retry = failed?.text === text && failed.files.length === files.length && failed.files.every((f, i) => f === files[i]);
+    const request: Outgoing = retry ? failed : { key: randomId(), text, files, uploads: [] };
     this.#failed = undefined;
     this.error = "";
     this.sending = [...this.sending, request];
     this.changed();
     const ok = await this.#enqueue(question ? "The reply failed" : "The call failed", async () => {
       try {
-        await (question ? this.#reply(question, text) : this.#call(request.key, text));
+        const workspace = this.address.split("::")[1] ?? "";
+        for (const file of files.slice(request.uploads.length)) request.uploads.push(await this.session.upload(file, { workspace }));
+        await (question ? this.#reply(question, request) : this.#call(request));
+      } catch (e) {
+        if (e instanceof AetherError && e.code === "ERR_NOT_FOUND") request.uploads = []; // they may have expired
+        throw e;
       } finally {
         this.sending = this.sending.filter((r) => r !== request);
       }
@@ -213,17 +229,17 @@ export class Thread {
     for (const call of this.calls) call.close();
   }
 
-  async #call(key: string, text: string): Promise<void> {
-    const answer = await this.session.call(this.address, text, { contextId: this.contextId, key });
+  async #call({ key, text, uploads: files }: Outgoing): Promise<void> {
+    const answer = await this.session.call(this.address, text, { contextId: this.contextId, key, files, live: true });
     if (this.#closed || this.calls.some((c) => c.id === answer.id)) return;
-    const call = new FollowedCall(new Transcript(answer.id, Date.now(), text), () => Promise.resolve(answer), this.changed);
+    const call = new FollowedCall(new Transcript(answer.id, Date.now(), text, files), () => Promise.resolve(answer), this.changed);
     this.calls = [...this.calls, call];
     void call.follow();
   }
 
-  async #reply({ call, id }: Question, text: string): Promise<void> {
+  async #reply({ call, id }: Question, { text, uploads: files }: Outgoing): Promise<void> {
     try {
-      await (await call.answer()).reply(text, { question: id });
+      await (await call.answer()).reply(text, { question: id, files });
     } finally {
       // After a rejection this shows the reply of the window that was faster.
       void call.follow();
@@ -237,7 +253,7 @@ export class Thread {
       this.#update(known, task);
       return known;
     }
-    const call = new FollowedCall(Transcript.of(record), () => this.session.attach(task.taskId), this.changed);
+    const call = new FollowedCall(Transcript.of(record), () => this.session.attach(task.taskId, { live: true }), this.changed);
     call.version = versionOf(task);
     if (this.#closed) call.close();
     if (!call.transcript.ended) void call.follow();

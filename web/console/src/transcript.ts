@@ -1,5 +1,5 @@
 import {
-  type AnswerEvent, type CallRecord, type Question, standardEventOf, TaskStatus, type ToolInvocation, type ToolOutcome, toolApprovalOf,
+  type AnswerEvent, type CallRecord, type Question, type StoredFile, standardEventOf, TaskStatus, type ToolInvocation, type ToolOutcome, toolApprovalOf,
 } from "@aether-gateway/sdk";
 import { payload } from "./format.ts";
 
@@ -23,6 +23,7 @@ export interface Passage {
   kind: "input" | "output" | "tool" | "question";
   text: string;
   attachments: Attachment[];
+  files: StoredFile[];
   /** The number of attachment events beyond {@link maxAttachments}, which are dropped. */
   omitted: number;
   /** The seq of a question, which is its id, or of a reply; otherwise 0. */
@@ -40,14 +41,16 @@ const endedStatuses: ReadonlySet<string> = new Set(["completed", "failed", "canc
 const workingStatuses: ReadonlySet<string> = new Set(["running", "hibernated", "waiting_dependency"]);
 const decoder = new TextDecoder();
 
-const passage = (kind: Passage["kind"], text: string, seq = 0): Passage => ({ kind, text, attachments: [], omitted: 0, seq });
+const passage = (kind: Passage["kind"], text: string, seq = 0): Passage => ({ kind, text, attachments: [], files: [], omitted: 0, seq });
 
 function attach(to: Passage, e: AnswerEvent): void {
   const named = e.kind === "text" ? to.attachments.find((a) => a.mediaType === "" && a.name === e.name) : undefined;
   if (named) {
     named.text += decoder.decode(e.data);
-  } else if (to.attachments.length >= maxAttachments) {
+  } else if (to.attachments.length + to.files.length >= maxAttachments) {
     to.omitted++;
+  } else if (e.kind === "data" && e.files?.length) {
+    to.files.push(...e.files);
   } else if (e.kind === "text") {
     to.attachments.push({ name: e.name, mediaType: "", text: decoder.decode(e.data), cut: false });
   } else {
@@ -70,8 +73,8 @@ export class Transcript {
   truncated = false;
 
   /** `at` is the time of the request, in milliseconds. */
-  constructor(readonly id: string, readonly at: number, request: string) {
-    this.passages = [passage("input", request)];
+  constructor(readonly id: string, readonly at: number, request: string, files: readonly StoredFile[] = []) {
+    this.passages = [{ ...passage("input", request), files: [...files] }];
   }
 
   /** Returns the transcript of a call in a stored conversation. */
@@ -136,6 +139,7 @@ export class Transcript {
       case "input": {
         const reply = passage("input", e.mediaType === "" || e.mediaType.startsWith("text/") ? decoder.decode(e.data) : "", e.seq);
         if (e.mediaType !== "") attach(reply, e);
+        reply.files.push(...(e.files ?? []));
         this.passages.push(reply);
         break;
       }
