@@ -5,8 +5,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -16,6 +19,16 @@ func TestAUserSignsInToChat(t *testing.T) {
 	testtier.Infra(t)
 	g, issuer := startWithSignIn(t)
 	play(t, g, issuer, "signin.mjs")
+}
+
+func TestTheAssistantExampleInChromium(t *testing.T) {
+	testtier.Infra(t)
+	install := exec.CommandContext(t.Context(), filepath.Join(root, "scripts/python.sh"), "install")
+	install.Stderr = t.Output()
+	python, err := install.Output()
+	check(t, err)
+	g, issuer := startWithSignIn(t)
+	play(t, g, issuer, "assistant.mjs", "PYTHON="+strings.TrimSpace(string(python)), "GATEWAY="+testservices.Gateway(t))
 }
 
 // startWithSignIn starts a provider, and a gateway whose console is its client.
@@ -30,7 +43,7 @@ func startWithSignIn(t *testing.T) (g *gateway, issuer string) {
 func play(t *testing.T, g *gateway, issuer, file string, env ...string) {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "node", "--test", "--test-reporter=spec", filepath.Join(root, "test/browser/scenarios", file))
-	cmd.Env = append(os.Environ(), "GATEWAY_URL=http://"+g.http, "ISSUER="+issuer, "SHOTS="+filepath.Join(os.TempDir(), "aether-browser-failures", t.Name()))
+	cmd.Env = append(slices.Clone(g.environ), "GATEWAY_URL=http://"+g.http, "ISSUER="+issuer, "SHOTS="+filepath.Join(os.TempDir(), "aether-browser-failures", t.Name()))
 	cmd.Env = append(cmd.Env, env...)
 	cmd.Stdout, cmd.Stderr = t.Output(), t.Output()
 	check(t, cmd.Run())
