@@ -165,6 +165,21 @@ async def test_binary_request_stays_in_the_history(world):
         assert await answer.text() == "True"
 
 
+async def test_files_reach_the_model_and_a_child(world):
+    async def child(call):
+        return " ".join(file.name for file in call.files)
+
+    tool = aether.pydantic_ai.tool((await world.serving(child, "child")).address, files=True)
+    client = await serving(world, Agent(using(("child", '{"request":"read"}')), tools=[tool]))
+    files = [
+        aether.File(b"a,b", name="a.csv", media_type="text/csv"),
+        aether.File(b"%PDF", name="b.pdf", media_type="application/pdf"),
+    ]
+    text = await (await (await world.user()).call(client.address, "", files=files)).text()
+    assert text.startswith("""["The file 'a.csv':\\na,b", BinaryContent(data=b'%PDF'""")
+    assert text.endswith("a.csv b.pdf")
+
+
 async def test_malformed_arguments_are_the_tools_error(world):
     _, user, answer = await start(world, Agent(using(("pay", "{broken")), tools=[pay]))
     assert "error" in (await outline(user, answer))[1]

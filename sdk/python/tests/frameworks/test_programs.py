@@ -1,6 +1,7 @@
 """The examples that use a framework, as programs."""
 
 import json
+import os
 import re
 
 import pytest
@@ -85,11 +86,13 @@ async def test_assistant_repeats_no_model_call_after_a_kill(world):
     model, env = await mock_model(world)
     researcher = await launch(world, "researcher", "assistant/researcher.py", **env)
     planner = await launch(world, "planner", "assistant/planner.py", **env)
-    answer = await (await demo_user(world)).call("tb::demo::planner", "Sales?")
+    pdf = aether.File(os.urandom(5_000_000), name="may.pdf", media_type="application/pdf")
+    answer = await (await demo_user(world)).call("tb::demo::planner", "Sales?", files=[pdf])
     await beside(researcher, beside(planner, asked(answer)))
     planner.kill()
     planner = await launch(world, "planner", "assistant/planner.py", **env)
     await answer.reply("approve")
     assert (await beside(planner, answer.text())).endswith("12% in May. The mail was sent.")
+    assert "I have read may.pdf (5000000 bytes)." in answer.partial_text
     model.terminate()
     assert [json.loads(line)["step"] async for line in model.stdout] == [0, 0, 1, 1, 2]
