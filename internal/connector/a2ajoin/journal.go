@@ -24,8 +24,8 @@ type journal struct {
 	stored <-chan client.AnswerEvent
 
 	link transcript.Link
-	// messages are the caller's messages, from the request on. Those of earlier turns may be nil.
-	messages []*a2a.SendMessageRequest
+	// messages are the caller's messages, from the request on. Those of earlier turns may be empty.
+	messages []message
 	// reply is the index of the message that answers the last question, or will.
 	reply int
 	// asked is the link at the last question, until a later one is stored.
@@ -54,7 +54,7 @@ func wire(kind client.EventKind, mediaType string, data []byte) *aetherv1.Stored
 // read takes a stored event that is newer than the turn's start.
 func (j *journal) read(e *client.AnswerEvent) {
 	if e.Kind == client.EventInput {
-		j.messages = append(j.messages, transcript.DecodeRequest(e.MediaType, e.Data, derivedID(j.call.ID, strconv.FormatUint(e.Seq, 10))))
+		j.messages = append(j.messages, messageOf(e.MediaType, e.Data, e.Files, derivedID(j.call.ID, strconv.FormatUint(e.Seq, 10))))
 	}
 }
 
@@ -122,7 +122,7 @@ func (j *journal) note(n *transcript.Note) error {
 func (j *journal) write(what, mediaType string, data []byte) error {
 	err := j.call.WriteData("", mediaType, data)
 	if client.CodeOf(err) == client.CodePayloadTooLarge {
-		return fmt.Errorf("the A2A server sent %s above the gateway's max_payload; it must send smaller parts, or a URL: %w", what, err)
+		return fmt.Errorf("the A2A server sent %s above the gateway's max_payload and its limit for files; it must send smaller parts, or a URL: %w", what, err)
 	}
 	return err
 }

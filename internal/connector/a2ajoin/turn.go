@@ -106,9 +106,9 @@ func (t *turn) run(ctx context.Context) error {
 			}
 		})
 	})
-	t.messages = make([]*a2a.SendMessageRequest, 1)
+	t.messages = make([]message, 1)
 	if !t.call.Resumed {
-		t.messages[0] = transcript.DecodeRequest(t.call.MediaType, t.call.Data, cmp.Or(t.call.Metadata[transcript.MessageIDKey], t.call.ID))
+		t.messages[0] = messageOf(t.call.MediaType, t.call.Data, t.call.Files, cmp.Or(t.call.Metadata[transcript.MessageIDKey], t.call.ID))
 	}
 	if t.call.Turn() > 1 || t.call.Attempt > 1 {
 		if err := t.store(ctx, transcript.Link{}, t.replay); err != nil {
@@ -143,26 +143,26 @@ func (t *turn) skipToReply(ctx context.Context) error {
 		t.link.Sent = t.reply
 		return nil
 	}
-	mediaType, data, err := t.firstMessage(ctx)
+	first, err := t.firstMessage(ctx, uuid.NewString())
 	t.link.Sent, t.status = len(t.messages)-1, nil
-	t.messages[t.link.Sent] = transcript.DecodeRequest(mediaType, data, uuid.NewString())
+	t.messages[t.link.Sent] = first
 	return err
 }
 
-// firstMessage returns the payload with which the call began.
-func (t *turn) firstMessage(ctx context.Context) (mediaType string, data []byte, err error) {
+// firstMessage returns the message with which the call began.
+func (t *turn) firstMessage(ctx context.Context, id string) (message, error) {
 	if !t.call.Resumed {
-		return t.call.MediaType, t.call.Data, nil
+		return messageOf(t.call.MediaType, t.call.Data, t.call.Files, id), nil
 	}
 	history, err := t.call.History(ctx)
 	first := slices.IndexFunc(history, func(m client.ChatMessage) bool { return m.CallID == t.call.ID })
 	if err != nil || first < 0 {
-		return "", nil, cmp.Or(ctx.Err(), errUnreadable)
+		return message{}, cmp.Or(ctx.Err(), errUnreadable)
 	}
 	if parts := history[first].Parts; len(parts) > 0 {
-		return parts[0].MediaType, parts[0].Data, nil
+		return messageOf(parts[0].MediaType, parts[0].Data, parts[0].Files, id), nil
 	}
-	return "", []byte(history[first].Text), nil
+	return messageOf("", []byte(history[first].Text), nil, id), nil
 }
 
 // each passes on the events of a call until it ends.
@@ -181,7 +181,10 @@ func (t *turn) each(ctx context.Context, id string, take func(client.AnswerEvent
 // next returns the caller's next message with the server's ids, once the call records it as sent.
 // The context is the one in which to send it.
 func (t *turn) next(ctx context.Context) (context.Context, *a2a.SendMessageRequest, error) {
-	r := t.messages[t.link.Sent]
+	r, err := t.messages[t.link.Sent].load(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
 	if t.link.TaskID == "" {
 		if err := t.chooseContext(ctx, r.Message); err != nil {
 			return nil, nil, err
