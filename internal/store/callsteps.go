@@ -13,6 +13,8 @@ type CallStep struct {
 	Attempt int32
 	// Bytes is the [CallStep.Size] of a step that was read, with or without its data.
 	Bytes int64
+	// SavedMS is when the gateway got the result, in Unix milliseconds.
+	SavedMS int64
 }
 
 // Size returns what a step adds to the storage of its workspace.

@@ -1,6 +1,9 @@
 package store
 
-import "context"
+import (
+	"context"
+	"time"
+)
 
 // PendingSegment is a [Segment] with the committed position of its address.
 type PendingSegment struct {
@@ -42,4 +45,6 @@ type Census interface {
 	CountRetries(ctx context.Context, first, last string) ([]RetryCount, error)
 	// TaskQueues returns the queues that have a task, in no order.
 	TaskQueues(ctx context.Context) ([]TaskQueue, error)
+	// CallCounts counts the open calls, and those that have failed since a time.
+	CallCounts(ctx context.Context, failedSince time.Time) ([]CallCount, error)
 }

@@ -111,6 +111,9 @@ type Conversations interface {
 	ListConversations(ctx context.Context, workspace, owner string, after TaskPage, limit int) ([]Conversation, error)
 	// RenameConversation returns [ErrNotFound] if the conversation does not exist.
 	RenameConversation(ctx context.Context, key ConversationKey, title string) error
+	// RemoveTraces deletes the state that a call has written, and clears the title of its conversation unless
+	// that was renamed.
+	RemoveTraces(ctx context.Context, call *Task) error
 	// TouchConversation sets UsedAt to the present.
 	TouchConversation(ctx context.Context, key ConversationKey) error
 

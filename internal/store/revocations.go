@@ -18,12 +18,14 @@ const (
 	RevokedUser Revoked = "user"
 	// RevokedIdentity is all credentials, when they are used for one identity.
 	RevokedIdentity Revoked = "identity"
+	// RevokedErased is all credentials of an erased user. It also withdraws their earlier messages.
+	RevokedErased Revoked = "erased"
 )
 
 // Valid reports whether r is a known kind.
 func (r Revoked) Valid() bool {
 	switch r {
-	case RevokedToken, RevokedSubject, RevokedUser, RevokedIdentity:
+	case RevokedToken, RevokedSubject, RevokedUser, RevokedIdentity, RevokedErased:
 		return true
 	}
 	return false

@@ -81,6 +81,7 @@ type Store interface {
 	Audit
 	Mailboxes
 	Census
+	Reports
 	Stored
 	Usage
 	Tasks

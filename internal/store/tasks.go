@@ -231,6 +231,11 @@ type TaskFilter struct {
 	Owner          string
 	// ConversationOwner and RootCaller are those of [Task].
 	ConversationOwner, RootCaller string `json:",omitempty"`
+	// Person matches the calls whose root caller is the user, or an end user, with this name.
+	Person string `json:",omitempty"`
+	// Roots matches the tasks without a checked link, and RootIDs those below these roots.
+	Roots   bool     `json:",omitempty"`
+	RootIDs []string `json:",omitempty"`
 	// NotReplaced omits the calls that have left their conversation.
 	NotReplaced bool `json:",omitempty"`
 	// ChildrenOf matches the children of these calls. Attached limits it to those that are open and

@@ -131,6 +131,9 @@ func insertBatches(w Writer, batches [][]store.TaskEvent) (map[string]bool, erro
 	for _, b := range batches {
 		if stored[b[0].TaskID] {
 			rest = append(rest, b[1:]...)
+			if err := countTokens(w, b); err != nil {
+				return nil, err
+			}
 		}
 	}
 	_, err = insert(w, insertEvents, rest)
@@ -144,7 +147,7 @@ func (t *Tables) AppendTaskEvents(ctx context.Context, batches [][]store.TaskEve
 		if err := checkEvents(b); err != nil {
 			return nil, err
 		}
-		if len(b) > 1 {
+		if len(b) > 1 || tokensOf(b) != (store.Tokens{}) {
 			write = t.db.Transact
 		}
 	}

@@ -124,6 +124,7 @@ func newTaskQuery(f *store.TaskFilter) (*taskQuery, error) {
 	}
 	q.seen(f)
 	q.children(f)
+	q.callers(f)
 	q.split = q.ranges(f)
 	if f.Awaits != "" {
 		q.where = append(q.where, "id in (select task from task_waits where awaited = "+q.arg(f.Awaits)+")")

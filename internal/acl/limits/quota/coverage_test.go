@@ -39,6 +39,7 @@ var exemptTables = map[string]string{
 	"members": byTokens, "workspaces": byTokens,
 	"audit": byAudit, "task_waits": byWaits, "file_links": byFileRefs, "task_event_trash": byTasks,
 	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
+	"call_tokens": byTasks, "daily_usage": "a small row per day, root caller and implementation, for 400 days",
 	"witnesses": "a small row per commit, which the indexer removes within seconds",
 	"stored":    byCounts, "stored_upto": byDeployment,
 	"task_counts": "the counts of tasks", "kv_accounts": "the counts of keys", "workspace_bytes": "the counts of other kinds",
