@@ -78,6 +78,8 @@ type commands struct {
 	Grant     grantCmd         `cmd:"" help:"Manage authority grants, which let one principal act on behalf of another."`
 	Agents    agentsCmd        `cmd:"" help:"List the agents that can be called by A2A or MCP, or remove a card."`
 	Impl      implCmd          `cmd:"" help:"Manage the implementations that are launched on demand."`
+	Users     usersCmd         `cmd:"" help:"Export or erase the data of a user."`
+	Usage     usageCmd         `cmd:"" help:"Show calls, stored bytes and reported tokens by workspace, user or agent."`
 	Audit     auditCmd         `cmd:"" help:"Read the audit log: connections, denials and operator actions."`
 
 	Bench benchCmd `cmd:"" help:"Measure the throughput and latency of a running gateway."`

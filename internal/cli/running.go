@@ -290,6 +290,8 @@ func (g *running) counts() metrics.Counts {
 	if t := core.Tasks; t != nil {
 		x := t.Stats()
 		c.Tasks = loaded(&x.Created, &x.Assigned, &x.Completed, &x.Failed, &x.Cancelled, &x.Rejected, &x.Retried)
+		c.EndedCalls = loaded(&x.Calls.Completed, &x.Calls.Failed, &x.Calls.Cancelled)
+		c.FirstToken.Count, c.FirstToken.Sum, c.FirstToken.Buckets = x.FirstToken.Histogram()
 	}
 	if o := core.Orchestration; o != nil {
 		x, l := o.Stats(), &core.Tasks.Stats().Launches

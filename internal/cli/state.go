@@ -46,6 +46,9 @@ func countDeployment(c *metrics.Counts, from *census.Census, quota int64) {
 	counts.Go(func() { c.Storage = countStorage(ctx, from, quota) })
 	t := from.Totals(ctx)
 	c.Backlog, c.QueuedTasks, c.HeldDeadLetters = waiting(t.Backlog), waiting(t.Tasks), waiting(t.DeadLetters)
+	if n := t.Calls; n != nil {
+		c.OpenCalls = &metrics.OpenCalls{Running: n.Running, Queued: n.Queued, Waiting: n.Waiting, Age: waiting(census.Total{At: time.Now(), OldestMS: n.OldestMS}).Age}
+	}
 }
 
 // countStorage returns nil if the count fails.

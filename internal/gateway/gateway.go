@@ -234,6 +234,7 @@ func New(o Options) *Gateway {
 		Retention: o.Retention, RetentionBytes: o.RetentionBytes, ByteQuota: o.ByteQuota, AddressQuota: o.AddressQuota, Stored: o.Store,
 		Tracer: o.Tracer, Topics: topology.NewTable(o.Topics), Retry: o.Retry, OnDurable: g.poolMadeDurable, BesideMessages: g.Quota.BesideMessages,
 	})
+	g.Router.Workspaces().SetErased(g.Trust.Erased)
 	g.Maintenance.Add(g.Quota.Start(g.Router)...)
 	g.Forwarder = forward.Start(forward.Options{
 		Routes: o.Routes, Router: g.Router, Driver: o.Driver, Placement: o.Placement, Positions: o.Store, Leases: o.Presence, Logger: o.Logger,
@@ -270,14 +271,14 @@ func New(o Options) *Gateway {
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
-		State: o.State, Console: o.Console,
+		State: o.State, Console: o.Console, Store: o.Store, Files: g.Files, LogRetention: o.Retention, AuditRetention: o.AuditRetention,
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
 	g.Trust.OnChange(func() {
 		g.Sessions.Recheck()
 		g.Grants.Recheck()
 	})
-	g.Maintenance.Add(slices.Concat(g.Audit.Jobs(), g.Trust.Jobs(), g.Grants.Jobs(), g.KV.Jobs())...)
+	g.Maintenance.Add(slices.Concat(g.Admin.Jobs(), g.Audit.Jobs(), g.Trust.Jobs(), g.Grants.Jobs(), g.KV.Jobs())...)
 	g.Server = server.New(server.Options{
 		Sessions: g.Sessions, Logger: o.Logger, KeepaliveTime: o.KeepaliveTime, KeepaliveTimeout: o.KeepaliveTimeout,
 		Reflection: o.Reflection, TLS: o.TLS, Admin: g.Admin, Claim: g.Sessions.Claim, Files: g.Files,

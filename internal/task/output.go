@@ -30,6 +30,9 @@ func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskE
 	}
 	w := taskevent.Write{Turn: r.GetTurn(), Offset: r.GetOffset(), Events: r.GetEvents()}
 	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error { return s.machine.MayWrite(s.actor(c), t, r.GetTurn()) })
+	if err == nil && w.Offset == 0 && len(w.Events) > 0 {
+		s.noteFirstOutput(s.workers.cachedCall(r.GetTaskId()))
+	}
 	return uint64(last), s.rejection(err)
 }
 
@@ -70,6 +73,9 @@ func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.
 		}
 	case kind != aetherv1.TaskOperation_OP_TYPE_RESUME:
 		w.Turn, w.Offset = op.GetTurn(), op.GetOffset()
+		if w.Offset == 0 {
+			s.noteFirstOutput(t)
+		}
 	case in.By.Principal.Kind == acl.User:
 		w.By, w.Operation = in.By.Principal.Address.UserID(), in.Digest()
 	default:

@@ -16,6 +16,9 @@ type Stats struct {
 	Races atomic.Uint64
 	// Dropped counts the chores that overflowed their queue and were left to a sweep.
 	Dropped atomic.Uint64
+	// Calls counts the ends of calls. FirstToken has the times from a request to its first output.
+	Calls      struct{ Completed, Failed, Cancelled atomic.Uint64 }
+	FirstToken Latencies
 }
 
 // Stats returns the counters.
@@ -31,18 +34,25 @@ func (c *Stats) count(before, after *store.Task) {
 	if before.State == after.State {
 		return
 	}
+	var calls uint64
+	if after.IsCall() {
+		calls = 1
+	}
 	switch after.State {
 	case store.TaskAssigned:
 		c.Assigned.Add(1)
 	case store.TaskCompleted:
 		c.Completed.Add(1)
+		c.Calls.Completed.Add(calls)
 	case store.TaskFailed:
 		c.Failed.Add(1)
+		c.Calls.Failed.Add(calls)
 		if before.Launch != "" {
 			c.Launches.Failed.Add(1)
 		}
 	case store.TaskCancelled:
 		c.Cancelled.Add(1)
+		c.Calls.Cancelled.Add(calls)
 	case store.TaskRejected:
 		c.Rejected.Add(1)
 	}

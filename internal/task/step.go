@@ -22,7 +22,7 @@ func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep)
 	if err := taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: p.GetMediaType(), Data: p.GetData()}, s.o.Router.MaxPayload()); err != nil {
 		return err
 	}
-	step := &store.CallStep{Name: p.GetName(), Failed: p.GetFailed()}
+	step := &store.CallStep{Name: p.GetName(), Failed: p.GetFailed(), SavedMS: s.o.Now().UnixMilli()}
 	rejected := s.record(ctx, c, r, step, func(t *store.Task, in *machine.Record) ([]store.TaskEvent, error) {
 		stored, err := s.storedStep(ctx, t, step.Name)
 		switch {

@@ -1,6 +1,8 @@
 package workspace
 
 import (
+	"bytes"
+
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/envelope"
 )
@@ -16,8 +18,24 @@ func (r *Registry) Deleted(name []byte, generation uint32) bool {
 	return known && (generation < w.generation || generation == w.generation && !w.exists)
 }
 
+// SetErased sets the test whether a user was erased at or after a time. It may take only leaf locks.
+func (r *Registry) SetErased(erased func(user []byte, ms int64) bool) { r.erased.Store(&erased) }
+
+// Erased reports whether the sender or the receiver of a message is a user who has since been erased.
+func (r *Registry) Erased(v *envelope.View) bool {
+	erased := r.erased.Load()
+	for _, name := range [...][]byte{v.Source, v.Topic} {
+		if rest, ok := bytes.CutPrefix(name, []byte("us::")); ok && erased != nil {
+			if user, _, _ := bytes.Cut(rest, []byte("::")); (*erased)(user, v.TimestampMS) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // Obsolete returns a test for the messages of an address that must no longer be delivered: those
-// of a deleted generation, and those to a user from a workspace that removed the user. It returns
+// of a deleted generation or an erased user, and those to a user from a workspace that removed the user. It returns
 // nil if no message of the address can become obsolete. The test takes only leaf locks.
 func (r *Registry) Obsolete(topic string) func(*envelope.View) bool {
 	if r.store == nil && r.members.store == nil {
@@ -33,12 +51,12 @@ func (r *Registry) Obsolete(topic string) func(*envelope.View) bool {
 	if to.Prefix() == address.PrefixUser {
 		user := to.UserID()
 		return func(v *envelope.View) bool {
-			return len(v.Workspace) > 0 && (r.Deleted(v.Workspace, v.Era) || r.members.removed(user, v.Workspace))
+			return r.Erased(v) || len(v.Workspace) > 0 && (r.Deleted(v.Workspace, v.Era) || r.members.removed(user, v.Workspace))
 		}
 	}
 	if to.Workspace() == "" {
-		return nil
+		return r.Erased
 	}
 	name := []byte(to.Workspace())
-	return func(v *envelope.View) bool { return r.Deleted(name, v.Era) }
+	return func(v *envelope.View) bool { return r.Deleted(name, v.Era) || r.Erased(v) }
 }

@@ -51,6 +51,7 @@ type Registry struct {
 	log        *slog.Logger
 	members    *Members
 	onLoss     atomic.Pointer[func(Loss)]
+	erased     atomic.Pointer[func(user []byte, ms int64) bool]
 
 	applying sync.Mutex // serialises changes with their loss callbacks; taken before mu
 

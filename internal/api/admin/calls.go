@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -24,8 +25,17 @@ func callFilter(p *adminv1.CallFilter) (f store.TaskFilter, err error) {
 	if f.States, err = statesOf(p.GetStatuses()); err != nil {
 		return f, err
 	}
-	if f.RootCaller, err = rootCallerOf(p.GetUser()); err != nil {
+	if p.GetEndUsers() && !strings.Contains(p.GetUser(), "::") {
+		f.Person = p.GetUser()
+	} else if f.RootCaller, err = rootCallerOf(p.GetUser()); err != nil {
 		return f, err
+	}
+	f.Roots, f.Implementation, f.ContextID = p.GetRoots(), p.GetImplementation(), p.GetContextId()
+	if ms := p.GetSinceMs(); ms != 0 {
+		f.CreatedAfter = time.UnixMilli(ms)
+	}
+	if ms := p.GetUntilMs(); ms != 0 {
+		f.CreatedBefore = time.UnixMilli(ms)
 	}
 	if p.GetCallId() != "" {
 		f.IDs = []string{p.GetCallId()}
@@ -69,12 +79,11 @@ func rootCallerOf(user string) (string, error) {
 
 func callMessage(t *store.Task, i *aetherv1.TaskInfo) *adminv1.Call {
 	c := &adminv1.Call{
-		CallId: t.ID, Status: statusName(i.GetStatus()), Workspace: t.Workspace, Target: i.GetTargetTopic(), Caller: t.RootCaller,
+		CallId: t.ID, Status: statusName(i.GetStatus()), Workspace: t.Workspace, Target: i.GetTargetTopic(), Caller: callerName(t.RootCaller),
 		Worker: t.AssignedTo, ContextId: t.ContextID, Link: string(t.Link), Attempt: t.Attempt, MaxAttempts: t.MaxAttempts,
 		CreatedAt: i.GetCreatedAt(), Reason: cmp.Or(i.GetQueueReason(), t.Reason), StepCount: t.Replay.Steps,
-	}
-	if strings.HasPrefix(c.Caller, "us::") {
-		c.Caller = strings.TrimSuffix(c.Caller, "::")
+		CreatedAtMs: unixMilli(t.CreatedAt), StartedAtMs: unixMilli(t.StartedAt), EndedAtMs: unixMilli(t.EndedAt), DeadlineAtMs: unixMilli(t.DeadlineAt),
+		DueAtMs: unixMilli(t.DueAt), DisconnectedAtMs: unixMilli(t.DisconnectedAt), RootId: append(machine.SpecOf(t).Ancestors, t.ID)[0],
 	}
 	if t.Link != "" {
 		c.ParentId = t.ParentID
@@ -100,7 +109,10 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 	for i, info := range page.Tasks {
 		response.Calls = append(response.Calls, callMessage(&page.Rows[i], info))
 	}
-	return response, nil
+	if r.GetDetails() {
+		err = s.addDetails(ctx, response.GetCalls(), page.Rows)
+	}
+	return response, err
 }
 
 // CancelCalls implements the service.
@@ -132,9 +144,12 @@ func (s *Service) ListCallSteps(ctx context.Context, r *adminv1.ListCallStepsReq
 	if rejected != nil {
 		return nil, taskStatus(rejected)
 	}
+	if r.GetIncludeData() {
+		s.recordRead(ctx, "calls read steps", r.GetCallId(), "")
+	}
 	response := &adminv1.ListCallStepsResponse{NextPageToken: next}
 	for _, x := range steps {
-		response.Steps = append(response.Steps, &adminv1.CallStep{Name: x.Name, Attempt: x.Attempt, Failed: x.Failed, MediaType: x.MediaType, Data: x.Data})
+		response.Steps = append(response.Steps, &adminv1.CallStep{Name: x.Name, Attempt: x.Attempt, Failed: x.Failed, MediaType: x.MediaType, Data: x.Data, AtMs: x.SavedMS})
 	}
 	return response, nil
 }

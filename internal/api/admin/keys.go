@@ -230,7 +230,7 @@ func (s *Service) Revoke(ctx context.Context, r *adminv1.RevokeRequest) (*adminv
 	}
 	what := store.Revoked(r.GetWhat())
 	switch {
-	case !what.Valid():
+	case !what.Valid() || what == store.RevokedErased:
 		return nil, status.Errorf(codes.InvalidArgument, "%.32q cannot be revoked; expected token, subject, user or identity", r.GetWhat())
 	case r.GetId() == "" || len(r.GetId()) > maxRevoked:
 		return nil, status.Errorf(codes.InvalidArgument, "the name to revoke must have 1 to %d bytes", maxRevoked)

@@ -13,6 +13,7 @@ import (
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/api/session"
 	"github.com/aether-gateway/gateway/internal/auth"
 )
@@ -69,6 +70,9 @@ func (s *Service) serveState(context.Context, []byte) []byte {
 	g := &adminv1.GatewayState{
 		Instance: s.o.Name, Version: s.o.Version, UptimeMs: s.o.Now().Sub(s.began).Milliseconds(), Ready: true,
 		Stored: n.Stored.Load(), Refused: n.Rejected.Load(), Redelivered: n.Redelivered.Load(),
+	}
+	if s.o.Tasks != nil {
+		g.FirstTokenMs = s.o.Tasks.Stats().FirstToken.Since(s.o.Now().Add(-census.Recent))
 	}
 	if s.o.State != nil {
 		g.Ready, g.Dependencies = s.o.State()

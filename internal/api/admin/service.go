@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/admin/census"
 	"github.com/aether-gateway/gateway/internal/api/session"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/router"
@@ -23,6 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router/locate"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/card"
+	"github.com/aether-gateway/gateway/internal/task/file"
 )
 
 // Sessions manages the sessions of this gateway.
@@ -68,6 +70,10 @@ type Options struct {
 	Storage     *quota.Meter
 	Rules       Rules
 	Spaces      Spaces
+	// Store and Files hold the data of users. An erasure reports the two retentions; 0 is no limit.
+	Store                        store.Store
+	Files                        *file.Service
+	LogRetention, AuditRetention time.Duration
 	// Tasks manages the tasks of all clients. If it is nil, task calls fail.
 	Tasks Tasks
 	// Grants manages authority grants. If it is nil, grant calls fail.
@@ -104,6 +110,7 @@ type Options struct {
 type Service struct {
 	adminv1.UnimplementedAdminServer
 	o     Options
+	reads reads
 	began time.Time
 	// done and failed count the operators' actions.
 	done, failed atomic.Uint64
@@ -129,6 +136,8 @@ func New(o Options) *Service {
 	s.closing, s.close = context.WithCancel(context.Background())
 	o.Peers.Handle(kindSessions, s.serveSessions)
 	o.Peers.Handle(kindState, s.serveState)
+	s.reads.at = fifo.New[[3]string, time.Time](maxReads)
+	o.Peers.Handle(kindReplicas, s.serveReplicas)
 	o.Peers.Handle(kindKick, s.serveKick)
 	return s
 }

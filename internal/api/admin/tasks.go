@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -25,6 +26,11 @@ import (
 
 // Tasks manages the tasks of all clients; see [task.Service].
 type Tasks interface {
+	EachPage(ctx context.Context, f store.TaskFilter, visit func([]store.Task) error) error
+	Erase(ctx context.Context, f store.TaskFilter) (int64, error)
+	Transcript(ctx context.Context, t *store.Task) (*aetherv1.TaskInfo, []*aetherv1.StoredEvent, error)
+	Replicas() map[store.Pool]task.Replicas
+	Stats() *task.Stats
 	Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*task.Page, *wireerr.Error)
 	Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error)
 	Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error)
@@ -123,6 +129,14 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 		return nil, taskStatus(refusal)
 	}
 	answer := &adminv1.GetTaskResponse{Task: taskMessage(info)}
+	if r.GetIncludeEvents() || r.GetIncludeRequest() {
+		s.recordRead(ctx, "task read", r.GetTaskId(), cmp.Or(info.GetUser(), info.GetEndUser()))
+	}
+	if r.GetIncludeRequest() {
+		if answer.Request, err = s.requestOf(ctx, r.GetTaskId()); err != nil {
+			return nil, s.storeError("read the request", err)
+		}
+	}
 	if !r.GetIncludeEvents() {
 		return answer, nil
 	}
@@ -136,7 +150,7 @@ func (s *Service) GetTask(ctx context.Context, r *adminv1.GetTaskRequest) (*admi
 		answer.Events = append(answer.Events, &adminv1.StoredEvent{
 			Seq: uint64(e.Seq), Attempt: e.Attempt, Kind: string(e.Kind), Name: e.Name, MediaType: e.MediaType, Data: e.Data, AtMs: e.At.UnixMilli(),
 			OriginSeq: uint64(e.Origin()), By: e.Detail.By, QuestionMediaType: question.GetMediaType(), QuestionData: question.GetData(),
-			Choices: question.GetChoices(), Approvers: question.GetApprovers(),
+			Choices: question.GetChoices(), Approvers: question.GetApprovers(), ChildId: e.Detail.Child, Files: callFiles(e.Detail.Files),
 		})
 	}
 	return answer, nil

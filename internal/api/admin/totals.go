@@ -38,6 +38,9 @@ func (s *Service) Totals(ctx context.Context, _ *adminv1.TotalsRequest) (*adminv
 			r.CountedAtMs = at
 		}
 	}
+	if t.Calls != nil {
+		r.Calls = callCounts(*t.Calls)
+	}
 	note("backlog", t.Backlog)
 	note("tasks", t.Tasks)
 	note("dead_letters", t.DeadLetters)

@@ -35,6 +35,8 @@ func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 		{store.RevokedUser, cr.User},
 		{store.RevokedIdentity, identity},
 		{store.RevokedIdentity, windows},
+		{store.RevokedErased, cr.User},
+		{store.RevokedErased, strings.TrimPrefix(windows, "us::")},
 	} {
 		if m.id == "" {
 			continue
@@ -47,6 +49,14 @@ func (c *Credentials) Revoked(cr *auth.Credential, identity string) error {
 		}
 	}
 	return nil
+}
+
+// Erased reports whether a user was erased at or after a time in Unix milliseconds.
+func (c *Credentials) Erased(user []byte, ms int64) bool {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	r, ok := c.revoked[revocationKey{store.RevokedErased, string(user)}]
+	return ok && ms <= r.Before.UnixMilli()
 }
 
 // ErrRevocation marks an invalid revocation. The errors that wrap it are worded for operators.

@@ -194,7 +194,7 @@ func (c *Credentials) prune() {
 		}
 	}
 	for id, k := range c.keys {
-		if end := k.endsAt(); !end.IsZero() && now.Sub(end) > keepKeys {
+		if end := k.endsAt(); !end.IsZero() && now.Sub(end) > KeepKeys {
 			delete(c.keys, id)
 		}
 	}
@@ -203,8 +203,8 @@ func (c *Credentials) prune() {
 const (
 	// usesInterval is how often the last uses of keys are stored, in one statement.
 	usesInterval = 5 * time.Second
-	// keepKeys is how long an expired or revoked key is still listed.
-	keepKeys = 30 * 24 * time.Hour
+	// KeepKeys is how long an expired or revoked key is still listed.
+	KeepKeys = 30 * 24 * time.Hour
 	// keepRevocations exceeds any clock skew between gateways.
 	keepRevocations = time.Hour
 )
@@ -219,7 +219,7 @@ func (c *Credentials) Jobs() []maintenance.Job {
 
 func (c *Credentials) expire(ctx context.Context) error {
 	now := c.o.Now()
-	_, err := c.o.Store.ExpireAPIKeys(ctx, now.Add(-keepKeys))
+	_, err := c.o.Store.ExpireAPIKeys(ctx, now.Add(-KeepKeys))
 	if err == nil {
 		_, err = c.o.Store.ExpireRevocations(ctx, now.Add(-keepRevocations))
 	}

@@ -127,7 +127,7 @@ func (r *reader) republisher(source string) *router.Republisher {
 // derive returns the envelope that a route makes of a message. It returns neither an envelope nor
 // an error for a message that has expired or whose workspace was deleted.
 func (f *Forwarder) derive(route *topology.Route, principal *acl.Principal, v *envelope.View) (*envelope.Envelope, *wireerr.Error) {
-	if v.Expired(time.Now().UnixMilli()) || len(v.Workspace) > 0 && f.o.Router.Workspaces().Deleted(v.Workspace, v.Era) {
+	if v.Expired(time.Now().UnixMilli()) || f.o.Router.Workspaces().Erased(v) || len(v.Workspace) > 0 && f.o.Router.Workspaces().Deleted(v.Workspace, v.Era) {
 		return nil, nil
 	}
 	hops, source := 0, string(v.Source)

@@ -19,8 +19,12 @@ func Cause(failure string) string {
 	return cause
 }
 
-// LoggedReason returns a task's reason for logs and the audit.
+// LoggedReason returns a task's reason for logs and the audit. That of a call may quote its user, and
+// would outlive an erasure there.
 func LoggedReason(t *store.Task) string {
+	if t.IsCall() {
+		return ""
+	}
 	if IsReplica(t) {
 		return Cause(t.Reason)
 	}

@@ -66,6 +66,11 @@ type Counts struct {
 	Backlog, QueuedTasks, HeldDeadLetters *Waiting
 	// Storage describes the whole deployment; nil if the count failed.
 	Storage *Storage
+	// OpenCalls describes the whole deployment; nil if the count failed.
+	OpenCalls *OpenCalls
+	// EndedCalls counts the completed, the failed and the cancelled calls.
+	EndedCalls []uint64
+	FirstToken Histogram
 
 	// Tasks, Starts and Keys count task events, launch events and key-value outcomes, in the order of
 	// [TaskEvents], [StartEvents] and [KeyOutcomes]; nil if the gateway lacks that part.
@@ -80,7 +85,7 @@ type metric struct {
 }
 
 // table defines every metric.
-var table = slices.Concat(deploymentTable, gatewayTable)
+var table = slices.Concat(deploymentTable, callTable, gatewayTable)
 
 // gatewayTable lists the metrics that describe one gateway.
 var gatewayTable = []metric{

@@ -17,11 +17,11 @@ func (f Family) labels() []string {
 
 // Families lists all metrics but those of Go and the process.
 func Families() []Family {
-	all := make([]Family, 0, len(table)+1)
+	all := make([]Family, 0, len(table)+2)
 	for _, m := range table {
 		all = append(all, m.Family)
 	}
-	return append(all, build)
+	return append(all, firstToken, build)
 }
 
 var build = Family{Name: "aether_build_info", Type: "gauge", Help: "Always 1; the label names the program's version.", Label: "version"}

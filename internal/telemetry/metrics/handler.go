@@ -26,7 +26,7 @@ func Handler(version string, read func() Counts) http.Handler {
 // collector turns the counts into metrics at each scrape.
 type collector struct {
 	read  func() Counts
-	descs []*prometheus.Desc // parallel to table
+	descs []*prometheus.Desc // parallel to table, followed by that of firstToken
 }
 
 var _ prometheus.Collector = (*collector)(nil)
@@ -36,6 +36,7 @@ func newCollector(read func() Counts) *collector {
 	for _, m := range table {
 		c.descs = append(c.descs, prometheus.NewDesc(m.Name, m.Help, m.labels(), nil))
 	}
+	c.descs = append(c.descs, prometheus.NewDesc(firstToken.Name, firstToken.Help, nil, nil))
 	return c
 }
 
@@ -49,6 +50,7 @@ func (c *collector) Describe(to chan<- *prometheus.Desc) {
 // Collect implements prometheus.Collector.
 func (c *collector) Collect(to chan<- prometheus.Metric) {
 	now := c.read()
+	to <- prometheus.MustNewConstHistogram(c.descs[len(table)], now.FirstToken.Count, now.FirstToken.Sum, now.FirstToken.Buckets)
 	for i, m := range table {
 		kind := prometheus.CounterValue
 		if m.Type == "gauge" {

@@ -36,13 +36,19 @@ func TestHandler(t *testing.T) {
 		Up: map[string]bool{"log": true, "postgres": false}, Unwritable: 20, Unreadable: 21,
 		Backlog: &Waiting{Items: 70, Queues: 71, Age: 72 * time.Second}, QueuedTasks: &Waiting{Items: 73, Age: 74 * time.Second}, HeldDeadLetters: &Waiting{Items: 75},
 
-		Storage: &Storage{Quota: 76, All: map[string]int64{"tasks": 77}, Fullest: map[string]int64{"keys": 78}},
+		OpenCalls: &OpenCalls{Running: 90, Queued: 91, Waiting: 92, Age: 93 * time.Second}, EndedCalls: []uint64{94, 95, 96},
+		FirstToken: Histogram{Count: 98, Sum: 1, Buckets: map[float64]uint64{1: 97}},
+		Storage:    &Storage{Quota: 76, All: map[string]int64{"tasks": 77}, Fullest: map[string]int64{"keys": 78}},
 	})
 	for line := range strings.Lines(`aether_ready 1
 aether_dependency_up{dependency="log"} 1
 aether_dependency_up{dependency="postgres"} 0
 aether_partitions_down{what="write"} 20
 aether_partitions_down{what="read"} 21
+aether_calls_open{state="queued"} 91
+aether_calls_queued_oldest_age_seconds 93
+aether_calls_ended_total{outcome="failed"} 95
+aether_call_first_token_seconds_bucket{le="1"} 97
 aether_sessions 2
 aether_backlog_messages 70
 aether_backlog_addresses 71

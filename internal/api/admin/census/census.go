@@ -37,6 +37,7 @@ type Census struct {
 	backlogs    reused[*Ranking]
 	queues      reused[[]store.TaskQueue]
 	deadLetters reused[int]
+	calls       reused[[]store.CallCount]
 	storage     reused[map[string]store.WorkspaceUsage]
 
 	mu      sync.Mutex // orders start and Close
@@ -51,6 +52,10 @@ func New(o Options) *Census {
 	c.closing, c.close = context.WithCancel(context.Background())
 	c.backlogs.owner, c.queues.owner, c.deadLetters.owner = c, c, c
 	c.storage.owner, c.storage.count = c, o.Storage
+	c.calls.owner = c
+	c.calls.count = func(ctx context.Context) ([]store.CallCount, error) {
+		return o.Store.CallCounts(ctx, time.Now().Add(-Recent))
+	}
 	c.backlogs.count = func(ctx context.Context) (*Ranking, error) {
 		r := &Ranking{limit: maxRanked}
 		exact, err := o.Inspector.Survey(ctx, o.Store, r.add)
@@ -137,11 +142,16 @@ func (t *Total) add(items, oldestMS int64) {
 }
 
 // Totals are the sums of a whole deployment.
-type Totals struct{ Backlog, Tasks, DeadLetters Total }
+type Totals struct {
+	Backlog, Tasks, DeadLetters Total
+	// Calls is nil if its count has failed.
+	Calls *Calls
+}
 
 // Totals returns all sums. Each can fail by itself.
 func (c *Census) Totals(ctx context.Context) (t Totals) {
 	var all sync.WaitGroup
+	all.Go(func() { t.Calls = c.allCalls(ctx) })
 	all.Go(func() {
 		var r *Ranking
 		r, t.Backlog.At, t.Backlog.Err = c.Backlogs(ctx)

@@ -1,0 +1,119 @@
+package admin
+
+import (
+	"context"
+	"strings"
+	"sync"
+	"time"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/base/fifo"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+const (
+	// rereadAfter is when an operator's repeated read of the same content gets another audit record.
+	rereadAfter = 10 * time.Minute
+	maxReads    = 4096
+	// maxLaunchLookups bounds the targets whose launch one page of calls looks up.
+	maxLaunchLookups = 32
+)
+
+// reads has the times of audited reads, by operator, action and target. It evicts the oldest.
+type reads struct {
+	mu sync.Mutex
+	at fifo.Map[[3]string, time.Time]
+}
+
+// recordRead audits a read of users' content. The polls of a page share one record.
+func (s *Service) recordRead(ctx context.Context, action, target, detail string) {
+	key, now := [3]string{operatorOf(ctx).Name, action, target}, s.o.Now()
+	s.reads.mu.Lock()
+	defer s.reads.mu.Unlock()
+	if last, ok := s.reads.at.Get(key); !ok || now.Sub(last) >= rereadAfter {
+		s.reads.at.Put(key, now)
+		s.recordActionDetail(ctx, audit.Operate, action, target, detail, nil)
+	}
+}
+
+// callerName returns a root caller as operators write it.
+func callerName(caller string) string {
+	if strings.HasPrefix(caller, "us::") {
+		return strings.TrimSuffix(caller, "::")
+	}
+	return caller
+}
+
+func unixMilli(t time.Time) int64 { return max(t.UnixMilli(), 0) }
+
+// addDetails completes the messages of a page of calls.
+func (s *Service) addDetails(ctx context.Context, calls []*adminv1.Call, rows []store.Task) error {
+	ids := make([]string, len(rows))
+	for i := range rows {
+		ids[i] = rows[i].ID
+	}
+	digests, err := s.o.Store.CallDigests(ctx, ids)
+	launches, roots := map[string]*adminv1.LastLaunch{}, map[string]*adminv1.Call{}
+	below := store.TaskFilter{Calls: true, States: []store.TaskState{store.TaskQueued}}
+	for i := 0; i < len(calls) && err == nil; i++ {
+		c, t, d := calls[i], &rows[i], digests[ids[i]]
+		s.recordRead(ctx, "calls read titles", c.GetCaller(), "")
+		c.InputTokens, c.OutputTokens = d.Input, d.Output
+		if media := machine.SpecOf(t).MediaType; media == "" || strings.HasPrefix(media, "text/") || strings.Contains(media, "json") {
+			c.Title = strings.ToValidUTF8(string(d.Head), "")
+		}
+		if t.RootID == t.ID && !t.State.Over() {
+			roots[t.ID], below.RootIDs = c, append(below.RootIDs, t.ID)
+		}
+		if t.StartedAt.IsZero() {
+			if _, known := launches[c.GetTarget()]; !known && len(launches) < maxLaunchLookups {
+				launches[c.GetTarget()], err = s.lastLaunch(ctx, c.GetTarget())
+			}
+			c.Launch = launches[c.GetTarget()]
+		}
+	}
+	if err != nil {
+		return s.storeError("read the calls", err)
+	}
+	if len(roots) == 0 {
+		return nil
+	}
+	queued, rejected := s.o.Tasks.Page(ctx, below, "", 0, maxPage)
+	for i := 0; rejected == nil && i < len(queued.Rows); i++ {
+		if t := &queued.Rows[i]; t.Link != "" {
+			roots[t.RootID].QueuedDescendant = callMessage(t, queued.Tasks[i])
+		}
+	}
+	return taskStatus(rejected)
+}
+
+// lastLaunch returns nil if the store has no launch of an address.
+func (s *Service) lastLaunch(ctx context.Context, target string) (*adminv1.LastLaunch, error) {
+	found, err := s.o.Store.Tasks(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskStart}, Target: target}, store.TaskPage{}, 1)
+	if len(found) == 0 {
+		return nil, err
+	}
+	return &adminv1.LastLaunch{TaskId: found[0].ID, Status: statusName(task.Status(found[0].State)), Reason: found[0].Reason}, nil
+}
+
+// requestOf returns the request of a call, or nil for any other task.
+func (s *Service) requestOf(ctx context.Context, id string) (*adminv1.StoredEvent, error) {
+	t, _, err := s.o.Store.Task(ctx, id)
+	if err != nil || !t.IsCall() {
+		return nil, err
+	}
+	spec := machine.SpecOf(&t)
+	payload, err := s.o.Store.TaskPayload(ctx, id)
+	return &adminv1.StoredEvent{Kind: string(store.EventInput), Attempt: 1, MediaType: spec.MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(), Files: callFiles(spec.Files)}, err
+}
+
+func callFiles(encoded string) (files []*adminv1.CallFile) {
+	for _, f := range file.Decode(encoded, "") {
+		files = append(files, &adminv1.CallFile{Name: f.GetName(), MediaType: f.GetMediaType(), Size: f.GetSize()})
+	}
+	return files
+}

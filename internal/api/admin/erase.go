@@ -1,0 +1,197 @@
+package admin
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/auth/trust"
+	"github.com/aether-gateway/gateway/internal/base/delay"
+	"github.com/aether-gateway/gateway/internal/router/deadletter"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+)
+
+const (
+	// erasureSettles is the time within which a revocation or a cancellation reaches every gateway.
+	erasureSettles = 2 * time.Second
+	// maxErasures bounds the passes over a user's calls.
+	maxErasures  = 5
+	maxNamesakes = 20
+	erasedReason = "the user was erased"
+)
+
+// person is a user or a service's end user.
+type person struct {
+	// caller is the [store.Task.RootCaller] of the person's calls.
+	caller string
+	// name is the user id or the end user.
+	name    string
+	endUser bool
+}
+
+// parsePerson rejects every other kind of caller, because its data is that of many people.
+func parsePerson(text string) (person, error) {
+	service, name, endUser := strings.Cut(text, store.EndUserMark)
+	if endUser && name != "" && strings.HasPrefix(service, "sv::") {
+		return person{text, name, true}, nil
+	}
+	if id := strings.TrimPrefix(text, "us::"); address.ValidSegment(id) == nil {
+		return person{machine.OwnerOfUser(id), id, false}, nil
+	}
+	return person{}, status.Errorf(codes.InvalidArgument, "%.64q is neither a user id, such as alice, nor a service's end user, such as sv::web#ann", text)
+}
+
+// tasks returns the filters of the calls in the person's trees, and of a user's other tasks.
+func (p person) tasks() []store.TaskFilter {
+	filters := []store.TaskFilter{{RootCaller: p.caller, Calls: true}}
+	if !p.endUser {
+		filters = append(filters, store.TaskFilter{Creator: p.caller, NoCalls: true})
+	}
+	return filters
+}
+
+// userData returns the empty counts of a person.
+func (s *Service) userData(ctx context.Context, p person) (*adminv1.UserData, error) {
+	others, err := s.o.Store.EndUsersNamed(ctx, p.name, maxNamesakes)
+	return &adminv1.UserData{User: callerName(p.caller), Namesakes: slices.DeleteFunc(others, func(c string) bool { return c == p.caller })}, err
+}
+
+// EraseUser implements the service.
+func (s *Service) EraseUser(ctx context.Context, r *adminv1.EraseUserRequest) (*adminv1.EraseUserResponse, error) {
+	p, err := parsePerson(r.GetUser())
+	if err != nil {
+		return nil, err
+	}
+	erased, err := s.userData(ctx, p)
+	if err == nil {
+		err = s.erase(ctx, p, erased)
+	}
+	if _, isStatus := status.FromError(err); !isStatus {
+		err = s.keyError("erase the user", err)
+	}
+	s.recordAction(ctx, audit.Operate, "users erase", erased.GetUser(), err)
+	if err != nil {
+		return nil, err
+	}
+	return &adminv1.EraseUserResponse{Erased: erased, Remaining: s.remaining(p)}, nil
+}
+
+// erase keeps no progress: each step finds its data in the store, so a repetition finishes the erasure.
+func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData) error {
+	if !p.endUser {
+		if err := s.revokeUser(ctx, p.name); err != nil {
+			return err
+		}
+	}
+	// The uploads are counted first, because the periodic expiry may delete those of erased calls.
+	err := s.eachFile(ctx, store.FileQuery{Uploader: p.caller}, func(store.File) { erased.Files++ })
+	if err != nil {
+		return err
+	}
+	if err := s.eraseTasks(ctx, p, erased); err != nil {
+		return err
+	}
+	if _, err := s.o.Files.Erase(ctx, p.caller); err != nil {
+		return err
+	}
+	if err := s.o.Store.ForgetCaller(ctx, p.caller); err != nil || p.endUser {
+		return err
+	}
+	if erased.Memberships, err = s.o.Store.RemoveMemberships(ctx, p.name); err != nil {
+		return err
+	}
+	if erased.Keys, err = s.o.Store.PurgeKV(ctx, p.name); err != nil {
+		return err
+	}
+	// The second revocation covers the messages that were sent while the first one spread.
+	return errors.Join(s.revokeUser(ctx, p.name),
+		s.purgeDeadLetters(ctx, deadletter.Filter{Source: p.caller}), s.purgeDeadLetters(ctx, deadletter.Filter{Prefix: p.caller}))
+}
+
+// eraseTasks repeats the erasure of a person's tasks until a later pass finds none.
+func (s *Service) eraseTasks(ctx context.Context, p person, erased *adminv1.UserData) error {
+	for pass := range maxErasures {
+		before := erased.GetCalls()
+		for _, f := range p.tasks() {
+			n, err := s.o.Tasks.Erase(ctx, f)
+			if erased.Calls += n; err != nil {
+				return err
+			}
+		}
+		if pass > 0 && erased.GetCalls() == before {
+			return nil
+		}
+		if !delay.Sleep(ctx, erasureSettles) {
+			return ctx.Err()
+		}
+	}
+	return status.Errorf(codes.Aborted, "new calls for %s keep arriving; disable the account in its service or identity provider first", erased.GetUser())
+}
+
+// revokeUser revokes a user's tokens, API keys and grants, and withdraws the user's pending messages.
+func (s *Service) revokeUser(ctx context.Context, user string) error {
+	by := operatorOf(ctx).Name
+	if err := s.o.Credentials.Revoke(ctx, store.Revocation{What: store.RevokedErased, ID: user, Reason: erasedReason, By: by}); err != nil {
+		return err
+	}
+	keys, err := s.apiKeysOf(ctx, user)
+	for i := 0; i < len(keys) && err == nil; i++ {
+		_, _, err = s.o.Credentials.RevokeKey(ctx, keys[i].ID, by)
+	}
+	if err != nil {
+		return err
+	}
+	grants, _, err := s.o.Grants.List(ctx, store.GrantFilter{SubjectType: acl.User.String(), SubjectID: user}, 0, store.MaxGrants)
+	for i := 0; i < len(grants) && err == nil; i++ {
+		_, _, err = s.o.Grants.Revoke(ctx, grants[i].ID, by, erasedReason)
+	}
+	return err
+}
+
+func (s *Service) apiKeysOf(ctx context.Context, user string) ([]trust.Key, error) {
+	keys, err := s.o.Credentials.ListKeys(ctx, store.KeyCursor{}, store.MaxAPIKeys)
+	return slices.DeleteFunc(keys, func(k trust.Key) bool { return k.Claims.User != user }), err
+}
+
+func (s *Service) purgeDeadLetters(ctx context.Context, f deadletter.Filter) error {
+	for from := uint64(0); ; {
+		list, next, err := s.o.DeadLetters.List(ctx, from, maxPage, f)
+		if errors.Is(err, deadletter.ErrNoQueue) {
+			return nil
+		}
+		for i := 0; i < len(list) && err == nil; i++ {
+			_, err = s.o.DeadLetters.Purge(ctx, list[i].Position, list[i].Position)
+		}
+		if from = next; err != nil || next == 0 {
+			return err
+		}
+	}
+}
+
+// remaining lists the data that an erasure leaves.
+func (s *Service) remaining(p person) []*adminv1.RemainingData {
+	retained := func(what string, retention time.Duration) *adminv1.RemainingData {
+		if retention <= 0 {
+			return &adminv1.RemainingData{What: what, Until: "no time limit"}
+		}
+		return &adminv1.RemainingData{What: what, UntilMs: s.o.Now().Add(retention).UnixMilli()}
+	}
+	list := []*adminv1.RemainingData{retained("audit records that name the user", s.o.AuditRetention), retained("daily usage totals, without the user's name", usageRetention)}
+	if !p.endUser {
+		list = append(list, retained("bytes of the user's messages in the broker's log, undeliverable", s.o.LogRetention),
+			retained("revoked API keys and grants", trust.KeepKeys), retained("the user id in the revocation, ended memberships, positions and rules", 0))
+	}
+	return append(list,
+		&adminv1.RemainingData{What: "freed pages and the write-ahead log of the database", Until: "the database reuses them"},
+		&adminv1.RemainingData{What: "backups, and copies that agents have made", Until: "you delete them"})
+}

@@ -1,0 +1,112 @@
+package cli
+
+import (
+	"archive/zip"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"os"
+	"strings"
+	"time"
+
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/base/input"
+)
+
+type usersCmd struct {
+	Export usersExportCmd `cmd:"" help:"Write a user's conversations, files, keys and memberships to a ZIP archive."`
+	Erase  usersEraseCmd  `cmd:"" help:"Revoke a user's credentials, cancel their calls and delete their data. Repeat it after a failure."`
+}
+
+type userArgument struct {
+	User string `arg:"" help:"A user id, or a service's end user such as sv::web#ann."`
+}
+
+type usersExportCmd struct {
+	userArgument
+	File     string `arg:"" optional:"" help:"The new archive, or - for standard output (default: USER.zip)."`
+	Internal bool   `help:"Add the data that only agents may read: the calls that they made for the user, steps and state."`
+	adminFlags
+}
+
+// Run exports a user. It overwrites no file, and removes an incomplete one.
+func (c *usersExportCmd) Run(p *program) error {
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		if c.File == "-" {
+			data, err := c.write(ctx, o, p.stdout)
+			noteNamesakes(p, data)
+			return err
+		}
+		path := cmp.Or(c.File, url.PathEscape(strings.NewReplacer("::", "-", "#", "-").Replace(c.User))+".zip")
+		f, err := os.OpenFile(input.Path(path), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+		if err != nil {
+			return err
+		}
+		data, err := c.write(ctx, o, f)
+		if err = cmp.Or(err, f.Close()); err != nil {
+			return errors.Join(err, os.Remove(f.Name()))
+		}
+		_, err = fmt.Fprintf(p.stdout, "exported %s to %s\n", describeUserData(data), printable(path))
+		noteNamesakes(p, data)
+		return err
+	})
+}
+
+func (c *usersExportCmd) write(ctx context.Context, o *operator, to io.Writer) (*adminv1.UserData, error) {
+	stream, err := o.ExportUser(ctx, &adminv1.ExportUserRequest{User: c.User, Internal: c.Internal})
+	archive, entry := zip.NewWriter(to), io.Discard
+	for err == nil {
+		var part *adminv1.ExportUserResponse
+		if part, err = stream.Recv(); part.GetExported() != nil {
+			return part.GetExported(), archive.Close()
+		}
+		if part.GetPath() != "" {
+			entry, err = archive.CreateHeader(&zip.FileHeader{Name: part.GetPath(), Method: zip.Deflate, Modified: time.Now()})
+		}
+		if err == nil {
+			_, err = entry.Write(part.GetData())
+		}
+	}
+	return nil, o.explain(err)
+}
+
+func describeUserData(d *adminv1.UserData) string {
+	return fmt.Sprintf("%s (calls: %d, files: %d, keys: %d, memberships: %d)", printable(d.GetUser()), d.GetCalls(), d.GetFiles(), d.GetKeys(), d.GetMemberships())
+}
+
+func noteNamesakes(p *program, d *adminv1.UserData) {
+	if others := d.GetNamesakes(); len(others) > 0 {
+		fmt.Fprintf(p.stderr, "gateway: this does not cover other end users with the same name: %s\n", printable(strings.Join(others, ", ")))
+	}
+}
+
+type usersEraseCmd struct {
+	userArgument
+	Yes bool `help:"Confirm the erasure, which cannot be undone."`
+	outputFlag
+	adminFlags
+}
+
+// Run erases a user, and prints the remaining data. --timeout does not limit the erasure.
+func (c *usersEraseCmd) Run(p *program) error {
+	if !c.Yes {
+		return usagef("this would permanently delete the data of %.64q; add --yes to confirm", c.User)
+	}
+	return c.with(p, func(ctx context.Context, o *operator) error {
+		r, err := o.EraseUser(ctx, &adminv1.EraseUserRequest{User: c.User})
+		if err != nil {
+			return fmt.Errorf("the user is not erased yet: %w", o.explain(err))
+		}
+		defer noteNamesakes(p, r.GetErased())
+		if c.Output == "json" {
+			return writeJSON(p, object(r))
+		}
+		fmt.Fprintf(p.stdout, "erased %s\n\n", describeUserData(r.GetErased()))
+		return table(p, c.Output, r.GetRemaining(), []string{"REMAINS", "UNTIL"}, func(d *adminv1.RemainingData) []string {
+			return []string{d.GetWhat(), cmp.Or(d.GetUntil(), "about "+time.UnixMilli(d.GetUntilMs()).UTC().Format(time.DateOnly))}
+		})
+	})
+}

@@ -1,0 +1,55 @@
+package task
+
+import (
+	"context"
+	"math"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+// Erase cancels the tasks that match a filter, and then deletes them with their events, steps and state. It
+// returns their number. A task that is created meanwhile may remain.
+func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, err error) {
+	open := f
+	open.Active = true
+	err = s.EachPage(ctx, open, func(tasks []store.Task) error {
+		_, err := s.endAll(ctx, tasks, machine.Command{Event: machine.Cancel, Reason: "the user was erased"})
+		return err
+	})
+	if err != nil {
+		return 0, err
+	}
+	err = s.EachPage(ctx, f, func(tasks []store.Task) error {
+		ids := make([]string, len(tasks))
+		for i := range tasks {
+			ids[i] = tasks[i].ID
+			// The conversation of a plain call may also have the calls of other users, and then remains.
+			if tasks[i].Link == store.LinkPlain && tasks[i].InConversation() {
+				if err := s.o.Store.RemoveTraces(ctx, &tasks[i]); err != nil {
+					return err
+				}
+			}
+		}
+		erased += int64(len(ids))
+		return s.eraseTrees(ctx, ids)
+	})
+	if err == nil {
+		_, err = s.o.Store.PurgeTaskEvents(ctx, math.MaxInt64)
+	}
+	return erased, err
+}
+
+// EachPage passes the tasks that match a filter to visit, newest first, until that fails.
+func (s *Service) EachPage(ctx context.Context, f store.TaskFilter, visit func([]store.Task) error) error {
+	for after := (store.TaskPage{}); ; {
+		tasks, err := s.o.Store.Tasks(ctx, f, after, sweepPage)
+		if err != nil || len(tasks) == 0 {
+			return err
+		}
+		if err := visit(tasks); err != nil || len(tasks) < sweepPage {
+			return err
+		}
+		after = pageAfter(tasks)
+	}
+}

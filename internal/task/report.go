@@ -1,0 +1,91 @@
+package task
+
+import (
+	"context"
+	"math"
+	"sync"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// Transcript returns any task with its request and its folded events, for an operator.
+func (s *Service) Transcript(ctx context.Context, t *store.Task) (*aetherv1.TaskInfo, []*aetherv1.StoredEvent, error) {
+	entry, err := s.entry(ctx, &contents{s: s}, []store.Task{*t}, nil, math.MaxInt)
+	return entry.GetTask(), append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...), err
+}
+
+// Replicas counts the workers of an implementation, and the calls that they take at once.
+type Replicas struct{ Workers, Slots int64 }
+
+// Replicas returns the workers of this gateway. It omits services, which have no workspace.
+func (s *Service) Replicas() map[store.Pool]Replicas {
+	s.workers.mu.Lock()
+	defer s.workers.mu.Unlock()
+	all := map[store.Pool]Replicas{}
+	for implementation, pool := range s.workers.pools {
+		for w := range pool {
+			if key := (store.Pool{Workspace: w.Principal.Workspace, Implementation: implementation}); key.Workspace != "" {
+				all[key] = Replicas{all[key].Workers + 1, all[key].Slots + int64(w.lanes[laneCalls].limit)}
+			}
+		}
+	}
+	return all
+}
+
+// latencyBounds are the upper bounds of a histogram's buckets, in seconds.
+var latencyBounds = [...]float64{0.01, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300}
+
+// Latencies is a histogram that also keeps its latest samples. It is safe for concurrent use.
+type Latencies struct {
+	mu      sync.Mutex
+	count   uint64
+	sum     float64
+	buckets [len(latencyBounds)]uint64
+	latest  [256]struct{ atMS, tookMS int64 }
+}
+
+func (l *Latencies) observe(began, ended time.Time) {
+	took := max(ended.Sub(began), 0)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	sample := &l.latest[l.count%uint64(len(l.latest))]
+	sample.atMS, sample.tookMS = ended.UnixMilli(), took.Milliseconds()
+	l.count, l.sum = l.count+1, l.sum+took.Seconds()
+	for i, bound := range latencyBounds {
+		if took.Seconds() <= bound {
+			l.buckets[i]++
+		}
+	}
+}
+
+// Histogram returns the number and the sum of all samples, and the cumulative counts by bound, in seconds.
+func (l *Latencies) Histogram() (count uint64, sum float64, buckets map[float64]uint64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	buckets = map[float64]uint64{}
+	for i, bound := range latencyBounds {
+		buckets[bound] = l.buckets[i]
+	}
+	return l.count, l.sum, buckets
+}
+
+// Since returns those of the latest samples that ended after a time, in milliseconds.
+func (l *Latencies) Since(since time.Time) (ms []int64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, sample := range &l.latest {
+		if sample.atMS > since.UnixMilli() {
+			ms = append(ms, sample.tookMS)
+		}
+	}
+	return ms
+}
+
+// noteFirstOutput measures only the first turn of a root call. A later turn may follow a wait for a person.
+func (s *Service) noteFirstOutput(t *store.Task) {
+	if t != nil && t.IsCall() && t.Link == "" && t.Turn == 1 {
+		s.stats.FirstToken.observe(t.CreatedAt, s.o.Now())
+	}
+}

@@ -1,0 +1,59 @@
+package metrics
+
+import (
+	"math"
+	"time"
+)
+
+// OpenCalls counts the open calls of a deployment.
+type OpenCalls struct {
+	Running, Queued, Waiting int64
+	// Age is how long the oldest call has waited for a worker.
+	Age time.Duration
+}
+
+// Histogram has the number and the sum of some samples, and their cumulative counts by upper bound.
+type Histogram struct {
+	Count   uint64
+	Sum     float64
+	Buckets map[float64]uint64
+}
+
+var callOutcomes = []string{"completed", "failed", "cancelled"}
+
+var firstToken = Family{
+	Name: "aether_call_first_token_seconds", Type: "histogram",
+	Help: "The time from the request of a root call to its first output, including queueing and launch. Only output in the first turn counts.",
+}
+
+var callTable = []metric{
+	{
+		Family{
+			Name: "aether_calls_open", Type: "gauge", Help: "Calls that run, wait for a worker, or wait for a reply, a time or a child." + wholeDeployment,
+			Label: "state", Values: []string{"running", "queued", "waiting"},
+		},
+		[]func(*Counts) float64{
+			openCalls(func(c *OpenCalls) float64 { return float64(c.Running) }),
+			openCalls(func(c *OpenCalls) float64 { return float64(c.Queued) }),
+			openCalls(func(c *OpenCalls) float64 { return float64(c.Waiting) }),
+		},
+	},
+	{
+		Family{Name: "aether_calls_queued_oldest_age_seconds", Type: "gauge", Help: "How long the oldest call has waited for a worker; 0 if none does." + wholeDeployment},
+		[]func(*Counts) float64{openCalls(func(c *OpenCalls) float64 { return c.Age.Seconds() })},
+	},
+	{
+		Family{Name: "aether_calls_ended_total", Type: "counter", Help: "Calls that this gateway has ended.", Label: "outcome", Values: callOutcomes},
+		each(callOutcomes, func(c *Counts) []uint64 { return c.EndedCalls }),
+	},
+}
+
+// openCalls returns a value that has no series while the count fails.
+func openCalls(value func(*OpenCalls) float64) func(*Counts) float64 {
+	return func(c *Counts) float64 {
+		if c.OpenCalls == nil {
+			return math.NaN()
+		}
+		return value(c.OpenCalls)
+	}
+}
