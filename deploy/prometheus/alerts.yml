@@ -97,3 +97,27 @@ groups:
         annotations:
           summary: No gateway can count the waiting work, so the alerts on it cannot fire.
           description: "`gateway status` names the count that fails."
+
+  - name: aether-calls
+    rules:
+      - alert: AetherCallsFailing
+        expr: sum by (job, namespace) (rate(aether_calls_ended_total{outcome="failed"}[10m])) > 0.05 * sum by (job, namespace) (rate(aether_calls_ended_total[10m]))
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: More than 5% of the calls fail.
+          description: "`gateway calls list --state failed` shows the errors."
+      - alert: AetherCallsStalled
+        expr: max by (job, namespace) (aether_calls_queued_oldest_age_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Calls wait for a worker for more than a minute.
+          description: "`gateway calls list --state queued` shows the reasons."
+      - alert: AetherFirstTokenSlow
+        expr: histogram_quantile(0.95, sum by (job, namespace, le) (rate(aether_call_first_token_seconds_bucket[10m]))) > 30
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: More than 5% of the answers begin after 30 seconds.
+          description: Add replicas, or keep one running.

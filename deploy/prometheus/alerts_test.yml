@@ -197,3 +197,42 @@ tests:
             exp_annotations:
               summary: No gateway can count the waiting work, so the alerts on it cannot fire.
               description: "`gateway status` names the count that fails."
+  - interval: 1m
+    input_series:
+      - {series: 'aether_calls_ended_total{job="a", outcome="failed"}', values: 0+10x20}
+      - {series: 'aether_calls_ended_total{job="a", outcome="completed"}', values: 0+90x20}
+      - {series: 'aether_calls_queued_oldest_age_seconds{job="a"}', values: 90x20}
+      - {series: 'aether_call_first_token_seconds_bucket{job="a", le="30"}', values: 0+50x20}
+      - {series: 'aether_call_first_token_seconds_bucket{job="a", le="60"}', values: 0+100x20}
+      - {series: 'aether_call_first_token_seconds_bucket{job="a", le="+Inf"}', values: 0+100x20}
+      - {series: 'aether_calls_ended_total{job="healthy", outcome="failed"}', values: 0+1x20}
+      - {series: 'aether_calls_ended_total{job="healthy", outcome="completed"}', values: 0+90x20}
+      - {series: 'aether_calls_queued_oldest_age_seconds{job="healthy"}', values: 5x20}
+      - {series: 'aether_call_first_token_seconds_bucket{job="healthy", le="30"}', values: 0+99x20}
+      - {series: 'aether_call_first_token_seconds_bucket{job="healthy", le="60"}', values: 0+100x20}
+      - {series: 'aether_call_first_token_seconds_bucket{job="healthy", le="+Inf"}', values: 0+100x20}
+    alert_rule_test:
+      - {alertname: AetherCallsFailing, eval_time: 4m}
+      - alertname: AetherCallsFailing
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: More than 5% of the calls fail.
+              description: "`gateway calls list --state failed` shows the errors."
+      - {alertname: AetherCallsStalled, eval_time: 4m}
+      - alertname: AetherCallsStalled
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: Calls wait for a worker for more than a minute.
+              description: "`gateway calls list --state queued` shows the reasons."
+      - {alertname: AetherFirstTokenSlow, eval_time: 4m}
+      - alertname: AetherFirstTokenSlow
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: More than 5% of the answers begin after 30 seconds.
+              description: Add replicas, or keep one running.

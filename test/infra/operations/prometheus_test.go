@@ -32,7 +32,9 @@ var (
 func TestMonitoringFilesAgree(t *testing.T) {
 	t.Parallel()
 	for _, name := range metricName.FindAllString(read(t, alertsFile)+read(t, dashboardFile), -1) {
-		if !slices.ContainsFunc(metrics.Families(), func(f metrics.Family) bool { return f.Name == name }) {
+		if !slices.ContainsFunc(metrics.Families(), func(f metrics.Family) bool {
+			return f.Name == name || f.Type == "histogram" && f.Name+"_bucket" == name
+		}) {
 			t.Errorf("the gateway has no metric %s", name)
 		}
 	}
