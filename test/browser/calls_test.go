@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
@@ -32,6 +33,8 @@ func (a *actor) serve(ctx context.Context, does string) {
 		handler, option = approve, client.ServeResumable()
 	case "approve tool":
 		handler, option = approveTool, client.ServeResumable()
+	case "plan":
+		handler, option = a.plan, client.ServeResumable()
 	case "repeat":
 		handler = func(_ context.Context, call *client.Call) error {
 			_, err := call.WriteString(call.Text)
@@ -74,6 +77,22 @@ func approveTool(ctx context.Context, call *client.Call) error {
 		return err
 	}
 	_, err := call.Ask(ctx, "Send it?", client.AskData(map[string]any{"tool_call": tool}), client.AskChoices("approve", "deny"), client.AskApprovers(call.Text))
+	return err
+}
+
+// plan runs a step and a tool, and waits for the researcher of its workspace.
+func (a *actor) plan(ctx context.Context, call *client.Call) error {
+	_, err := client.RunStep(ctx, call, "outline", func(_ context.Context, call *client.Call) (string, error) {
+		_, err := call.WriteString("I will check the weather, and then ask the researcher.")
+		return "three days", errors.Join(err, call.ToolCall("1", "weather", map[string]string{"city": "Rome"}), call.ToolResult("1", "sunny"), call.Usage("small", 120, 30))
+	})
+	if err != nil {
+		return err
+	}
+	facts, err := call.Call(ctx, "tb::"+strings.Split(a.c.Address(), "::")[1]+"::researcher", "Find three sights in Rome")
+	if err == nil {
+		_, err = facts.Text(ctx)
+	}
 	return err
 }
 

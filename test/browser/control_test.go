@@ -41,7 +41,7 @@ type request struct {
 func (c *control) handler() http.Handler {
 	mux := http.NewServeMux()
 	handle(mux, c, "gateway", func(_ context.Context, g *gateway, _ struct{}) (any, error) {
-		return map[string]string{"name": g.name, "origin": g.origin(), "grpc": g.grpc}, nil
+		return map[string]string{"name": g.name, "origin": g.origin(), "grpc": g.grpc, "program": program}, nil
 	})
 	handle(mux, c, "token", func(_ context.Context, _ *gateway, q struct {
 		Claims map[string]any `json:"claims"`

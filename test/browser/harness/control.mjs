@@ -28,6 +28,11 @@ export class Gateway {
     return (await this.#ask('gateway')).origin;
   }
 
+  /** Returns its gRPC address and its program. */
+  describe() {
+    return this.#ask('gateway');
+  }
+
   /** Runs `gateway ...args` with an operator's credential; returns what it prints. */
   run(...args) {
     return this.#ask('run', { args });

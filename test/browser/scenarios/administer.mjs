@@ -103,6 +103,7 @@ scenario('operator: an agent shows its card and its URLs', options, async ({ pag
     name: 'Advisor', description: markup, public: true, skills: [{ id: 'find', name: 'Find a product', description: markup, tags: ['shop'], examples: [markup] }],
   });
   const c = await Console.asOperator(page, 'agents', operated);
+  await page.getByRole('link', { name: 'Cards' }).click();
   await c.refreshUntil('agents', markup);
   await c.row('agents', `tb::${name}::advisor`).click();
   await c.view('agent');

@@ -4,6 +4,7 @@ import './harness.mjs';
 import './console.mjs';
 import './operate.mjs';
 import './administer.mjs';
+import './trees.mjs';
 import './calls.mjs';
 import './people.mjs';
 import './markdown.mjs';

@@ -28,7 +28,7 @@ scenario('console: the first link signs in, once', async ({ context, page }) => 
   const link = await alone.startWithLink();
   await page.goto(link);
   const c = new Console(page);
-  await c.view('live');
+  await c.view('calls');
   assert.doesNotMatch(page.url(), /code/);
   await c.go('Chat');
   await c.chatSays(/^connected/);
@@ -79,7 +79,7 @@ scenario('console: tasks move, are retried and cancelled', async ({ page, name }
   await report(worker, second, { does: 'claim' });
   await report(worker, second, { does: 'fail', summary: 'cannot count' });
   await is(second, 'failed');
-  await task(second).getByRole('button', { name: 'Retry' }).click();
+  await c.act('Retry', {}, task(second));
   const all = await received(worker, 3); // it is handed out again
   assert.equal(all[2].id, second);
   await report(worker, second, { does: 'claim' });

@@ -32,7 +32,7 @@ const views = [
   ['task', { press: 'a.row-link' }, '[data-testid=timeline]'],
   ['sessions', { route: 'sessions' }, '[data-testid=sessions]'],
   ['session', { press: 'a.row-link' }, '[data-testid=view-session] .facts'],
-  ['agents', { route: 'agents' }, '[data-testid=agents]'],
+  ['agents', { route: 'agents?show=cards' }, '[data-testid=agents]'],
   ['agent', { press: 'a.row-link' }, '[data-testid=view-agent] .facts'],
   ['workspaces', { route: 'workspaces' }, '[data-testid=workspaces]'],
   ['workspace', { press: 'a.row-link' }, '[data-testid=members]'],

@@ -17,7 +17,7 @@ export interface Parts {
 }
 
 /** The view of an address, or else the one that there is a credential for. */
-export const shownView = (chosen: string | undefined, operates: boolean): string => chosen ?? (operates ? "live" : "chat");
+export const shownView = (chosen: string | undefined, operates: boolean): string => chosen ?? (operates ? "calls" : "chat");
 
 /** The page. link is the one that signs in, if it was opened by one. */
 export function App({ link, signingIn, parts = { operator } }: { link: SignInLink | undefined; signingIn?: Promise<void> | undefined; parts?: Parts }) {

@@ -7,11 +7,13 @@ import { href } from "./route.ts";
 /** Pending messages or queued tasks need attention from this number on, or from this age on. */
 export const manyWaiting = 1000;
 export const longWaitMs = 15 * 60_000;
+/** A person may be waiting for a call, so it needs attention sooner. */
+const longCallWaitMs = 60_000;
 
 /** One reason why the deployment is not healthy. */
 export interface Finding {
   /** The id of the tile that it colours. */
-  about: "gateways" | "waiting" | "queued" | "dead";
+  about: "gateways" | "waiting" | "queued" | "dead" | "calls-failed" | "calls-queued";
   tone: "amber" | "red";
   text: string;
   /** The view that has the details. */
@@ -26,6 +28,11 @@ export function findings(overview: OverviewResponse, totals: TotalsResponse): Fi
   const broken = new Set(overview.gateways.flatMap((g) => g.dependencies.filter((d) => !d.ok).map((d) => d.name))).size;
   if (broken > 0) list.push({ about: "gateways", tone: "red", text: `${counted(broken, "dependency is", "dependencies are")} unhealthy` });
   if (totals.deadLetters > 0n) list.push({ about: "dead", tone: "red", text: counted(totals.deadLetters, "dead letter"), link: href(["dead-letters"]) });
+
+  const { failed = 0n, oldestQueuedMs = 0n } = totals.calls ?? {};
+  if (failed > 0n) list.push({ about: "calls-failed", tone: "amber", text: `${counted(failed, "call")} failed in 15 min`, link: href(["calls"], { state: "failed" }) });
+  const queuedFor = oldestQueuedMs > 0n ? Number(overview.atMs - oldestQueuedMs) : 0;
+  if (queuedFor >= longCallWaitMs) list.push({ about: "calls-queued", tone: "amber", text: `a call has been queued for ${span(queuedFor)}`, link: href(["calls"], { state: "queued" }) });
 
   const waiting = (about: Finding["about"], noun: string, n: bigint, oldestMs: bigint, largest: string, oldest: string): void => {
     const waited = oldestMs > 0n ? Number(overview.atMs - oldestMs) : 0;

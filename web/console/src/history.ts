@@ -51,7 +51,7 @@ export interface Attempt {
 }
 
 /** A joined A2A server stores its bookkeeping in events of this type. */
-const bookkeeping = "application/vnd.aether.a2a+json";
+export const bookkeeping = "application/vnd.aether.a2a+json";
 const decoder = new TextDecoder();
 
 const interrupts = (p: Part): boolean => p.kind === "input" || p.kind === "question";

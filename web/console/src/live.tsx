@@ -3,7 +3,7 @@ import type { ListSessionsResponse } from "@aether-gateway/sdk/gen/aether/admin/
 import type { TotalsResponse } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
 import { useRef } from "preact/hooks";
 import { Bar, Spark, useTrail, type Part } from "./chart.tsx";
-import { count, counted, exact, plain, rate, span } from "./format.ts";
+import { count, counted, elapsed, exact, plain, rate, span } from "./format.ts";
 import { findings, type Finding } from "./health.ts";
 import { live, useLoad } from "./load.ts";
 import { Status, type ViewProps } from "./page.tsx";
@@ -51,6 +51,7 @@ export function Live({ admin }: ViewProps) {
       {value && error === "" ? <Health found={found} /> : null}
       {value ? (
         <>
+          <CallTiles {...value} found={found} />
           <Tiles {...value} found={found} />
           <div class="columns rankings">
             <Backlogs admin={admin} />
@@ -75,7 +76,7 @@ function Health({ found }: { found: readonly Finding[] }) {
   return (
     <p class={`banner tone-${tone}`} data-testid="health" data-tone={tone}>
       <strong role="status">{found.length > 0 ? "Needs attention" : "Healthy"}</strong>
-      {found.length === 0 ? <span>All gateways are ready. There is no large backlog and no dead letter.</span> : null}
+      {found.length === 0 ? <span>All gateways are ready. There is no failed call, large backlog or dead letter.</span> : null}
       {found.map((f) => (f.link ? <a key={f.text} href={f.link}>{f.text}</a> : <span key={f.text}>{f.text}</span>))}
     </p>
   );
@@ -93,6 +94,28 @@ function Tile({ id, title, value, note, trail, found, link }: { id: string; titl
         <p class="note">{note}</p>
       </div>
       <Spark values={trail} tone={alarm ?? "accent"} />
+    </div>
+  );
+}
+
+function CallTiles({ overview, totals: { calls }, found }: Seen & { found: readonly Finding[] }) {
+  const at = Number(overview.atMs);
+  const times = overview.gateways.flatMap((g) => g.firstTokenMs.map(Number)).sort((a, b) => a - b);
+  const percentile = (p: number): number => times[Math.ceil(p * times.length) - 1] ?? 0;
+  const useCount = (state: "running" | "queued" | "waiting" | "failed", note: string) => ({
+    id: `calls-${state}`, link: href(["calls"], { state }), found, trail: useTrail(Number(calls?.[state] ?? 0), at),
+    value: calls ? exact(calls[state]) : "?", note: calls ? note : "could not be counted",
+  });
+  return (
+    <div class="tiles call-tiles">
+      <Tile title="Running calls" {...useCount("running", "in a handler")} />
+      <Tile title="Queued calls" {...useCount("queued", calls?.oldestQueuedMs ? `oldest ${span(at - Number(calls.oldestQueuedMs))}` : "for a worker")} />
+      <Tile title="Waiting calls" {...useCount("waiting", "for a reply, time or child")} />
+      <Tile title="Failed calls" {...useCount("failed", "in the last 15 min")} />
+      <Tile
+        id="first-token" title="Time to first token" found={found} trail={useTrail(percentile(0.5), at)}
+        value={times.length > 0 ? elapsed(percentile(0.5)) : "–"} note={times.length > 0 ? `median; p95 ${elapsed(percentile(0.95))}` : "no output in 15 min"}
+      />
     </div>
   );
 }

@@ -6,6 +6,8 @@ import { AddressPage, PendingPage } from "./views/address.tsx";
 import { Addresses } from "./views/addresses.tsx";
 import { AgentPage, Agents } from "./views/agents.tsx";
 import { Audit, AuditPage } from "./views/audit.tsx";
+import { CallPage } from "./views/call.tsx";
+import { Calls } from "./views/calls.tsx";
 import { DeadLetterPage, DeadLetters } from "./views/deadletters.tsx";
 import { KeyPage, Keys } from "./views/keys.tsx";
 import { Messages } from "./views/messages.tsx";
@@ -30,6 +32,7 @@ export interface Section {
 
 /** The sections, in the order of the navigation. Chat is a user's view, which the app shows itself. */
 export const sections: readonly Section[] = [
+  { name: "calls", title: "Calls", icon: "M4 5h16M7 5v14h4M7 12h4M14 12h6M14 19h4", views: [Calls, CallPage] },
   { name: "live", title: "Live", icon: "M3 13h4l3-8 4 14 3-6h4", views: [Live] },
   { name: "tasks", title: "Tasks", icon: "M4 6h10M4 12h16M4 18h7M17 17l2 2 3-4", views: [Tasks, TaskPage] },
   { name: "agents", title: "Agents", icon: "M5 8h14v11H5zM12 8V4M9 13v1M15 13v1", views: [Agents, AgentPage] },

@@ -5,10 +5,11 @@ import { Block, Copyable } from "../content.tsx";
 import { line } from "../format.ts";
 import { List, Search, useRows } from "../list.tsx";
 import { find, once, useLoad } from "../load.ts";
-import { addressLink, Facts, itemLink, Page, Related, Status, text, type ViewProps, when } from "../page.tsx";
+import { addressLink, Facts, itemLink, Page, Related, Status, Tabs, text, type ViewProps, when } from "../page.tsx";
 import { href } from "../route.ts";
 import type { Layout } from "../table.tsx";
 import { Address, Badge, Name, Panel } from "../ui.tsx";
+import { ReplicaList } from "./replicas.tsx";
 
 /** An operator's card for all workspaces has no address. */
 const idOf = (a: Agent): string => a.address || a.implementation;
@@ -32,18 +33,27 @@ const layout: Layout<Agent> = {
   ],
 };
 
-/** The agents that have a card. */
-export function Agents({ admin, route }: ViewProps): JSX.Element {
+/** The implementations with their replicas, or the agents that have a card. */
+export function Agents(props: ViewProps): JSX.Element {
+  const { show, workspace } = props.route.query;
+  const cards = show === "cards";
+  const tabs = <Tabs label="Lists of agents" current={cards ? "Cards" : "Replicas"} links={[["Replicas", href(["agents"], { workspace })], ["Cards", href(["agents"], { show: "cards", workspace })]]} />;
+  return (
+    <Page id="agents" title="Agents" actions={tabs} about={cards ? "Agents with a card. A2A and MCP clients reach them at their URLs." : "Implementations with their replicas and calls."}>
+      {cards ? <CardList {...props} /> : <ReplicaList {...props} />}
+    </Page>
+  );
+}
+
+function CardList({ admin, route }: ViewProps): JSX.Element {
   const page = useRows(route, once, async (paging, signal) => {
     const r = await admin.listAgents({ ...paging, workspace: route.query["workspace"] }, { signal });
     return { rows: r.agents, next: r.nextPageToken };
   });
   return (
-    <Page id="agents" title="Agents" about="Agents with a card. A2A and MCP clients reach them at their URLs.">
-      <List route={route} page={page} layout={layout} empty="No agent has announced a card.">
-        <Search route={route} name="workspace" label="Workspace" placeholder="all" />
-      </List>
-    </Page>
+    <List route={route} page={page} layout={layout} empty="No agent has announced a card.">
+      <Search route={route} name="workspace" label="Workspace" placeholder="all" />
+    </List>
   );
 }
 
@@ -58,7 +68,7 @@ export function AgentPage({ admin, route }: ViewProps): JSX.Element {
   const a = loaded.value;
   const card = a?.card;
   return (
-    <Page id="agent" parent={["Agents", href(["agents"])]} title={a ? <><Name text={nameOf(a)} /> {originBadge(a)}</> : <Name text={id} />} about={card && <Name text={card.description} />}>
+    <Page id="agent" parent={["Agents", href(["agents"], { show: "cards" })]} title={a ? <><Name text={nameOf(a)} /> {originBadge(a)}</> : <Name text={id} />} about={card && <Name text={card.description} />}>
       <Status of={loaded} />
       {a && card ? (
         <>

@@ -4,19 +4,18 @@ import { useEffect, useState } from "preact/hooks";
 import { Block, metadataFacts, Payload } from "../content.tsx";
 import { counted, elapsed, line } from "../format.ts";
 import { type Attempt, ended, History, type Part, type Step } from "../history.ts";
-import { live, useLoad } from "../load.ts";
+import { live, once, useLoad } from "../load.ts";
 import { addressLink, Facts, itemLink, type Link, none, Page, Related, Status, text, type ViewProps, when } from "../page.tsx";
 import { Progress, reportText, useReports } from "../reports.tsx";
 import { href } from "../route.ts";
 import { type Layout, Table } from "../table.tsx";
-import { Badge, Empty, Name, Panel, Time, Trouble } from "../ui.tsx";
+import { Badge, Empty, Name, Panel, Time } from "../ui.tsx";
 import { duration, statusBadge, TaskAction, toneOf } from "./tasks.tsx";
 
 /** A task with its attempts, its timeline and its output. */
 export function TaskPage({ admin, route }: ViewProps): JSX.Element {
   const taskId = route.path[1] ?? "";
   const [history] = useState(() => new History());
-  const [failed, setFailed] = useState("");
   const report = useReports(admin).reports.get(taskId);
   const loaded = useLoad(async (signal) => {
     const r = await admin.getTask({ taskId, includeEvents: true, afterSeq: history.seq }, { signal });
@@ -26,15 +25,15 @@ export function TaskPage({ admin, route }: ViewProps): JSX.Element {
   useEffect(() => {
     if (loaded.value?.moreEvents) loaded.again();
   });
+  const asCall = useLoad((signal) => admin.listCalls({ filter: { callId: taskId } }, { signal }), once);
   const task = loaded.value?.task;
   const attempt = history.attempts.find((a) => String(a.number) === route.query["attempt"]) ?? history.attempts.at(-1);
   return (
     <Page
       id="task" parent={["Tasks", href(["tasks"])]} title={<><Name text={task?.taskType || "Task"} /> {task ? statusBadge(task.status) : null}</>}
-      about={<Name text={taskId} class="id" />} actions={task && <TaskAction admin={admin} task={task} done={loaded.again} failed={setFailed} />}
+      about={<Name text={taskId} class="id" />} actions={task && <TaskAction admin={admin} task={task} done={loaded.again} />}
     >
       <Status of={loaded} />
-      <Trouble text={failed} id="task-error" />
       {task ? (
         <>
           {task.status === "running" && report ? <p class="reported"><Progress task={task} report={report} /><Name text={line(reportText(report))} /></p> : null}
@@ -44,7 +43,7 @@ export function TaskPage({ admin, route }: ViewProps): JSX.Element {
               {attempt ? <Output attempt={attempt} superseded={attempt !== history.attempts.at(-1)} loading={loaded.value?.moreEvents === true} /> : null}
               {attempt ? <Timeline history={history} /> : null}
             </div>
-            <Summary task={task} />
+            <Summary task={task} isCall={asCall.value?.calls.length === 1} />
           </div>
         </>
       ) : null}
@@ -52,9 +51,10 @@ export function TaskPage({ admin, route }: ViewProps): JSX.Element {
   );
 }
 
-function Summary({ task: t }: { task: Task }): JSX.Element {
+function Summary({ task: t, isCall }: { task: Task; isCall: boolean }): JSX.Element {
   const metadata = metadataFacts(t.metadata);
   const links: Link[] = [["Child tasks", href(["tasks"], { parent: t.taskId })]];
+  if (isCall) links.unshift(["Call and its tree", href(["calls", t.taskId])]);
   if (t.contextId) links.push(["Conversation", href(["tasks"], { context: t.contextId })]);
   return (
     <div class="stack">

@@ -1,9 +1,8 @@
 import type { StoredProgress, Task } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { TaskQueue } from "@aether-gateway/sdk/gen/aether/admin/v1/totals_pb";
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
 import { Action } from "../action.tsx";
-import { type Operator, reasonOf } from "../admin.ts";
+import type { Operator } from "../admin.ts";
 import { exact, line, span } from "../format.ts";
 import { ended } from "../history.ts";
 import { anyOf, Choice, List, Search, useRows } from "../list.tsx";
@@ -12,7 +11,7 @@ import { age, Page, Tabs, text, type ViewProps, when } from "../page.tsx";
 import { Progress, reportText, useReports } from "../reports.tsx";
 import { href } from "../route.ts";
 import type { Layout } from "../table.tsx";
-import { Address, Badge, Name, Trouble } from "../ui.tsx";
+import { Address, Badge, Name } from "../ui.tsx";
 
 const tones: Readonly<Record<string, string>> = {
   queued: "grey", running: "accent", waiting_input: "amber", waiting_authority: "amber", waiting_dependency: "amber", hibernated: "violet",
@@ -32,15 +31,15 @@ export function duration(t: Task): string {
 }
 
 /** The button that cancels a task, or retries one that has ended without a result. */
-export function TaskAction({ admin, task, small, done, failed }: { admin: Operator; task: Task; small?: boolean; done: () => void; failed: (error: string) => void }): JSX.Element | null {
+export function TaskAction({ admin, task, small, done }: { admin: Operator; task: Task; small?: boolean; done: () => void }): JSX.Element | null {
   const { taskId } = task;
   if (task.status === "completed") return null;
   if (ended.has(task.status)) {
-    const retry = (): void => {
-      failed("");
-      admin.moveTask({ taskId, action: "retry" }).then(done, (e: unknown) => failed(`Could not retry ${taskId}: ${reasonOf(e)}`));
-    };
-    return <button type="button" class={small ? "small" : ""} aria-label={`Retry ${taskId}`} onClick={retry}>Retry</button>;
+    return (
+      <Action key="retry" label="Retry" confirm="Retry the task" question={`Retry the task ${taskId}?`} small={small} done={done} run={async () => void (await admin.moveTask({ taskId, action: "retry" }))}>
+        A worker runs it again, and may repeat its side effects.
+      </Action>
+    );
   }
   return (
     <Action
@@ -59,7 +58,6 @@ function Outcome({ task, report }: { task: Task; report: StoredProgress | undefi
 
 function TaskList({ admin, route }: ViewProps): JSX.Element {
   const { workspace, state = "", identity, type: taskType, parent: parentTaskId, context: contextId, implementation } = route.query;
-  const [failed, setFailed] = useState("");
   const { reports, error: deaf } = useReports(admin);
   const page = useRows(route, live, async (paging, signal) => {
     const statuses = state === "active" ? active : [state].filter(Boolean);
@@ -75,12 +73,11 @@ function TaskList({ admin, route }: ViewProps): JSX.Element {
       { title: "Worker", cell: (t) => (t.assignedTo || t.targetTopic ? <Address text={t.assignedTo || t.targetTopic} /> : <span class="faint">unassigned in <Name text={t.workspace} /></span>) },
       { title: "Progress or reason", class: "wide", cell: (t) => <Outcome task={t} report={reports.get(t.taskId)} /> },
       { title: "Created", cell: (t) => <span class="stacked">{when(t.createdAt)}<span class="note">{ended.has(t.status) ? "took" : "for"} {duration(t)}</span></span> },
-      { title: "Action", cell: (t) => <TaskAction admin={admin} task={t} small done={page.again} failed={setFailed} /> },
+      { title: "Action", cell: (t) => <TaskAction admin={admin} task={t} small done={page.again} /> },
     ],
   };
   return (
     <>
-      <Trouble text={failed} id="task-error" />
       {deaf ? <p class="note" role="status">Live progress is unavailable: {line(deaf)}</p> : null}
       <List route={route} page={page} layout={layout} empty={Object.keys(route.query).length > 0 ? "No task matches." : "There are no tasks."}>
         <Choice route={route} name="state" label="State" options={anyOf(["active", ...Object.keys(tones)])} />

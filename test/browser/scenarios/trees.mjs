@@ -1,0 +1,75 @@
+// An operator finds out why an answer is stuck.
+
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { Console } from '../harness/console.mjs';
+import { operated, operatorToken, token } from '../harness/control.mjs';
+import { usableEverywhere } from '../harness/looks.mjs';
+import { eventually, scenario } from '../harness/scenario.mjs';
+
+const cause = "ModuleNotFoundError: No module named 'pydantic_ai'";
+const request = 'Plan a trip to <img src=x onerror=alert(1)>';
+
+/** Runs a launcher whose command cannot start, until body ends. */
+async function withBrokenResearcher(workspace, body) {
+  const { program, grpc } = await operated.describe();
+  const env = { PATH: process.env.PATH, AETHER_TOKEN: await token({ kind: 'orchestrator', impl: 'researcher', spec: '*', workspaces: [workspace] }) };
+  const args = ['run', '--addr', grpc, '--as', `tb::${workspace}::researcher`, '--', 'sh', '-c', `echo "${cause}" >&2; exit 1`];
+  const launcher = spawn(program, args, { env, stdio: 'ignore' });
+  const exited = once(launcher, 'exit');
+  try {
+    await Promise.race([body(), exited.then(([code]) => assert.fail(`the launcher exited with ${code}`))]);
+  } finally {
+    launcher.kill();
+    await exited;
+  }
+}
+
+scenario('operator: a name leads to the cause of a stuck answer', { gateways: [operated] }, async ({ context, page, name }) => {
+  const planner = await operated.enter(`ag::${name}::planner::1`, 'plan');
+  const echo = await operated.enter(`ag::${name}::echo::1`, 'repeat');
+  await withBrokenResearcher(name, async () => {
+    for (const [user, to, text] of [['alice', planner, request], ['bob', echo, 'Hello']]) {
+      const chat = await Console.asUser(await context.newPage(), `${user}-${name}`, name, operated);
+      await chat.ask(to, text);
+      await chat.page.locator('.markdown').first().waitFor();
+      await chat.page.close();
+    }
+    const c = await new Console(page, operated).open('');
+    await c.signIn(await operatorToken());
+    await c.says('calls', `bob-${name}`);
+    await usableEverywhere(page, 'calls');
+
+    await page.getByLabel('User').click(); // the first click
+    await page.keyboard.type(`alice-${name}`);
+    await eventually('one call', async () => (await c.rows('calls').count()) === 1);
+    await page.getByRole('link', { name: request }).click(); // the second
+    await c.says('cause', cause);
+
+    await c.says('tree', 'waits for researcher');
+    for (const text of [request, 'step outline', 'tool call weather', 'tool result weather', 'small: 120 tokens in, 30 out', 'sub-call researcher']) await c.says('timeline', text);
+    await usableEverywhere(page, 'call');
+    const url = page.url();
+    const id = url.split('/').at(-1);
+
+    await c.go('Live');
+    await c.says('tile-calls-queued', /calls\s*1\s*oldest/);
+    await c.says('tile-first-token', 'median');
+    await usableEverywhere(page, 'live');
+    await c.go('Agents');
+    await c.row('replicas', `${name}::researcher`).filter({ hasText: cause }).waitFor();
+    await c.row('replicas', `${name}::planner`).filter({ hasText: /online\s*1/ }).waitFor();
+    await usableEverywhere(page, 'agents');
+
+    await page.goto(url);
+    await c.act('Cancel');
+    await c.get('tree').locator('[data-status=cancelled]').nth(1).waitFor();
+    await c.act('Retry');
+    await c.says('timeline', 'attempt 2');
+    await c.act('Cancel');
+    await c.dialogClosed();
+    const records = JSON.parse(await operated.run('audit', 'list', '--kind', 'operator', '--output', 'json'));
+    assert.deepEqual(records.filter((r) => r.action === 'task read' && r.target === id).map((r) => r.detail), [`alice-${name}`]);
+  });
+});

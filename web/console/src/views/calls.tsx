@@ -1,0 +1,65 @@
+import type { Call } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
+import type { JSX } from "preact";
+import { agentOf, explain, userOf } from "../calltree.ts";
+import { elapsed, line } from "../format.ts";
+import { anyOf, Choice, List, Period, Search, sinceMs, useRows } from "../list.tsx";
+import { live } from "../load.ts";
+import { Page, type ViewProps, when } from "../page.tsx";
+import { href } from "../route.ts";
+import type { Layout } from "../table.tsx";
+import { Name } from "../ui.tsx";
+import { statusBadge } from "./tasks.tsx";
+
+const waiting = ["waiting_input", "waiting_authority", "waiting_dependency", "hibernated"];
+
+/** Returns the start of a call's request, or else a description. */
+export const titleOf = (c: Call): string => line(c.title, 100) || `Call to ${agentOf(c)}`;
+
+/** Returns the time from a call's request to its end or to the present. */
+export const took = (c: Call): string => elapsed((Number(c.endedAtMs) || Date.now()) - Number(c.createdAtMs));
+
+const layout: Layout<Call> = {
+  id: "calls", label: "Calls", keyOf: (c) => c.callId, linkOf: (c) => href(["calls", c.callId]),
+  columns: [
+    {
+      title: "Request", class: "wide",
+      cell: (c) => <span class="stacked"><Name text={titleOf(c)} /><Name text={line(explain(c))} class={c.status === "failed" ? "note why bad-text" : "note why"} /></span>,
+    },
+    { title: "State", cell: (c) => statusBadge(c.status) },
+    { title: "User", cell: (c) => <Name text={userOf(c)} /> },
+    { title: "Agent", cell: (c) => <span class="stacked"><Name text={agentOf(c)} /><Name class="note" text={c.parentId ? `${c.workspace} · sub-call` : c.workspace} /></span> },
+    { title: "Created", cell: (c) => <span class="stacked">{when(c.createdAt)}<span class="note">{c.endedAtMs > 0n ? "took" : "for"} {took(c)}</span></span> },
+  ],
+};
+
+/** The calls of all users. A search by agent or by state also finds sub-calls. */
+export function Calls({ admin, route }: ViewProps): JSX.Element {
+  const { user, agent = "", state = "", workspace, context: contextId } = route.query;
+  const page = useRows(route, live, async (paging, signal) => {
+    const filter = {
+      user, endUsers: true, workspace, contextId, roots: !agent && !state && !contextId,
+      sinceMs: stableSince(route.query["page"], sinceMs(route)), open: state === "open",
+      statuses: state === "waiting" ? waiting : [state].filter((s) => s && s !== "open"),
+      ...(agent.includes("::") ? { target: agent } : { implementation: agent }),
+    };
+    const r = await admin.listCalls({ ...paging, pageToken: paging.pageToken.replace(/^\d+~/, ""), filter, details: true }, { signal });
+    return { rows: r.calls, next: r.nextPageToken && `${filter.sinceMs}~${r.nextPageToken}`, total: r.total, atLeast: !r.totalExact };
+  });
+  return (
+    <Page id="calls" title="Calls" about="The audit log records your reads of requests and answers.">
+      <div class="call-list">
+        <List route={route} page={page} layout={layout} empty={Object.keys(route.query).length > 0 ? "No call matches." : "There are no calls yet."}>
+          <Search route={route} name="user" label="User" placeholder="id or end user" />
+          <Search route={route} name="agent" label="Agent" placeholder="name or address" />
+          <Search route={route} name="workspace" label="Workspace" placeholder="all" />
+          <Choice route={route} name="state" label="State" options={anyOf(["open", "running", "queued", "waiting", "completed", "failed", "cancelled"])} />
+          <Period route={route} label="Created in" unset="any period" />
+          {contextId ? <Search route={route} name="context" label="Conversation" /> : null}
+        </List>
+      </div>
+    </Page>
+  );
+}
+
+/** A page token is valid only with its own filter, so the URL's token begins with the first page's time. */
+const stableSince = (token: string | undefined, current: bigint): bigint => BigInt(/^(\d{1,15})~/.exec(token ?? "")?.[1] ?? current);

@@ -1,0 +1,64 @@
+import type { JSX } from "preact";
+import { useEffect, useState } from "preact/hooks";
+import type { Operator } from "../admin.ts";
+import { agentOf, type Entry, type Node, Timeline } from "../calltree.ts";
+import { Block, Payload } from "../content.tsx";
+import { counted, elapsed, line } from "../format.ts";
+import { live, once, useLoad } from "../load.ts";
+import { Status } from "../page.tsx";
+import { href } from "../route.ts";
+import { Badge, Name, Panel, Trouble } from "../ui.tsx";
+import { toneOf } from "./tasks.tsx";
+
+/** The request, the events, the steps and the children of one call, in the order of their times. */
+export function CallTimeline({ admin, node: { call, children } }: { admin: Operator; node: Node }): JSX.Element {
+  const [timeline] = useState(() => new Timeline());
+  const [withdrawn, showWithdrawn] = useState(false);
+  const events = useLoad(async (signal) => {
+    const first = timeline.seq < 0n;
+    const r = await admin.getTask({ taskId: call.callId, includeEvents: true, includeRequest: first, afterSeq: first ? 0n : timeline.seq }, { signal });
+    for (const e of r.request ? [r.request, ...r.events] : r.events) timeline.add(e);
+    return r;
+  }, live, call.status);
+  useEffect(() => {
+    if (events.value?.moreEvents) events.again();
+  });
+  const steps = useLoad((signal) => admin.listCallSteps({ callId: call.callId, includeData: true }, { signal }), once, `${call.stepCount} ${call.status}`);
+  const stored = steps.value ?? steps.previous;
+  const entries: Entry[] = [
+    ...timeline.entries.filter((e) => withdrawn || e.output !== "withdrawn"),
+    ...(stored?.steps ?? []).map((s) => ({ key: `step ${s.name}`, atMs: Number(s.atMs), label: s.failed ? "step failed" : "step", tone: s.failed ? "red" : "pink", title: s.name, body: s.data })),
+    ...children.map((c) => ({ key: c.callId, atMs: Number(c.createdAtMs), label: "sub-call", tone: "blue", title: `${agentOf(c)}: ${c.title}`, link: href(["calls", c.callId]) })),
+  ].sort((a, b) => a.atMs - b.atMs);
+  const toggle = <button type="button" class="small" onClick={() => showWithdrawn(!withdrawn)}>{withdrawn ? "Hide" : "Show"} withdrawn output</button>;
+  return (
+    <Panel title="Timeline" aside={timeline.entries.some((e) => e.output === "withdrawn") ? toggle : null}>
+      <Status of={events} />
+      <Trouble text={steps.error} />
+      {timeline.omitted > 0 ? <p class="note">The first {counted(timeline.omitted, "event is", "events are")} not shown.</p> : null}
+      {stored?.nextPageToken ? <p class="note">Some steps are not shown. <code>gateway calls steps</code> prints all.</p> : null}
+      <ol class="call-events" data-testid="timeline">{entries.map((e) => <EntryView key={e.key} entry={e} since={Number(call.createdAtMs)} />)}</ol>
+    </Panel>
+  );
+}
+
+function EntryView({ entry: e, since }: { entry: Entry; since: number }): JSX.Element {
+  const tone = e.tone || toneOf(e.label);
+  const title = <Name text={line(e.title)} />;
+  const label = `${e.label} ${e.key}`;
+  const head = <><Badge tone={tone}>{e.label.replaceAll("_", " ")}</Badge> {e.link ? <a href={e.link}>{title}</a> : title} {e.output === "withdrawn" ? <Badge tone="grey">withdrawn</Badge> : null}</>;
+  return (
+    <li class={`tone-${tone}`} data-step={e.label}>
+      <span class="note number">+{elapsed(e.atMs - since)}</span>
+      <div>
+        {e.body?.length ? (
+          <details open={!["step", "tool call", "tool result", "data"].includes(e.label)}>
+            <summary>{head}</summary>
+            {typeof e.body === "string" ? <Block label={label} text={e.body} /> : <Payload label={label} bytes={e.body} />}
+          </details>
+        ) : head}
+        {e.notes?.map((note) => <p key={note} class="note"><Name text={note} /></p>)}
+      </div>
+    </li>
+  );
+}

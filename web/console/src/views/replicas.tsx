@@ -1,0 +1,43 @@
+import type { Replicas } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
+import type { JSX } from "preact";
+import { exact, line } from "../format.ts";
+import { List, Search, useRows } from "../list.tsx";
+import { live } from "../load.ts";
+import { none, type ViewProps } from "../page.tsx";
+import { href } from "../route.ts";
+import type { Column, Layout } from "../table.tsx";
+import { Badge, Name } from "../ui.tsx";
+
+function State({ of: r }: { of: Replicas }): JSX.Element {
+  if (r.replicas > 0n) return <Badge tone="green">online</Badge>;
+  if (!r.launch || ["completed", "cancelled"].includes(r.launch.status)) return <Badge tone="grey">{r.registered ? "starts on demand" : "offline"}</Badge>;
+  const failed = r.launch.status === "failed";
+  return <span class="stacked"><Badge tone={failed ? "red" : "amber"}>{failed ? "launch failed" : "launching"}</Badge><Name class="note why" text={line(r.launch.reason, 500)} /></span>;
+}
+
+const count = (title: string, of: (r: Replicas) => bigint | undefined): Column<Replicas> => ({ title, class: "number", cell: (r) => (of(r) ? exact(of(r) ?? 0) : none()) });
+
+const layout: Layout<Replicas> = {
+  id: "replicas", label: "Implementations", keyOf: (r) => `${r.workspace}::${r.implementation}`,
+  linkOf: (r) => href(["calls"], { workspace: r.workspace, agent: r.implementation }),
+  columns: [
+    { title: "Implementation", cell: (r) => <span class="stacked"><Name text={r.implementation} /><Name class="note" text={r.workspace || "all workspaces"} /></span> },
+    { title: "State", class: "wide", cell: (r) => <State of={r} /> },
+    { title: "Replicas", class: "number", cell: (r) => exact(r.replicas) },
+    count("Slots", (r) => r.slots), count("Running", (r) => r.calls?.running), count("Queued", (r) => r.calls?.queued),
+    count("Waiting", (r) => r.calls?.waiting), count("Failed in 15 min", (r) => r.calls?.failed),
+  ],
+};
+
+/** The implementations that are registered, connected or called. A row opens their calls. */
+export function ReplicaList({ admin, route }: ViewProps): JSX.Element {
+  const page = useRows(route, live, async (paging, signal) => {
+    const r = await admin.listReplicas({ ...paging, workspace: route.query["workspace"] }, { signal });
+    return { rows: r.implementations, next: r.nextPageToken, warning: r.incomplete ? "A gateway did not report all its replicas." : "" };
+  });
+  return (
+    <List route={route} page={page} layout={layout} empty="No agent is registered or connected.">
+      <Search route={route} name="workspace" label="Workspace" placeholder="all" />
+    </List>
+  );
+}
