@@ -48,6 +48,9 @@ type Connector struct {
 	server    *join.Server
 	remote    *a2aclient.Client
 	streaming bool
+	// subscribes is false for version 0.3. Its Python SDK stores each event once more for each
+	// subscription, which corrupts the task's artifacts.
+	subscribes bool
 	// namesNoContext is set once the server has answered without a context id. Its conversations need
 	// one from the connector.
 	namesNoContext atomic.Bool
@@ -81,7 +84,6 @@ func (c *Connector) Prepare(ctx context.Context, server *join.Server, o *client.
 	if err != nil {
 		return fmt.Errorf("the server's card offers no usable interface: %w", err)
 	}
-	c.streaming = card.Capabilities.Streaming
 	o.Card, err = announced(card, c.Public)
 	return err
 }

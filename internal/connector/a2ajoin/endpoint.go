@@ -18,8 +18,8 @@ import (
 	"github.com/google/uuid"
 )
 
-// dial returns a client for the card's best interface. It takes only the path and the query from
-// the card, so a card cannot direct the connector to another host.
+// dial returns a client for the card's best interface, and notes how it streams. It takes only the path
+// and the query from the card, so a card cannot direct the connector to another host.
 func (c *Connector) dial(ctx context.Context, card *a2a.AgentCard) (*a2aclient.Client, error) {
 	probing, cancel := context.WithTimeout(ctx, c.Patience)
 	defer cancel()
@@ -38,9 +38,16 @@ func (c *Connector) dial(ctx context.Context, card *a2a.AgentCard) (*a2aclient.C
 	if len(endpoints) == 0 && missing != nil {
 		return nil, missing
 	}
+	// The library chooses the newest version that it has.
+	c.streaming = card.Capabilities.Streaming
+	c.subscribes = c.streaming && slices.ContainsFunc(endpoints, func(e *a2a.AgentInterface) bool { return !isLegacy(e) })
 	hc := c.httpClient()
 	return a2aclient.NewFromEndpoints(ctx, endpoints, a2aclient.WithDefaultsDisabled(),
 		a2aclient.WithJSONRPCTransport(hc), a2aclient.WithRESTTransport(hc), a2av0.WithJSONRPCTransport(a2av0.JSONRPCTransportConfig{Client: hc}))
+}
+
+func isLegacy(offered *a2a.AgentInterface) bool {
+	return strings.HasPrefix(string(offered.ProtocolVersion), "0.")
 }
 
 // locate returns the URL of an interface at the configured host. The card has the public path, and a
@@ -103,7 +110,7 @@ func (c *Connector) probe(ctx context.Context, at *url.URL, offered *a2a.AgentIn
 	method, body, sign, notFound := http.MethodGet, "", "TASK_NOT_FOUND", maybeAbsent
 	if offered.ProtocolBinding == a2a.TransportProtocolJSONRPC {
 		name := "GetTask"
-		if strings.HasPrefix(string(offered.ProtocolVersion), "0.") {
+		if isLegacy(offered) {
 			name = "tasks/get"
 		}
 		method, sign, notFound = http.MethodPost, `"jsonrpc"`, absent
