@@ -10,7 +10,6 @@ import (
 	"context"
 	"fmt"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
@@ -51,9 +50,6 @@ type Connector struct {
 	// subscribes is false for version 0.3. Its Python SDK stores each event once more for each
 	// subscription, which corrupts the task's artifacts.
 	subscribes bool
-	// namesNoContext is set once the server has answered without a context id. Its conversations need
-	// one from the connector.
-	namesNoContext atomic.Bool
 
 	gateway *client.Client
 	ctx     context.Context // of Serve

@@ -33,15 +33,18 @@ func ownerOf(caller, scope string) string {
 }
 
 // chooseContext sets the context id for the message that begins a task. That is the id which the server
-// has used in the caller's conversation. In a new conversation the server gets one only if the caller
-// has chosen one. The server sees a single client, so that id differs for each caller.
+// has used in the caller's conversation. In a new conversation the connector proposes one, because a
+// server may not name its own. The server sees a single client, so that id differs for each caller.
 func (t *turn) chooseContext(ctx context.Context, m *a2a.Message) (err error) {
 	t.link.ContextID, t.proposed = "", false
-	byGateway := t.call.Metadata[transcript.MessageIDKey] != "" && t.call.MediaType == transcript.RequestType && m.ContextID == ""
-	if t.call.ContextID == "" || byGateway && !t.namesNoContext.Load() {
+	if t.call.ContextID == "" {
 		return nil
 	}
-	if t.link.ContextID, err = t.knownContext(ctx); err == nil && t.link.ContextID == "" {
+	isNew := t.call.Metadata[transcript.MessageIDKey] != "" && t.call.MediaType == transcript.RequestType && m.ContextID == ""
+	if !isNew {
+		t.link.ContextID, err = t.knownContext(ctx)
+	}
+	if err == nil && t.link.ContextID == "" {
 		t.link.ContextID, t.proposed = derivedID(ownerOf(t.call.Caller, t.call.ConversationScope), t.call.ContextID), true
 	}
 	return err

@@ -207,9 +207,7 @@ func (t *turn) next(ctx context.Context) (context.Context, *a2a.SendMessageReque
 func (t *turn) take(event a2a.Event) error {
 	t.progress.take(event)
 	if m, ok := event.(*a2a.Message); ok {
-		if m.ContextID == "" {
-			t.namesNoContext.Store(true)
-		} else if m.ContextID != t.link.ContextID {
+		if m.ContextID != "" && m.ContextID != t.link.ContextID {
 			t.link.ContextID = m.ContextID
 			if err := t.note(&transcript.Note{Link: &t.link}); err != nil {
 				return err

@@ -51,8 +51,8 @@ func TestAServerThatIssuesItsOwnContextIDs(t *testing.T) {
 	}
 	context := send("alice", "", "own1")
 	send("alice", context, "own1")
-	if send("alice", context, "own1"); refused.Load() != 0 {
-		t.Error("the connector has invented a context id")
+	if send("alice", context, "own1"); refused.Load() != 1 {
+		t.Errorf("the server refused %d context ids; want only that of the first message", refused.Load())
 	}
 	send("bob", "own1", "own2")
 	send("bob", "own1", "own2")
@@ -68,9 +68,11 @@ func TestAServerThatNamesNoContextGetsOne(t *testing.T) {
 	send := func(context string) *a2a.Task {
 		return a2atest.Read(t, f.As("alice").SendStreamingMessage(f.Ctx, askIn(context, "hi")), nil)
 	}
-	want(t, send(""), a2a.TaskStateCompleted, "", "<>")
 	first := send("")
 	want(t, send(first.ContextID), a2a.TaskStateCompleted, "", transcript.Text(first.Status.Message))
+	if other := transcript.Text(send("").Status.Message); other == transcript.Text(first.Status.Message) {
+		t.Errorf("two conversations have the context %s", other)
+	}
 }
 
 func TestAConversationKeepsOnlyAContextIDThatItsServerConfirmed(t *testing.T) {
