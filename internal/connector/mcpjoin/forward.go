@@ -183,7 +183,7 @@ func (x exchange) park(l *link, c *call, question json.RawMessage) (state string
 	}
 	state = parkPrefix + rand.Text()
 	y, owner := x.relay, x.host.owner // the timer must not hold the request
-	x.parked[state] = &parkedCall{link: l, call: c, question: question, release: x.seats.hold(owner), expiry: time.AfterFunc(parkTime, func() {
+	x.parked[state] = &parkedCall{link: l, call: c, question: question, release: l.hold(), expiry: time.AfterFunc(parkTime, func() {
 		if p := y.unpark(owner, state); p != nil {
 			l.tell(message{ID: question, Error: errorf(codeInvalidRequest, "the host did not answer")})
 			l.close(c)

@@ -34,6 +34,7 @@ type link struct {
 	name  string // makes the ids of the server's requests unique among links
 	owner string // the only caller, or empty if callers share the link
 	hub   *hub
+	hold  func() (release func()) // keeps the server running
 
 	requests chan []byte
 	control  chan []byte

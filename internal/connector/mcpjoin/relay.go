@@ -155,7 +155,7 @@ func (x exchange) notice() {
 		x.hub.cancel(x.host.session, m.Params["requestId"])
 	case "notifications/initialized", "notifications/progress":
 	default:
-		if l := x.seats.current(x.host.owner); l != nil && l.owner != "" && !l.modern {
+		if l := x.seats.current(x.host); l != nil && l.owner != "" && !l.modern {
 			l.tell(m)
 		}
 	}
@@ -221,7 +221,7 @@ func (x exchange) dispatch(ctx context.Context) (object, error) {
 	case method == "server/discover", method == methodListen:
 		return nil, errorf(codeNoMethod, "%s needs the revision %s", method, modern)
 	}
-	if x.stored != nil && x.seats.current(x.host.owner) == nil {
+	if x.stored != nil && x.seats.current(x.host) == nil {
 		if list := x.stored.List(x.request.Method, params); list != nil {
 			return list, nil
 		}

@@ -16,6 +16,20 @@ type seat struct {
 	server       *join.Server
 	link         atomic.Pointer[link]
 	preferModern atomic.Bool // the revision for the next start
+	// second serves the caller's legacy hosts if this seat's run is modern. A server keeps the revision
+	// of its handshake, and cannot send requests in the modern one. The lock of [seats] guards the field.
+	second *seat
+}
+
+// unused reports whether a seat has neither work nor a process. The seat may be nil.
+func (s *seat) unused() bool { return s == nil || s.server.Unused() }
+
+// of returns the seat that a host tries first. The lock of [seats] is held.
+func (s *seat) of(h host) *seat {
+	if s != nil && !h.modern && !s.second.unused() {
+		return s.second
+	}
+	return s
 }
 
 // attach makes the handshake with a new run.
@@ -24,6 +38,7 @@ func (s *seat) attach(ctx context.Context, input io.Writer, output io.Reader, ow
 	if err := l.handshake(ctx, s.preferModern.Load()); err != nil {
 		return err
 	}
+	l.hold = s.server.Hold
 	s.link.Store(l)
 	return nil
 }
@@ -40,22 +55,31 @@ type seats struct {
 	own map[string]*seat
 }
 
-// current returns the link of a caller's server, or nil if that is not running.
-func (p *seats) current(owner string) *link {
+// suits reports whether a host uses a link. The shared link is legacy if the server has that revision.
+func (p *seats) suits(l *link, h host) bool {
+	return h.modern || !l.modern || l.owner == "" || p.shared.link.Load().modern
+}
+
+// current returns the link of a host's server, or nil if that is not running.
+func (p *seats) current(h host) *link {
 	s := p.shared
-	if p.limit > 0 && owner != "" {
+	if p.limit > 0 && h.owner != "" {
 		p.mu.Lock()
-		s = p.own[owner]
+		s = p.own[h.owner].of(h)
 		p.mu.Unlock()
 	}
 	if s == nil || !s.server.Running() {
 		return nil
 	}
-	return s.link.Load()
+	if l := s.link.Load(); l != nil && p.suits(l, h) {
+		return l
+	}
+	return nil
 }
 
-// reserve returns a caller's seat, which stays until release is called. It is nil if all are taken.
-func (p *seats) reserve(owner string) (s *seat, release func()) {
+// reserve returns a host's seat, which stays until release is called. It is nil if all are taken.
+func (p *seats) reserve(h host) (s *seat, release func()) {
+	owner := h.owner
 	if p.limit == 0 || owner == "" { // only the connector's own requests have no owner
 		return p.shared, p.shared.server.Hold()
 	}
@@ -63,8 +87,10 @@ func (p *seats) reserve(owner string) (s *seat, release func()) {
 	defer p.mu.Unlock()
 	if s = p.own[owner]; s == nil {
 		for other, old := range p.own {
-			if old.server.Unused() {
-				old.server.Close()
+			if old.unused() && old.second.unused() {
+				for ; old != nil; old = old.second {
+					old.server.Close()
+				}
 				delete(p.own, other)
 			}
 		}
@@ -74,18 +100,25 @@ func (p *seats) reserve(owner string) (s *seat, release func()) {
 		s = &seat{}
 		s.server, p.own[owner] = p.spawn(s, owner), s
 	}
+	s = s.of(h)
 	return s, s.server.Hold()
 }
 
-// hold keeps the server of a caller that has acquired it.
-func (p *seats) hold(owner string) (release func()) {
-	_, release = p.reserve(owner)
-	return release
+// secondOf returns the second seat of a caller that has reserved a seat.
+func (p *seats) secondOf(owner string) *seat {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	first := p.own[owner]
+	if first.second == nil {
+		first.second = &seat{}
+		first.second.server = p.spawn(first.second, owner)
+	}
+	return first.second
 }
 
 // acquire starts a host's server if necessary, and keeps it running until release is called.
 func (p *seats) acquire(ctx context.Context, h host) (_ *link, release func(), err error) {
-	s, reserved := p.reserve(h.owner)
+	s, reserved := p.reserve(h)
 	defer reserved()
 	if s == nil {
 		full := errorf(catalog.CodeServer, "%d other callers use the server, which is the connector's --max-callers; retry when one is idle", p.limit)
@@ -95,7 +128,12 @@ func (p *seats) acquire(ctx context.Context, h host) (_ *link, release func(), e
 	if s != p.shared {
 		s.preferModern.Store(h.modern)
 	}
-	if release, err = s.server.Acquire(ctx); err != nil {
+	if release, err = s.server.Acquire(ctx); err == nil && !p.suits(s.link.Load(), h) {
+		release()
+		s = p.secondOf(h.owner)
+		release, err = s.server.Acquire(ctx)
+	}
+	if err != nil {
 		return nil, nil, err
 	}
 	return s.link.Load(), release, nil

@@ -27,6 +27,24 @@ func TestPerCallerGivesEachUserAProcessUpToTheLimit(t *testing.T) {
 	}
 }
 
+func TestLegacyHostGetsALegacyProcessAfterAModernHost(t *testing.T) {
+	t.Parallel()
+	g := startGateway(t)
+	for revisions, shares := range map[string]bool{"both": false, "legacy": true} {
+		url, _ := g.joinStdio(revisions, "--per-caller --max-callers 1", serverCommand(t, "stdio", revisions))
+		process := func(revision string) string {
+			return g.host(url, g.user("ann", "shop"), revision).call("process", nil).text
+		}
+		first, second := process(modern), process(legacy)
+		if (first == second) != shares {
+			t.Errorf("%s: the modern host has the process %s, and the legacy host has %s", revisions, first, second)
+		}
+		if process(modern) != first || process(legacy) != second {
+			t.Errorf("%s: a host has lost its process", revisions)
+		}
+	}
+}
+
 func TestArgumentMayExceedTheLargestMessage(t *testing.T) {
 	onEachServer(t, func(t *testing.T, g *gateway, args []string) {
 		url, _ := g.join("files", args...)
