@@ -41,7 +41,7 @@ const defaultMaxCallers = 16
 type joinMCPFlags struct {
 	MCPTokenFile string `name:"mcp-token-file" placeholder:"FILE" help:"With --mcp: a file with the bearer token that the server requires."`
 	PerCaller    bool   `help:"With --mcp-stdio: give each caller a process of its own, which stops after --idle."`
-	MaxCallers   *int   `placeholder:"N" help:"With --per-caller: the most processes at once (default: 16)."`
+	MaxCallers   *int   `placeholder:"N" help:"With --per-caller: the most callers at once (default: 16)."`
 }
 
 func (f *joinMCPFlags) check(c *joinCmd) error {
