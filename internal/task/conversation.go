@@ -51,8 +51,8 @@ func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.Conve
 		t := &calls[i]
 		var entry *aetherv1.ConversationEntry
 		if i < limit {
-			if t.Owner == s.actor(c).Owner() && !t.IsChild() && s.roles(c, t) == 0 {
-				continue // a rule hides it
+			if s.hidden(s.actor(c), t) {
+				continue
 			}
 			entry, err = s.entry(ctx, reader, calls[i:min(limit, len(calls))], pin, room)
 			if errors.Is(err, store.ErrNotFound) {
@@ -100,6 +100,11 @@ func (s *Service) conversationOf(ctx context.Context, c *Caller, q *aetherv1.Con
 // readsConversation reports whether roles in a call permit reading the earlier calls of its conversation.
 func readsConversation(has machine.Role, t *store.Task) bool {
 	return t.IsCall() && (has&machine.Creator != 0 || has&machine.Assignee != 0 && !t.State.Over())
+}
+
+// hidden reports whether a rule hides a call from a reader of its conversation.
+func (s *Service) hidden(a machine.Actor, t *store.Task) bool {
+	return t.Owner == a.Owner() && !t.IsChild() && s.machine.Roles(a, t) == 0
 }
 
 // entry folds the first of some calls into about room bytes. The request is never cut.

@@ -114,7 +114,55 @@ func (s *Service) readableFile(ctx context.Context, a machine.Actor, ref *aether
 	if has == 0 {
 		return nil, nil
 	}
-	return s.o.Files.Find(ctx, store.FileQuery{ID: ref.GetId(), TaskID: t.ID, Steps: s.runs(a, &t), Earlier: readsConversation(has, &t)})
+	f, err = s.o.Files.Find(ctx, store.FileQuery{ID: ref.GetId(), TaskID: t.ID, Steps: s.runs(a, &t)})
+	if f != nil || err != nil || !readsConversation(has, &t) {
+		return f, err
+	}
+	return s.earlierFile(ctx, a, &t, ref.GetId())
+}
+
+// earlierFile returns a file of a call before t in its conversation, unless rules hide all such calls.
+func (s *Service) earlierFile(ctx context.Context, a machine.Actor, t *store.Task, id string) (*store.File, error) {
+	f, err := s.o.Files.Find(ctx, store.FileQuery{ID: id, TaskID: t.ID, Earlier: true})
+	if f == nil {
+		return nil, err
+	}
+	all := callsOf(t.Thread().ConversationKey)
+	own := all
+	own.Owner = a.Owner()
+	// Most conversations have no hidden call, and need no query for each call.
+	denied, err := s.anyBefore(ctx, own, t, func(call *store.Task) (bool, error) { return s.hidden(a, call), nil })
+	if denied {
+		var shown bool
+		shown, err = s.anyBefore(ctx, all, t, func(call *store.Task) (bool, error) {
+			if s.hidden(a, call) {
+				return false, nil
+			}
+			linked, err := s.o.Files.Find(ctx, store.FileQuery{ID: id, TaskID: call.ID})
+			return linked != nil, err
+		})
+		denied = !shown
+	}
+	if denied || err != nil {
+		return nil, err
+	}
+	return f, nil
+}
+
+// anyBefore reports whether one of a filter's tasks is older than t and matches.
+func (s *Service) anyBefore(ctx context.Context, f store.TaskFilter, t *store.Task, matches func(*store.Task) (bool, error)) (bool, error) {
+	for after := (store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}); ; {
+		tasks, err := s.o.Store.Tasks(ctx, f, after, sweepPage)
+		for i := range tasks {
+			if ok, err := matches(&tasks[i]); ok || err != nil {
+				return ok, err
+			}
+		}
+		if err != nil || len(tasks) < sweepPage {
+			return false, err
+		}
+		after = pageAfter(tasks)
+	}
 }
 
 // resolveFiles resolves the files of content for a call of a workspace. It makes the content a placeholder
