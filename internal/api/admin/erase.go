@@ -51,11 +51,15 @@ func parsePerson(text string) (person, error) {
 	return person{}, status.Errorf(codes.InvalidArgument, "%.64q is neither a user id, such as alice, nor a service's end user, such as sv::web#ann", text)
 }
 
-// tasks returns the filters of the calls in the person's trees, and of a user's other tasks.
+// tasks returns the filters of the calls in the person's trees, and of a user's other tasks. They omit
+// the active launches that the user has triggered, because those workers also serve other users.
 func (p person) tasks() []store.TaskFilter {
 	filters := []store.TaskFilter{{RootCaller: p.caller, Calls: true}}
 	if !p.endUser {
-		filters = append(filters, store.TaskFilter{Creator: p.caller, NoCalls: true})
+		ended := slices.DeleteFunc(slices.Clone(machine.States()), func(s store.TaskState) bool { return !s.Over() })
+		filters = append(filters,
+			store.TaskFilter{Creator: p.caller, NoCalls: true, Modes: []store.TaskMode{store.TaskSelf, store.TaskTargeted, store.TaskPool}},
+			store.TaskFilter{Creator: p.caller, NoCalls: true, Modes: []store.TaskMode{store.TaskStart}, States: ended})
 	}
 	return filters
 }
@@ -189,7 +193,8 @@ func (s *Service) remaining(p person) []*adminv1.RemainingData {
 	list := []*adminv1.RemainingData{retained("audit records that name the user", s.o.AuditRetention), retained("daily usage totals, without the user's name", usageRetention)}
 	if !p.endUser {
 		list = append(list, retained("bytes of the user's messages in the broker's log, undeliverable", s.o.LogRetention),
-			retained("revoked API keys and grants", trust.KeepKeys), retained("the user id in the revocation, ended memberships, positions and rules", 0))
+			retained("revoked API keys and grants", trust.KeepKeys), retained("the user id in the revocation, ended memberships, positions and rules", 0),
+			&adminv1.RemainingData{What: "active launches that the user triggered", Until: "they end, and expire or you repeat the erasure"})
 	}
 	return append(list,
 		&adminv1.RemainingData{What: "freed pages and the write-ahead log of the database", Until: "the database reuses them"},
