@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl/policy/policytest"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/gateway/gatewaytest"
 )
@@ -125,5 +126,23 @@ func TestReportedExitMovesACallOnAnotherGateway(t *testing.T) {
 	list, err := gatewaytest.Operator(t, c.B.Addr, c.B.OperatorToken("o")).ListImplementations(ctx, &adminv1.ListImplementationsRequest{})
 	if err != nil || len(list.GetLaunchers()) != 1 {
 		t.Errorf("listed %v, %v", list, err)
+	}
+}
+
+func TestOnlyOperatorsSeeAReplicasOutput(t *testing.T) {
+	t.Parallel()
+	g, ctx := gatewaytest.Start(t), gatewaytest.Within(t, waitLimit)
+	gatewaytest.AddRule(t, g, policytest.Rule{Effect: "allow", Principal: "ag::w::boss::*", Action: "task:manage", Address: gatewaytest.Echo, Grammar: "strict"})
+	launcher, manager := connectLauncher(t, g, "1"), gatewaytest.DialTaskAgent(t, g, "boss", "1")
+	id := mustReport(t, launcher, &aetherv1.LauncherReport{Address: gatewaytest.Echo, Start: true}).GetStart().GetId()
+	mustReport(t, launcher, &aetherv1.LauncherReport{Address: gatewaytest.Echo, Exits: []*aetherv1.LauncherReport_Exit{{Id: id, Failure: "killed\nsecret"}}})
+	if got := manager.Get(id).GetError(); got != "killed" {
+		t.Errorf("a client sees %q", got)
+	}
+	if page, err := g.Tasks.Events(ctx, id, 0); err != nil || string(page.Events[len(page.Events)-1].Data) != "killed" {
+		t.Errorf("the status events are %+v, %v", page.Events, err)
+	}
+	if info, err := g.Tasks.Find(ctx, id); info.GetError() != "killed\nsecret" {
+		t.Errorf("an operator sees %q, %v", info.GetError(), err)
 	}
 }

@@ -138,7 +138,7 @@ func (s *Service) describeReplicas(ctx context.Context, ids []string, own []stor
 		if i := slices.IndexFunc(own, func(t store.Task) bool { return t.ID == id }); i >= 0 {
 			t := &own[i]
 			activity, online := activities[t.HolderSession]
-			replica.Arrived, replica.Ended, replica.Failure = !t.StartedAt.IsZero(), t.TokenHash == "", t.Reason
+			replica.Arrived, replica.Ended, replica.Failure = !t.StartedAt.IsZero(), t.TokenHash == "", machine.PublicReason(t)
 			replica.Online, replica.Load, replica.Activity = online, uint32(activity.Load), activity.Total
 		}
 		list = append(list, replica)

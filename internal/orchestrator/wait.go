@@ -74,7 +74,7 @@ func (s *Service) ensureLaunch(ctx context.Context, a address.Address, caller st
 		}
 		reason := "it ended at once"
 		if len(recent) > 0 && recent[0].Reason != "" {
-			reason = recent[0].Reason
+			reason = machine.PublicReason(&recent[0])
 		}
 		return true, wireerr.New(wireerr.Unavailable, "the launch of %s failed: %s", a, reason)
 	}

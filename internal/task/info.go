@@ -43,7 +43,7 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 	info := &aetherv1.TaskInfo{
 		TaskId: t.ID, TaskType: t.Type, Status: Status(t.State), Workspace: t.Workspace, TargetTopic: t.Target, AssignedTo: t.AssignedTo,
 		CreatedAt: seconds(t.CreatedAt), StartedAt: seconds(t.StartedAt), CompletedAt: seconds(t.EndedAt),
-		Attempt: t.Attempt, MaxAttempts: t.MaxAttempts, Error: t.Reason,
+		Attempt: t.Attempt, MaxAttempts: t.MaxAttempts, Error: machine.PublicReason(t),
 		AuthorityMode: g.Mode, SubjectType: g.SubjectType, SubjectId: g.SubjectID, RootSubjectType: g.RootSubjectType, RootSubjectId: g.RootSubjectID,
 		AuthorityGrantId: g.GrantID, RootAuthorityGrantId: g.RootGrantID, ParentAuthorityGrantId: g.ParentGrantID,
 		CreatorActorId: t.Creator, ParentTaskId: t.ParentID, TaskClass: aetherv1.TaskClass(t.Class),

@@ -20,7 +20,7 @@ func (s *Service) noticeOf(t *store.Task, recipient string) *aetherv1.ProgressUp
 	}
 	u := &aetherv1.ProgressUpdate{
 		Source: cmp.Or(t.AssignedTo, t.Target, t.Creator), TaskId: t.ID, State: string(t.State), Completion: completion,
-		Summary:     diagnostic.Clean(t.Reason, diagnostic.Limit(s.o.Router.MaxPayload())),
+		Summary:     diagnostic.Clean(machine.PublicReason(t), diagnostic.Limit(s.o.Router.MaxPayload())),
 		TimestampMs: t.ChangedAt.UnixMilli(), Workspace: t.Workspace, Recipient: recipient, Kind: aetherv1.ProgressKind_PROGRESS_KIND_TASK,
 		// The id identifies a repeated notice as a duplicate.
 		MessageId: t.ID + "-" + strconv.FormatInt(t.Rev, 10),

@@ -82,6 +82,9 @@ func (s *Service) Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo
 
 func (e *explainer) info(ctx context.Context, t *store.Task) *aetherv1.TaskInfo {
 	info := e.s.Info(t)
+	if e.operator {
+		info.Error = t.Reason
+	}
 	if !t.IsCall() || !assignable(t) {
 		return info
 	}

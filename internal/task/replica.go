@@ -53,7 +53,12 @@ func (s *Service) EndReplica(ctx context.Context, replica *store.Task, failure s
 			return err
 		}
 	}
-	if _, err := s.Change(ctx, replica.ID, machine.ReplicaExited{Failure: failure}); !lostRace(err) {
+	exited := machine.ReplicaExited{Failure: failure}
+	ended, err := s.Change(ctx, replica.ID, exited)
+	if err == nil && failure != "" && ended.Reason != failure {
+		_, err = s.Change(ctx, replica.ID, exited) // adds the output, without a status event
+	}
+	if !lostRace(err) {
 		return err
 	}
 	return nil

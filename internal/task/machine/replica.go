@@ -25,6 +25,11 @@ func LoggedReason(t *store.Task) string {
 	if t.IsCall() {
 		return ""
 	}
+	return PublicReason(t)
+}
+
+// PublicReason returns a task's reason for clients. Only operators may see a replica's output.
+func PublicReason(t *store.Task) string {
 	if IsReplica(t) {
 		return Cause(t.Reason)
 	}
@@ -44,6 +49,7 @@ func (in StartReplica) apply(c *Change) error {
 }
 
 // ReplicaExited ends a replica. One that has ended already only gets the failure as its reason.
+// The transition has only the [Cause], because clients can read its status event.
 type ReplicaExited struct{ Failure string }
 
 func (in ReplicaExited) apply(c *Change) error {
@@ -54,7 +60,7 @@ func (in ReplicaExited) apply(c *Change) error {
 		t.Reason = in.Failure
 		return nil
 	case in.Failure != "":
-		return c.move(Fail, in.Failure)
+		return c.move(Fail, Cause(in.Failure))
 	case t.State == store.TaskRunning:
 		return c.move(Complete, "")
 	}

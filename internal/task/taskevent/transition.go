@@ -1,6 +1,9 @@
 package taskevent
 
-import "github.com/aether-gateway/gateway/internal/store"
+import (
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
 
 // Transition is a change of a task's state or attempt. From is empty for a new task.
 type Transition struct {
@@ -36,7 +39,7 @@ func (c *Transition) task() *store.Task {
 }
 
 func transitionTo(t *store.Task) *Transition {
-	c := &Transition{ID: t.ID, Workspace: t.Workspace, Parent: t.ParentID, To: t.State, Rev: t.Rev, AtMS: t.ChangedAt.UnixMilli(), Reason: t.Reason}
+	c := &Transition{ID: t.ID, Workspace: t.Workspace, Parent: t.ParentID, To: t.State, Rev: t.Rev, AtMS: t.ChangedAt.UnixMilli(), Reason: machine.PublicReason(t)}
 	if t.Link != "" {
 		c.Access = &Access{
 			Link: t.Link, Mode: t.Mode, Creator: t.Creator, Owner: t.Owner, ParentWorker: t.Parent.Worker, AssignedTo: t.AssignedTo,
