@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -154,7 +155,8 @@ func (t *callTree) appendRows(rows [][]string, branch, indent string) [][]string
 		name += " (" + link + ")"
 	}
 	rows = append(rows, []string{branch + name, t.GetStatus(), t.GetTarget(), t.GetReason()})
-	for steps, children := t.steps, t.children; len(steps)+len(children) > 0; {
+	steps := slices.SortedStableFunc(slices.Values(t.steps), func(a, b *adminv1.CallStep) int { return cmp.Compare(a.GetAtMs(), b.GetAtMs()) })
+	for children := t.children; len(steps)+len(children) > 0; {
 		branch, below := indent+"├─ ", indent+"│  "
 		if len(steps)+len(children) == 1 {
 			branch, below = indent+"└─ ", indent+"   "
