@@ -317,7 +317,8 @@ func TestStoppedOrReplacedWorkerFailsItsCalls(t *testing.T) {
 }
 
 func TestBadOutputGetsAnErrorAndBreaksNoSession(t *testing.T) {
-	onDev(t, func(t *testing.T, d *deployment) {
+	t.Parallel()
+	own(t, dev, func(t *testing.T, d *deployment) {
 		large := strings.Repeat("€", 1<<20) // three events, each cut inside a character
 		handlers := map[string]func(*client.Call) error{
 			"split": func(call *client.Call) error {
@@ -371,7 +372,7 @@ func TestBadOutputGetsAnErrorAndBreaksNoSession(t *testing.T) {
 				t.Errorf("%s lost %d sessions", p.Address(), n)
 			}
 		}
-	}, "AETHER_FILES_MAX_SIZE=1000000")
+	}, []string{"AETHER_FILES_MAX_SIZE=1000000"}) // a larger part would travel as a file
 }
 
 func TestCallCommandPrintsTheAnswerAndExitsWithItsOutcome(t *testing.T) {
