@@ -87,6 +87,9 @@ func (c *Credential) Bind(id Identity) (acl.Principal, error) {
 		return acl.Principal{}, err
 	}
 	if part := c.uncovered(&id); part != "" {
+		if c.Type == TypeTaskToken {
+			part += "; a launched command must connect without naming another identity"
+		}
 		return acl.Principal{}, fmt.Errorf("%w: %s", ErrNotCovered, part)
 	}
 	p := acl.Principal{Kind: id.Kind, Address: a, Workspaces: c.scope}

@@ -53,7 +53,7 @@ func TestTaskTokenProvesOneIdentity(t *testing.T) {
 		{Kind: acl.Agent, Workspace: "w", Implementation: "other", Specifier: "1"}:     false,
 		{Kind: acl.UniqueTask, Workspace: "w", Implementation: "echo", Specifier: "1"}: false,
 	} {
-		if _, err := c.Bind(id); (err == nil) != want {
+		if _, err := c.Bind(id); (err == nil) != want || !want && !strings.Contains(err.Error(), "without naming another identity") {
 			t.Errorf("%v: %v", id, err)
 		}
 	}

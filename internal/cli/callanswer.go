@@ -72,7 +72,7 @@ func (a *answerPrinter) endLine() {
 func printAnswer(ctx context.Context, p *program, answer *client.Answer) (failure error) {
 	out := &answerPrinter{p: p, terminal: isCharDevice(p.stdout)}
 	defer func() {
-		if out.terminal || failure != nil {
+		if out.terminal || failure != nil || len(answer.Files()) > 0 { // an error or the list of files follows
 			out.endLine()
 		}
 	}()

@@ -36,6 +36,9 @@ func (c *usageCmd) Run(p *program) error {
 		if err != nil {
 			return err
 		}
+		if len(rows) == 0 && c.Workspace != "" { // the totals outlive a deleted workspace
+			warnOfMissingWorkspace(ctx, p, o, c.Workspace)
+		}
 		first := 0
 		if !c.Daily {
 			rows, first = sumDays(rows), 1
@@ -54,6 +57,14 @@ func (c *usageCmd) Run(p *program) error {
 		}
 		return csv.NewWriter(p.stdout).WriteAll(records)
 	})
+}
+
+// warnOfMissingWorkspace prints nothing if it cannot list the workspaces.
+func warnOfMissingWorkspace(ctx context.Context, p *program, o *operator, name string) {
+	all, err := gather(ctx, o, o.ListWorkspaces, &adminv1.ListWorkspacesRequest{}, everything, (*adminv1.ListWorkspacesResponse).GetWorkspaces)
+	if err == nil && !slices.ContainsFunc(all, func(w *adminv1.Workspace) bool { return w.GetName() == name }) {
+		fmt.Fprintf(p.stderr, "gateway: warning: the workspace %.64q does not exist\n", name)
+	}
 }
 
 // dayFlag parses a date, a time or a duration before now, and returns Unix milliseconds; 0 for "".

@@ -37,7 +37,7 @@ func (c *usersExportCmd) Run(p *program) error {
 	return c.with(p, func(ctx context.Context, o *operator) error {
 		if c.File == "-" {
 			data, err := c.write(ctx, o, p.stdout)
-			noteNamesakes(p, data)
+			warnOfWrongUser(p, data)
 			return err
 		}
 		path := cmp.Or(c.File, url.PathEscape(strings.NewReplacer("::", "-", "#", "-").Replace(c.User))+".zip")
@@ -50,7 +50,7 @@ func (c *usersExportCmd) Run(p *program) error {
 			return errors.Join(err, os.Remove(f.Name()))
 		}
 		_, err = fmt.Fprintf(p.stdout, "exported %s to %s\n", describeUserData(data), printable(path))
-		noteNamesakes(p, data)
+		warnOfWrongUser(p, data)
 		return err
 	})
 }
@@ -77,7 +77,11 @@ func describeUserData(d *adminv1.UserData) string {
 	return fmt.Sprintf("%s (calls: %d, files: %d, keys: %d, memberships: %d)", printable(d.GetUser()), d.GetCalls(), d.GetFiles(), d.GetKeys(), d.GetMemberships())
 }
 
-func noteNamesakes(p *program, d *adminv1.UserData) {
+// warnOfWrongUser prints the signs that the operator meant another user. d is nil after a failure.
+func warnOfWrongUser(p *program, d *adminv1.UserData) {
+	if d != nil && d.GetCalls()+d.GetFiles()+d.GetKeys()+d.GetMemberships() == 0 {
+		fmt.Fprintf(p.stderr, "gateway: warning: no data was found for %s; the name may be mistyped, or the user already erased\n", printable(d.GetUser()))
+	}
 	if others := d.GetNamesakes(); len(others) > 0 {
 		fmt.Fprintf(p.stderr, "gateway: this does not cover other end users with the same name: %s\n", printable(strings.Join(others, ", ")))
 	}
@@ -100,7 +104,7 @@ func (c *usersEraseCmd) Run(p *program) error {
 		if err != nil {
 			return fmt.Errorf("the user is not erased yet: %w", o.explain(err))
 		}
-		defer noteNamesakes(p, r.GetErased())
+		defer warnOfWrongUser(p, r.GetErased())
 		if c.Output == "json" {
 			return writeJSON(p, object(r))
 		}

@@ -25,10 +25,11 @@ func spread(agent *peer, helper, offline string) client.CallHandler {
 		text := call.Text
 		_, stepErr := client.RunStep(ctx, call, "step", func(context.Context, *client.Call) (string, error) { return text + "-step", nil })
 		_, writeErr := call.WriteString(text + "-output")
+		fileErr := call.WriteFile(ctx, client.Upload{Name: "answer.txt", Content: strings.NewReader(text + "-output")})
 		_, detachedErr := call.Call(ctx, offline, text+"-detached", client.Detached())
 		_, plainErr := agent.Call(ctx, offline, text+"-plain", client.InConversation("shared"))
 		child, err := call.Relay(ctx, helper, text+"-child")
-		if err = errors.Join(err, stepErr, writeErr, detachedErr, plainErr, call.State().Put(ctx, "k", []byte(text+"-state")), call.Usage("m", 100, 10)); err != nil {
+		if err = errors.Join(err, stepErr, writeErr, fileErr, detachedErr, plainErr, call.State().Put(ctx, "k", []byte(text+"-state")), call.Usage("m", 100, 10)); err != nil {
 			return err
 		}
 		_, _ = child.Text(ctx) // it always fails
@@ -96,6 +97,28 @@ func (d *deployment) wantUsage(by string, want ...string) {
 	}
 }
 
+// wantWarning checks that a command succeeds with a warning, or with none if want is empty.
+func (d *deployment) wantWarning(want string, args ...string) {
+	d.t.Helper()
+	if _, errs, code := d.cliAs(d.operatorToken(), args...); code != 0 || !strings.Contains(errs, want) || strings.Contains(errs, "warning") != (want != "") {
+		d.t.Errorf("%q: exit code %d and %q, want the warning %q", args, code, errs, want)
+	}
+}
+
+func TestCallListsFilesOnANewLine(t *testing.T) {
+	t.Parallel()
+	own(t, dev, func(t *testing.T, d *deployment) {
+		agent := d.connect(client.Options{Identity: d.agent("a")}).serve(t, func(ctx context.Context, call *client.Call) error {
+			_, err := call.WriteString("hi")
+			return errors.Join(err, call.WriteFile(ctx, client.Upload{Name: "a.txt", Content: strings.NewReader("a")}))
+		})
+		out, errs, _ := d.cliAs(d.token(d.agent("b")), "call", "--to", agent.Address(), "--text", "x", "--save-files", "out")
+		if out != "hi" || !strings.Contains(errs, "\n\nfile ") { // the first newline ends the call's id
+			t.Errorf("standard output is %q, and standard error %q", out, errs)
+		}
+	}, nil)
+}
+
 func TestUserIsExportedAndErased(t *testing.T) {
 	t.Parallel()
 	for _, kind := range []string{dev, cluster} {
@@ -147,10 +170,10 @@ func exportAndErase(t *testing.T, d *deployment, files string) {
 			t.Errorf("erase %q: exit code %d: %s", bad, code, errs)
 		}
 	}
-	everywhere := []string{"call_state", "call_steps", "conversations", "task_events", "tasks"}
-	d.wantStored(files, "MARKa", append(everywhere, "files", fileStore, "kv")...)
+	everywhere := []string{"call_state", "call_steps", "conversations", "task_events", "tasks", fileStore}
+	d.wantStored(files, "MARKa", append(everywhere, "files", "kv")...)
 
-	if out := d.cli("users", "erase", annID, "--yes"); !strings.Contains(out, "calls: 5, files: 2, keys: 1, memberships: 1") || !strings.Contains(out, "broker's log") {
+	if out := d.cli("users", "erase", annID, "--yes"); !strings.Contains(out, "calls: 5, files: 3, keys: 1, memberships: 1") || !strings.Contains(out, "broker's log") {
 		t.Errorf("erase prints:\n%s", out)
 	}
 	d.wantStored(files, "MARKa")
@@ -163,10 +186,14 @@ func exportAndErase(t *testing.T, d *deployment, files string) {
 	if out := d.cli("backlog", "peek", offline) + d.cli("backlog", "peek", "us::"+annID+"::closed"); strings.Count(out, "pending") != 1 || !strings.Contains(out, anna.Address()) {
 		t.Errorf("only the other user's message must be pending:\n%s", out)
 	}
-	d.cli("users", "erase", annID, "--yes")
+	d.wantWarning("no data was found", "users", "erase", annID, "--yes")
+	d.wantWarning("no data was found", "users", "export", "mistyped")
+	d.wantWarning("", "users", "export", annID+"a")
+	d.wantWarning(`"mistyped" does not exist`, "usage", "--workspace", "mistyped")
+	d.wantWarning("", "usage", "--workspace", d.ws, "--until", "7d")
 	d.wantStored(files, "MARKa")
 	d.wantStored(files, "MARKc")
-	d.wantStored(files, "MARKb", append(everywhere, "files", fileStore)...)
+	d.wantStored(files, "MARKb", append(everywhere, "files")...)
 	d.wantStored(files, "MARKd", everywhere...)
 	d.wantUsage("user", "(erased),9,210,22", "sv::web::1#x;'=1,4,105,11", "us::"+annID+"a,5,105,11")
 	d.wantUsage("agent", d.ws+"/=helper,4,20,4", d.ws+"/agent,14,400,40")

@@ -97,9 +97,9 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 			return err
 		}
 	}
-	// The uploads are counted first, because the periodic expiry may delete those of erased calls.
-	err := s.eachFile(ctx, store.FileQuery{Uploader: p.caller}, func(store.File) { erased.Files++ })
-	if err != nil {
+	// The files are counted first, because the periodic expiry may delete those of erased calls.
+	var err error
+	if erased.Files, err = s.countFiles(ctx, p); err != nil {
 		return err
 	}
 	if err := s.eraseTasks(ctx, p, erased); err != nil {
@@ -120,6 +120,25 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 	// The second revocation covers the messages that were sent while the first one spread.
 	return errors.Join(s.revokeUser(ctx, p.name),
 		s.purgeDeadLetters(ctx, deadletter.Filter{Source: p.caller}), s.purgeDeadLetters(ctx, deadletter.Filter{Prefix: p.caller}))
+}
+
+// countFiles counts a person's uploads and the files of the person's calls, as an internal export does.
+func (s *Service) countFiles(ctx context.Context, p person) (int64, error) {
+	ids := map[string]bool{}
+	add := func(f store.File) { ids[f.ID] = true }
+	for _, f := range p.tasks() {
+		err := s.o.Tasks.EachPage(ctx, f, func(tasks []store.Task) (err error) {
+			for i := 0; i < len(tasks) && err == nil; i++ {
+				err = s.eachFile(ctx, store.FileQuery{TaskID: tasks[i].ID, Steps: true}, add)
+			}
+			return err
+		})
+		if err != nil {
+			return 0, err
+		}
+	}
+	err := s.eachFile(ctx, store.FileQuery{Uploader: p.caller}, add)
+	return int64(len(ids)), err
 }
 
 // eraseTasks repeats the erasure of a person's tasks until a later pass finds none.

@@ -100,7 +100,7 @@ func Run(ctx context.Context, o Options) error {
 		case <-ctx.Done():
 		case <-time.After(reportEvery):
 		case e := <-l.exited:
-			l.noteExit(e)
+			l.noteExit(ctx, e)
 		}
 	}
 }
@@ -131,8 +131,12 @@ func (l *launcher) step(ctx context.Context, ready func()) error {
 
 func (l *launcher) report(ctx context.Context, start bool) (*aetherv1.LauncherStatus, error) {
 	for len(l.exited) > 0 {
-		l.noteExit(<-l.exited)
+		l.noteExit(ctx, <-l.exited)
 	}
+	return l.send(ctx, start)
+}
+
+func (l *launcher) send(ctx context.Context, start bool) (*aetherv1.LauncherStatus, error) {
 	report := &aetherv1.LauncherReport{Address: l.Address, Exits: l.exits, Start: start, Failure: l.failure, MinReplicas: uint32(l.Min), MaxReplicas: uint32(l.Max)}
 	for _, r := range l.replicas {
 		report.Running = append(report.Running, r.id)
@@ -165,8 +169,19 @@ func (l *launcher) drain(r *replica, why string) {
 	}
 }
 
+// neverConnected asks the gateway, because a replica can connect and exit between two reports.
+func (l *launcher) neverConnected(ctx context.Context, id string) bool {
+	status, err := l.send(ctx, false)
+	return err == nil && slices.ContainsFunc(status.GetReplicas(), func(r *aetherv1.LauncherStatus_Replica) bool {
+		return r.GetId() == id && !r.GetArrived()
+	})
+}
+
 // noteExit removes a replica, and adds its exit to the next report.
-func (l *launcher) noteExit(e exitOf) {
+func (l *launcher) noteExit(ctx context.Context, e exitOf) {
+	if e.Success && !e.draining && !e.status.GetArrived() && l.neverConnected(ctx, e.id) {
+		e.Cause += " and never connected to the gateway"
+	}
 	l.replicas = slices.DeleteFunc(l.replicas, func(r *replica) bool { return r == e.replica })
 	cause := ""
 	switch {
@@ -196,7 +211,7 @@ func (l *launcher) shutDown(ctx context.Context) {
 	}
 	for len(l.replicas)+len(l.exits) > 0 {
 		if len(l.exits) == 0 {
-			l.noteExit(<-l.exited)
+			l.noteExit(ctx, <-l.exited)
 		}
 		if _, err := l.report(ctx, false); err != nil {
 			break

@@ -24,6 +24,7 @@ type pool struct {
 	calls, messages uint32
 	activity        uint64
 	broken, revoked bool
+	success         bool
 	err             error
 	started         map[string]time.Time
 	alive           int
@@ -68,8 +69,9 @@ func (p *pool) process(ctx context.Context, _ *aetherv1.LauncherStatus_Start, ex
 		case <-p.kill:
 		}
 	}
-	p.with(func() { p.alive-- })
-	exited(Exit{Cause: "cause", Output: "output"})
+	exit := Exit{Cause: "cause", Output: "output"}
+	p.with(func() { p.alive, exit.Success = p.alive-1, p.success })
+	exited(exit)
 }
 
 func (p *pool) with(f func()) {
@@ -144,6 +146,22 @@ func TestFailingCommandRestartsWithBackoff(t *testing.T) {
 			t.Errorf("the failure %q outlives the repair", p.failure)
 		}
 	})
+}
+
+func TestSuccessfulExitSaysWhetherTheCommandNeverConnected(t *testing.T) {
+	t.Parallel()
+	for _, connected := range []bool{false, true} {
+		withLauncher(t, 0, 1, func(t *testing.T, p *pool) {
+			p.with(func() { p.calls, p.success = 1, true })
+			if p.expect(t, reportEvery, 1, 1); connected {
+				p.with(func() { p.started["0"] = time.Now().Add(-startTime) }) // no report has seen this
+			}
+			p.kill <- struct{}{}
+			if synctest.Wait(); len(p.exits) != 1 || strings.Contains(p.exits[0].GetFailure(), "never connected") == connected {
+				t.Errorf("connected: %v, reported %v", connected, p.exits)
+			}
+		})
+	}
 }
 
 func TestMessagesWithoutAHandlerKeepNoReplica(t *testing.T) {
