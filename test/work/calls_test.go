@@ -317,8 +317,7 @@ func TestStoppedOrReplacedWorkerFailsItsCalls(t *testing.T) {
 }
 
 func TestBadOutputGetsAnErrorAndBreaksNoSession(t *testing.T) {
-	t.Parallel()
-	own(t, dev, func(t *testing.T, d *deployment) {
+	onOwnDev(t, func(t *testing.T, d *deployment) {
 		large := strings.Repeat("€", 1<<20) // three events, each cut inside a character
 		handlers := map[string]func(*client.Call) error{
 			"split": func(call *client.Call) error {
@@ -372,7 +371,7 @@ func TestBadOutputGetsAnErrorAndBreaksNoSession(t *testing.T) {
 				t.Errorf("%s lost %d sessions", p.Address(), n)
 			}
 		}
-	}, []string{"AETHER_FILES_MAX_SIZE=1000000"}) // a larger part would travel as a file
+	}, "AETHER_FILES_MAX_SIZE=1000000") // a larger part would travel as a file
 }
 
 func TestCallCommandPrintsTheAnswerAndExitsWithItsOutcome(t *testing.T) {
