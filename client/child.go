@@ -210,8 +210,13 @@ func (ch *child) relay(e AnswerEvent) (err error) {
 		err = out.relay(event)
 	case EventData:
 		event.Kind = aetherv1.StoredEvent_KIND_DATA
-		if len(e.refs) > 0 {
-			event.MediaType, event.Data, event.Files = "", nil, e.refs
+		event.Files = refsOf(e.Files...)
+		if e.DataFile != nil {
+			event.Files = refsOf(e.DataFile)
+			event.Files[0].Content = true
+		}
+		if len(event.Files) > 0 {
+			event.MediaType, event.Data = "", nil
 		}
 		err = out.relay(event)
 	case EventReset:

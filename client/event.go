@@ -56,7 +56,8 @@ type AnswerEvent struct {
 	// Files are the attachments of an input event, or the file of a data event from [Call.WriteFile],
 	// whose Data is then only a placeholder.
 	Files []*File
-	refs  []*aetherv1.FileRef // as stored, for a relay
+	// DataFile is the file in which Data has travelled, if it exceeds the payload limit.
+	DataFile *File
 }
 
 func newEvent(w *aetherv1.StoredEvent) AnswerEvent {

@@ -213,8 +213,11 @@ func (x transfers) fetch(ctx context.Context, refs []*aetherv1.FileRef, mediaTyp
 // event converts a stored event, and fetches its content.
 func (x transfers) event(ctx context.Context, w *aetherv1.StoredEvent) (e AnswerEvent, err error) {
 	e = newEvent(w)
-	e.refs = w.GetFiles()
-	e.Files, err = x.fetch(ctx, e.refs, &e.MediaType, &e.Data)
+	refs := w.GetFiles()
+	if len(refs) > 0 && refs[0].GetContent() {
+		e.DataFile = x.files(refs[0])[0]
+	}
+	e.Files, err = x.fetch(ctx, refs, &e.MediaType, &e.Data)
 	return e, err
 }
 
