@@ -103,10 +103,11 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 }
 
 // cachedTask is [workers.cachedCall] for the first claim or the completion of another task. The cache may
-// lack a confirmed notice, which these two changes replace with a new one.
+// lack a confirmed notice, which these two changes replace with a new one. An operation without an id reads
+// first: a stalled store could commit its write late, and its retry would then be rejected.
 func (ws *workers) cachedTask(op *aetherv1.TaskOperation) *store.Task {
 	switch _, t := ws.holderOf(op.GetTaskId()); {
-	case t == nil || t.IsCall():
+	case t == nil || t.IsCall() || op.GetOperationId() == "":
 	case op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE, op.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM && t.State == store.TaskAssigned:
 		return t
 	}

@@ -42,7 +42,7 @@ func TestTaskOfALocalWorkerCostsThreeWritesAndNoRead(t *testing.T) {
 			t.Fatalf("the creator got %v, and the worker %v", created, a)
 		}
 		for _, op := range []aetherv1.TaskOperation_OpType{aetherv1.TaskOperation_OP_TYPE_CLAIM, aetherv1.TaskOperation_OP_TYPE_COMPLETE} {
-			s.operate(s.a, &worker.Caller, &aetherv1.TaskOperation{Op: op, TaskId: id}, "")
+			s.operate(s.a, &worker.Caller, &aetherv1.TaskOperation{Op: op, TaskId: id, OperationId: op.String()}, "")
 		}
 		if row, _, _ := c.Store.Task(t.Context(), id); row.State != store.TaskCompleted || row.Rev != 3 || reads.Load() != 0 {
 			t.Errorf("the task is %s after %d writes and %d reads", row.State, row.Rev, reads.Load())
