@@ -80,11 +80,23 @@ func (p *pool) with(f func()) {
 	f()
 }
 
+func (p *pool) reportedExits() (exits []*aetherv1.LauncherReport_Exit) {
+	p.with(func() { exits = p.exits })
+	return exits
+}
+
+func (p *pool) reportedFailure() (failure string) {
+	p.with(func() { failure = p.failure })
+	return failure
+}
+
 // expect checks the number of processes, and of starts so far, after a time.
 func (p *pool) expect(t *testing.T, after time.Duration, alive, starts int) {
 	t.Helper()
 	time.Sleep(after)
 	synctest.Wait()
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	if p.alive != alive || len(p.started) != starts {
 		t.Fatalf("%d replicas after %d starts, want %d after %d", p.alive, len(p.started), alive, starts)
 	}
@@ -115,8 +127,8 @@ func TestReplicasGoFromZeroToTheMaximumAndBack(t *testing.T) {
 		p.expect(t, idle-time.Second, 3, 3)
 		p.with(func() { p.activity++ }) // work that began and ended between two reports
 		p.expect(t, idle-time.Second, 3, 3)
-		if p.expect(t, 2*time.Second, 0, 3); p.failure != "" {
-			t.Errorf("a drain counts as the failure %q", p.failure)
+		if p.expect(t, 2*time.Second, 0, 3); p.reportedFailure() != "" {
+			t.Errorf("a drain counts as the failure %q", p.reportedFailure())
 		}
 	})
 }
@@ -127,8 +139,8 @@ func TestKilledReplicaIsReportedAtOnceAndReplaced(t *testing.T) {
 		p.with(func() { p.calls = 3 })
 		p.expect(t, idle, 3, 3)
 		p.kill <- struct{}{}
-		if synctest.Wait(); len(p.exits) != 1 || p.exits[0].GetFailure() != "cause\noutput" {
-			t.Fatalf("reported %v", p.exits)
+		if synctest.Wait(); len(p.reportedExits()) != 1 || p.reportedExits()[0].GetFailure() != "cause\noutput" {
+			t.Fatalf("reported %v", p.reportedExits())
 		}
 		p.expect(t, patience, 3, 4)
 	})
@@ -138,12 +150,12 @@ func TestFailingCommandRestartsWithBackoff(t *testing.T) {
 	t.Parallel()
 	withLauncher(t, 0, 3, func(t *testing.T, p *pool) {
 		p.with(func() { p.calls, p.broken = 1, true })
-		if p.expect(t, 5*time.Minute, 0, 17); p.failure != "cause\noutput" {
-			t.Errorf("the failure is %q", p.failure)
+		if p.expect(t, 5*time.Minute, 0, 17); p.reportedFailure() != "cause\noutput" {
+			t.Errorf("the failure is %q", p.reportedFailure())
 		}
 		p.with(func() { p.broken = false })
-		if p.expect(t, time.Minute, 1, 18); p.failure != "" {
-			t.Errorf("the failure %q outlives the repair", p.failure)
+		if p.expect(t, time.Minute, 1, 18); p.reportedFailure() != "" {
+			t.Errorf("the failure %q outlives the repair", p.reportedFailure())
 		}
 	})
 }
@@ -157,8 +169,8 @@ func TestSuccessfulExitSaysWhetherTheCommandNeverConnected(t *testing.T) {
 				p.with(func() { p.started["0"] = time.Now().Add(-startTime) }) // no report has seen this
 			}
 			p.kill <- struct{}{}
-			if synctest.Wait(); len(p.exits) != 1 || strings.Contains(p.exits[0].GetFailure(), "never connected") == connected {
-				t.Errorf("connected: %v, reported %v", connected, p.exits)
+			if synctest.Wait(); len(p.reportedExits()) != 1 || strings.Contains(p.reportedExits()[0].GetFailure(), "never connected") == connected {
+				t.Errorf("connected: %v, reported %v", connected, p.reportedExits())
 			}
 		})
 	}
@@ -189,8 +201,8 @@ func TestReplicasOutliveAnOutageButNotADenial(t *testing.T) {
 		p.kill <- struct{}{}
 		p.expect(t, 2*idle, 1, 2)
 		p.with(func() { p.err = nil })
-		if p.expect(t, reportEvery, 2, 3); len(p.exits) != 1 {
-			t.Errorf("reported %v", p.exits)
+		if p.expect(t, reportEvery, 2, 3); len(p.reportedExits()) != 1 {
+			t.Errorf("reported %v", p.reportedExits())
 		}
 		p.with(func() { p.err = &client.Error{Code: client.CodePermissionDenied} })
 		if p.expect(t, reportEvery, 0, 3); !errors.Is(<-p.result, p.err) {

@@ -169,9 +169,14 @@ func TestLiveReaderThatStopsHoldsBoundedMemory(t *testing.T) {
 			want = append(want, "16384 bytes")
 		}
 		synctest.Wait()
-		for _, x := range append(c.here.hub.subscribers()["a"], c.there.hub.subscribers()["a"]...) {
-			if held := x.pieces.bytes + x.live.pending.bytes + int(Size(x.fresh)); held > 2*maxQueuedBytes {
-				t.Errorf("the subscription holds %d bytes", held)
+		for _, s := range []*Service{c.here, c.there} {
+			for _, x := range s.hub.subscribers()["a"] {
+				s.hub.mu.Lock()
+				held := x.pieces.bytes + x.live.pending.bytes + int(Size(x.fresh))
+				s.hub.mu.Unlock()
+				if held > 2*maxQueuedBytes {
+					t.Errorf("the subscription holds %d bytes", held)
+				}
 			}
 		}
 		k.full.Store(false)
