@@ -6,7 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 func (p *peer) acknowledgeFrame(a *aetherv1.DeliveryAck) {
@@ -141,6 +143,16 @@ func testNack(t *testing.T, g *gateway) {
 			nack.RetryAfterMs = 1
 		}
 		receiver.acknowledgeFrame(&aetherv1.DeliveryAck{Nack: []*aetherv1.Nack{nack}})
+	}
+	// A closing session waits only briefly for the broker to store a dead letter.
+	operator := newRuler(t, g)
+	if !eventually(testtier.HangGuard, func() bool {
+		admin, ctx, cancel := operator.call()
+		defer cancel()
+		list, err := admin.ListDeadLetters(ctx, &adminv1.ListDeadLettersRequest{Prefix: to.name})
+		return err == nil && len(list.GetDeadLetters()) == 1
+	}) {
+		t.Fatal("the message is not in the dead-letter queue")
 	}
 	// After twenty deliveries the message is settled, so the next session does not get it either.
 	sender.stored(to.name, "after")
