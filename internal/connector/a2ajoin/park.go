@@ -71,6 +71,9 @@ func (c *Connector) restore(ctx context.Context) {
 func (c *Connector) watch(call string, p parking, release func()) {
 	ctx, cancel := context.WithCancel(c.ctx)
 	c.mu.Lock()
+	if earlier := c.parked[call]; earlier != nil {
+		earlier()
+	}
 	c.parked[call] = cancel
 	c.mu.Unlock()
 	go func() {
@@ -82,6 +85,9 @@ func (c *Connector) watch(call string, p parking, release func()) {
 				known.Caller, known.Metadata = info.Creator, info.Metadata
 			}
 			switch {
+			case ctx.Err() != nil: // the next turn has begun during the read
+			case err == nil && info.Status == client.TaskCompleted: // so the server's task has ended too
+				c.unpark(c.ctx, call)
 			case client.CodeOf(err) == client.CodeNotFound || err == nil && info.Status.Over():
 				c.cancel(ctx, known, p.TaskID)
 				c.unpark(c.ctx, call)
