@@ -24,7 +24,7 @@ const (
 
 func TestCompose(t *testing.T) {
 	if os.Getenv("AETHER_TEST_COMPOSE") == "" {
-		t.Skip("only in make test-compose")
+		t.Skip("needs a Docker engine; run make test-compose")
 	}
 	p := newProject(t)
 	first := p.clone(t)
