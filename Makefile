@@ -151,6 +151,14 @@ bench: ## Write bench/report.md (30 to 60 minutes), then run bench-bounds; QUICK
 bench-bounds: ## Check recovery times and latencies on real servers (needs an idle machine): ONLY=stages
 	@scripts/test.sh bounds '$(ONLY)'
 
+.PHONY: soak
+soak: ## Stream 200 answers through `serve`, and check that disk, memory, goroutines and descriptors level off: MINUTES=30
+	scripts/go.sh run -C bench . -soak $(or $(MINUTES),30)m
+
+.PHONY: storage-costs
+storage-costs: ## Print and check the statements, rows, blocks and bytes that stored calls cost
+	@AETHER_TEST_INFRA=1 scripts/go.sh test -vet=off -ldflags=-w -count=1 -v -run 'TestCostOf' ./internal/store/tables
+
 .PHONY: deps
 deps: ## Install the test dependencies: C compiler, RabbitMQ, PostgreSQL, Redis, HAProxy, Python with gRPC, Chromium
 	@scripts/deps.sh

@@ -56,6 +56,11 @@ func (k *calling) run(ctx context.Context, system string, _ int) (outcome, error
 	if system == nameRiver {
 		return riverJobs(ctx, k.site.services.database.URL())
 	}
+	return k.connected(ctx, system)
+}
+
+// connected measures a new pair of clients of a gateway.
+func (k *calling) connected(ctx context.Context, system string) (outcome, error) {
 	t := k.site.systems[system].(*server).target
 	var pair [2]*client.Client
 	for i := range pair {

@@ -21,6 +21,7 @@ type options struct {
 	full, quick                 bool
 	rounds                      int
 	warmup, throughput, latency time.Duration
+	soak                        time.Duration
 	rate, window, payload       int
 	waiting, foreign            int // messages
 	strangers, mute             int // sessions
@@ -61,6 +62,7 @@ func parseFlags(args []string) (options, error) {
 	set.StringVar(&o.binary, "gateway", "", "a gateway binary to measure, instead of building one")
 	set.StringVar(&o.profile, "cpuprofile-gateway", "", "write CPU and heap profiles of the gateways, and CPU profiles of the clients, to this directory")
 	set.StringVar(&o.json, "json", "", "also write the report to this file, as JSON")
+	set.DurationVar(&o.soak, "soak", 0, "instead of the cells, stream answers for this long (10m or more), and fail unless the database and the gateway stop growing")
 	set.StringVar(&o.role, "role", "", "internal: the role of a child process")
 	if err := set.Parse(args); err != nil {
 		return o, err
@@ -165,6 +167,9 @@ func dispatch(o options) error {
 	}
 	ctx, cancel := ossignal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer cancel()
+	if o.soak > 0 {
+		return soak(ctx, o)
+	}
 	return bench(ctx, o)
 }
 

@@ -285,6 +285,14 @@ func fsync() string {
 	return "off"
 }
 
+// autovacuumEvery keeps autovacuum out of tests. AETHER_TEST_AUTOVACUUM=1 selects PostgreSQL's default.
+func autovacuumEvery() string {
+	if os.Getenv("AETHER_TEST_AUTOVACUUM") != "" {
+		return "1min"
+	}
+	return "10min"
+}
+
 // boot starts the server and waits until it answers.
 func (c *cluster) boot() error {
 	var err error
@@ -298,7 +306,7 @@ func (c *cluster) boot() error {
 			"-c", "dynamic_shared_memory_type=mmap", // leaves nothing outside the directory
 			"-c", "max_connections=250",
 			"-c", "shared_buffers=16MB",
-			"-c", "autovacuum_naptime=10min",
+			"-c", "autovacuum_naptime=" + autovacuumEvery(),
 		},
 		env:  c.env(),
 		dir:  c.dir,
