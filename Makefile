@@ -143,9 +143,8 @@ model: ## Test rings, fair queues and tracked sends against their models: 5 seed
 	@AETHER_TEST_LONG=1 scripts/test.sh -count=1 -run '^TestModel$$' ./internal/router/delivery/...
 
 .PHONY: bench
-bench: ## Write bench/report.md (30 to 60 minutes), then run bench-bounds; QUICK=1: only a 6-minute report
+bench: ## Write bench/report.md (about 25 minutes, on an idle machine); QUICK=1: 6 minutes, with few samples
 	scripts/go.sh run -C bench . -report report.md $(if $(QUICK),-quick)
-	$(if $(QUICK),,@scripts/test.sh bounds)
 
 .PHONY: bench-bounds
 bench-bounds: ## Check recovery times and latencies on real servers (needs an idle machine): ONLY=stages

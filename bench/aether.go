@@ -11,7 +11,6 @@ import (
 // aether is a gateway, used through the Go SDK.
 type aether struct {
 	addr, token string
-	unacked     int // 0 is the SDK's default
 }
 
 var _ messaging = aether{}
@@ -19,7 +18,7 @@ var _ messaging = aether{}
 func (a aether) dial(ctx context.Context, name string, handler client.Handler) (*client.Client, error) {
 	return client.Connect(ctx, client.Options{
 		Addr: a.addr, Token: a.token, Identity: client.Agent(workspace, implementation, name),
-		Handler: handler, MaxUnacked: a.unacked,
+		Handler: handler,
 	})
 }
 

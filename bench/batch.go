@@ -23,10 +23,3 @@ func (p *peer) ship() error {
 	p.pack = p.pack[:0]
 	return p.st.SendMsg(&f)
 }
-
-// batching returns a server's system with clients that negotiate batches.
-func batching(name string, s *server) *server {
-	with := *s
-	with.title, with.batch = name, true
-	return &with
-}

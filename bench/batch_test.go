@@ -40,12 +40,3 @@ func TestBatchOut(t *testing.T) {
 		t.Fatalf("%v, %v", &up, err)
 	}
 }
-
-func TestGatewayOf(t *testing.T) {
-	t.Parallel()
-	for system, want := range map[string]string{nameRelay: nameRelay, nameRabbitMQ: nameRabbitMQ, nameBatches: nameRabbitMQ, nameEmbeddedBatches: nameEmbedded} {
-		if got := gatewayOf(system); got != want {
-			t.Errorf("%s is of %s", system, got)
-		}
-	}
-}

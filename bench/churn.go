@@ -121,7 +121,7 @@ func (ch *churn) visit(ctx context.Context, system string, n int, o *outcome) er
 	var all sync.WaitGroup
 	for i := range crowd {
 		all.Go(func() {
-			message, err := newTemplate("ga::"+workspace, ch.load.Payload, ch.run1, false)
+			message, err := newTemplate("ga::"+workspace, ch.load.Payload, ch.run1)
 			for err == nil && left.Add(-1) >= 0 {
 				var f faults
 				f, err = ch.visitor(ctx, t, message)

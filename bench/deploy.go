@@ -28,7 +28,7 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 		return nil, err
 	}
 	d := &deployment{site: newSite(dir, s.options), system: system}
-	d.token, d.key, d.binary, d.broker = s.token, s.key, s.binary, s.broker
+	d.self, d.token, d.key, d.binary, d.broker = s.self, s.token, s.key, s.binary, s.broker
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, d.close())
@@ -37,6 +37,9 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 	switch system {
 	case nameJetStream, nameJetStreamSync:
 		d.sdk, err = d.startJetStream(ctx, system == nameJetStreamSync)
+		return d, err
+	case nameRelayStream, nameRelaySQLite:
+		d.sdk, err = d.startLimit(ctx)
 		return d, err
 	case nameLimit: // the workload starts its server
 		return d, nil

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"os/exec"
 	"runtime"
 	"runtime/debug"
 	"strings"
@@ -12,6 +13,8 @@ import (
 // facts describe the machine and the software of a run.
 type facts struct {
 	Time       time.Time
+	Took       time.Duration
+	Commit     string
 	Command    string
 	OS, Arch   string
 	CPUs       int
@@ -27,7 +30,7 @@ func gather(args []string) facts {
 	f := facts{
 		Time: time.Now(), Command: "go run -C bench .", OS: runtime.GOOS, Arch: runtime.GOARCH, CPUs: runtime.NumCPU(),
 		CPU: cpuModel(), Go: runtime.Version(), Kernel: firstWord("/proc/sys/kernel/osrelease"), Versions: map[string]string{},
-		LoadBefore: loadAverage(),
+		LoadBefore: loadAverage(), Commit: commit(),
 	}
 	if len(args) > 0 {
 		f.Command += " " + strings.Join(args, " ")
@@ -57,8 +60,18 @@ func (f *facts) String() string {
 			fmt.Fprintf(&b, ", %s %s", name, v)
 		}
 	}
+	fmt.Fprintf(&b, "\ncommit %s; the run took %s", f.Commit, f.Took.Round(time.Second))
 	fmt.Fprintf(&b, "\nload of the machine before: %s; after: %s\ncommand: %s\n", f.LoadBefore, f.LoadAfter, f.Command)
 	return b.String()
+}
+
+// commit names the commit of the working tree.
+func commit() string {
+	name, err := goOutput(exec.Command("git", "describe", "--always", "--exclude=*", "--dirty= with uncommitted changes"))
+	if err != nil {
+		return "unknown"
+	}
+	return name
 }
 
 func cpuModel() string {

@@ -12,7 +12,7 @@ import (
 func fanoutCell(l load) cell {
 	return cell{
 		Name: cellFanout, Title: fmt.Sprintf("1 → %d", crowdSize), Load: l, rounds: 2,
-		Systems: []string{namePrepared, nameRabbitMQ, nameBatches}, takes: 4*time.Second + l.Warmup + l.Duration,
+		Systems: []string{namePrepared, nameRabbitMQ}, takes: 4*time.Second + l.Warmup + l.Duration,
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) {
 			return &fanout{s, c.Load}, nil
 		},
@@ -21,7 +21,7 @@ func fanoutCell(l load) cell {
 
 // fanoutWindow bounds the broadcasts in flight. It holds several batches, so that it does not limit
 // the result, and is well below a ring's capacity.
-const fanoutWindow = 4 * behindWindow
+const fanoutWindow = 256
 
 type fanout struct {
 	site *site
@@ -30,8 +30,7 @@ type fanout struct {
 
 func (f *fanout) close() error { return nil }
 
-// run broadcasts at the pace of all listeners but one, which reads but is not waited for. Messages
-// counts the deliveries to the others.
+// run broadcasts at the pace of the listeners. Messages counts the deliveries.
 func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err error) {
 	server := f.site.systems[system].(*server)
 	c, err := assemble(ctx, server.target)
@@ -45,7 +44,7 @@ func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err 
 	}
 	sent := uint64(0)
 	o, err = func() (o outcome, err error) {
-		message, err := newTemplate("ga::"+workspace, f.load.Payload, c.run, false)
+		message, err := newTemplate("ga::"+workspace, f.load.Payload, c.run)
 		if err != nil {
 			return o, err
 		}
@@ -67,14 +66,20 @@ func (f *fanout) run(ctx context.Context, system string, _ int) (o outcome, err 
 		}
 		usage, before, begin := usageOf(server.cpu), c.done.Load(), time.Now()
 		err = send(f.load.Duration)
-		o.Elapsed, o.Messages = time.Since(begin), (c.done.Load()-before)*(crowdSize-1)
+		o.Elapsed, o.Messages = time.Since(begin), (c.done.Load()-before)*crowdSize
 		o.CPU = usage.since(server.cpu)
 		return o, errors.Join(err, end())
 	}()
 	sends, leaveErr := sender.leave(ctx)
 	o.Faults.add(sends)
-	for _, l := range c.listeners[1:] {
+	for _, l := range c.listeners {
 		o.Faults.add(l.sequence.until(sent))
 	}
 	return o, errors.Join(err, leaveErr)
+}
+
+// fanouts are the figures of broadcasts.
+func (r *report) fanouts() []row {
+	prepared := r.rounds(cellFanout, namePrepared, throughput)
+	return []row{r.figure(nameRabbitMQ, cellFanout, "1 → 1,000", "deliveries/s", throughput, "prepared", prepared, atLeast(3))}
 }

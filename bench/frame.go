@@ -278,34 +278,26 @@ func readID(b []byte) (n uint64, err error) {
 // template is an encoded send whose variable parts are overwritten in place.
 type template struct {
 	frame
-	payload, request, message int // their offsets; message is 0 without ids
-	run                       uint64
+	payload, request int // their offsets
+	run              uint64
 }
 
-// newTemplate encodes a send of size bytes to an address. With ids, each
-// message carries an idempotency key of its own.
-func newTemplate(to string, size int, run uint64, ids bool) (*template, error) {
+// newTemplate encodes a send of size bytes to an address.
+func newTemplate(to string, size int, run uint64) (*template, error) {
 	payload := make([]byte, max(size, stampSize))
 	for i := range payload {
 		payload[i] = byte('a' + i%26)
 	}
-	// Placeholders that occur once in the encoded form.
-	const request, message = "RRRRRRRRRRRRRRRR", "MMMMMMMMMMMMMMMM"
+	// A placeholder that occurs once in the encoded form.
+	const request = "RRRRRRRRRRRRRRRR"
 	send := &aetherv1.SendMessage{
 		TargetTopic: to, Payload: payload, MessageType: aetherv1.MessageType_MESSAGE_TYPE_CHAT, RequestId: request,
-	}
-	if ids {
-		send.MessageId = message
 	}
 	b, err := proto.Marshal(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Send{Send: send}})
 	if err != nil {
 		return nil, err
 	}
-	t := &template{frame: frame{b}, run: run, payload: index(b, payload), request: index(b, []byte(request))}
-	if ids {
-		t.message = index(b, []byte(message))
-	}
-	return t, nil
+	return &template{frame: frame{b}, run: run, payload: index(b, payload), request: index(b, []byte(request))}, nil
 }
 
 // fill writes a message's number and send time into the frame.
@@ -315,9 +307,6 @@ func (t *template) fill(number uint64, at int64) { t.fillAs(number, number, at) 
 func (t *template) fillAs(request, number uint64, at int64) {
 	stamp{t.run, number, at}.write(t.b[t.payload:])
 	writeID(t.b[t.request:], request)
-	if t.message != 0 {
-		writeID(t.b[t.message:], t.run<<40|number)
-	}
 }
 
 // appendAck encodes a cumulative acknowledgement.

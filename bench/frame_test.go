@@ -12,28 +12,26 @@ import (
 
 func TestTemplate(t *testing.T) {
 	t.Parallel()
-	for _, ids := range []bool{false, true} {
-		tmpl, err := newTemplate("ag::w::i::s", 256, 7, ids)
-		if err != nil {
+	tmpl, err := newTemplate("ag::w::i::s", 256, 7)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, number := range []uint64{1, 1<<40 - 1} {
+		tmpl.fill(number, 99)
+		var up aetherv1.UpstreamMessage
+		if err := proto.Unmarshal(tmpl.b, &up); err != nil {
 			t.Fatal(err)
 		}
-		for _, number := range []uint64{1, 1<<40 - 1} {
-			tmpl.fill(number, 99)
-			var up aetherv1.UpstreamMessage
-			if err := proto.Unmarshal(tmpl.b, &up); err != nil {
-				t.Fatal(err)
-			}
-			send := up.GetSend()
-			var s stamp
-			if err := s.read(send.GetPayload()); err != nil || s != (stamp{7, number, 99}) {
-				t.Errorf("%+v, %v", s, err)
-			}
-			if got, err := readID([]byte(send.GetRequestId())); err != nil || got != number {
-				t.Errorf("request id %q: %d, %v", send.GetRequestId(), got, err)
-			}
-			if len(send.GetPayload()) != 256 || send.GetTargetTopic() != "ag::w::i::s" || (send.GetMessageId() != "") != ids {
-				t.Errorf("got %v", send)
-			}
+		send := up.GetSend()
+		var s stamp
+		if err := s.read(send.GetPayload()); err != nil || s != (stamp{7, number, 99}) {
+			t.Errorf("%+v, %v", s, err)
+		}
+		if got, err := readID([]byte(send.GetRequestId())); err != nil || got != number {
+			t.Errorf("request id %q: %d, %v", send.GetRequestId(), got, err)
+		}
+		if len(send.GetPayload()) != 256 || send.GetTargetTopic() != "ag::w::i::s" {
+			t.Errorf("got %v", send)
 		}
 	}
 }

@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"os"
 	ossignal "os/signal"
-	"runtime/debug"
 	"slices"
 	"strings"
 	"syscall"
@@ -41,9 +40,9 @@ func (o *options) wants(chosen []string, name string) bool {
 func parseFlags(args []string) (options, error) {
 	var o options
 	set := flag.NewFlagSet("bench", flag.ContinueOnError)
-	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: 30 to 60 minutes")
+	set.BoolVar(&o.full, "full", false, "run all cells, with enough samples for a p99: about 25 minutes")
 	set.BoolVar(&o.quick, "quick", false, "run all cells, with few samples: about 6 minutes")
-	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file and its charts to the same directory")
+	set.StringVar(&o.report, "report", "", "run all cells, and write the report to this file")
 	set.IntVar(&o.rounds, "rounds", 0, "rounds per system (default 2, with -full 3, with -quick 1; at least 3 against JetStream at full size)")
 	set.DurationVar(&o.throughput, "throughput", 0, "duration of a saturated run (default 2s, with -quick 1s)")
 	set.DurationVar(&o.latency, "latency", 0, "duration of a fixed-rate run, per round (default 4s, with -full 8.5s, with -quick 2s)")
@@ -53,10 +52,10 @@ func parseFlags(args []string) (options, error) {
 	set.IntVar(&o.payload, "payload", 256, "payload size in bytes")
 	systems := set.String("systems", "", "a comma-separated subset of "+strings.Join(systemNames, ","))
 	set.IntVar(&o.waiting, "waiting", 0, "backlog of the agent that reconnects, in messages (default 100000, with -quick 20000)")
-	set.IntVar(&o.foreign, "foreign", 0, "unrelated messages in the log when first-time clients connect (default 200000, with -full 3600000)")
+	set.IntVar(&o.foreign, "foreign", 0, "unrelated messages in the log when first-time clients connect (default 200000, with -full 1000000)")
 	set.IntVar(&o.strangers, "strangers", 200, "first-time clients that connect simultaneously")
-	set.IntVar(&o.mute, "mute", 0, "sessions that do not read (default 100, with -full 500, with -quick 20)")
-	set.IntVar(&o.churn, "churn", 0, "identities that connect and disconnect (default 5000, with -full 100000, with -quick 500)")
+	set.IntVar(&o.mute, "mute", 0, "sessions that do not read (default 100, with -quick 20)")
+	set.IntVar(&o.churn, "churn", 0, "identities that connect and disconnect (default 5000, with -full 20000, with -quick 500)")
 	set.IntVar(&o.shrink, "shrink", 0, "divide the sizes of the Python, JetStream, stalled and offline cells by this; only full size has targets (default 1, with -quick 50)")
 	cells := set.String("cells", "", "a comma-separated subset of "+strings.Join(every, ",")+" (default "+strings.Join(usual, ",")+", with -full all); "+versusJetStream+" selects the six comparisons with NATS JetStream from Go, and "+fromPython+" the six from Python")
 	set.StringVar(&o.binary, "gateway", "", "a gateway binary to measure, instead of building one")
@@ -106,7 +105,7 @@ var (
 	usualSizes = options{rounds: 2, throughput: 2 * time.Second, latency: 4 * time.Second, waiting: 100_000, foreign: 200_000, mute: 100, churn: 5000, shrink: 1}
 	// A round of fullSizes at 200 messages per second is 1,700 samples: three
 	// are enough for a p99.
-	fullSizes  = options{rounds: 3, throughput: 2 * time.Second, latency: 8500 * time.Millisecond, waiting: 100_000, foreign: 3_600_000, mute: 500, churn: 100_000, shrink: 1}
+	fullSizes  = options{rounds: 3, throughput: 2 * time.Second, latency: 8500 * time.Millisecond, waiting: 100_000, foreign: 1_000_000, mute: 100, churn: 20_000, shrink: 1}
 	quickSizes = options{rounds: 1, throughput: time.Second, latency: 2 * time.Second, waiting: 20_000, foreign: 200_000, mute: 20, churn: 500, shrink: 50}
 )
 
@@ -120,14 +119,6 @@ func (o *options) fill(sizes *options) {
 	o.mute = cmp.Or(o.mute, sizes.mute)
 	o.churn = cmp.Or(o.churn, sizes.churn)
 	o.shrink = cmp.Or(o.shrink, sizes.shrink)
-}
-
-// benchFor is how long each Go benchmark runs.
-func benchFor(o options) string {
-	if o.quick {
-		return "50ms"
-	}
-	return "500ms"
 }
 
 // everything reports whether all cells are measured if none is named.
@@ -173,11 +164,7 @@ func dispatch(o options) error {
 	return bench(ctx, o)
 }
 
-// clientGC lowers the clients' CPU use. The measured servers keep their default settings.
-const clientGC = 400
-
 func bench(ctx context.Context, o options) (err error) {
-	debug.SetGCPercent(clientGC)
 	if o.profile != "" {
 		if err := os.MkdirAll(o.profile, 0o755); err != nil {
 			return err
@@ -202,17 +189,11 @@ func bench(ctx context.Context, o options) (err error) {
 		}
 	}
 	save := func() error {
+		r.Facts.Took = time.Since(r.Facts.Time)
 		if o.report == "" {
 			return nil
 		}
 		return r.write(o.report)
-	}
-	if o.everything() && len(o.cells) == 0 {
-		var failure error
-		r.Structures, failure = structures(ctx, benchFor(o), o.rounds)
-		if failure != nil {
-			r.Failed = append(r.Failed, failure.Error())
-		}
 	}
 	timed := slices.IndexFunc(cells, func(c cell) bool { return slices.Contains(memoryNames, c.Name) })
 	if timed < 0 {

@@ -19,15 +19,11 @@ func TestFlags(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range plan(full) {
-		each := 1
-		if c.Name == cellStopped {
-			each = crowdSize // a message has as many samples
-		}
-		if c.Load.Rate > 0 && c.Name != cellTwo && each*c.turns(full.rounds)*int(float64(c.Load.Rate)*c.Load.Duration.Seconds()) < enough {
+		if c.Load.Rate > 0 && c.Name != cellTwo && c.turns(full.rounds)*int(float64(c.Load.Rate)*c.Load.Duration.Seconds()) < enough {
 			t.Errorf("%s: all rounds are too short for a p99", c.Title)
 		}
 	}
-	few, err := parseFlags([]string{"-systems", "relay,gateway", "-cells", "one,default", "-rounds", "3", "-throughput", "1s"})
+	few, err := parseFlags([]string{"-systems", "relay,gateway", "-cells", "one,foreign", "-rounds", "3", "-throughput", "1s"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -170,7 +170,7 @@ func (m *mute) send(ctx context.Context, f *feeder, run, each uint64) error {
 	templates := make([]*template, m.mute)
 	for i := range templates {
 		var err error
-		templates[i], err = newTemplate(address(muteName(run, i)), m.load.Payload, run, false)
+		templates[i], err = newTemplate(address(muteName(run, i)), m.load.Payload, run)
 		if err != nil {
 			return err
 		}

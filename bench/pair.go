@@ -16,8 +16,6 @@ type load struct {
 	Payload int // bytes
 	// Window bounds a pair's sends without a receipt, and Unacked its unacknowledged deliveries.
 	Window, Unacked int
-	// IDs gives each message an idempotency key of its own.
-	IDs bool
 	// Rate is in messages per second and pair; 0 sends as fast as the window allows.
 	Rate int
 	// Warmup comes before Duration and is not counted.
@@ -78,7 +76,7 @@ func newPair(ctx context.Context, from, to target, i int, l load, run uint64, fa
 		p.receipt = make([]time.Duration, 0, n)
 	}
 	receiver := fmt.Sprintf("receiver-%d", i)
-	p.template, err = newTemplate(address(receiver), l.Payload, run, l.IDs)
+	p.template, err = newTemplate(address(receiver), l.Payload, run)
 	if err != nil {
 		return nil, err
 	}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -66,14 +65,11 @@ type result struct {
 
 // Names of the cells.
 const (
-	cellOne     = "one"
-	cellDefault = "default"
-	cellIDs     = "ids"
-	cellMany    = "many"
-	cellPaced   = "paced"
-	cellFast    = "fast"
-	cellRules   = "rules"
-	cellFanout  = "fanout"
+	cellOne    = "one"
+	cellMany   = "many"
+	cellPaced  = "paced"
+	cellFast   = "fast"
+	cellFanout = "fanout"
 	// Those below run only when they are named, or with -full.
 	cellTwo       = "two"
 	cellForeign   = "foreign"
@@ -82,18 +78,12 @@ const (
 	cellMute      = "mute"
 	cellChurn     = "churn"
 	cellKeys      = "keys"
-	cellProgress  = "progress"
 	cellGrants    = "grants"
 	cellTasks     = "tasks"
 	cellCalls     = "calls"
 	cellAnswers   = "answers"
 	cellStarts    = "starts"
 	cellConnects  = "connects"
-	cellStopped   = "stopped"
-	cellSessions  = "sessions"
-	cellAddresses = "addresses"
-	cellGateways  = "gateways"
-	cellSDK       = "sdk"
 	cellHTTP      = "http"
 	// The isolated cells.
 	cellSmall      = "small"
@@ -109,14 +99,14 @@ const (
 )
 
 // usual are the cells of a run that names none.
-var usual = []string{cellOne, cellDefault, cellIDs, cellMany, cellPaced, cellRules}
+var usual = []string{cellOne, cellMany, cellPaced}
 
 // versusNames are the cells that compare the gateway with JetStream.
 var versusNames = []string{cellSmall, cellLarge, cellDialogue, cellFleet, cellReturn, cellReturn10x}
 
 // every lists all cells.
 var every = slices.Concat(pythonNames(), versusNames, []string{cellOffline, cellOffline10x}, usual, []string{
-	cellSDK, cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStopped, cellGateways, cellSessions, cellStrangers, cellProgress, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys, cellAddresses,
+	cellFast, cellFanout, cellHTTP, cellTwo, cellForeign, cellReconnect, cellConnects, cellStrangers, cellGrants, cellTasks, cellCalls, cellAnswers, cellStarts, cellKeys,
 }, memoryNames)
 
 // memoryNames are the cells that judge only memory. They run last, because they need no idle
@@ -129,10 +119,6 @@ const fastRate = 5000
 // plan lists the cells.
 func plan(o options) []cell {
 	saturated := load{Pairs: 1, Payload: o.payload, Window: o.window, Unacked: max(o.window, 1000), Warmup: o.warmup, Duration: o.throughput}
-	standard := saturated
-	standard.Unacked = 256
-	ids := saturated
-	ids.IDs = true
 	many := saturated
 	many.Pairs = 8
 	paced := saturated
@@ -140,21 +126,15 @@ func plan(o options) []cell {
 	fast := paced
 	fast.Rate = fastRate
 	fast.Duration = max(o.latency/4, time.Second) // as many samples, in less time
-	gateways := []string{nameRabbitMQ, nameEmbedded}
-	embedded := []string{nameEmbedded}
 	cells := []cell{
-		{Name: cellOne, Title: "1 → 1, saturated", Load: saturated, Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameRaw, nameEmbedded, nameEmbeddedBatches}},
-		{Name: cellDefault, Title: "1 → 1, saturated, 256 unacknowledged", Load: standard, Systems: gateways, rounds: 1},
-		{Name: cellIDs, Title: "1 → 1, saturated, with message ids", Load: ids, Systems: gateways, rounds: 1},
-		{Name: cellMany, Title: "8 → 8, saturated", Load: many, Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameEmbedded, nameEmbeddedBatches}, Aside: []string{nameEmbeddedBatches}},
-		{Name: cellPaced, Title: fmt.Sprintf("1 → 1, %d msg/s", o.rate), Load: paced, Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameRaw, nameEmbedded}, Aside: embedded},
-		rulesCell(), sdkCell(saturated),
-		{Name: cellFast, Title: fmt.Sprintf("1 → 1, %d msg/s", fastRate), Load: fast, Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameRaw}},
+		{Name: cellOne, Title: "1 → 1, saturated", Load: saturated, Systems: []string{nameRelay, nameRabbitMQ, nameRaw, nameEmbedded}},
+		{Name: cellMany, Title: "8 → 8, saturated", Load: many, Systems: []string{nameRelay, nameRabbitMQ, nameEmbedded}},
+		{Name: cellPaced, Title: fmt.Sprintf("1 → 1, %d msg/s", o.rate), Load: paced, Systems: []string{nameRelay, nameRabbitMQ, nameRaw}},
+		{Name: cellFast, Title: fmt.Sprintf("1 → 1, %d msg/s", fastRate), Load: fast, Systems: []string{nameRelay, nameRabbitMQ, nameRaw}},
 		fanoutCell(saturated), httpCell(), twoCell(o, saturated), foreignCell(saturated),
-		reconnectCell(o, saturated), connectsCell(saturated), stoppedCell(paced), gatewaysCell(saturated), sessionsCell(o, saturated),
-		strangersCell(o, saturated), progressCell(), grantsCell(),
+		reconnectCell(o, saturated), connectsCell(saturated), strangersCell(o, saturated), grantsCell(),
 		// These leave many rows in the database, which would affect later cells.
-		tasksCell(), callsCell(), answersCell(), startsCell(), keysCell(), addressesCell(o, saturated),
+		tasksCell(), callsCell(), answersCell(), startsCell(), keysCell(),
 	}
 	// The timed isolated cells run first, while no shared server competes with them.
 	cells = slices.Concat(pythonCells(o), versusCells(o), offlineCells(o), cells, stalledCells(o), []cell{muteCell(o, saturated), churnCell(o, saturated)})
@@ -203,25 +183,12 @@ func duration(cells []cell, rounds int) time.Duration {
 func (o *outcome) brief() string {
 	text := fmt.Sprintf("%8.0f msg/s", o.perSecond())
 	switch {
-	case len(o.Curve) > 0:
-		var points []string
-		for _, p := range o.Curve {
-			points = append(points, fmt.Sprintf("%d: %.0f msg/s", p.Size, p.PerSecond))
-		}
-		return strings.Join(points, ", ")
-	case len(o.Beside) > 0:
-		return fmt.Sprintf("one way p50 %v, p99 %v; with no stalled reader %v, %v", micros(percentile(o.OneWay, 0.5)), micros(percentile(o.OneWay, 0.99)),
-			micros(percentile(o.Beside, 0.5)), micros(percentile(o.Beside, 0.99)))
-	case o.ManyRules > 0:
-		return fmt.Sprintf("%.0f ns with %d rules, %.0f ns with %d", o.FewRules, fewRules, o.ManyRules, manyRules)
 	case len(o.Tokens) > 0:
 		return fmt.Sprintf("token p50 %v, p99 %v", micros(percentile(o.Tokens, 0.5)), micros(percentile(o.Tokens, 0.99)))
 	case o.Streamed > 0:
 		return fmt.Sprintf("p50 %v, %.0f MB/s", micros(percentile(o.RoundTrips, 0.5)), o.Streamed/1e6)
 	case o.Tasks > 0:
 		return fmt.Sprintf("%.0f tasks/s", o.Tasks)
-	case o.Reports > 0:
-		return fmt.Sprintf("%.0f reports/s, %.0f broadcasts/s", o.Reports, o.Broadcasts)
 	case o.Granted > 0:
 		return fmt.Sprintf("%.0f msg/s under a grant, %.0f without", o.Granted, o.Ungranted)
 	case o.Starts > 0:
@@ -248,36 +215,4 @@ func (o *outcome) brief() string {
 		text += "  FAULTS: " + o.Faults.String()
 	}
 	return text
-}
-
-// gatewayOf is the gateway that a system's clients connect to.
-func gatewayOf(system string) string {
-	switch system {
-	case nameBatches, nameSDK:
-		return nameRabbitMQ
-	case nameEmbeddedBatches, nameEmbeddedSDK:
-		return nameEmbedded
-	}
-	return system
-}
-
-// once runs a load once, and counts the gateway's allocations.
-func (s *site) once(ctx context.Context, c cell, name string) (outcome, error) {
-	system := s.systems[name]
-	if s.gateways[gatewayOf(name)] == nil {
-		return system.run(ctx, c.Load)
-	}
-	var counts [2]uint64
-	gateway := *system.(*server)
-	gateway.measured = func(begin bool) (err error) {
-		if begin {
-			counts[0], err = s.mallocs(ctx, name)
-		} else {
-			counts[1], err = s.mallocs(ctx, name)
-		}
-		return err
-	}
-	o, err := gateway.run(ctx, c.Load)
-	o.Allocs = ratio(float64(counts[1]-counts[0]), float64(o.Messages))
-	return o, err
 }

@@ -28,7 +28,7 @@ func TestPlan(t *testing.T) {
 		{[]string{"-full", "-cells", "one"}, []string{cellOne}},
 		{[]string{"-cells", "mute,one"}, []string{cellOne, cellMute}},
 		{[]string{"-systems", "raw"}, []string{cellOne, cellPaced}},
-		{[]string{"-cells", "one,fast", "-systems", "batches"}, []string{cellOne, cellFast}},
+		{[]string{"-cells", "one,fast", "-systems", "gateway"}, []string{cellOne, cellFast}},
 	} {
 		o, err := parseFlags(c.args)
 		if err != nil {
@@ -94,7 +94,7 @@ func TestRetention(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if usual, most := retention(o), retention(full); usual < 500<<20 || most < 3_600_000*256 || most > 10<<30 {
+	if usual, most := retention(o), retention(full); usual < 500<<20 || most < 1_000_000*256 || most > 10<<30 {
 		t.Errorf("%d, and %d with -full", usual, most)
 	}
 }

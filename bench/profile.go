@@ -9,7 +9,6 @@ import (
 	"io"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -37,6 +36,9 @@ type share struct {
 	Time time.Duration
 }
 
+// profileUntil is the age of a run from which it starts no further profile.
+const profileUntil = 24 * time.Minute
+
 // explain measures the cells of missed figures once more, under a profile. The site must
 // have no servers: the keys and the long log of other cells would dominate a profile.
 func (s *site) explain(ctx context.Context, r *report, save func() error) error {
@@ -45,6 +47,9 @@ func (s *site) explain(ctx context.Context, r *report, save func() error) error 
 	}
 	s.options.profile = s.dir
 	for _, p := range wantedProfiles(r.rows()) {
+		if time.Since(r.Facts.Time) > profileUntil {
+			break
+		}
 		if err := save(); err != nil {
 			return err
 		}
@@ -79,9 +84,6 @@ func wantedProfiles(rows []row) []profile {
 
 // profiled runs a cell once, and reads the profile.
 func (s *site) profiled(ctx context.Context, r *report, p *profile) error {
-	if p.Cell == cellInside {
-		return s.profiledBenchmark(ctx, p)
-	}
 	i := slices.IndexFunc(r.Results, func(result result) bool { return result.Cell.Name == p.Cell })
 	if i < 0 {
 		return errors.New("it was not measured")
@@ -109,17 +111,6 @@ func (s *site) profiled(ctx context.Context, r *report, p *profile) error {
 		p.Heap, heapErr = pprofTop(ctx, file+".heap", "-sample_index=inuse_space", "-nodecount=8")
 	}
 	return errors.Join(gatewayErr, clientsErr, heapErr)
-}
-
-// profiledBenchmark runs a Go benchmark under a profile.
-func (s *site) profiledBenchmark(ctx context.Context, p *profile) error {
-	file := filepath.Join(s.dir, cellInside)
-	if _, err := suiteOf(p.System).run(ctx, "1s", "-o", file+".test", "-cpuprofile", file+".cpu"); err != nil {
-		return err
-	}
-	out, err := pprofTop(ctx, file+".cpu", "-unit=us")
-	p.read(out)
-	return err
 }
 
 // pprofTop returns the functions of a profile, the most expensive first.
@@ -217,7 +208,7 @@ func (r *report) explained(b *strings.Builder) {
 	if len(r.Profiles) == 0 {
 		return
 	}
-	b.WriteString("\n## Profiles of the missed targets\n\nEach cell with a missed target ran once more under a profiler. The tables group the CPU time of functions by component. They do not show waits.\n")
+	b.WriteString("\n## Profiles of the missed targets\n\nEach cell with a missed target ran once more under a profiler, while the run's time allowed. The tables group the CPU time of functions by component. They do not show waits.\n")
 	for _, p := range r.Profiles {
 		fmt.Fprintf(b, "\n### `%s`, %s\n\nMissed: %s.\n\n", p.Cell, p.System, strings.Join(p.Rows, "; "))
 		if p.Messages > 0 {

@@ -42,11 +42,11 @@ func TestWantedProfiles(t *testing.T) {
 		return row{Measure: measure, Cell: cell, System: system, Base: 1, Ratio: 0.5, Target: atLeast(1)}
 	}
 	got := wantedProfiles([]row{
-		slow(cellOne, nameRabbitMQ, "a"), slow(cellOne, nameBatches, "b"), slow(cellOne, nameRabbitMQ, "c"),
+		slow(cellOne, nameRabbitMQ, "a"), slow(cellOne, nameRelay, "b"), slow(cellOne, nameRabbitMQ, "c"),
 		slow("", "", "none to run"), slow(cellOne, nameEmbedded, "another gateway"),
 		{Cell: cellMany, System: nameRabbitMQ, Base: 1, Ratio: 2, Target: atLeast(1)},
 	})
-	if len(got) != 3 || !slices.Equal(got[0].Rows, []string{"a", "c"}) || got[1].System != nameBatches || got[2].System != nameEmbedded {
+	if len(got) != 3 || !slices.Equal(got[0].Rows, []string{"a", "c"}) || got[1].System != nameRelay || got[2].System != nameEmbedded {
 		t.Errorf("%+v", got)
 	}
 }

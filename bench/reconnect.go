@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/rabbitmq/rabbitmq-stream-go-client/pkg/amqp"
@@ -16,7 +15,7 @@ import (
 func reconnectCell(o options, l load) cell {
 	return cell{
 		Name: cellReconnect, Title: fmt.Sprintf("backlog of %d messages", o.waiting), Load: l, rounds: 2,
-		Systems: []string{nameRaw, nameRabbitMQ, nameBatches, nameEmbedded, nameEmbeddedBatches}, takes: 4 * time.Second,
+		Systems: []string{nameRaw, nameRabbitMQ, nameEmbedded}, takes: 4 * time.Second,
 		open: func(_ context.Context, s *site, c cell, _ int) (stage, error) {
 			return &reconnect{s, c.Load, uint64(o.waiting)}, nil
 		},
@@ -55,7 +54,7 @@ func (r *reconnect) comeBack(ctx context.Context, system string) (outcome, error
 	server := r.site.systems[system].(*server)
 	t := server.target
 	run := runs.Add(1)
-	tmpl, err := newTemplate(address(name), r.load.Payload, run, false)
+	tmpl, err := newTemplate(address(name), r.load.Payload, run)
 	if err != nil {
 		return outcome{}, err
 	}
@@ -227,22 +226,14 @@ func lastAfter(p float64) func(*outcome) float64 {
 
 // returns lists the figures of a returning agent.
 func (r *report) returns() []row {
-	raw := r.rounds(cellReconnect, nameRaw, throughput)
-	reader := r.rounds(cellReconnect, nameRaw, perMessage("clients"))
-	first := r.rounds(cellReconnect, nameRaw, firstAfter(1))
-	of := func(measure, unit string, of func(*outcome) float64, base []float64, target goal) []row {
-		return slices.Concat(
-			r.both(gateways, cellReconnect, "gateway, "+measure, unit, of, "raw", base, same(target)),
-			r.both(embeddeds, cellReconnect, "embedded, "+measure, unit, of, "raw", base, [2]goal{}))
+	raw, first := r.rounds(cellReconnect, nameRaw, throughput), r.rounds(cellReconnect, nameRaw, firstAfter(1))
+	return []row{
+		r.figure(nameRabbitMQ, cellReconnect, "backlog drain", "msg/s", throughput, "raw", raw, atLeast(floorReconnect)),
+		r.passes(cellReconnect, "  log scans"),
+		r.figure(nameEmbedded, cellReconnect, "backlog drain", "msg/s", throughput, "raw", raw, goal{}),
+		r.figure(nameRabbitMQ, cellReconnect, "first backlog message", "ms", firstAfter(1), "raw", first, goal{}),
+		r.figure(nameEmbedded, cellReconnect, "first backlog message", "ms", firstAfter(1), "raw", first, goal{}),
 	}
-	return slices.Concat(
-		[]row{compare("raw, backlog drain", "msg/s", raw, "", nil)},
-		of("backlog drain", "msg/s", throughput, raw, atLeast(floorReconnect)),
-		[]row{r.passes(cellReconnect, "  log scans"), compare("CPU per backlog message: reader with raw", "µs", reader, "", nil)},
-		of("CPU per backlog message", "µs", perMessage("server"), reader, goal{}),
-		[]row{compare("raw, first backlog message", "ms", first, "", nil)},
-		of("first backlog message", "ms", firstAfter(1), first, goal{}),
-	)
 }
 
 // floorReconnect is the target for draining a backlog, as a multiple of raw's rate.

@@ -27,7 +27,7 @@ func TestRelayBroadcast(t *testing.T) {
 		defer p.cut()
 		peers = append(peers, p)
 	}
-	message, err := newTemplate("ga::"+workspace, 64, 7, false)
+	message, err := newTemplate("ga::"+workspace, 64, 7)
 	if err != nil {
 		t.Fatal(err)
 	}

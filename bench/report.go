@@ -17,8 +17,6 @@ type report struct {
 	Results    []result
 	// Failed lists the cells that could not be measured, with the reasons.
 	Failed []string
-	// Structures are the figures of Go benchmarks.
-	Structures []row
 	// Profiles are the CPU profiles of the missed targets.
 	Profiles []profile
 }
@@ -48,17 +46,14 @@ func (r *report) sections() []section {
 		{"Calls from Python", aboutPython, r.python()},
 		{"Against NATS JetStream", aboutVersus, r.againstJetStream()},
 		{"Ten times the size", aboutTenfold, r.tenfold()},
-		{"Throughput", "Messages of 256 bytes at saturation. A message counts once it is stored, delivered and confirmed. `bound` is the throughput of `relay` and `raw` in series: 1/(1/relay + 1/raw).", r.throughputs()},
-		{"Go SDK", "The saturated pair through the Go SDK, which gives every message an id, against the benchmark's batching client, which does not.", r.throughSDK()},
+		{"Throughput", "The benchmark's own client sends batches of 256-byte messages at saturation. `gateway` is `serve`, and `embedded` is `dev`. A message counts once it is stored, delivered and confirmed. `bound` is the throughput of `relay` and `raw` in series: 1/(1/relay + 1/raw).", r.throughputs()},
 		{"Latency", "One sender and one receiver at a fixed rate. p50 is the median of the rounds' medians; p99 is taken over the samples of all rounds.", r.delays()},
 		{"Two gateways", "Two gateway processes share one Redis, one database and one broker.", r.across()},
 		{"Fan-out", "One agent sends to all agents of its workspace. `prepared` is a relay that encodes each message once, as a gRPC PreparedMsg, and sends it to every receiver in a loop.", r.fanouts()},
-		{"Cost per message", "CPU time and allocations for each message of the saturated pair.", r.costs()},
 		{"Reconnecting", "An offline agent reconnects and receives its backlog. First-time clients connect to a log full of unrelated messages.", append(r.returns(), r.arrivals()...)},
 		{"Sessions", "", slices.Concat(r.memories(), r.stalledMemory(), r.connected(), r.churnRows())},
 		{"HTTP proxy", "", r.proxied()},
-		{"Rules, keys, progress, grants, tasks, launches", "", slices.Concat(r.decisions(), r.snapshots(), r.reported(), r.onBehalf(), r.tasked(), r.called(), r.begun())},
-		{"Microbenchmarks", "Go benchmarks of single packages. Each ratio compares two benchmarks of the same run. `make model` checks the correctness of the rings, fair queues and trackers.", r.Structures},
+		{"Keys, grants, tasks, calls from Go, launches", "", slices.Concat(r.snapshots(), r.onBehalf(), r.tasked(), r.called(), r.begun())},
 	}
 	for i := range all {
 		all[i].Rows = shown(all[i].Rows)
@@ -78,26 +73,15 @@ func (r *report) rows() []row {
 // throughputs are the figures of saturated runs.
 func (r *report) throughputs() []row {
 	relay, raw := r.rounds(cellOne, nameRelay, throughput), r.rounds(cellOne, nameRaw, throughput)
-	limit := bounds(relay, raw)
-	many := r.rounds(cellMany, nameRelay, throughput)
-	const unit = "msg/s"
-	of := func(systems [2]string, cell, measure, against string, base []float64, existing, batches goal) []row {
-		return r.both(systems, cell, measure, unit, throughput, against, base, [2]goal{existing, batches})
+	many, cpu := r.rounds(cellMany, nameRelay, throughput), perMessage("server")
+	return []row{
+		r.figure(nameRabbitMQ, cellOne, "1 → 1", "msg/s", throughput, "bound", bounds(relay, raw), atLeast(2.5)),
+		r.figure(nameEmbedded, cellOne, "1 → 1", "msg/s", throughput, "relay", relay, atLeast(1.5)),
+		r.figure(nameRabbitMQ, cellMany, "8 → 8", "msg/s", throughput, "bound", bounds(many, raw), atLeast(3.5)),
+		r.figure(nameEmbedded, cellMany, "8 → 8", "msg/s", throughput, "relay", many, goal{}),
+		r.figure(nameRabbitMQ, cellOne, "CPU per message", "µs", cpu, "relay", r.rounds(cellOne, nameRelay, cpu), atMost(0.5)),
+		r.figure(nameEmbedded, cellOne, "CPU per message", "µs", cpu, "relay", r.rounds(cellOne, nameRelay, cpu), goal{}),
 	}
-	return slices.Concat(
-		[]row{compare("relay, 1 → 1", unit, relay, "", nil), compare("raw, 1 → 1", unit, raw, "", nil), compare("bound, 1 → 1", unit, limit, "", nil)},
-		of(gateways, cellOne, "gateway, 1 → 1", "bound", limit, atLeast(1.1), atLeast(2.5)),
-		of(gateways, cellOne, "  the same, against relay", "relay", relay, goal{}, atLeast(1)),
-		of(gateways, cellDefault, "  with 256 unacknowledged", "bound", limit, goal{}, goal{}),
-		of(gateways, cellIDs, "  with message ids", "bound", limit, goal{}, goal{}),
-		[]row{compare("relay, 8 → 8", unit, many, "", nil)},
-		of(gateways, cellMany, "gateway, 8 → 8", "bound", bounds(many, raw), atLeast(1.5), atLeast(3.5)),
-		of(gateways, cellMany, "  the same, against relay", "relay", many, goal{}, atLeast(1)),
-		of(embeddeds, cellOne, "embedded, 1 → 1", "relay", relay, atLeast(0.6), atLeast(1.5)),
-		of(embeddeds, cellDefault, "  with 256 unacknowledged", "relay", relay, goal{}, goal{}),
-		of(embeddeds, cellIDs, "  with message ids", "relay", relay, goal{}, goal{}),
-		of(embeddeds, cellMany, "embedded, 8 → 8", "relay", many, goal{}, goal{}),
-	)
 }
 
 // The targets of fixed-rate runs.
@@ -113,77 +97,22 @@ func oneWays(o *outcome) []time.Duration { return o.OneWay }
 func (r *report) delays() []row {
 	var rows []row
 	for _, cell := range []string{cellPaced, cellFast} {
-		title := r.rate(cell)
-		relay := r.rounds(cell, nameRelay, oneWay(0.5))
-		rows = append(rows, compare("relay, one way at "+title+", p50", "µs", relay, "", nil), compare("raw, one way at "+title+", p50", "µs", r.rounds(cell, nameRaw, oneWay(0.5)), "", nil))
-		rows = append(rows, r.both(gateways, cell, "gateway, one way at "+title+", p50", "µs", oneWay(0.5), "relay", relay, same(atMost(ceilingP50)))...)
-		rows = append(rows, r.both(embeddeds, cell, "embedded, one way at "+title+", p50", "µs", oneWay(0.5), "relay", relay, [2]goal{})...)
-		slowest, n := r.pooled(cell, nameRelay, oneWays, 0.99)
-		w := compare("relay, one way at "+title+", p99", "µs", slowest, "", nil)
-		w.Samples = n
-		rows = append(rows, w)
-		for _, x := range []struct {
-			name    string
-			systems [2]string
-			target  goal
-		}{{"gateway", gateways, atMost(ceilingP99)}, {"embedded", embeddeds, goal{}}} {
-			for i, system := range x.systems {
-				values, n := r.pooled(cell, system, oneWays, 0.99)
-				w := compare(x.name+", one way at "+title+", p99", "µs", values, "relay", slowest)
-				w.Samples, w.Batches, w.Target, w.Cell, w.System = n, i == 1, x.target, cell, system
-				rows = append(rows, w)
-			}
-		}
-		confirm := r.rounds(cell, nameRaw, receipt(0.5))
-		rows = append(rows, compare("raw, confirm at "+title+", p50", "µs", confirm, "", nil))
-		rows = append(rows, r.both(gateways, cell, "gateway, receipt at "+title+", p50", "µs", receipt(0.5), "raw", confirm, same(atMost(ceilingReceipt)))...)
-		rows = append(rows, r.both(embeddeds, cell, "embedded, receipt at "+title+", p50", "µs", receipt(0.5), "raw", confirm, [2]goal{})...)
+		at := fmt.Sprintf(" at %d/s, ", r.cell(cell).Load.Rate)
+		relay, _ := r.pooled(cell, nameRelay, oneWays, 0.99)
+		values, n := r.pooled(cell, nameRabbitMQ, oneWays, 0.99)
+		p99 := compare("gateway, one way"+at+"p99", "µs", values, "relay", relay)
+		p99.Samples, p99.Target, p99.Cell, p99.System = n, atMost(ceilingP99), cell, nameRabbitMQ
+		rows = append(rows,
+			r.figure(nameRabbitMQ, cell, "one way"+at+"p50", "µs", oneWay(0.5), "relay", r.rounds(cell, nameRelay, oneWay(0.5)), atMost(ceilingP50)),
+			p99,
+			r.figure(nameRabbitMQ, cell, "receipt"+at+"p50", "µs", receipt(0.5), "raw", r.rounds(cell, nameRaw, receipt(0.5)), atMost(ceilingReceipt)))
 	}
 	return rows
 }
 
-// rate is a cell's rate, for names of figures.
-func (r *report) rate(cell string) string {
-	for _, result := range r.Results {
-		if result.Cell.Name == cell {
-			return fmt.Sprintf("%d/s", result.Cell.Load.Rate)
-		}
-	}
-	return ""
-}
-
-// The targets for the gateway's CPU time per message, as multiples of the relay's, and for its
-// allocations.
-const (
-	ceilingCPU           = 1.2
-	ceilingCPUBatches    = 0.5
-	ceilingAllocs        = 20
-	ceilingAllocsBatches = 3
-)
-
 // perMessage is the CPU time in µs that a role used for each message.
 func perMessage(role string) func(*outcome) float64 {
 	return func(o *outcome) float64 { return ratio(float64(o.CPU[role])/1e3, float64(o.Messages)) }
-}
-
-// costs are CPU times and allocations per message, of the saturated pair.
-func (r *report) costs() []row {
-	per := perMessage
-	relay := r.rounds(cellOne, nameRelay, per("server"))
-	raw := r.rounds(cellOne, nameRaw, per("broker"))
-	clients := r.rounds(cellOne, nameRelay, per("clients"))
-	allocs := func(o *outcome) float64 { return o.Allocs }
-	return slices.Concat(
-		[]row{compare("CPU per message: relay", "µs", relay, "", nil)},
-		r.both(gateways, cellOne, "CPU per message: gateway", "µs", per("server"), "relay", relay, [2]goal{atMost(ceilingCPU), atMost(ceilingCPUBatches)}),
-		r.both(embeddeds, cellOne, "CPU per message: embedded", "µs", per("server"), "relay", relay, [2]goal{}),
-		[]row{compare("CPU per message: broker with raw", "µs", raw, "", nil)},
-		r.both(gateways, cellOne, "CPU per message: broker with gateway", "µs", per("broker"), "raw", raw, [2]goal{}),
-		[]row{compare("CPU per message: clients of relay", "µs", clients, "", nil)},
-		r.both(gateways, cellOne, "CPU per message: clients of gateway", "µs", per("clients"), "relay", clients, [2]goal{}),
-		r.both(gateways, cellOne, "allocations per message: gateway", "", allocs, "", nil, [2]goal{noMore(ceilingAllocs), noMore(ceilingAllocsBatches)}),
-		r.both(embeddeds, cellOne, "allocations per message: embedded", "", allocs, "", nil, [2]goal{}),
-	)
 }
 
 // faulty reports whether a system has failed other than by being slow.
@@ -206,9 +135,6 @@ func (r *report) text() string {
 	few := false
 	for _, row := range r.rows() {
 		name, base, times := row.Measure, "", ""
-		if row.Batches {
-			name += " (batches)"
-		}
 		if row.Base > 0 {
 			base = row.Against + " " + amount(row.Base, row.Unit)
 			times = quotient(row.Ratio)

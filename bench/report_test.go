@@ -117,16 +117,13 @@ func TestRows(t *testing.T) {
 	t.Parallel()
 	r := sample()
 	expectRows(t, &r, []wantedRow{
-		{"relay, 1 → 1", 100_000, 0, 0, ""},
-		{"bound, 1 → 1", 50_000, 0, 0, ""},
 		// The rounds' own ratios are 0.8, 0.8 and 0.2. A round that is slow for all systems does
 		// not count against the gateway.
 		{"gateway, 1 → 1", 20_000, 50_000, 0.8, missed},
 		{"gateway, one way at 200/s, p50", 160, 100, 1.6, missed},
 		{"gateway, one way at 200/s, p99", 1600, 1000, 1.6, missed},
 		{"gateway, receipt at 200/s, p50", 600, 400, 1.5, met},
-		{"CPU per message: relay", 5, 0, 0, ""},
-		{"CPU per message: gateway", 25, 5, 2.5, missed},
+		{"gateway, CPU per message", 25, 5, 2.5, missed},
 	})
 	if w := find(t, &r, "gateway, one way at 200/s, p99"); w.Samples != 3 {
 		t.Errorf("%d samples", w.Samples)
@@ -162,7 +159,7 @@ func TestText(t *testing.T) {
 	t.Parallel()
 	r := sample()
 	text := r.text()
-	for _, want := range []string{"gateway, 1 → 1", "≥ 1.10  MISSED", "bound 50 k msg/s", "≤ 1.20  MISSED", "p99 *", "too few for a p99", "none lost"} {
+	for _, want := range []string{"gateway, 1 → 1", "≥ 2.50  MISSED", "bound 50 k msg/s", "≤ 1.20  MISSED", "p99 *", "too few for a p99", "none lost"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("missing %q in\n%s", want, text)
 		}

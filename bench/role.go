@@ -20,7 +20,9 @@ const roleRelay = "relay"
 
 // takeRole is a child's main: it serves until SIGTERM.
 func takeRole(role string) error {
-	serve := map[string]func(context.Context, net.Listener) error{roleRelay: serveRelay, roleOrigin: serveOrigin, roleProxy: serveProxy}[role]
+	serve := map[string]func(context.Context, net.Listener) error{
+		roleRelay: serveRelay, roleOrigin: serveOrigin, roleProxy: serveProxy, roleLimit: serveLimit,
+	}[role]
 	if serve == nil {
 		return fmt.Errorf("there is no role %q", role)
 	}
@@ -33,8 +35,9 @@ func takeRole(role string) error {
 	return serve(ctx, l)
 }
 
-func serveRelay(ctx context.Context, l net.Listener) error {
-	s := newRelay()
+func serveRelay(ctx context.Context, l net.Listener) error { return serveGRPC(ctx, l, newRelay()) }
+
+func serveGRPC(ctx context.Context, l net.Listener, s *grpc.Server) error {
 	stopped := context.AfterFunc(ctx, s.Stop)
 	defer stopped()
 	fmt.Printf("ready grpc=%s\n", l.Addr())

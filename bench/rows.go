@@ -16,9 +16,6 @@ type section struct {
 // round's own ratio, so that a temporary slowdown of the machine affects both sides.
 type row struct {
 	Measure string
-	// Batches reports that the clients negotiate batches. The same measure may have another row
-	// without them.
-	Batches bool
 	Value   float64
 	Unit    string
 	Against string // the baseline
@@ -140,25 +137,12 @@ func (r *report) pooled(cell, system string, of func(*outcome) []time.Duration, 
 	return []float64{float64(percentile(samples, p)) / 1e3}, len(samples)
 }
 
-// gateways names the two measured systems: without and with batches.
-var gateways = [2]string{nameRabbitMQ, nameBatches}
-
-// embeddeds names the same two for the embedded mode.
-var embeddeds = [2]string{nameEmbedded, nameEmbeddedBatches}
-
-// both makes the rows of a measure, of clients without and with batches.
-func (r *report) both(systems [2]string, cell, measure, unit string, of func(*outcome) float64, against string, base []float64, targets [2]goal) []row {
-	var rows []row
-	for i, system := range systems {
-		w := compare(measure, unit, r.rounds(cell, system, of), against, base)
-		w.Batches, w.Target, w.Cell, w.System = i == 1, targets[i], cell, system
-		rows = append(rows, w)
-	}
-	return rows
+// figure makes the row of one system in a cell.
+func (r *report) figure(system, cell, measure, unit string, of func(*outcome) float64, against string, base []float64, target goal) row {
+	w := compare(system+", "+measure, unit, r.rounds(cell, system, of), against, base)
+	w.Target, w.Cell, w.System = target, cell, system
+	return w
 }
-
-// same returns a target twice.
-func same(t goal) [2]goal { return [2]goal{t, t} }
 
 // shown removes the rows that were not measured.
 func shown(rows []row) []row {

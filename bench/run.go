@@ -5,9 +5,14 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"runtime/debug"
 	"slices"
 	"time"
 )
+
+// clientGC lowers the CPU use of the benchmark's own client. In the isolated cells, the SDKs run
+// with Go's default, as in a user's program.
+const clientGC = 400
 
 // cellLimit returns the time after which a cell counts as hung.
 func cellLimit(c cell, rounds int) time.Duration {
@@ -29,6 +34,9 @@ func (s *site) attempt(ctx context.Context, c cell, rounds int, log io.Writer) (
 			s.broker.close()
 		}
 	}()
+	if !c.Isolated {
+		defer debug.SetGCPercent(debug.SetGCPercent(clientGC))
+	}
 	if err := s.prepare(ctx, c); err != nil {
 		return result{Cell: c}, err
 	}
@@ -66,7 +74,7 @@ func (s *site) measureAll(ctx context.Context, cells []cell, r *report, log io.W
 func (s *site) measure(ctx context.Context, c cell, rounds int, log io.Writer) (r result, err error) {
 	r = result{Cell: c, Rounds: map[string][]outcome{}}
 	rounds = c.turns(rounds)
-	once := func(name string, _ int) (outcome, error) { return s.once(ctx, c, name) }
+	once := func(name string, _ int) (outcome, error) { return s.systems[name].run(ctx, c.Load) }
 	if c.open != nil {
 		st, openErr := c.open(ctx, s, c, rounds)
 		if openErr != nil {

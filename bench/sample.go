@@ -22,7 +22,7 @@ func (s *site) profiling(ctx context.Context, system string, c cell, turn func()
 	switch c.Name {
 	case cellReconnect, cellFanout: // these measure their own, without the setup
 		return turn()
-	case cellMute, cellChurn, cellSessions: // restart the gateway
+	case cellMute, cellChurn: // restart the gateway
 		return turn()
 	}
 	end, err := s.beginProfile(ctx, system, c.Name)
@@ -36,7 +36,7 @@ func (s *site) profiling(ctx context.Context, system string, c cell, turn func()
 // beginProfile begins a CPU profile of the gateway of a system and of its clients in a cell, if one
 // is wanted, and returns a function that ends it and writes its files.
 func (s *site) beginProfile(ctx context.Context, system, cell string) (end func() error, err error) {
-	if s.options.profile == "" || s.gateways[gatewayOf(system)] == nil {
+	if s.options.profile == "" || s.gateways[system] == nil {
 		return func() error { return nil }, nil
 	}
 	stop, err := sampleCPU(ctx, s.opsOf(system))

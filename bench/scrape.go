@@ -25,17 +25,6 @@ func (s *site) passes(ctx context.Context, system string) (uint64, bool) {
 	return uint64(v), err == nil
 }
 
-// mallocs returns how many allocations the gateway of a system has made.
-func (s *site) mallocs(ctx context.Context, system string) (uint64, error) {
-	name := gatewayOf(system)
-	text, ok := s.scrape(ctx, name)
-	if !ok {
-		return 0, fmt.Errorf("%s does not serve metrics", name)
-	}
-	n, err := metric(text, "go_memstats_mallocs_total")
-	return uint64(n), err
-}
-
 // scrape returns a gateway's metrics, if it can be asked.
 func (s *site) scrape(ctx context.Context, system string) ([]byte, bool) {
 	return s.get(ctx, system, "/metrics")
@@ -43,7 +32,7 @@ func (s *site) scrape(ctx context.Context, system string) ([]byte, bool) {
 
 // opsOf returns the ops port of a system's gateway, or "".
 func (s *site) opsOf(system string) string {
-	c := s.gateways[gatewayOf(system)]
+	c := s.gateways[system]
 	if c == nil {
 		return ""
 	}

@@ -34,10 +34,7 @@ type services struct {
 func startServices(b *broker) (*services, error) {
 	s := new(services)
 	err := caught(func() {
-		if b.node == nil {
-			b.node = testservices.NewBroker(&b.host)
-		}
-		s.broker, s.streams = b.node, b.node.VirtualHost(&s.host)
+		s.addStreams(b)
 		s.database = testservices.NewPostgres(&s.host)
 		s.redis = testservices.Redis(&s.host)
 	})
@@ -46,6 +43,14 @@ func startServices(b *broker) (*services, error) {
 		return nil, err
 	}
 	return s, nil
+}
+
+// addStreams creates the virtual host. It must run under [caught].
+func (s *services) addStreams(b *broker) {
+	if b.node == nil {
+		b.node = testservices.NewBroker(&b.host)
+	}
+	s.broker, s.streams = b.node, b.node.VirtualHost(&s.host)
 }
 
 // caught runs f, and returns the failure that f reports to a host.

@@ -17,14 +17,8 @@ const (
 	nameRaw      = "raw"
 	nameRabbitMQ = "gateway"
 	nameEmbedded = "embedded"
-	// The same gateways, with clients that ask for batches.
-	nameBatches         = "batches"
-	nameEmbeddedBatches = "embedded-batches"
 	// namePrepared is a relay that encodes a message once for all its receivers.
 	namePrepared = "prepared"
-	// The same gateways, through the Go SDK.
-	nameSDK         = "sdk"
-	nameEmbeddedSDK = "embedded-sdk"
 	// NATS JetStream with its defaults, and with sync on every write.
 	nameJetStream     = "jetstream"
 	nameJetStreamSync = "jetstream-sync"
@@ -32,13 +26,10 @@ const (
 
 // systemNames are all systems.
 var systemNames = []string{
-	nameRelay, nameRaw, nameRabbitMQ, nameBatches, nameSDK, nameEmbedded, nameEmbeddedBatches, nameEmbeddedSDK,
+	nameRelay, nameRaw, nameRabbitMQ, nameEmbedded, nameRelayStream, nameRelaySQLite,
 	namePrepared, nameJetStream, nameJetStreamSync, nameRiver, nameLimit, nameDBOS,
 	nameReverseProxy, nameHTTPJoin, nameHTTPTwo, nameHTTPTwoJoin,
 }
-
-// batchedNames are the systems of clients with batches, by gateway.
-var batchedNames = map[string]string{nameRabbitMQ: nameBatches, nameEmbedded: nameEmbeddedBatches}
 
 // site is all that a run of this program has started.
 type site struct {
@@ -171,12 +162,10 @@ func (s *site) gateway(ctx context.Context, name string, environ ...string) erro
 		return err
 	}
 	s.gateways[name] = c
-	with := &server{
-		title: name, target: target{addr: c.addr, token: s.token, codec: newCodec()},
+	s.systems[name] = &server{
+		title: name, target: target{addr: c.addr, token: s.token, codec: newCodec(), batch: true},
 		cpu: append([]process{{"server", func() int { return c.pid }}, clients}, how.cpu...),
 	}
-	s.systems[name] = with
-	s.systems[batchedNames[name]] = batching(batchedNames[name], with)
 	return nil
 }
 

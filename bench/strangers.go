@@ -107,13 +107,13 @@ func (st *strangers) fill(ctx context.Context, foreign uint64, rounds int) error
 	}
 	own := make([]*template, len(names))
 	for i := range away {
-		away[i], err = newTemplate(address(fmt.Sprintf("away-%d-%d", st.run1, i)), st.load.Payload, st.run1, false)
+		away[i], err = newTemplate(address(fmt.Sprintf("away-%d-%d", st.run1, i)), st.load.Payload, st.run1)
 		if err != nil {
 			return err
 		}
 	}
 	for i := range own {
-		own[i], err = newTemplate(address(names[i]), st.load.Payload, st.run1, false)
+		own[i], err = newTemplate(address(names[i]), st.load.Payload, st.run1)
 		if err != nil {
 			return err
 		}

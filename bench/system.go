@@ -30,20 +30,14 @@ type outcome struct {
 	Grown float64
 	// OneWay and Receipt are the delays of a run at a rate.
 	OneWay, Receipt []time.Duration
-	// Beside are the same of a run in which something else is as it should be.
-	Beside []time.Duration
 	// Back are the times to the first message of agents that had connected before the unrelated
 	// messages.
 	Back []time.Duration
-	// Curve holds the results of a run at growing sizes.
-	Curve []point
 	// Overslept counts sends of a run at a rate that went more than 5 ms too
 	// late, because the machine was busy.
 	Overslept uint64
 	// CPU is each process's CPU time during Elapsed.
 	CPU map[string]time.Duration
-	// Allocs is how many allocations the gateway made per message.
-	Allocs float64
 
 	// First and Last are how long clients waited, from the start of their
 	// connect, for the first and the last of the messages that were there
@@ -59,13 +53,9 @@ type outcome struct {
 	Before, After footprint
 	// Repeated counts the connects that the gateway throttled.
 	Repeated float64
-	// FewRules and ManyRules are the time of a decision, in nanoseconds.
-	FewRules, ManyRules float64
 	// RoundTrips are the times of small HTTP calls, and Streamed is the bytes per second of downloads.
 	RoundTrips []time.Duration
 	Streamed   float64
-	// Reports and Broadcasts are rates per second.
-	Reports, Broadcasts float64
 	// Granted and Ungranted messages were stored in a second, under a grant and not.
 	Granted, Ungranted float64
 	// Tasks were created, assigned, run and completed in a second.
@@ -90,9 +80,8 @@ func (o *outcome) perSecond() float64 {
 type server struct {
 	title string
 	target
-	senders  *target   // where senders connect, if that is another server
-	cpu      []process // the processes whose CPU time counts
-	measured func(begin bool) error
+	senders *target   // where senders connect, if that is another server
+	cpu     []process // the processes whose CPU time counts
 }
 
 // process is one whose CPU time is reported.
@@ -202,11 +191,6 @@ func (s *server) count(l load, pairs []*pair, wait func(time.Duration) error) (o
 			return outcome{}, err
 		}
 	}
-	if s.measured != nil {
-		if err := s.measured(true); err != nil {
-			return outcome{}, err
-		}
-	}
 	for _, p := range pairs {
 		p.measure.Store(true)
 	}
@@ -219,9 +203,6 @@ func (s *server) count(l load, pairs []*pair, wait func(time.Duration) error) (o
 	o.CPU = usage.since(s.cpu)
 	for _, p := range pairs {
 		p.measure.Store(false)
-	}
-	if s.measured != nil {
-		err = errors.Join(err, s.measured(false))
 	}
 	if err != nil {
 		return outcome{}, err

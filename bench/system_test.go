@@ -57,7 +57,7 @@ func TestThroughput(t *testing.T) {
 func TestLatency(t *testing.T) {
 	t.Parallel()
 	s := startRelay(t)
-	l := load{Pairs: 1, Payload: 256, Window: 100, Unacked: 100, IDs: true, Rate: 500, Warmup: 20 * time.Millisecond, Duration: time.Second}
+	l := load{Pairs: 1, Payload: 256, Window: 100, Unacked: 100, Rate: 500, Warmup: 20 * time.Millisecond, Duration: time.Second}
 	o, err := s.run(t.Context(), l)
 	if err != nil {
 		t.Fatal(err)
@@ -83,12 +83,10 @@ func TestServerGone(t *testing.T) {
 	served := make(chan error, 1)
 	go func() { served <- s.Serve(l) }()
 	system := &server{title: "relay", target: target{addr: l.Addr().String(), codec: newCodec()}}
-	system.measured = func(begin bool) error {
-		if begin {
-			s.Stop()
-		}
-		return nil
-	}
+	system.cpu = []process{{"server", func() int { // called when the measurement begins
+		s.Stop()
+		return 0
+	}}}
 	_, err = system.run(t.Context(), load{Pairs: 2, Payload: 64, Window: 10, Unacked: 10, Warmup: 10 * time.Millisecond, Duration: time.Minute})
 	if err == nil {
 		t.Error("no error")

@@ -45,7 +45,7 @@ func offlineCells(o options) []cell {
 func stalledCell(name string, readers int) cell {
 	c := cell{
 		Name: name, Title: fmt.Sprintf("%d stalled readers, 3 MiB each in 32 KiB messages", readers),
-		Systems: []string{nameEmbedded}, takes: 3*time.Second + time.Duration(readers)*40*time.Millisecond,
+		Systems: []string{nameEmbedded}, rounds: 1, takes: 3*time.Second + time.Duration(readers)*40*time.Millisecond,
 	}
 	return isolated(c, func(ctx context.Context, d *deployment) (outcome, error) {
 		m := &mute{mute: readers, bytes: stalledBytes, load: load{Payload: stalledPayload, Window: inFlight, Unacked: 256}}

@@ -14,7 +14,7 @@ func twoCell(o options, l load) cell {
 	l.Rate, l.Duration = o.rate, o.latency/3 // enough for a median
 	return cell{
 		Name: cellTwo, Title: fmt.Sprintf("1 → 1 across two gateways, %d msg/s", o.rate), Load: l, rounds: 2,
-		Systems: []string{nameRelay, nameRabbitMQ, nameBatches, nameRaw}, setup: secondStart, takes: l.Warmup + l.Duration + betweenRuns,
+		Systems: []string{nameRelay, nameRabbitMQ, nameRaw}, setup: secondStart, takes: l.Warmup + l.Duration + betweenRuns,
 		open: func(ctx context.Context, s *site, c cell, _ int) (stage, error) { return openTwo(ctx, s, c.Load, true) },
 	}
 }
@@ -25,7 +25,7 @@ func foreignCell(l load) cell {
 	l.Duration *= 2 // the kernel counts CPU time in ticks
 	return cell{
 		Name: cellForeign, Title: "1 → 1, saturated, beside a second gateway", Load: l,
-		Systems: []string{nameRelay, nameRabbitMQ}, rounds: 2, setup: secondStart, takes: l.Warmup + l.Duration + betweenRuns,
+		Systems: []string{nameRabbitMQ}, rounds: 2, setup: secondStart, takes: l.Warmup + l.Duration + betweenRuns,
 		open: func(ctx context.Context, s *site, c cell, _ int) (stage, error) {
 			return openTwo(ctx, s, c.Load, false)
 		},
@@ -60,7 +60,7 @@ func (t *two) close() error {
 }
 
 func (t *two) run(ctx context.Context, system string, _ int) (outcome, error) {
-	if gatewayOf(system) != nameRabbitMQ {
+	if system != nameRabbitMQ {
 		return t.site.systems[system].run(ctx, t.load)
 	}
 	pair := t.pair(*t.site.systems[system].(*server))
@@ -99,19 +99,11 @@ func sums(a, b []float64) []float64 {
 
 // across are the figures of two gateways.
 func (r *report) across() []row {
-	const measure, against = "gateway, one way across two, ", "relay + raw"
+	const measure, against = "one way across two, ", "relay + raw"
 	base := sums(r.rounds(cellTwo, nameRelay, oneWay(0.5)), r.rounds(cellTwo, nameRaw, oneWay(0.5)))
-	rows := r.both(gateways, cellTwo, measure+"p50", "µs", oneWay(0.5), against, base, same(atMost(ceilingTwo)))
-	relay, _ := r.pooled(cellTwo, nameRelay, oneWays, 0.99)
-	raw, _ := r.pooled(cellTwo, nameRaw, oneWays, 0.99)
-	for i, system := range gateways {
-		values, n := r.pooled(cellTwo, system, oneWays, 0.99)
-		w := compare(measure+"p99", "µs", values, against, sums(relay, raw))
-		w.Samples, w.Batches = n, i == 1
-		rows = append(rows, w)
-	}
+	p50 := r.figure(nameRabbitMQ, cellTwo, measure+"p50", "µs", oneWay(0.5), against, base, atMost(ceilingTwo))
 	foreign := r.rounds(cellForeign, nameRabbitMQ, perMessage(roleSecond))
 	w := compare("CPU per foreign message: second gateway", "µs", foreign, "budget", repeated(budgetForeign, len(foreign)))
 	w.Target, w.Cell, w.System = atMost(1), cellForeign, nameRabbitMQ
-	return append(rows, w, compare("  the same", "µs", foreign, "relay", r.rounds(cellForeign, nameRelay, perMessage("server"))))
+	return []row{p50, w}
 }

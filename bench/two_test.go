@@ -55,17 +55,11 @@ func TestRowsOfTwo(t *testing.T) {
 			nameRabbitMQ: {delayed(1100*time.Microsecond, 0)},
 		}},
 		{Cell: cell{Name: cellForeign}, Rounds: map[string][]outcome{
-			nameRelay:    {rated(100_000, time.Second)},
 			nameRabbitMQ: {second},
 		}},
 	}}
 	expectRows(t, &r, []wantedRow{
 		{"gateway, one way across two, p50", 1100, 1000, 1.1, met},
-		{"gateway, one way across two, p99", 11_000, 10_000, 1.1, ""},
 		{"CPU per foreign message: second gateway", 2, 1.5, 4. / 3, missed},
-		{"  the same", 2, 5, 0.4, ""},
 	})
-	if w := find(t, &r, "gateway, one way across two, p99"); w.Samples != 3 {
-		t.Errorf("%d samples", w.Samples)
-	}
 }

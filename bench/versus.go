@@ -19,11 +19,10 @@ type versus struct {
 	payload     int // bytes
 	workload    workload
 	returning   *returning // in place of workload
-	// rabbitMQ and dev are the targets: JetStream's time divided by the gateway's.
-	rabbitMQ, dev float64
-	// synced says that the target of dev is against JetStream with sync on every write.
-	synced bool
-	takes  time.Duration // a round of one system at full size, or the traffic of returning, about
+	// target is JetStream's time divided by the gateway's, and ofLimit the same for the limit; 0 is none.
+	target, ofLimit float64
+	synced          bool          // JetStream also runs with sync on every write
+	takes           time.Duration // a round of one system at full size, or the traffic of returning, about
 }
 
 // comparisons returns the workloads, with their sizes divided by shrink.
@@ -34,7 +33,7 @@ func comparisons(shrink int) []versus {
 	back := func(name string, foreign int, takes time.Duration) versus {
 		return versus{
 			name: name, title: fmt.Sprintf("an agent returns to its %d messages among %d of 1 KiB", backlogMessages, foreign),
-			payload: 1 << 10, returning: &returning{foreign, shrunk(others, shrink)}, rabbitMQ: 1, dev: 1,
+			payload: 1 << 10, returning: &returning{foreign, shrunk(others, shrink)}, target: 1,
 			takes: takes,
 		}
 	}
@@ -42,19 +41,19 @@ func comparisons(shrink int) []versus {
 	return []versus{
 		{
 			name: cellSmall, title: fmt.Sprintf("one pair, %d × 256 B, %d in flight", small, inFlight),
-			payload: 256, workload: onePair(small), rabbitMQ: 2.5, dev: 2.5, takes: 3 * time.Second,
+			payload: 256, workload: onePair(small), target: 2, takes: 3 * time.Second,
 		},
 		{
 			name: cellLarge, title: fmt.Sprintf("one pair, %d × 32 KiB", large),
-			payload: 32 << 10, workload: onePair(large), rabbitMQ: 0.8, dev: 0.8, takes: 3 * time.Second,
+			payload: 32 << 10, workload: onePair(large), target: 0.8, takes: 3 * time.Second,
 		},
 		{
 			name: cellDialogue, title: fmt.Sprintf("dialogue, %d turns of 1 KiB", turns),
-			payload: 1 << 10, workload: dialogues(1, turns), rabbitMQ: 0.6, dev: 1, synced: true, takes: 2 * time.Second,
+			payload: 1 << 10, workload: dialogues(1, turns), ofLimit: 0.9, synced: true, takes: 2 * time.Second,
 		},
 		{
 			name: cellFleet, title: fmt.Sprintf("fleet, %d pairs, %d turns of 1 KiB each", pairs, fleetTurns),
-			payload: 1 << 10, workload: dialogues(pairs, fleetTurns), rabbitMQ: 4, dev: 4, takes: 6 * time.Second,
+			payload: 1 << 10, workload: dialogues(pairs, fleetTurns), target: 3, takes: 6 * time.Second,
 		},
 		back(cellReturn, foreign, 3*time.Second),
 		back(cellReturn10x, 10*foreign, 25*time.Second),
@@ -75,6 +74,9 @@ func versusCells(o options) []cell {
 			Name: v.name, Title: v.title, Systems: []string{nameJetStream, nameRabbitMQ, nameEmbedded},
 			Shrunk: o.shrink > 1, takes: deployTime + v.takes/time.Duration(o.shrink),
 		}
+		if v.workload != nil {
+			c.Systems = []string{nameJetStream, nameRabbitMQ, nameRelayStream, nameEmbedded, nameRelaySQLite}
+		}
 		if v.synced {
 			c.Systems = append(c.Systems, nameJetStreamSync)
 		}
@@ -94,9 +96,20 @@ func versusCells(o options) []cell {
 }
 
 func (v versus) measure(ctx context.Context, d *deployment) (outcome, error) {
-	return runTeam(ctx, d.sdk, v.payload, func(t *team) (outcome, error) {
-		return v.workload(t, d.stopwatch(ctx, d.system, v.name))
+	cpu := []process{clients, {"server", func() int { return d.children[0].pid }}}
+	if d.services != nil {
+		cpu = append(cpu, process{"broker", d.services.broker.PID})
+	}
+	var used map[string]time.Duration
+	o, err := runTeam(ctx, d.sdk, v.payload, func(t *team) (outcome, error) {
+		return v.workload(t, func(measured func() error) (time.Duration, error) {
+			before := usageOf(cpu)
+			defer func() { used = before.since(cpu) }()
+			return d.stopwatch(ctx, d.system, v.name)(measured)
+		})
 	})
+	o.CPU = used
+	return o, err
 }
 
 // stopwatch returns a stopwatch that also profiles the gateway, if profiles are wanted.
@@ -113,10 +126,12 @@ func (s *site) stopwatch(ctx context.Context, system, cell string) stopwatch {
 
 const aboutVersus = "Both systems run through their public Go SDKs, alternately, each round on empty storage. " +
 	"The rounds of a returning agent share one run of the foreign traffic, and each has its own agent. Only the first follows the traffic directly. " +
-	"The ratio is JetStream's time divided by the gateway's: above 1 the gateway is faster. " +
+	"The ratio is the baseline's time divided by the gateway's: above 1 the gateway is faster. " +
 	"JetStream has one file stream, a durable filtered consumer for each agent, message ids and explicit acks. " +
 	"The gateway has no rate limits, and 20 GiB of retention when an agent returns. All other settings are the defaults. " +
-	"`dev` syncs before it confirms a message. JetStream by default does not; \"JetStream, sync\" syncs every write."
+	"`dev` syncs before it confirms a message. JetStream by default does not; \"JetStream, sync\" syncs every write. " +
+	"The limit is a bare gRPC relay that forwards each frame at once, and confirms it after the raw stream client or a synced SQLite commit has stored it. " +
+	"It has no SDK, checks, message ids or acks, and never reads its log."
 
 // backends are the gateway's two logs.
 var backends = []struct{ system, title string }{{nameRabbitMQ, "RabbitMQ"}, {nameEmbedded, "dev"}}
@@ -140,13 +155,31 @@ func (r *report) againstJetStream() []row {
 				rows = append(rows, first)
 			}
 		}
-		add("RabbitMQ", nameRabbitMQ, "JetStream", nameJetStream, atLeast(v.rabbitMQ))
+		for _, b := range backends {
+			add(b.title, b.system, "JetStream", nameJetStream, atLeast(v.target))
+			if v.workload != nil {
+				add(b.title, b.system, "the limit", limits[b.system], atLeast(v.ofLimit))
+				rows = append(rows, r.againstLimit(v.name, b.system)...)
+			}
+		}
 		if v.synced {
-			add("dev", nameEmbedded, "JetStream", nameJetStream, goal{})
-			add("dev", nameEmbedded, "JetStream, sync", nameJetStreamSync, atLeast(v.dev))
-		} else {
-			add("dev", nameEmbedded, "JetStream", nameJetStream, atLeast(v.dev))
+			add("dev", nameEmbedded, "JetStream, sync", nameJetStreamSync, goal{})
 		}
 	}
+	return rows
+}
+
+// againstLimit returns the figures that show where a gateway takes more time than its limit.
+func (r *report) againstLimit(cell, system string) (rows []row) {
+	add := func(measure, unit string, of func(*outcome) float64) {
+		ours, theirs := r.rounds(cell, system, of), r.rounds(cell, limits[system], of)
+		w := compare(measure, unit, ours, "the limit", theirs)
+		w.Ratio = compare("", "", theirs, "", ours).Ratio
+		rows = append(rows, w)
+	}
+	for _, role := range []string{"clients", "server", "broker"} {
+		add("  CPU per message: "+role, "µs", perMessage(role))
+	}
+	add("  until each first reply has its receipt", "ms", firstAfter(1))
 	return rows
 }

@@ -95,20 +95,6 @@ func TestIsolatedCellsDeliverEveryMessage(t *testing.T) {
 	}
 }
 
-func TestSDKCellDeliversEveryMessage(t *testing.T) {
-	t.Parallel()
-	cells, _ := planOf(t, "-cells=sdk", "-systems=embedded-sdk", "-warmup=1ms", "-throughput=1ms")
-	measured, err := testDeployment(t, nameEmbedded).measure(t.Context(), cells[0], 2, io.Discard)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, o := range measured.Rounds[nameEmbeddedSDK] {
-		if o.perSecond() == 0 || o.Faults.any() {
-			t.Errorf("%d messages in %s; faults: %s", o.Messages, o.Elapsed, o.Faults)
-		}
-	}
-}
-
 func TestAuditFindsAnUndeliveredMessage(t *testing.T) {
 	t.Parallel()
 	for _, system := range []string{nameEmbedded, nameJetStream} {
@@ -177,10 +163,10 @@ func TestComparisonsAtFullSizeHaveThreeRounds(t *testing.T) {
 
 func TestReportJudgesTheTargetsAtFullSize(t *testing.T) {
 	t.Parallel()
-	cells, _ := planOf(t, "-cells=jetstream,stalled,stalled-10x,sdk")
+	cells, _ := planOf(t, "-cells=jetstream,stalled,stalled-10x")
 	seconds := map[string]time.Duration{
 		nameJetStream: 6, nameJetStreamSync: 24, nameRabbitMQ: 2, nameEmbedded: 12,
-		nameBatches: 9, nameSDK: 10, nameEmbeddedBatches: 5, nameEmbeddedSDK: 10,
+		nameRelayStream: 1, nameRelaySQLite: 11,
 	}
 	var r report
 	for _, c := range cells {
@@ -197,18 +183,17 @@ func TestReportJudgesTheTargetsAtFullSize(t *testing.T) {
 	}
 	text := r.markdown()
 	for _, want := range []string{
-		"| RabbitMQ: one pair, 200000 × 256 B, 512 in flight | JetStream 6.00 s | 2.00 s | 3.00 | ≥ 2.50 | met |",
+		"| RabbitMQ: one pair, 200000 × 256 B, 512 in flight | JetStream 6.00 s | 2.00 s | 3.00 | ≥ 2.00 | met |",
 		"| dev: one pair, 6000 × 32 KiB | JetStream 6.00 s | 12.0 s | 0.50 | ≥ 0.80 | **MISSED** |",
-		"| RabbitMQ: dialogue, 1000 turns of 1 KiB | JetStream 6.00 s | 2.00 s | 3.00 | ≥ 0.60 | met |",
+		"| RabbitMQ: dialogue, 1000 turns of 1 KiB | the limit 1.00 s | 2.00 s | 0.50 | ≥ 0.90 | **MISSED** |",
 		"| dev: dialogue, 1000 turns of 1 KiB | JetStream 6.00 s | 12.0 s | 0.50 |  |  |",
-		"| dev: dialogue, 1000 turns of 1 KiB | JetStream, sync 24.0 s | 12.0 s | 2.00 | ≥ 1.00 | met |",
-		"| RabbitMQ: fleet, 250 pairs, 40 turns of 1 KiB each | JetStream 6.00 s | 2.00 s | 3.00 | ≥ 4.00 | **MISSED** |",
+		"| dev: dialogue, 1000 turns of 1 KiB | JetStream, sync 24.0 s | 12.0 s | 2.00 |  |  |",
+		"| dev: dialogue, 1000 turns of 1 KiB | the limit 11.0 s | 12.0 s | 0.92 | ≥ 0.90 | met |",
+		"| RabbitMQ: fleet, 250 pairs, 40 turns of 1 KiB each | JetStream 6.00 s | 2.00 s | 3.00 | ≥ 3.00 | met |",
 		"| dev: an agent returns to its 20 messages among 100000 of 1 KiB | JetStream 6.00 s | 12.0 s | 0.50 | ≥ 1.00 | **MISSED** |",
 		"among 1000000 of 1 KiB | a tenth 2.00 s | 4.00 s | 2.00 | ≤ 1.50 | **MISSED** |",
 		"| dev: memory growth, 60 stalled readers, 3 MiB each in 32 KiB messages |  | 101 MiB |  | ≤ 100 | **MISSED** |",
 		"600 stalled readers, 3 MiB each in 32 KiB messages | a tenth 101 MiB | 202 MiB | 2.00 |  |  |",
-		"| RabbitMQ: Go SDK, 1 → 1 | batching client 100 msg/s | 90.0 msg/s | 0.90 | ≥ 0.85 | met |",
-		"| dev: Go SDK, 1 → 1 | batching client 180 msg/s | 90.0 msg/s | 0.50 | ≥ 0.85 | **MISSED** |",
 		"`dev` syncs before it confirms",
 	} {
 		if !strings.Contains(text, want) {

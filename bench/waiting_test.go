@@ -16,7 +16,7 @@ func feed(t *testing.T, numbers []uint64, after, last uint64) (*taker, faults, f
 	if err != nil {
 		t.Fatal(err)
 	}
-	tmpl, err := newTemplate(address("receiver"), 64, run, false)
+	tmpl, err := newTemplate(address("receiver"), 64, run)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -98,7 +98,7 @@ func TestFeederWithoutServer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	tmpl, err := newTemplate(address("nobody"), 64, 1, false)
+	tmpl, err := newTemplate(address("nobody"), 64, 1)
 	if err != nil {
 		t.Fatal(err)
 	}

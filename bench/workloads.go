@@ -59,16 +59,24 @@ func onePair(messages int) workload {
 
 // dialogues lets pairs of agents take turns, all pairs at once. A turn is one
 // message. Its sender awaits the receipt, and then acknowledges the message that it
-// answered. turns is even.
+// answered. turns is even. The agents are new connections, and their first sends are timed too.
 func dialogues(pairs, turns int) workload {
 	return func(t *team, timed stopwatch) (o outcome, err error) {
 		askers, answerers := membersNamed("asker", pairs), membersNamed("answerer", pairs)
 		each := uint64(turns / 2)
 		openers := make([]func() error, pairs)
+		var began time.Time
+		o.First = make([]time.Duration, pairs)
 		for i, asker := range askers {
 			ask, answer := t.speaker(asker, answerers[i]), t.speaker(answerers[i], asker)
 			openers[i] = ask
-			answerers[i].react = func(uint64) error { return answer() }
+			answerers[i].react = func(number uint64) error {
+				err := answer()
+				if number == 1 {
+					o.First[i] = time.Since(began)
+				}
+				return err
+			}
 			asker.react = func(number uint64) error {
 				if number >= each {
 					return nil
@@ -81,6 +89,7 @@ func dialogues(pairs, turns int) workload {
 		}
 		o.Messages = uint64(pairs) * 2 * each
 		o.Took, err = timed(func() error {
+			began = time.Now()
 			errs := make([]error, pairs)
 			var all sync.WaitGroup
 			for i, open := range openers {
