@@ -11,6 +11,7 @@ import (
 	"time"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 type usageCmd struct {
@@ -31,6 +32,9 @@ func (c *usageCmd) Run(p *program) error {
 		return err
 	}
 	return c.with(p, func(ctx context.Context, o *operator) error {
+		if c.Timeout == "" {
+			o.timeout = store.ScanTimeout
+		}
 		request := &adminv1.ListUsageRequest{By: c.By, SinceMs: since, UntilMs: until, Workspace: c.Workspace}
 		rows, err := gather(ctx, o, o.ListUsage, request, everything, (*adminv1.ListUsageResponse).GetUsage)
 		if err != nil {

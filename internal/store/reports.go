@@ -44,6 +44,10 @@ func (d Day) Start() time.Time { return time.UnixMilli(int64(d) * dayMS).UTC() }
 // ErasedCaller replaces an erased user in the daily totals.
 const ErasedCaller = "(erased)"
 
+// ScanTimeout replaces the store's timeout for [Reports.CallTotals] and [Reports.EndUsersNamed], whose time
+// grows with the calls. Shorter statements would miss or repeat the calls that expire between them.
+const ScanTimeout = 5 * time.Minute
+
 // TotalsQuery selects the totals of one day.
 type TotalsQuery struct {
 	Day Day
@@ -101,4 +105,6 @@ type Reports interface {
 	WrittenState(ctx context.Context, id, after string, limit int) ([]StateEntry, error)
 	// RemoveMemberships ends a user's memberships, and returns their number. It keeps exclusions.
 	RemoveMemberships(ctx context.Context, user string) (int64, error)
+	// Scrub removes the bytes of deleted rows from the engine's files, and reports whether it could.
+	Scrub(ctx context.Context) (bool, error)
 }

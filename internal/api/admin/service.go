@@ -112,6 +112,8 @@ type Service struct {
 	o     Options
 	reads reads
 	began time.Time
+	// summing admits one sum of usage at a time, because each holds a database connection for long. Others wait.
+	summing chan struct{}
 	// done and failed count the operators' actions.
 	done, failed atomic.Uint64
 	// closing ends when [Service.Close] is called, which ends the streams.
@@ -132,7 +134,7 @@ func New(o Options) *Service {
 	if o.Revoked == nil {
 		o.Revoked = func(*auth.Credential) error { return nil }
 	}
-	s := &Service{o: o, began: o.Now()}
+	s := &Service{o: o, began: o.Now(), summing: make(chan struct{}, 1)}
 	s.closing, s.close = context.WithCancel(context.Background())
 	o.Peers.Handle(kindSessions, s.serveSessions)
 	o.Peers.Handle(kindState, s.serveState)

@@ -54,6 +54,12 @@ func (s *Service) ListUsage(ctx context.Context, r *adminv1.ListUsageRequest) (*
 	if q.Day < 0 || r.GetUntilMs() != 0 && q.Day > store.DayOf(r.GetUntilMs()) {
 		return page, nil
 	}
+	select {
+	case s.summing <- struct{}{}:
+		defer func() { <-s.summing }()
+	case <-ctx.Done():
+		return nil, status.FromContextError(ctx.Err()).Err()
+	}
 	totals, err := s.o.Store.CallTotals(ctx, q)
 	if err != nil {
 		return nil, s.storeError("read the usage", err)

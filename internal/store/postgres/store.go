@@ -112,7 +112,7 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 	}
 	s.secret = newSecret(config.ConnConfig, s.direct.pool.ConnConfig)
 	s.listener.s = s
-	s.Tables = tables.New(database{s}, tables.Options{Now: o.Now, ForUpdate: " for update", WritableWith: true, Lateral: true})
+	s.Tables = tables.New(database{s}, tables.Options{Now: o.Now, ForUpdate: " for update", WritableWith: true, Lateral: true, Scans: scans{database{s}}})
 	s.pool, err = pgxpool.NewWithConfig(ctx, config)
 	if err != nil {
 		return nil, s.secret.wrap("open", err)

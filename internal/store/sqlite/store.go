@@ -19,6 +19,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/tables"
 )
 
+// maxScrubBytes bounds the data that [Store.Scrub] rewrites, because all writes wait meanwhile.
+const maxScrubBytes = 128 << 20
+
 // Options configure a [Store]. The zero value is valid.
 type Options struct {
 	// Now is the clock for the times of rows. Default [time.Now].
@@ -72,6 +75,12 @@ func (s *Store) DB() tables.DB { return s.db }
 // Follow implements [store.Feed]. All writers are in this process, so no signal is lost.
 func (s *Store) Follow(subjects ...store.Subject) (changed <-chan struct{}, stop func()) {
 	return s.hub.Follow(subjects...)
+}
+
+// Scrub implements [store.Reports].
+func (s *Store) Scrub(ctx context.Context) (bool, error) {
+	done, err := s.file.Scrub(ctx, maxScrubBytes)
+	return done, wrap("scrub", err)
 }
 
 // Ping implements [store.Store].

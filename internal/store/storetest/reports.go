@@ -22,10 +22,12 @@ func totalsOutliveTheirCalls(t *testing.T, b *fixture) {
 		events = append(events, store.TaskEvent{TaskID: "first", Seq: int64(i + 2), Kind: store.EventData, MediaType: store.UsageMediaType, Data: []byte(data), Bytes: 900})
 	}
 	events[1].Detail.Child, events[2].Detail.Origin = "child", 2
+	state := store.StateEntry{Key: "k", Value: make([]byte, 5000)}
+	b.succeeds(b.s.WriteState(ctx, &first, store.StateWrite{StateEntry: state}, anyCall))
 	day := store.DayOf(first.CreatedAt.UnixMilli())
 	want := func(err error, name string) {
 		t.Helper()
-		total := store.CallTotal{Name: name, Calls: 1, Bytes: 900 + int64(len(first.Payload)), Tokens: store.Tokens{Input: 7, Output: 2}}
+		total := store.CallTotal{Name: name, Calls: 1, Bytes: 900 + state.Size() + int64(len(first.Payload)), Tokens: store.Tokens{Input: 7, Output: 2}}
 		got, readErr := b.s.CallTotals(ctx, store.TotalsQuery{Day: day, By: "user", Limit: 9})
 		if err != nil || readErr != nil || !slices.Equal(got, []store.CallTotal{total}) {
 			t.Fatalf("totals %+v, want %+v; errors %v, %v", got, total, err, readErr)

@@ -116,6 +116,8 @@ type Options struct {
 	WritableWith bool
 	// Lateral reports that the engine has lateral joins and arrays.
 	Lateral bool
+	// Scans runs the reads that may take [store.ScanTimeout]. It is nil for an engine without a timeout.
+	Scans DB
 }
 
 // Tables implements the interfaces of package store on a [DB]. It is safe for
@@ -127,6 +129,14 @@ type Tables struct {
 
 // New returns the tables in db.
 func New(db DB, o Options) *Tables { return &Tables{db: db, o: o} }
+
+// scans returns the tables for a long read.
+func (t *Tables) scans() *Tables {
+	if t.o.Scans == nil {
+		return t
+	}
+	return New(t.o.Scans, t.o)
+}
 
 func (t *Tables) now() int64 { return t.o.Now().UnixMilli() }
 

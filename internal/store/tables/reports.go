@@ -74,7 +74,7 @@ func (t *Tables) CallTotals(ctx context.Context, q store.TotalsQuery) ([]store.C
 		return nil, err
 	}
 	args := []any{q.Day.Start().UnixMilli(), (q.Day + 1).Start().UnixMilli(), q.Workspace, q.After, max(q.Limit, 1)}
-	return readRows(ctx, t, "sum the calls of a day", fmt.Sprintf(selectTotals, totalNames[q.By]), args,
+	return readRows(ctx, t.scans(), "sum the calls of a day", fmt.Sprintf(selectTotals, totalNames[q.By]), args,
 		func(c *store.CallTotal) []any { return []any{&c.Name, &c.Calls, &c.Bytes, &c.Input, &c.Output} })
 }
 

@@ -49,7 +49,7 @@ func (t *Tables) EndUsersNamed(ctx context.Context, name string, limit int) ([]s
 	q := &taskQuery{}
 	q.where = []string{q.identity("creator", "sv::"), q.endUser(name)}
 	query := q.text("select distinct root_caller from tasks ", " order by 1 limit "+q.arg(max(limit, 1)))
-	return t.texts(ctx, "list end users", query, q.args...)
+	return t.scans().texts(ctx, "list end users", query, q.args...)
 }
 
 // OwnedKeys implements [store.Reports].
@@ -100,3 +100,6 @@ func (t *Tables) RemoveMemberships(ctx context.Context, user string) (ended int6
 	})
 	return ended, err
 }
+
+// Scrub implements [store.Reports] for an engine whose files belong to a server.
+func (*Tables) Scrub(context.Context) (bool, error) { return false, nil }
