@@ -56,3 +56,15 @@ func TestErasureKeepsAnApproversReplyWithoutItsFile(t *testing.T) {
 	wantText(t, err, "ERR_NOT_FOUND")
 	wantText(t, must(operator.GetTask(g.Ctx, &adminv1.GetTaskRequest{TaskId: answer.ID, IncludeEvents: true})), "agreed", "a.txt")
 }
+
+func TestOperatorLinksOnlyTheFilesOfTheNamedCall(t *testing.T) {
+	g, ann := start(t, func(context.Context, *client.Call) error { return nil })
+	f := must(ann.Upload(g.Ctx, client.Upload{Name: "a.txt", Content: strings.NewReader("a")}))
+	with, without := must(ann.Call(g.Ctx, a2atest.Address, "read", client.WithFiles(f))), must(ann.Call(g.Ctx, a2atest.Address, "hello"))
+	operator := gatewaytest.Operator(t, g.Addr, g.OperatorToken("o"))
+	wantText(t, must(operator.LinkCallFile(g.Ctx, &adminv1.LinkCallFileRequest{CallId: with.ID, FileId: f.ID})), "/files/"+f.ID)
+	for _, r := range []*adminv1.LinkCallFileRequest{{CallId: without.ID, FileId: f.ID}, {FileId: f.ID}, {CallId: with.ID}} {
+		_, err := operator.LinkCallFile(g.Ctx, r)
+		wantText(t, err, "NotFound")
+	}
+}

@@ -6,6 +6,9 @@ import (
 	"sync"
 	"time"
 
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/base/fifo"
@@ -113,7 +116,24 @@ func (s *Service) requestOf(ctx context.Context, id string) (*adminv1.StoredEven
 
 func callFiles(encoded string) (files []*adminv1.CallFile) {
 	for _, f := range file.Decode(encoded, "") {
-		files = append(files, &adminv1.CallFile{Name: f.GetName(), MediaType: f.GetMediaType(), Size: f.GetSize()})
+		files = append(files, &adminv1.CallFile{Id: f.GetId(), Name: f.GetName(), MediaType: f.GetMediaType(), Size: f.GetSize()})
 	}
 	return files
+}
+
+// LinkCallFile implements the service.
+func (s *Service) LinkCallFile(ctx context.Context, r *adminv1.LinkCallFileRequest) (*adminv1.LinkCallFileResponse, error) {
+	f, err := s.o.Files.Find(ctx, store.FileQuery{ID: r.GetFileId(), TaskID: r.GetCallId(), Steps: true})
+	if err != nil {
+		return nil, s.storeError("read the file", err)
+	}
+	if f == nil || r.GetCallId() == "" {
+		return nil, status.Errorf(codes.NotFound, "the call %.64q has no file %.64q; it may have expired or been erased", r.GetCallId(), r.GetFileId())
+	}
+	link, err := s.o.Files.Link(ctx, f.ID, "operator "+operatorOf(ctx).Name)
+	if err != nil {
+		return nil, s.storeError("read the file", err)
+	}
+	s.recordActionDetail(ctx, audit.Operate, "calls read file", r.GetCallId(), f.ID, nil)
+	return &adminv1.LinkCallFileResponse{Path: file.Path + link.GetTicket()}, nil
 }

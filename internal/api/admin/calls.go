@@ -149,7 +149,11 @@ func (s *Service) ListCallSteps(ctx context.Context, r *adminv1.ListCallStepsReq
 	}
 	response := &adminv1.ListCallStepsResponse{NextPageToken: next}
 	for _, x := range steps {
-		response.Steps = append(response.Steps, &adminv1.CallStep{Name: x.Name, Attempt: x.Attempt, Failed: x.Failed, MediaType: x.MediaType, Data: x.Data, AtMs: x.SavedMS})
+		step := &adminv1.CallStep{Name: x.Name, Attempt: x.Attempt, Failed: x.Failed, MediaType: x.MediaType, Data: x.Data, AtMs: x.SavedMS}
+		if r.GetIncludeData() {
+			step.Files = callFiles(x.Files)
+		}
+		response.Steps = append(response.Steps, step)
 	}
 	return response, nil
 }

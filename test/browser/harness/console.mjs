@@ -186,9 +186,9 @@ export class Console {
     await chooser.setFiles(files);
   }
 
-  /** Returns the bytes of a file in the conversation. */
-  async download(name) {
-    const [download] = await Promise.all([this.page.waitForEvent('download'), this.get('chat-log').getByRole('button', { name }).click()]);
+  /** Returns the bytes of a file in the conversation, or in another part of the page. */
+  async download(name, within = 'chat-log') {
+    const [download] = await Promise.all([this.page.waitForEvent('download'), this.get(within).getByRole('button', { name }).click()]);
     return buffer(await download.createReadStream());
   }
 

@@ -10,6 +10,7 @@ import { eventually, scenario } from '../harness/scenario.mjs';
 
 const cause = "ModuleNotFoundError: No module named 'pydantic_ai'";
 const request = 'Plan a trip to <img src=x onerror=alert(1)>';
+const wishes = { name: 'wishes.txt', mimeType: 'text/plain', buffer: Buffer.from('No museums.') };
 
 /** Runs a launcher whose command cannot start, until body ends. */
 async function withBrokenResearcher(workspace, body) {
@@ -32,6 +33,7 @@ scenario('operator: a name leads to the cause of a stuck answer', { gateways: [o
   await withBrokenResearcher(name, async () => {
     for (const [user, to, text] of [['alice', planner, request], ['bob', echo, 'Hello']]) {
       const chat = await Console.asUser(await context.newPage(), `${user}-${name}`, name, operated);
+      await chat.attach(wishes);
       await chat.ask(to, text);
       await chat.page.locator('.markdown').first().waitFor();
       await chat.page.close();
@@ -50,6 +52,7 @@ scenario('operator: a name leads to the cause of a stuck answer', { gateways: [o
     await c.says('tree', 'waits for researcher');
     for (const text of [request, 'step outline', 'tool call weather', 'tool result weather', 'small: 120 tokens in, 30 out', 'sub-call researcher']) await c.says('timeline', text);
     await usableEverywhere(page, 'call');
+    assert.deepEqual(await c.download(wishes.name, 'timeline'), wishes.buffer);
     const url = page.url();
     const id = url.split('/').at(-1);
 
@@ -70,6 +73,7 @@ scenario('operator: a name leads to the cause of a stuck answer', { gateways: [o
     await c.act('Cancel');
     await c.dialogClosed();
     const records = JSON.parse(await operated.run('audit', 'list', '--kind', 'operator', '--output', 'json'));
+    assert.equal(records.filter((r) => r.action === 'calls read file' && r.target === id).length, 1);
     assert.deepEqual(records.filter((r) => r.action === 'task read' && r.target === id).map((r) => r.detail), [`alice-${name}`]);
   });
 });

@@ -1,7 +1,7 @@
 // Orders the calls of a tree, explains their states, and folds a call's events into its timeline.
 import type { StoredEvent } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
-import type { Call } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
-import { counted, time } from "./format.ts";
+import type { Call, CallFile } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
+import { time } from "./format.ts";
 import { bookkeeping, ended, maxText } from "./history.ts";
 
 /** A call with its place in the tree. */
@@ -49,6 +49,7 @@ export interface Entry {
   title: string;
   body?: string | Uint8Array;
   notes?: string[];
+  files?: CallFile[];
   link?: string;
   /** Of output: it is text, it is data, or a reset has voided it. */
   output?: "text" | "data" | "withdrawn";
@@ -88,8 +89,7 @@ export class Timeline {
       last.body = `${last.body}${described.body}`.slice(0, maxText);
       return;
     }
-    const notes = [...(described.notes ?? []), ...e.files.map((f) => `File: ${f.name || f.mediaType}, ${counted(f.size, "byte")}`)];
-    if (this.entries.push({ key: String(e.seq), atMs: Number(e.atMs), ...described, notes }) > maxEntries) {
+    if (this.entries.push({ key: String(e.seq), atMs: Number(e.atMs), ...described, files: e.files }) > maxEntries) {
       this.entries.splice(1, 1); // the request stays
       this.omitted++;
     }

@@ -7,15 +7,17 @@ import { Name, Trouble } from "./ui.tsx";
 /** The gateway's limit for one request or reply. */
 export const maxFiles: number = 32;
 
-function Label({ file }: { file: File | StoredFile }): JSX.Element {
+type Downloadable = Pick<StoredFile, "id" | "name" | "size" | "link">;
+
+function Label({ file }: { file: File | Downloadable }): JSX.Element {
   return <><Name text={line(file.name) || "file"} /><span class="note">{size(file.size)}</span></>;
 }
 
 /** Shows the files of a message. A click downloads one, with a link that is made at that moment. */
-export function StoredFiles({ files }: { files: readonly StoredFile[] }): JSX.Element | null {
+export function StoredFiles({ files }: { files: readonly Downloadable[] }): JSX.Element | null {
   const [error, setError] = useState("");
   if (files.length === 0) return null;
-  const download = (file: StoredFile): void => {
+  const download = (file: Downloadable): void => {
     setError("");
     file.link().then(
       (href) => Object.assign(document.createElement("a"), { href, download: file.name }).click(),

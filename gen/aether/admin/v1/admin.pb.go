@@ -6109,7 +6109,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xe5%\n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xc2&\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6169,6 +6169,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\tListCalls\x12!.aether.admin.v1.ListCallsRequest\x1a\".aether.admin.v1.ListCallsResponse\x12X\n" +
 	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12^\n" +
 	"\rListCallSteps\x12%.aether.admin.v1.ListCallStepsRequest\x1a&.aether.admin.v1.ListCallStepsResponse\x12[\n" +
+	"\fLinkCallFile\x12$.aether.admin.v1.LinkCallFileRequest\x1a%.aether.admin.v1.LinkCallFileResponse\x12[\n" +
 	"\fListReplicas\x12$.aether.admin.v1.ListReplicasRequest\x1a%.aether.admin.v1.ListReplicasResponse\x12W\n" +
 	"\n" +
 	"ExportUser\x12\".aether.admin.v1.ExportUserRequest\x1a#.aether.admin.v1.ExportUserResponse0\x01\x12R\n" +
@@ -6289,35 +6290,37 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*ListCallsRequest)(nil),               // 95: aether.admin.v1.ListCallsRequest
 	(*CancelCallsRequest)(nil),             // 96: aether.admin.v1.CancelCallsRequest
 	(*ListCallStepsRequest)(nil),           // 97: aether.admin.v1.ListCallStepsRequest
-	(*ListReplicasRequest)(nil),            // 98: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 99: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 100: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 101: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 102: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 103: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 104: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 105: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 106: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 107: aether.admin.v1.DeletePoolResponse
-	(*RegisterImplementationResponse)(nil), // 108: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 109: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 110: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 111: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 112: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 113: aether.admin.v1.RemoveCardResponse
-	(*ListGrantsResponse)(nil),             // 114: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 115: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 116: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 117: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 118: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 119: aether.admin.v1.CancelCallsResponse
-	(*ListCallStepsResponse)(nil),          // 120: aether.admin.v1.ListCallStepsResponse
-	(*ListReplicasResponse)(nil),           // 121: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 122: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 123: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 124: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 125: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 126: aether.admin.v1.OpenConsoleResponse
+	(*LinkCallFileRequest)(nil),            // 98: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 99: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 100: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 101: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 102: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 103: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 104: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 105: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 106: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 107: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 108: aether.admin.v1.DeletePoolResponse
+	(*RegisterImplementationResponse)(nil), // 109: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 110: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 111: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 112: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 113: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 114: aether.admin.v1.RemoveCardResponse
+	(*ListGrantsResponse)(nil),             // 115: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 116: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 117: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 118: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 119: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 120: aether.admin.v1.CancelCallsResponse
+	(*ListCallStepsResponse)(nil),          // 121: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 122: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 123: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 124: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 125: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 126: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 127: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 128: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6403,68 +6406,70 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	95,  // 80: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
 	96,  // 81: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
 	97,  // 82: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	98,  // 83: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	99,  // 84: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	100, // 85: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	101, // 86: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	102, // 87: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	103, // 88: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 89: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 90: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 91: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 92: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 93: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	104, // 94: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	105, // 95: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 96: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 97: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 98: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 99: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 100: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 101: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 102: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 103: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	106, // 104: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	107, // 105: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	34,  // 106: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 107: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 108: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 109: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 110: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 111: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 112: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 113: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 114: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 115: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 116: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 117: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 118: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	108, // 119: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	109, // 120: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	110, // 121: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	111, // 122: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	112, // 123: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	113, // 124: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	65,  // 125: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	114, // 126: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	115, // 127: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	116, // 128: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 129: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	117, // 130: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 131: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 132: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 133: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	118, // 134: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	119, // 135: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	120, // 136: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	121, // 137: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	122, // 138: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	123, // 139: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	124, // 140: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	125, // 141: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	126, // 142: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	89,  // [89:143] is the sub-list for method output_type
-	35,  // [35:89] is the sub-list for method input_type
+	98,  // 83: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	99,  // 84: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	100, // 85: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	101, // 86: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	102, // 87: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	103, // 88: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	104, // 89: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 90: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 91: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 92: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 93: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 94: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	105, // 95: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	106, // 96: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 97: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 98: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 99: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 100: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 101: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 102: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 103: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 104: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	107, // 105: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	108, // 106: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	34,  // 107: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 108: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 109: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 110: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 111: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 112: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 113: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 114: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 115: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 116: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 117: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 118: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 119: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	109, // 120: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	110, // 121: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	111, // 122: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	112, // 123: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	113, // 124: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	114, // 125: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	65,  // 126: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	115, // 127: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	116, // 128: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	117, // 129: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 130: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	118, // 131: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 132: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 133: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 134: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	119, // 135: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	120, // 136: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	121, // 137: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	122, // 138: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	123, // 139: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	124, // 140: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	125, // 141: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	126, // 142: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	127, // 143: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	128, // 144: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	90,  // [90:145] is the sub-list for method output_type
+	35,  // [35:90] is the sub-list for method input_type
 	35,  // [35:35] is the sub-list for extension type_name
 	35,  // [35:35] is the sub-list for extension extendee
 	0,   // [0:35] is the sub-list for field type_name

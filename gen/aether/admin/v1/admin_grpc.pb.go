@@ -73,6 +73,7 @@ const (
 	Admin_ListCalls_FullMethodName              = "/aether.admin.v1.Admin/ListCalls"
 	Admin_CancelCalls_FullMethodName            = "/aether.admin.v1.Admin/CancelCalls"
 	Admin_ListCallSteps_FullMethodName          = "/aether.admin.v1.Admin/ListCallSteps"
+	Admin_LinkCallFile_FullMethodName           = "/aether.admin.v1.Admin/LinkCallFile"
 	Admin_ListReplicas_FullMethodName           = "/aether.admin.v1.Admin/ListReplicas"
 	Admin_ExportUser_FullMethodName             = "/aether.admin.v1.Admin/ExportUser"
 	Admin_EraseUser_FullMethodName              = "/aether.admin.v1.Admin/EraseUser"
@@ -201,6 +202,8 @@ type AdminClient interface {
 	CancelCalls(ctx context.Context, in *CancelCallsRequest, opts ...grpc.CallOption) (*CancelCallsResponse, error)
 	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
 	ListCallSteps(ctx context.Context, in *ListCallStepsRequest, opts ...grpc.CallOption) (*ListCallStepsResponse, error)
+	// LinkCallFile returns a download link, and audits the read. NOT_FOUND: the call has no such file.
+	LinkCallFile(ctx context.Context, in *LinkCallFileRequest, opts ...grpc.CallOption) (*LinkCallFileResponse, error)
 	// ListReplicas lists the implementations that are registered, connected or called, with their replicas.
 	ListReplicas(ctx context.Context, in *ListReplicasRequest, opts ...grpc.CallOption) (*ListReplicasResponse, error)
 	// ExportUser streams a user's conversations, files, keys and memberships.
@@ -723,6 +726,16 @@ func (c *adminClient) ListCallSteps(ctx context.Context, in *ListCallStepsReques
 	return out, nil
 }
 
+func (c *adminClient) LinkCallFile(ctx context.Context, in *LinkCallFileRequest, opts ...grpc.CallOption) (*LinkCallFileResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(LinkCallFileResponse)
+	err := c.cc.Invoke(ctx, Admin_LinkCallFile_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) ListReplicas(ctx context.Context, in *ListReplicasRequest, opts ...grpc.CallOption) (*ListReplicasResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListReplicasResponse)
@@ -912,6 +925,8 @@ type AdminServer interface {
 	CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error)
 	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
 	ListCallSteps(context.Context, *ListCallStepsRequest) (*ListCallStepsResponse, error)
+	// LinkCallFile returns a download link, and audits the read. NOT_FOUND: the call has no such file.
+	LinkCallFile(context.Context, *LinkCallFileRequest) (*LinkCallFileResponse, error)
 	// ListReplicas lists the implementations that are registered, connected or called, with their replicas.
 	ListReplicas(context.Context, *ListReplicasRequest) (*ListReplicasResponse, error)
 	// ExportUser streams a user's conversations, files, keys and memberships.
@@ -1079,6 +1094,9 @@ func (UnimplementedAdminServer) CancelCalls(context.Context, *CancelCallsRequest
 }
 func (UnimplementedAdminServer) ListCallSteps(context.Context, *ListCallStepsRequest) (*ListCallStepsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListCallSteps not implemented")
+}
+func (UnimplementedAdminServer) LinkCallFile(context.Context, *LinkCallFileRequest) (*LinkCallFileResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method LinkCallFile not implemented")
 }
 func (UnimplementedAdminServer) ListReplicas(context.Context, *ListReplicasRequest) (*ListReplicasResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListReplicas not implemented")
@@ -1969,6 +1987,24 @@ func _Admin_ListCallSteps_Handler(srv interface{}, ctx context.Context, dec func
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_LinkCallFile_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(LinkCallFileRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).LinkCallFile(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_LinkCallFile_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).LinkCallFile(ctx, req.(*LinkCallFileRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_ListReplicas_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(ListReplicasRequest)
 	if err := dec(in); err != nil {
@@ -2260,6 +2296,10 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "ListCallSteps",
 			Handler:    _Admin_ListCallSteps_Handler,
+		},
+		{
+			MethodName: "LinkCallFile",
+			Handler:    _Admin_LinkCallFile_Handler,
 		},
 		{
 			MethodName: "ListReplicas",

@@ -501,6 +501,7 @@ type CallFile struct {
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	MediaType     string                 `protobuf:"bytes,2,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
 	Size          uint64                 `protobuf:"varint,3,opt,name=size,proto3" json:"size,omitempty"`
+	Id            string                 `protobuf:"bytes,4,opt,name=id,proto3" json:"id,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -556,6 +557,112 @@ func (x *CallFile) GetSize() uint64 {
 	return 0
 }
 
+func (x *CallFile) GetId() string {
+	if x != nil {
+		return x.Id
+	}
+	return ""
+}
+
+// LinkCallFileRequest names a file of a call or of its steps.
+type LinkCallFileRequest struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	CallId        string                 `protobuf:"bytes,1,opt,name=call_id,json=callId,proto3" json:"call_id,omitempty"`
+	FileId        string                 `protobuf:"bytes,2,opt,name=file_id,json=fileId,proto3" json:"file_id,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LinkCallFileRequest) Reset() {
+	*x = LinkCallFileRequest{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LinkCallFileRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LinkCallFileRequest) ProtoMessage() {}
+
+func (x *LinkCallFileRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LinkCallFileRequest.ProtoReflect.Descriptor instead.
+func (*LinkCallFileRequest) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{4}
+}
+
+func (x *LinkCallFileRequest) GetCallId() string {
+	if x != nil {
+		return x.CallId
+	}
+	return ""
+}
+
+func (x *LinkCallFileRequest) GetFileId() string {
+	if x != nil {
+		return x.FileId
+	}
+	return ""
+}
+
+// LinkCallFileResponse has a short-lived link, which needs no credential.
+type LinkCallFileResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The path on the HTTP port of any gateway.
+	Path          string `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LinkCallFileResponse) Reset() {
+	*x = LinkCallFileResponse{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LinkCallFileResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LinkCallFileResponse) ProtoMessage() {}
+
+func (x *LinkCallFileResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LinkCallFileResponse.ProtoReflect.Descriptor instead.
+func (*LinkCallFileResponse) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *LinkCallFileResponse) GetPath() string {
+	if x != nil {
+		return x.Path
+	}
+	return ""
+}
+
 // ListCallsRequest asks for a page of calls.
 type ListCallsRequest struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
@@ -571,7 +678,7 @@ type ListCallsRequest struct {
 
 func (x *ListCallsRequest) Reset() {
 	*x = ListCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -583,7 +690,7 @@ func (x *ListCallsRequest) String() string {
 func (*ListCallsRequest) ProtoMessage() {}
 
 func (x *ListCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[4]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -596,7 +703,7 @@ func (x *ListCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallsRequest.ProtoReflect.Descriptor instead.
 func (*ListCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{4}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ListCallsRequest) GetFilter() *CallFilter {
@@ -641,7 +748,7 @@ type ListCallsResponse struct {
 
 func (x *ListCallsResponse) Reset() {
 	*x = ListCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -653,7 +760,7 @@ func (x *ListCallsResponse) String() string {
 func (*ListCallsResponse) ProtoMessage() {}
 
 func (x *ListCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[5]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -666,7 +773,7 @@ func (x *ListCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallsResponse.ProtoReflect.Descriptor instead.
 func (*ListCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{5}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ListCallsResponse) GetCalls() []*Call {
@@ -710,7 +817,7 @@ type CancelCallsRequest struct {
 
 func (x *CancelCallsRequest) Reset() {
 	*x = CancelCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -722,7 +829,7 @@ func (x *CancelCallsRequest) String() string {
 func (*CancelCallsRequest) ProtoMessage() {}
 
 func (x *CancelCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[6]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -735,7 +842,7 @@ func (x *CancelCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCallsRequest.ProtoReflect.Descriptor instead.
 func (*CancelCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{6}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *CancelCallsRequest) GetFilter() *CallFilter {
@@ -770,7 +877,7 @@ type CancelCallsResponse struct {
 
 func (x *CancelCallsResponse) Reset() {
 	*x = CancelCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -782,7 +889,7 @@ func (x *CancelCallsResponse) String() string {
 func (*CancelCallsResponse) ProtoMessage() {}
 
 func (x *CancelCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[7]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -795,7 +902,7 @@ func (x *CancelCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CancelCallsResponse.ProtoReflect.Descriptor instead.
 func (*CancelCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{7}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *CancelCallsResponse) GetCancelled() int64 {
@@ -827,7 +934,7 @@ type ListCallStepsRequest struct {
 
 func (x *ListCallStepsRequest) Reset() {
 	*x = ListCallStepsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -839,7 +946,7 @@ func (x *ListCallStepsRequest) String() string {
 func (*ListCallStepsRequest) ProtoMessage() {}
 
 func (x *ListCallStepsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[8]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -852,7 +959,7 @@ func (x *ListCallStepsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallStepsRequest.ProtoReflect.Descriptor instead.
 func (*ListCallStepsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{8}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ListCallStepsRequest) GetCallId() string {
@@ -894,7 +1001,7 @@ type ListCallStepsResponse struct {
 
 func (x *ListCallStepsResponse) Reset() {
 	*x = ListCallStepsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -906,7 +1013,7 @@ func (x *ListCallStepsResponse) String() string {
 func (*ListCallStepsResponse) ProtoMessage() {}
 
 func (x *ListCallStepsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[9]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -919,7 +1026,7 @@ func (x *ListCallStepsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallStepsResponse.ProtoReflect.Descriptor instead.
 func (*ListCallStepsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{9}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ListCallStepsResponse) GetSteps() []*CallStep {
@@ -945,14 +1052,16 @@ type CallStep struct {
 	MediaType string                 `protobuf:"bytes,4,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
 	Data      []byte                 `protobuf:"bytes,5,opt,name=data,proto3" json:"data,omitempty"`
 	// When its result was stored.
-	AtMs          int64 `protobuf:"varint,6,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	AtMs int64 `protobuf:"varint,6,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	// The file of a large result. It needs include_data.
+	Files         []*CallFile `protobuf:"bytes,7,rep,name=files,proto3" json:"files,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -964,7 +1073,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[10]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -977,7 +1086,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{10}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *CallStep) GetName() string {
@@ -1022,6 +1131,13 @@ func (x *CallStep) GetAtMs() int64 {
 	return 0
 }
 
+func (x *CallStep) GetFiles() []*CallFile {
+	if x != nil {
+		return x.Files
+	}
+	return nil
+}
+
 // CallCounts counts calls by their state.
 type CallCounts struct {
 	state   protoimpl.MessageState `protogen:"open.v1"`
@@ -1040,7 +1156,7 @@ type CallCounts struct {
 
 func (x *CallCounts) Reset() {
 	*x = CallCounts{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1052,7 +1168,7 @@ func (x *CallCounts) String() string {
 func (*CallCounts) ProtoMessage() {}
 
 func (x *CallCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[11]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1065,7 +1181,7 @@ func (x *CallCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallCounts.ProtoReflect.Descriptor instead.
 func (*CallCounts) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{11}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *CallCounts) GetRunning() int64 {
@@ -1117,7 +1233,7 @@ type ListReplicasRequest struct {
 
 func (x *ListReplicasRequest) Reset() {
 	*x = ListReplicasRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1129,7 +1245,7 @@ func (x *ListReplicasRequest) String() string {
 func (*ListReplicasRequest) ProtoMessage() {}
 
 func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1142,7 +1258,7 @@ func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasRequest.ProtoReflect.Descriptor instead.
 func (*ListReplicasRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ListReplicasRequest) GetWorkspace() string {
@@ -1179,7 +1295,7 @@ type ListReplicasResponse struct {
 
 func (x *ListReplicasResponse) Reset() {
 	*x = ListReplicasResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1191,7 +1307,7 @@ func (x *ListReplicasResponse) String() string {
 func (*ListReplicasResponse) ProtoMessage() {}
 
 func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1204,7 +1320,7 @@ func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasResponse.ProtoReflect.Descriptor instead.
 func (*ListReplicasResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ListReplicasResponse) GetImplementations() []*Replicas {
@@ -1248,7 +1364,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1260,7 +1376,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1273,7 +1389,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *Replicas) GetWorkspace() string {
@@ -1383,12 +1499,18 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"LastLaunch\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
 	"\x06status\x18\x02 \x01(\tR\x06status\x12\x16\n" +
-	"\x06reason\x18\x03 \x01(\tR\x06reason\"Q\n" +
+	"\x06reason\x18\x03 \x01(\tR\x06reason\"a\n" +
 	"\bCallFile\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x02 \x01(\tR\tmediaType\x12\x12\n" +
-	"\x04size\x18\x03 \x01(\x04R\x04size\"\x9d\x01\n" +
+	"\x04size\x18\x03 \x01(\x04R\x04size\x12\x0e\n" +
+	"\x02id\x18\x04 \x01(\tR\x02id\"G\n" +
+	"\x13LinkCallFileRequest\x12\x17\n" +
+	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x17\n" +
+	"\afile_id\x18\x02 \x01(\tR\x06fileId\"*\n" +
+	"\x14LinkCallFileResponse\x12\x12\n" +
+	"\x04path\x18\x01 \x01(\tR\x04path\"\x9d\x01\n" +
 	"\x10ListCallsRequest\x123\n" +
 	"\x06filter\x18\x01 \x01(\v2\x1b.aether.admin.v1.CallFilterR\x06filter\x12\x1b\n" +
 	"\tpage_size\x18\x02 \x01(\x05R\bpageSize\x12\x1d\n" +
@@ -1417,7 +1539,7 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"page_token\x18\x04 \x01(\tR\tpageToken\"p\n" +
 	"\x15ListCallStepsResponse\x12/\n" +
 	"\x05steps\x18\x01 \x03(\v2\x19.aether.admin.v1.CallStepR\x05steps\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\x98\x01\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\xc9\x01\n" +
 	"\bCallStep\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x16\n" +
@@ -1425,7 +1547,8 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\n" +
 	"media_type\x18\x04 \x01(\tR\tmediaType\x12\x12\n" +
 	"\x04data\x18\x05 \x01(\fR\x04data\x12\x13\n" +
-	"\x05at_ms\x18\x06 \x01(\x03R\x04atMs\"\x9a\x01\n" +
+	"\x05at_ms\x18\x06 \x01(\x03R\x04atMs\x12/\n" +
+	"\x05files\x18\a \x03(\v2\x19.aether.admin.v1.CallFileR\x05files\"\x9a\x01\n" +
 	"\n" +
 	"CallCounts\x12\x18\n" +
 	"\arunning\x18\x01 \x01(\x03R\arunning\x12\x16\n" +
@@ -1467,23 +1590,25 @@ func file_aether_admin_v1_calls_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_calls_proto_rawDescData
 }
 
-var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
+var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 17)
 var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*CallFilter)(nil),            // 0: aether.admin.v1.CallFilter
 	(*Call)(nil),                  // 1: aether.admin.v1.Call
 	(*LastLaunch)(nil),            // 2: aether.admin.v1.LastLaunch
 	(*CallFile)(nil),              // 3: aether.admin.v1.CallFile
-	(*ListCallsRequest)(nil),      // 4: aether.admin.v1.ListCallsRequest
-	(*ListCallsResponse)(nil),     // 5: aether.admin.v1.ListCallsResponse
-	(*CancelCallsRequest)(nil),    // 6: aether.admin.v1.CancelCallsRequest
-	(*CancelCallsResponse)(nil),   // 7: aether.admin.v1.CancelCallsResponse
-	(*ListCallStepsRequest)(nil),  // 8: aether.admin.v1.ListCallStepsRequest
-	(*ListCallStepsResponse)(nil), // 9: aether.admin.v1.ListCallStepsResponse
-	(*CallStep)(nil),              // 10: aether.admin.v1.CallStep
-	(*CallCounts)(nil),            // 11: aether.admin.v1.CallCounts
-	(*ListReplicasRequest)(nil),   // 12: aether.admin.v1.ListReplicasRequest
-	(*ListReplicasResponse)(nil),  // 13: aether.admin.v1.ListReplicasResponse
-	(*Replicas)(nil),              // 14: aether.admin.v1.Replicas
+	(*LinkCallFileRequest)(nil),   // 4: aether.admin.v1.LinkCallFileRequest
+	(*LinkCallFileResponse)(nil),  // 5: aether.admin.v1.LinkCallFileResponse
+	(*ListCallsRequest)(nil),      // 6: aether.admin.v1.ListCallsRequest
+	(*ListCallsResponse)(nil),     // 7: aether.admin.v1.ListCallsResponse
+	(*CancelCallsRequest)(nil),    // 8: aether.admin.v1.CancelCallsRequest
+	(*CancelCallsResponse)(nil),   // 9: aether.admin.v1.CancelCallsResponse
+	(*ListCallStepsRequest)(nil),  // 10: aether.admin.v1.ListCallStepsRequest
+	(*ListCallStepsResponse)(nil), // 11: aether.admin.v1.ListCallStepsResponse
+	(*CallStep)(nil),              // 12: aether.admin.v1.CallStep
+	(*CallCounts)(nil),            // 13: aether.admin.v1.CallCounts
+	(*ListReplicasRequest)(nil),   // 14: aether.admin.v1.ListReplicasRequest
+	(*ListReplicasResponse)(nil),  // 15: aether.admin.v1.ListReplicasResponse
+	(*Replicas)(nil),              // 16: aether.admin.v1.Replicas
 }
 var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	2,  // 0: aether.admin.v1.Call.launch:type_name -> aether.admin.v1.LastLaunch
@@ -1491,15 +1616,16 @@ var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	0,  // 2: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
 	1,  // 3: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
 	0,  // 4: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	10, // 5: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
-	14, // 6: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
-	11, // 7: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
-	2,  // 8: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
-	9,  // [9:9] is the sub-list for method output_type
-	9,  // [9:9] is the sub-list for method input_type
-	9,  // [9:9] is the sub-list for extension type_name
-	9,  // [9:9] is the sub-list for extension extendee
-	0,  // [0:9] is the sub-list for field type_name
+	12, // 5: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
+	3,  // 6: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
+	16, // 7: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
+	13, // 8: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
+	2,  // 9: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
+	10, // [10:10] is the sub-list for method output_type
+	10, // [10:10] is the sub-list for method input_type
+	10, // [10:10] is the sub-list for extension type_name
+	10, // [10:10] is the sub-list for extension extendee
+	0,  // [0:10] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_calls_proto_init() }
@@ -1513,7 +1639,7 @@ func file_aether_admin_v1_calls_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_calls_proto_rawDesc), len(file_aether_admin_v1_calls_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   15,
+			NumMessages:   17,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

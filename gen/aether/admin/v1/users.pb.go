@@ -541,7 +541,7 @@ type Usage struct {
 	// A workspace, a Call.caller, or WORKSPACE/IMPLEMENTATION. Erased users share the name (erased).
 	Name  string `protobuf:"bytes,2,opt,name=name,proto3" json:"name,omitempty"`
 	Calls int64  `protobuf:"varint,3,opt,name=calls,proto3" json:"calls,omitempty"`
-	// Requests, events, steps and files.
+	// Requests, events, steps, state and files.
 	StoredBytes int64 `protobuf:"varint,4,opt,name=stored_bytes,json=storedBytes,proto3" json:"stored_bytes,omitempty"`
 	// As the agents have reported them.
 	InputTokens   int64 `protobuf:"varint,5,opt,name=input_tokens,json=inputTokens,proto3" json:"input_tokens,omitempty"`

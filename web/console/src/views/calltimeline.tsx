@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import type { Operator } from "../admin.ts";
 import { agentOf, type Entry, type Node, Timeline } from "../calltree.ts";
 import { Block, Payload } from "../content.tsx";
+import { StoredFiles } from "../files.tsx";
 import { counted, elapsed, line } from "../format.ts";
 import { live, once, useLoad } from "../load.ts";
 import { Status } from "../page.tsx";
@@ -27,9 +28,10 @@ export function CallTimeline({ admin, node: { call, children } }: { admin: Opera
   const stored = steps.value ?? steps.previous;
   const entries: Entry[] = [
     ...timeline.entries.filter((e) => withdrawn || e.output !== "withdrawn"),
-    ...(stored?.steps ?? []).map((s) => ({ key: `step ${s.name}`, atMs: Number(s.atMs), label: s.failed ? "step failed" : "step", tone: s.failed ? "red" : "pink", title: s.name, body: s.data })),
+    ...(stored?.steps ?? []).map((s) => ({ key: `step ${s.name}`, atMs: Number(s.atMs), label: s.failed ? "step failed" : "step", tone: s.failed ? "red" : "pink", title: s.name, body: s.data, files: s.files })),
     ...children.map((c) => ({ key: c.callId, atMs: Number(c.createdAtMs), label: "sub-call", tone: "blue", title: `${agentOf(c)}: ${c.title}`, link: href(["calls", c.callId]) })),
   ].sort((a, b) => a.atMs - b.atMs);
+  const linkOf = async (fileId: string): Promise<string> => (await admin.linkCallFile({ callId: call.callId, fileId })).path;
   const toggle = <button type="button" class="small" onClick={() => showWithdrawn(!withdrawn)}>{withdrawn ? "Hide" : "Show"} withdrawn output</button>;
   return (
     <Panel title="Timeline" aside={timeline.entries.some((e) => e.output === "withdrawn") ? toggle : null}>
@@ -37,12 +39,12 @@ export function CallTimeline({ admin, node: { call, children } }: { admin: Opera
       <Trouble text={steps.error} />
       {timeline.omitted > 0 ? <p class="note">The first {counted(timeline.omitted, "event is", "events are")} not shown.</p> : null}
       {stored?.nextPageToken ? <p class="note">Some steps are not shown. <code>gateway calls steps</code> prints all.</p> : null}
-      <ol class="call-events" data-testid="timeline">{entries.map((e) => <EntryView key={e.key} entry={e} since={Number(call.createdAtMs)} />)}</ol>
+      <ol class="call-events" data-testid="timeline">{entries.map((e) => <EntryView key={e.key} entry={e} since={Number(call.createdAtMs)} linkOf={linkOf} />)}</ol>
     </Panel>
   );
 }
 
-function EntryView({ entry: e, since }: { entry: Entry; since: number }): JSX.Element {
+function EntryView({ entry: e, since, linkOf }: { entry: Entry; since: number; linkOf: (fileId: string) => Promise<string> }): JSX.Element {
   const tone = e.tone || toneOf(e.label);
   const title = <Name text={line(e.title)} />;
   const label = `${e.label} ${e.key}`;
@@ -58,6 +60,7 @@ function EntryView({ entry: e, since }: { entry: Entry; since: number }): JSX.El
           </details>
         ) : head}
         {e.notes?.map((note) => <p key={note} class="note"><Name text={note} /></p>)}
+        <StoredFiles files={(e.files ?? []).map(({ id, name, size }) => ({ id, name, size: Number(size), link: () => linkOf(id) }))} />
       </div>
     </li>
   );

@@ -12,7 +12,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/admin/v1/calls.proto.
  */
 export const file_aether_admin_v1_calls: GenFile = /*@__PURE__*/
-  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSL1AQoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJIrQECgRDYWxsEg8KB2NhbGxfaWQYASABKAkSDgoGc3RhdHVzGAIgASgJEhEKCXdvcmtzcGFjZRgDIAEoCRIOCgZ0YXJnZXQYBCABKAkSDgoGY2FsbGVyGAUgASgJEg4KBndvcmtlchgGIAEoCRISCgpjb250ZXh0X2lkGAcgASgJEhEKCXBhcmVudF9pZBgIIAEoCRIMCgRsaW5rGAkgASgJEg8KB2F0dGVtcHQYCiABKAUSFAoMbWF4X2F0dGVtcHRzGAsgASgFEhIKCmNyZWF0ZWRfYXQYDCABKAMSDgoGcmVhc29uGA0gASgJEhIKCnN0ZXBfY291bnQYDiABKAUSFQoNY3JlYXRlZF9hdF9tcxgPIAEoAxIVCg1zdGFydGVkX2F0X21zGBAgASgDEhMKC2VuZGVkX2F0X21zGBEgASgDEhYKDmRlYWRsaW5lX2F0X21zGBIgASgDEhEKCWR1ZV9hdF9tcxgTIAEoAxIaChJkaXNjb25uZWN0ZWRfYXRfbXMYFCABKAMSDwoHcm9vdF9pZBgVIAEoCRINCgV0aXRsZRgWIAEoCRIUCgxpbnB1dF90b2tlbnMYFyABKAMSFQoNb3V0cHV0X3Rva2VucxgYIAEoAxIrCgZsYXVuY2gYGSABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaBIwChFxdWV1ZWRfZGVzY2VuZGFudBgaIAEoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsIj0KCkxhc3RMYXVuY2gSDwoHdGFza19pZBgBIAEoCRIOCgZzdGF0dXMYAiABKAkSDgoGcmVhc29uGAMgASgJIjoKCENhbGxGaWxlEgwKBG5hbWUYASABKAkSEgoKbWVkaWFfdHlwZRgCIAEoCRIMCgRzaXplGAMgASgEIncKEExpc3RDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISEQoJcGFnZV9zaXplGAIgASgFEhIKCnBhZ2VfdG9rZW4YAyABKAkSDwoHZGV0YWlscxgEIAEoCCJ2ChFMaXN0Q2FsbHNSZXNwb25zZRIkCgVjYWxscxgBIAMoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCRINCgV0b3RhbBgDIAEoAxITCgt0b3RhbF9leGFjdBgEIAEoCCJlChJDYW5jZWxDYWxsc1JlcXVlc3QSKwoGZmlsdGVyGAEgASgLMhsuYWV0aGVyLmFkbWluLnYxLkNhbGxGaWx0ZXISDgoGcmVhc29uGAIgASgJEhIKCnBhZ2VfdG9rZW4YAyABKAkiQQoTQ2FuY2VsQ2FsbHNSZXNwb25zZRIRCgljYW5jZWxsZWQYASABKAMSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJImQKFExpc3RDYWxsU3RlcHNSZXF1ZXN0Eg8KB2NhbGxfaWQYASABKAkSFAoMaW5jbHVkZV9kYXRhGAIgASgIEhEKCXBhZ2Vfc2l6ZRgDIAEoBRISCgpwYWdlX3Rva2VuGAQgASgJIloKFUxpc3RDYWxsU3RlcHNSZXNwb25zZRIoCgVzdGVwcxgBIAMoCzIZLmFldGhlci5hZG1pbi52MS5DYWxsU3RlcBIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkiagoIQ2FsbFN0ZXASDAoEbmFtZRgBIAEoCRIPCgdhdHRlbXB0GAIgASgFEg4KBmZhaWxlZBgDIAEoCBISCgptZWRpYV90eXBlGAQgASgJEgwKBGRhdGEYBSABKAwSDQoFYXRfbXMYBiABKAMiaAoKQ2FsbENvdW50cxIPCgdydW5uaW5nGAEgASgDEg4KBnF1ZXVlZBgCIAEoAxIPCgd3YWl0aW5nGAMgASgDEg4KBmZhaWxlZBgEIAEoAxIYChBvbGRlc3RfcXVldWVkX21zGAUgASgDIk8KE0xpc3RSZXBsaWNhc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIncKFExpc3RSZXBsaWNhc1Jlc3BvbnNlEjIKD2ltcGxlbWVudGF0aW9ucxgBIAMoCzIZLmFldGhlci5hZG1pbi52MS5SZXBsaWNhcxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSEgoKaW5jb21wbGV0ZRgDIAEoCCLDAQoIUmVwbGljYXMSEQoJd29ya3NwYWNlGAEgASgJEhYKDmltcGxlbWVudGF0aW9uGAIgASgJEhIKCnJlZ2lzdGVyZWQYAyABKAgSEAoIcmVwbGljYXMYBCABKAMSDQoFc2xvdHMYBSABKAMSKgoFY2FsbHMYBiABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIrCgZsYXVuY2gYByABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaEI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM");
+  fileDesc("ChthZXRoZXIvYWRtaW4vdjEvY2FsbHMucHJvdG8SD2FldGhlci5hZG1pbi52MSL1AQoKQ2FsbEZpbHRlchIRCgl3b3Jrc3BhY2UYASABKAkSDAoEdXNlchgCIAEoCRIOCgZ0YXJnZXQYAyABKAkSEAoIc3RhdHVzZXMYBCADKAkSDAoEb3BlbhgFIAEoCBIPCgdjYWxsX2lkGAYgASgJEhMKC2FuY2VzdG9yX2lkGAcgASgJEg0KBXJvb3RzGAggASgIEhAKCHNpbmNlX21zGAkgASgDEhAKCHVudGlsX21zGAogASgDEhYKDmltcGxlbWVudGF0aW9uGAsgASgJEhEKCWVuZF91c2VycxgMIAEoCBISCgpjb250ZXh0X2lkGA0gASgJIrQECgRDYWxsEg8KB2NhbGxfaWQYASABKAkSDgoGc3RhdHVzGAIgASgJEhEKCXdvcmtzcGFjZRgDIAEoCRIOCgZ0YXJnZXQYBCABKAkSDgoGY2FsbGVyGAUgASgJEg4KBndvcmtlchgGIAEoCRISCgpjb250ZXh0X2lkGAcgASgJEhEKCXBhcmVudF9pZBgIIAEoCRIMCgRsaW5rGAkgASgJEg8KB2F0dGVtcHQYCiABKAUSFAoMbWF4X2F0dGVtcHRzGAsgASgFEhIKCmNyZWF0ZWRfYXQYDCABKAMSDgoGcmVhc29uGA0gASgJEhIKCnN0ZXBfY291bnQYDiABKAUSFQoNY3JlYXRlZF9hdF9tcxgPIAEoAxIVCg1zdGFydGVkX2F0X21zGBAgASgDEhMKC2VuZGVkX2F0X21zGBEgASgDEhYKDmRlYWRsaW5lX2F0X21zGBIgASgDEhEKCWR1ZV9hdF9tcxgTIAEoAxIaChJkaXNjb25uZWN0ZWRfYXRfbXMYFCABKAMSDwoHcm9vdF9pZBgVIAEoCRINCgV0aXRsZRgWIAEoCRIUCgxpbnB1dF90b2tlbnMYFyABKAMSFQoNb3V0cHV0X3Rva2VucxgYIAEoAxIrCgZsYXVuY2gYGSABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaBIwChFxdWV1ZWRfZGVzY2VuZGFudBgaIAEoCzIVLmFldGhlci5hZG1pbi52MS5DYWxsIj0KCkxhc3RMYXVuY2gSDwoHdGFza19pZBgBIAEoCRIOCgZzdGF0dXMYAiABKAkSDgoGcmVhc29uGAMgASgJIkYKCENhbGxGaWxlEgwKBG5hbWUYASABKAkSEgoKbWVkaWFfdHlwZRgCIAEoCRIMCgRzaXplGAMgASgEEgoKAmlkGAQgASgJIjcKE0xpbmtDYWxsRmlsZVJlcXVlc3QSDwoHY2FsbF9pZBgBIAEoCRIPCgdmaWxlX2lkGAIgASgJIiQKFExpbmtDYWxsRmlsZVJlc3BvbnNlEgwKBHBhdGgYASABKAkidwoQTGlzdENhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIRCglwYWdlX3NpemUYAiABKAUSEgoKcGFnZV90b2tlbhgDIAEoCRIPCgdkZXRhaWxzGAQgASgIInYKEUxpc3RDYWxsc1Jlc3BvbnNlEiQKBWNhbGxzGAEgAygLMhUuYWV0aGVyLmFkbWluLnYxLkNhbGwSFwoPbmV4dF9wYWdlX3Rva2VuGAIgASgJEg0KBXRvdGFsGAMgASgDEhMKC3RvdGFsX2V4YWN0GAQgASgIImUKEkNhbmNlbENhbGxzUmVxdWVzdBIrCgZmaWx0ZXIYASABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbHRlchIOCgZyZWFzb24YAiABKAkSEgoKcGFnZV90b2tlbhgDIAEoCSJBChNDYW5jZWxDYWxsc1Jlc3BvbnNlEhEKCWNhbmNlbGxlZBgBIAEoAxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkiZAoUTGlzdENhbGxTdGVwc1JlcXVlc3QSDwoHY2FsbF9pZBgBIAEoCRIUCgxpbmNsdWRlX2RhdGEYAiABKAgSEQoJcGFnZV9zaXplGAMgASgFEhIKCnBhZ2VfdG9rZW4YBCABKAkiWgoVTGlzdENhbGxTdGVwc1Jlc3BvbnNlEigKBXN0ZXBzGAEgAygLMhkuYWV0aGVyLmFkbWluLnYxLkNhbGxTdGVwEhcKD25leHRfcGFnZV90b2tlbhgCIAEoCSKUAQoIQ2FsbFN0ZXASDAoEbmFtZRgBIAEoCRIPCgdhdHRlbXB0GAIgASgFEg4KBmZhaWxlZBgDIAEoCBISCgptZWRpYV90eXBlGAQgASgJEgwKBGRhdGEYBSABKAwSDQoFYXRfbXMYBiABKAMSKAoFZmlsZXMYByADKAsyGS5hZXRoZXIuYWRtaW4udjEuQ2FsbEZpbGUiaAoKQ2FsbENvdW50cxIPCgdydW5uaW5nGAEgASgDEg4KBnF1ZXVlZBgCIAEoAxIPCgd3YWl0aW5nGAMgASgDEg4KBmZhaWxlZBgEIAEoAxIYChBvbGRlc3RfcXVldWVkX21zGAUgASgDIk8KE0xpc3RSZXBsaWNhc1JlcXVlc3QSEQoJd29ya3NwYWNlGAEgASgJEhEKCXBhZ2Vfc2l6ZRgCIAEoBRISCgpwYWdlX3Rva2VuGAMgASgJIncKFExpc3RSZXBsaWNhc1Jlc3BvbnNlEjIKD2ltcGxlbWVudGF0aW9ucxgBIAMoCzIZLmFldGhlci5hZG1pbi52MS5SZXBsaWNhcxIXCg9uZXh0X3BhZ2VfdG9rZW4YAiABKAkSEgoKaW5jb21wbGV0ZRgDIAEoCCLDAQoIUmVwbGljYXMSEQoJd29ya3NwYWNlGAEgASgJEhYKDmltcGxlbWVudGF0aW9uGAIgASgJEhIKCnJlZ2lzdGVyZWQYAyABKAgSEAoIcmVwbGljYXMYBCABKAMSDQoFc2xvdHMYBSABKAMSKgoFY2FsbHMYBiABKAsyGy5hZXRoZXIuYWRtaW4udjEuQ2FsbENvdW50cxIrCgZsYXVuY2gYByABKAsyGy5hZXRoZXIuYWRtaW4udjEuTGFzdExhdW5jaEI/Wj1naXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci9hZG1pbi92MTthZG1pbnYxYgZwcm90bzM");
 
 /**
  * CallFilter selects calls; empty fields match all.
@@ -335,6 +335,11 @@ export type CallFile = Message<"aether.admin.v1.CallFile"> & {
    * @generated from field: uint64 size = 3;
    */
   size: bigint;
+
+  /**
+   * @generated from field: string id = 4;
+   */
+  id: string;
 };
 
 /**
@@ -343,6 +348,51 @@ export type CallFile = Message<"aether.admin.v1.CallFile"> & {
  */
 export const CallFileSchema: GenMessage<CallFile> = /*@__PURE__*/
   messageDesc(file_aether_admin_v1_calls, 3);
+
+/**
+ * LinkCallFileRequest names a file of a call or of its steps.
+ *
+ * @generated from message aether.admin.v1.LinkCallFileRequest
+ */
+export type LinkCallFileRequest = Message<"aether.admin.v1.LinkCallFileRequest"> & {
+  /**
+   * @generated from field: string call_id = 1;
+   */
+  callId: string;
+
+  /**
+   * @generated from field: string file_id = 2;
+   */
+  fileId: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.LinkCallFileRequest.
+ * Use `create(LinkCallFileRequestSchema)` to create a new message.
+ */
+export const LinkCallFileRequestSchema: GenMessage<LinkCallFileRequest> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 4);
+
+/**
+ * LinkCallFileResponse has a short-lived link, which needs no credential.
+ *
+ * @generated from message aether.admin.v1.LinkCallFileResponse
+ */
+export type LinkCallFileResponse = Message<"aether.admin.v1.LinkCallFileResponse"> & {
+  /**
+   * The path on the HTTP port of any gateway.
+   *
+   * @generated from field: string path = 1;
+   */
+  path: string;
+};
+
+/**
+ * Describes the message aether.admin.v1.LinkCallFileResponse.
+ * Use `create(LinkCallFileResponseSchema)` to create a new message.
+ */
+export const LinkCallFileResponseSchema: GenMessage<LinkCallFileResponse> = /*@__PURE__*/
+  messageDesc(file_aether_admin_v1_calls, 5);
 
 /**
  * ListCallsRequest asks for a page of calls.
@@ -380,7 +430,7 @@ export type ListCallsRequest = Message<"aether.admin.v1.ListCallsRequest"> & {
  * Use `create(ListCallsRequestSchema)` to create a new message.
  */
 export const ListCallsRequestSchema: GenMessage<ListCallsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 4);
+  messageDesc(file_aether_admin_v1_calls, 6);
 
 /**
  * ListCallsResponse is a page of calls.
@@ -416,7 +466,7 @@ export type ListCallsResponse = Message<"aether.admin.v1.ListCallsResponse"> & {
  * Use `create(ListCallsResponseSchema)` to create a new message.
  */
 export const ListCallsResponseSchema: GenMessage<ListCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 5);
+  messageDesc(file_aether_admin_v1_calls, 7);
 
 /**
  * CancelCallsRequest cancels a page of the open calls that match a filter.
@@ -447,7 +497,7 @@ export type CancelCallsRequest = Message<"aether.admin.v1.CancelCallsRequest"> &
  * Use `create(CancelCallsRequestSchema)` to create a new message.
  */
 export const CancelCallsRequestSchema: GenMessage<CancelCallsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 6);
+  messageDesc(file_aether_admin_v1_calls, 8);
 
 /**
  * CancelCallsResponse counts the cancelled calls of a page.
@@ -471,7 +521,7 @@ export type CancelCallsResponse = Message<"aether.admin.v1.CancelCallsResponse">
  * Use `create(CancelCallsResponseSchema)` to create a new message.
  */
 export const CancelCallsResponseSchema: GenMessage<CancelCallsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 7);
+  messageDesc(file_aether_admin_v1_calls, 9);
 
 /**
  * ListCallStepsRequest asks for a page of a call's steps.
@@ -509,7 +559,7 @@ export type ListCallStepsRequest = Message<"aether.admin.v1.ListCallStepsRequest
  * Use `create(ListCallStepsRequestSchema)` to create a new message.
  */
 export const ListCallStepsRequestSchema: GenMessage<ListCallStepsRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 8);
+  messageDesc(file_aether_admin_v1_calls, 10);
 
 /**
  * ListCallStepsResponse is a page of steps.
@@ -533,7 +583,7 @@ export type ListCallStepsResponse = Message<"aether.admin.v1.ListCallStepsRespon
  * Use `create(ListCallStepsResponseSchema)` to create a new message.
  */
 export const ListCallStepsResponseSchema: GenMessage<ListCallStepsResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 9);
+  messageDesc(file_aether_admin_v1_calls, 11);
 
 /**
  * CallStep is a stored step; see aether.v1.CallStep.
@@ -572,6 +622,13 @@ export type CallStep = Message<"aether.admin.v1.CallStep"> & {
    * @generated from field: int64 at_ms = 6;
    */
   atMs: bigint;
+
+  /**
+   * The file of a large result. It needs include_data.
+   *
+   * @generated from field: repeated aether.admin.v1.CallFile files = 7;
+   */
+  files: CallFile[];
 };
 
 /**
@@ -579,7 +636,7 @@ export type CallStep = Message<"aether.admin.v1.CallStep"> & {
  * Use `create(CallStepSchema)` to create a new message.
  */
 export const CallStepSchema: GenMessage<CallStep> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 10);
+  messageDesc(file_aether_admin_v1_calls, 12);
 
 /**
  * CallCounts counts calls by their state.
@@ -626,7 +683,7 @@ export type CallCounts = Message<"aether.admin.v1.CallCounts"> & {
  * Use `create(CallCountsSchema)` to create a new message.
  */
 export const CallCountsSchema: GenMessage<CallCounts> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 11);
+  messageDesc(file_aether_admin_v1_calls, 13);
 
 /**
  * ListReplicasRequest asks for a page of implementations.
@@ -659,7 +716,7 @@ export type ListReplicasRequest = Message<"aether.admin.v1.ListReplicasRequest">
  * Use `create(ListReplicasRequestSchema)` to create a new message.
  */
 export const ListReplicasRequestSchema: GenMessage<ListReplicasRequest> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 12);
+  messageDesc(file_aether_admin_v1_calls, 14);
 
 /**
  * ListReplicasResponse is a page of implementations, by workspace and name.
@@ -690,7 +747,7 @@ export type ListReplicasResponse = Message<"aether.admin.v1.ListReplicasResponse
  * Use `create(ListReplicasResponseSchema)` to create a new message.
  */
 export const ListReplicasResponseSchema: GenMessage<ListReplicasResponse> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 13);
+  messageDesc(file_aether_admin_v1_calls, 15);
 
 /**
  * Replicas describes the workers of an implementation in a workspace.
@@ -747,5 +804,5 @@ export type Replicas = Message<"aether.admin.v1.Replicas"> & {
  * Use `create(ReplicasSchema)` to create a new message.
  */
 export const ReplicasSchema: GenMessage<Replicas> = /*@__PURE__*/
-  messageDesc(file_aether_admin_v1_calls, 14);
+  messageDesc(file_aether_admin_v1_calls, 16);
 

@@ -303,7 +303,7 @@ export type Usage = Message<"aether.admin.v1.Usage"> & {
   calls: bigint;
 
   /**
-   * Requests, events, steps and files.
+   * Requests, events, steps, state and files.
    *
    * @generated from field: int64 stored_bytes = 4;
    */
