@@ -40,6 +40,20 @@ func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, 
 	return erased, err
 }
 
+// EraseReplicaOutput deletes the stored standard error of all replicas, because any of them may quote any user.
+func (s *Service) EraseReplicaOutput(ctx context.Context) error {
+	return s.EachPage(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskStart}, Type: machine.TypeReplica}, func(replicas []store.Task) error {
+		for i := range replicas {
+			if t := &replicas[i]; t.Reason != machine.PublicReason(t) {
+				if _, err := s.Change(ctx, t.ID, machine.ForgetOutput{}); err != nil && !lostRace(err) {
+					return err
+				}
+			}
+		}
+		return nil
+	})
+}
+
 // EachPage passes the tasks that match a filter to visit, newest first, until that fails.
 func (s *Service) EachPage(ctx context.Context, f store.TaskFilter, visit func([]store.Task) error) error {
 	for after := (store.TaskPage{}); ; {

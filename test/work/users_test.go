@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"maps"
 	"net/http"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -64,6 +65,28 @@ func (d *deployment) callWithFiles(name, to, content string) {
 	}}})
 	if r := p.Until(func(m *aetherv1.DownstreamMessage) bool { return m.GetCreateTask() != nil }).GetCreateTask(); !r.GetSuccess() {
 		t.Fatalf("the call with a file: %v", r)
+	}
+}
+
+// failReplica reports the exit of a replica with some standard error.
+func (d *deployment) failReplica(output string) {
+	launcher, pool := d.connect(client.Options{Identity: client.Orchestrator("broken", "1")}), "tb::"+d.ws+"::broken"
+	status, err := launcher.ReportReplicas(bounded(d.t), &aetherv1.LauncherReport{Address: pool, Start: true})
+	must(d.t, err)
+	exit := &aetherv1.LauncherReport_Exit{Id: status.GetStart().GetId(), Failure: "killed\n" + output}
+	_, err = launcher.ReportReplicas(bounded(d.t), &aetherv1.LauncherReport{Address: pool, Exits: []*aetherv1.LauncherReport_Exit{exit}})
+	must(d.t, err)
+}
+
+// wantScrubbed checks that the bytes of dev's database lack a marker.
+func (d *deployment) wantScrubbed(marker string) {
+	if d.kind != dev {
+		return
+	}
+	for _, name := range []string{"aether.db", "aether.db-wal"} {
+		if content, err := os.ReadFile(filepath.Join(d.dataDir(), name)); err != nil || strings.Contains(string(content), marker) {
+			d.t.Errorf("%s is in %s, or: %v", marker, name, err)
+		}
 	}
 }
 
@@ -152,6 +175,7 @@ func exportAndErase(t *testing.T, d *deployment, files string) {
 	ask(bounded(t), anna, "MARKb")
 	ask(client.WithEndUser(bounded(t), annID), web, "MARKc")
 	ask(client.WithEndUser(bounded(t), "x;=1"), web, "MARKd")
+	d.failReplica("MARKa MARKc")
 	d.callWithFiles("ann", offline, "MARKa")
 	d.callWithFiles("anna", offline, "MARKb")
 	must(t, agent.Keys(client.KeySpace{Scope: client.ScopeUser, User: annID}).Put(bounded(t), "k", []byte("MARKa-key"), 0))
@@ -177,6 +201,7 @@ func exportAndErase(t *testing.T, d *deployment, files string) {
 		t.Errorf("erase prints:\n%s", out)
 	}
 	d.wantStored(files, "MARKa")
+	d.wantScrubbed("MARKa")
 	d.wantStored(files, "MARKc", everywhere...)
 	d.cli("users", "erase", "sv::web::1#"+annID, "--yes")
 	d.restart(syscall.SIGKILL)

@@ -87,7 +87,11 @@ func (s *Service) EraseUser(ctx context.Context, r *adminv1.EraseUserRequest) (*
 	if err != nil {
 		return nil, err
 	}
-	return &adminv1.EraseUserResponse{Erased: erased, Remaining: s.remaining(p)}, nil
+	scrubbed, err := s.o.Store.Scrub(ctx)
+	if err != nil {
+		s.o.Logger.Warn("erased data remains in the database's freed pages", "error", err)
+	}
+	return &adminv1.EraseUserResponse{Erased: erased, Remaining: s.remaining(p, scrubbed)}, nil
 }
 
 // erase keeps no progress: each step finds its data in the store, so a repetition finishes the erasure.
@@ -106,6 +110,9 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 		return err
 	}
 	if _, err := s.o.Files.Erase(ctx, p.caller); err != nil {
+		return err
+	}
+	if err := s.o.Tasks.EraseReplicaOutput(ctx); err != nil {
 		return err
 	}
 	if err := s.o.Store.ForgetCaller(ctx, p.caller); err != nil || p.endUser {
@@ -174,9 +181,13 @@ func (s *Service) revokeUser(ctx context.Context, user string) error {
 	if err != nil {
 		return err
 	}
-	grants, _, err := s.o.Grants.List(ctx, store.GrantFilter{SubjectType: acl.User.String(), SubjectID: user}, 0, store.MaxGrants)
+	return errors.Join(s.revokeGrants(ctx, store.GrantFilter{SubjectType: acl.User.String(), SubjectID: user}), s.revokeGrants(ctx, store.GrantFilter{Delegates: []string{user}}))
+}
+
+func (s *Service) revokeGrants(ctx context.Context, f store.GrantFilter) error {
+	grants, _, err := s.o.Grants.List(ctx, f, 0, store.MaxGrants)
 	for i := 0; i < len(grants) && err == nil; i++ {
-		_, _, err = s.o.Grants.Revoke(ctx, grants[i].ID, by, erasedReason)
+		_, _, err = s.o.Grants.Revoke(ctx, grants[i].ID, operatorOf(ctx).Name, erasedReason)
 	}
 	return err
 }
@@ -202,7 +213,7 @@ func (s *Service) purgeDeadLetters(ctx context.Context, f deadletter.Filter) err
 }
 
 // remaining lists the data that an erasure leaves.
-func (s *Service) remaining(p person) []*adminv1.RemainingData {
+func (s *Service) remaining(p person, scrubbed bool) []*adminv1.RemainingData {
 	retained := func(what string, retention time.Duration) *adminv1.RemainingData {
 		if retention <= 0 {
 			return &adminv1.RemainingData{What: what, Until: "no time limit"}
@@ -215,7 +226,10 @@ func (s *Service) remaining(p person) []*adminv1.RemainingData {
 			retained("revoked API keys and grants", trust.KeepKeys), retained("the user id in the revocation, ended memberships, positions and rules", 0),
 			&adminv1.RemainingData{What: "active launches that the user triggered", Until: "they end, and expire or you repeat the erasure"})
 	}
+	if !scrubbed {
+		list = append(list, &adminv1.RemainingData{What: "freed pages and the write-ahead log of the database", Until: "the database reuses them"})
+	}
 	return append(list,
-		&adminv1.RemainingData{What: "freed pages and the write-ahead log of the database", Until: "the database reuses them"},
+		&adminv1.RemainingData{What: "standard error that running launchers hold", Until: "you restart them and repeat the erasure"},
 		&adminv1.RemainingData{What: "backups, and copies that agents have made", Until: "you delete them"})
 }

@@ -28,6 +28,7 @@ import (
 type Tasks interface {
 	EachPage(ctx context.Context, f store.TaskFilter, visit func([]store.Task) error) error
 	Erase(ctx context.Context, f store.TaskFilter) (int64, error)
+	EraseReplicaOutput(ctx context.Context) error
 	Transcript(ctx context.Context, t *store.Task) (*aetherv1.TaskInfo, []*aetherv1.StoredEvent, error)
 	Replicas() map[store.Pool]task.Replicas
 	Stats() *task.Stats

@@ -67,6 +67,17 @@ func (in ReplicaExited) apply(c *Change) error {
 	return c.move(Cancel, "its launcher stopped it")
 }
 
+// ForgetOutput removes the standard error from a replica's reason.
+type ForgetOutput struct{}
+
+func (ForgetOutput) apply(c *Change) error {
+	if c.Task.Reason == PublicReason(&c.Task) {
+		return ErrUnchanged
+	}
+	c.Task.Reason = PublicReason(&c.Task)
+	return nil
+}
+
 // WorkerExited takes a task from a process that has exited, without the grace window.
 type WorkerExited struct {
 	Identity string
