@@ -49,6 +49,7 @@ skipped="$chaos|TestDefects"
 # The tests of test/infra that CI runs. They need no further software but SeaweedFS.
 setups='TestSentinelFailoverLosesNothing|TestSentinelMistakesAreNamed|TestRedisClusterIsRefused|TestRedisUserWithoutRightsIsRefused'
 setups="$setups|TestSwitchoverBetweenListedHosts|TestBrowsersOutlastADatabaseOutageBehindHAProxy|TestRabbitMQWithTLS|TestLargestFileThroughTwoGateways"
+setups="$setups|TestErasureWithS3ContinuesAfterCrashes"
 setups="^($setups)\$|^TestRollingRestartLosesNothing\$/^HAProxy\$"
 
 # Linking takes half as long without debug information. The linter vets.
@@ -148,6 +149,7 @@ installed_packages() {
 	stage "TypeScript package" scripts/web.sh package
 	stage "Python package" scripts/python.sh test tests/test_install.py
 	stage "Python frameworks" scripts/python.sh test tests/frameworks
+	stage "launcher with TLS" go_test -count=1 -run '^TestLauncherWithTLSAndAnAPIKey$' ./test/infra
 	stage "sign-in and example application" go_test -count=1 ./test/infra/oidc
 }
 
