@@ -110,3 +110,21 @@ async def test_unread_answer_gives_up_its_subscription(world):
     await until(lambda: asyncio.sleep(0.05, not user._feeds._feeds))
     await world.serving(lambda call: "late")
     assert await answer.text() == "late"
+
+
+async def test_write_yields_only_if_the_handler_has_not(world):
+    agent, user = await world.agent(), await world.user()
+
+    async def yields(call):
+        ran = []
+        asyncio.get_running_loop().call_soon(ran.append, True)
+        await call.write("", name="probe")
+        return bool(ran)
+
+    @agent.serve
+    async def probe(call):
+        busy = [await yields(call) for _ in range(3)]
+        await asyncio.sleep(0)
+        return str([*busy, await yields(call)])
+
+    assert await (await user.call(agent.address, "")).text() == "[False, True, True, False]"

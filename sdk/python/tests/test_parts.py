@@ -1,8 +1,11 @@
 """The parts that need no gateway."""
 
+import dataclasses
+import uuid
+
 import pytest
 
-from aether import InvalidArgument, _batch, _notifier, notices, proto
+from aether import Event, InvalidArgument, _batch, _frozen, _notifier, _outgoing, notices, proto
 from aether._acks import ACK, AckLog, Settlement, Verdict
 from aether._delivery import DedupeWindow, Delivery
 from aether._inbox import Inbox
@@ -104,3 +107,18 @@ def test_only_local_addresses_get_plaintext():
     assert not any(
         map(is_local, ["localhost.example:1", "192.0.2.1:1", "dns://192.0.2.1/localhost:1"])
     )
+
+
+def test_fast_constructor_returns_the_frozen_class():
+    values = (1, 2, "text", "a", "b", "c", b"d", None, "e", None)
+    event = _frozen.constructor(Event)(*values, by="alice")
+    assert event == Event(*values, by="alice")
+    with pytest.raises(dataclasses.FrozenInstanceError):
+        event.seq = 2
+
+
+def test_default_message_id_is_a_random_uuid():
+    first, second = (_outgoing.build_send("ag::w::i::s", "", {}, 1).send for _ in range(2))
+    parsed = uuid.UUID(first.message_id)
+    assert (str(parsed), parsed.version) == (first.message_id, 4)
+    assert first.message_id != second.message_id

@@ -248,14 +248,14 @@ class Answer:
             taken = self._taken
             async with contextlib.aclosing(self._batches()) as batches:
                 async for batch in batches:
-                    for stored in batch.events:
+                    for stored in batch.events[:]:
                         if self._observe is not None:
                             await self._observe(stored)
-                        if stored.files:
-                            await self._files.fetch(stored)
+                        if files := self._files if stored.files else None:
+                            await files.fetch(stored)
                         if taken == self._taken if self._position else stored.seq > self._seq:
                             taken += 1
-                            yield self._take(stored)
+                            yield self._take(stored, files)
                     if overtaken := self._position is not None and taken != self._taken:
                         break
         if error := self._outcome(Event._decode(batch.status)):
@@ -347,8 +347,8 @@ class Answer:
                         return Event._decode(batch.events[0]).question
         return 0
 
-    def _take(self, stored: pb.StoredEvent) -> Event:
-        event = Event._decode(stored, self._files)
+    def _take(self, stored: pb.StoredEvent, files: Files | None) -> Event:
+        event = Event._decode(stored, files)
         self._seq = event.seq or self._seq
         self._position = self._position and position_after(stored)
         self._taken += 1

@@ -18,6 +18,7 @@ from ._link import Link
 from ._notifier import Notifier
 from ._retry import ReconnectPolicy
 from ._session import APPS, CALLS, FILES, FLOW, JOBS, LIVE, TASKS, Session
+from ._time import Passes
 from ._transport import open_channel
 from ._version import __version__
 from .errors import AetherError, Closed, Unauthenticated, Unavailable, Unsupported
@@ -66,6 +67,7 @@ class Connection:
         _fork.check()
         _options.validate(options)
         self.loop = asyncio.get_running_loop()
+        self.passes = Passes(self.loop)
         self.options = _options.resolve_transport(options)
         self.identity = _options.resolve_identity(options)
         self.credentials = Credentials(options)

@@ -93,7 +93,7 @@ class Consumer(Part):
                 return
             if handler.ordered:
                 self._busy_senders.add(message.source)
-            task = asyncio.create_task(
+            task = self._connection.loop.create_task(
                 self._handle(handler, message), context=handler.context.copy()
             )
             self.running.add(task)
@@ -124,7 +124,7 @@ class Consumer(Part):
             task.cancel()
 
     async def _handle(self, handler: Handler, message: Delivery) -> None:
-        task = asyncio.current_task()
+        task = asyncio.current_task(self._connection.loop)
         assert task is not None
         handling.set(self._connection)
         try:
@@ -140,6 +140,7 @@ class Consumer(Part):
         else:
             if not handler.explicit_acks:
                 self._receiver.settle(message, ACK)
+        task.remove_done_callback(self.running.discard)
         self.running.discard(task)
         self._busy_senders.discard(message.source)
         self.offer()

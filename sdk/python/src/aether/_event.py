@@ -1,14 +1,16 @@
 """The stored events of a call, and the content that they carry."""
 
 import contextlib
+import functools
 import json
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, Literal, Self, TypeAlias
+from typing import Any, Literal, TypeAlias
 
 from . import _checks as check
 from . import proto as pb
 from ._files import Files, StoredFile
+from ._frozen import constructor
 from ._taskinfo import TaskStatus, status_of
 from ._time import from_milliseconds
 from .errors import InvalidArgument
@@ -72,29 +74,56 @@ class Event:
         """Parses `data` as JSON."""
         return json.loads(self.data)
 
-    @classmethod
-    def _decode(cls, event: pb.StoredEvent, files: Files | None = None) -> Self:
-        kind, data = _KINDS.get(event.kind, "unknown"), event.data
-        is_status = kind == "status"
-        asked = event.question if is_status and event.HasField("question") else None
-        return cls(
-            seq=event.seq,
-            attempt=event.attempt,
-            kind=kind,
-            text=data.decode(errors="replace") if kind == "text" and not event.name else "",
-            name=event.name,
-            media_type=asked.media_type if asked else event.media_type,
-            data=asked.data if asked else b"" if is_status else data,
-            status=status_of(event.status) if is_status else None,
-            reason=data.decode(errors="replace") if is_status else "",
-            time=from_milliseconds(event.at_ms),
-            question=event.seq if event.status in _ASKING and not event.paused else 0,
-            origin_seq=event.origin_seq,
-            choices=tuple(asked.choices) if asked else (),
-            approvers=tuple(asked.approvers) if asked else (),
-            by=event.by,
-            files=files.wrap(event.files) if files and event.files else (),
+    @staticmethod
+    def _decode(event: pb.StoredEvent, files: Files | None = None) -> "Event":
+        # Positional arguments are faster, and this runs for each token.
+        kind, name, data = _KINDS.get(event.kind, "unknown"), event.name, event.data
+        if kind == "status":
+            return _decode_status(event)
+        return _new_event(
+            event.seq,
+            event.attempt,
+            kind,
+            data.decode("utf-8", "replace") if kind == "text" and not name else "",
+            name,
+            event.media_type,
+            data,
+            None,
+            "",
+            _time_of(event.at_ms),
+            0,
+            event.origin_seq,
+            (),
+            (),
+            event.by,
+            files.wrap(event.files) if files else (),
         )
+
+
+_new_event = constructor(Event)
+_time_of = functools.lru_cache(maxsize=64)(from_milliseconds)
+
+
+def _decode_status(event: pb.StoredEvent) -> Event:
+    asked = event.question if event.HasField("question") else None
+    seq, status = event.seq, event.status
+    return _new_event(
+        seq,
+        event.attempt,
+        "status",
+        "",
+        event.name,
+        (asked or event).media_type,
+        asked.data if asked else b"",
+        status_of(status),
+        event.data.decode("utf-8", "replace"),
+        _time_of(event.at_ms),
+        seq if status in _ASKING and not event.paused else 0,
+        event.origin_seq,
+        tuple(asked.choices) if asked else (),
+        tuple(asked.approvers) if asked else (),
+        event.by,
+    )
 
 
 def encode_content(content: Content, media_type: str, limit: int) -> tuple[str, bytes]:

@@ -37,7 +37,7 @@ class _Feed:
         self.id = subscription_id
         self.batches: collections.deque[pb.TaskEventBatch] = collections.deque()
         self.open = True
-        self.changed = asyncio.Event()
+        self._waiter: asyncio.Future[None] | None = None
 
     @property
     def outdated(self) -> bool:
@@ -45,13 +45,15 @@ class _Feed:
         final = self.batches and self.batches[-1].status.status == pb.TASK_STATUS_COMPLETED
         return not self.open and not final
 
-    async def next(self) -> pb.TaskEventBatch | None:
-        """Returns the next batch, or None if the session ended before it."""
+    def changed(self) -> asyncio.Future[None]:
+        """Returns the future that `wake` completes. A feed has one reader."""
         _fork.check()
-        while self.open and not self.batches:
-            self.changed.clear()
-            await self.changed.wait()
-        return self.batches.popleft() if self.batches else None
+        self._waiter = asyncio.Future(loop=self.link.loop)
+        return self._waiter
+
+    def wake(self) -> None:
+        if self._waiter is not None and not self._waiter.done():
+            self._waiter.set_result(None)
 
 
 class Feeds(Part):
@@ -108,7 +110,9 @@ class Feeds(Part):
             position: Makes the reader live, from there.
             early: The subscription from `create`. Only the first reader gets it.
         """
+        _fork.check()
         backoff = query_backoff()
+        last: pb.StoredEvent | None = None
         feed = self._early.pop(early, None)
         if feed and feed.outdated:
             self._close(feed)
@@ -120,12 +124,17 @@ class Feeds(Part):
                 require(link, APPS if end_user else CALLS)
                 feed = self._open(link)
             try:
+                if last is not None:
+                    after, position = last.seq, position and position_after(last)
                 if not subscribed:
                     await _subscribe(feed, task_id, after, end_user, outline, position)
-                while (batch := await feed.next()) is not None:
+                while feed.batches or feed.open:
+                    if not feed.batches:
+                        await feed.changed()
+                        continue
+                    batch = feed.batches.popleft()
                     if events := batch.events:
-                        after = events[-1].seq
-                        position = position and position_after(events[-1])
+                        last = events[-1]
                         backoff.reset()
                     yield batch
                     if (end := batch.end) in _LAST:
@@ -163,13 +172,13 @@ class Feeds(Part):
     def detach(self) -> None:
         for feed in self._feeds.values():
             feed.open = False
-            feed.changed.set()
+            feed.wake()
 
     def _on_batch(self, link: Link, batch: pb.TaskEventBatch) -> None:
         if feed := self._feeds.get(batch.subscription_id):
             feed.batches.append(batch)
             feed.open = not batch.end
-            feed.changed.set()
+            feed.wake()
         elif not batch.end:  # The first unsubscribe may have overtaken its subscription.
             _unsubscribe(link, batch.subscription_id)
 

@@ -27,6 +27,9 @@ class Inbox:
         """The messages of each fair flow. The first is in the queue."""
         self._held = 0
 
+    def __bool__(self) -> bool:
+        return bool(self._queue)
+
     def put(self, message: Delivery, fair: bool = False) -> None:
         if message._shared:
             self.shared += 1
@@ -42,10 +45,11 @@ class Inbox:
 
     def take(self, busy_senders: Container[str] = ()) -> Delivery | None:
         """Removes the oldest message whose sender is not busy."""
-        message = self.find(lambda m: m.source not in busy_senders)
-        if message is not None:
-            self._remove(message)
-        return message
+        for message in self._queue:
+            if message.source not in busy_senders:
+                self._remove(message)
+                return message
+        return None
 
     def find(self, matches: Callable[[Delivery], bool]) -> Delivery | None:
         return next(filter(matches, self._queue), None)

@@ -62,7 +62,8 @@ class Link:
         self.began = time.monotonic()
         self.draining = False
         """The gateway is shutting down, so new requests wait for the next session."""
-        self.ended: asyncio.Future[AetherError] = asyncio.get_running_loop().create_future()
+        self.loop = asyncio.get_running_loop()
+        self.ended: asyncio.Future[AetherError] = self.loop.create_future()
         self.channel = channel
         self._stream = stream
         self._frames = frames
@@ -78,6 +79,8 @@ class Link:
         )
         self._responses: dict[str, asyncio.Future[Any]] = {}
         self._live: list[pb.UpstreamMessage] = []
+        self._live_room = 0
+        """The pieces that the last of these frames still takes."""
 
     @classmethod
     async def open(
@@ -175,19 +178,21 @@ class Link:
             self._outbox.append((_batch.encode(frame), None))
             self._wake.set()
 
-    def live_output(self) -> pb.LiveOutput:
-        """Returns the frame for one more piece. It goes before the queued requests."""
-        if not self._live or len(self._live[-1].live_output.pieces) == _MAX_PIECES:
+    def live_piece(self) -> pb.LivePiece:
+        """Queues a piece for the caller to fill. It goes before the queued requests."""
+        if not self._live or not self._live_room:
             self._live.append(pb.UpstreamMessage())
+            self._live_room, self._pieces = _MAX_PIECES, self._live[-1].live_output.pieces
             self._wake.set()
-        return self._live[-1].live_output
+        self._live_room -= 1
+        return self._pieces.add()
 
     async def write(self, frame: pb.UpstreamMessage) -> None:
         """Queues a frame, and waits until the writer has taken it."""
         encoded = _batch.encode(frame)
         if self.ended.done():
             raise _unanswered()
-        taken = asyncio.get_running_loop().create_future()
+        taken = self.loop.create_future()
         self._outbox.append((encoded, taken))
         self._wake.set()
         try:
@@ -211,7 +216,7 @@ class Link:
         encoded = _batch.encode(frame)
         if self.ended.done():
             raise _unanswered()
-        response = self._responses[key] = asyncio.get_running_loop().create_future()
+        response = self._responses[key] = self.loop.create_future()
         self._outbox.append((encoded, None))
         self._wake.set()
         try:
@@ -266,7 +271,7 @@ class Link:
         try:
             async for message in self._frames:
                 self._heard = True
-                for frame in message.batch or (message,):
+                for frame in message.batch[:] or (message,):
                     owner.dispatch(self, frame)
         except grpc.aio.AioRpcError as failure:
             if self.marks_errors:

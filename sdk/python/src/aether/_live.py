@@ -35,8 +35,12 @@ class LiveWriter:
         relaxed = self._audience == pb.AUDIENCE_LIVE and self._budget >= 0
         return LIVE_INTERVAL if relaxed else INTERVAL
 
-    def add(self, name: str, data: bytearray, *, joined: bool, plain: bool) -> None:
-        """Takes each write, which has `joined` the last event or not. It sends `plain` text."""
+    def add(self, name: str, data: bytearray, *, joined: bool, plain: bool) -> bool:
+        """Takes each write, which has `joined` the last event or not. It sends `plain` text.
+
+        Returns whether the interval has become shorter.
+        """
+        had_budget = self._budget >= 0
         previous, offset = (0, self._last_bytes) if joined else (self._last_bytes, 0)
         self._events += not joined
         self._last_bytes = offset + len(data)
@@ -45,16 +49,13 @@ class LiveWriter:
         wanted = plain and self._audience != pb.AUDIENCE_STORED and self._budget >= 0
         if not wanted or link is None or not link.supports(LIVE):
             self._budget = -1
-            return
-        link.live_output().pieces.add(
-            task_id=self._task_id,
-            turn=self._turn,
-            event=self._events,
-            offset=offset,
-            previous_bytes=previous,
-            name=name,
-            text=bytes(data),
-        )
+            return had_budget and self._audience == pb.AUDIENCE_LIVE
+        piece = link.live_piece()
+        piece.task_id, piece.turn, piece.event = self._task_id, self._turn, self._events
+        piece.offset, piece.text = offset, bytes(data)
+        if name or previous:
+            piece.name, piece.previous_bytes = name, previous
+        return False
 
     def begin_append(self) -> None:
         self._budget, self._outdated = _BUDGET, False

@@ -3,13 +3,14 @@
 import asyncio
 import functools
 import logging
-import uuid
+import os
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Literal, TypeAlias, TypedDict
 
 from . import _checks as check
 from . import proto as pb
+from ._frozen import constructor
 from ._message import TYPES, MessageType
 from ._time import Stopwatch
 from .errors import AetherError, InvalidArgument, NotSent, UnknownOutcome
@@ -85,6 +86,9 @@ class Receipt:
     calls_only: bool = False
 
 
+_new_receipt = constructor(Receipt)
+
+
 @functools.lru_cache(maxsize=256)
 def _warn_once(pool: str) -> None:
     logging.getLogger("aether").warning(
@@ -96,7 +100,7 @@ def build_send(
     to: str, payload: check.Payload, options: SendOptions, max_payload: int
 ) -> pb.UpstreamMessage:
     """Validates a send and returns its frame. The gateway checks the address grammar."""
-    if unknown := options.keys() - SendOptions.__optional_keys__:
+    if options and (unknown := options.keys() - SendOptions.__optional_keys__):
         raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
     frame = pb.UpstreamMessage()
     send = frame.send
@@ -112,7 +116,7 @@ def build_send(
             "message_id", options["message_id"], _MAX_MESSAGE_ID, required=True
         )
     else:
-        send.message_id = str(uuid.uuid4())
+        send.message_id = _new_uuid()
     if not options:
         return frame
     send.subject = _subject(options.get("subject", ""))
@@ -134,6 +138,12 @@ def build_send(
     if (timeout := options.get("timeout")) is not None:
         check.seconds("timeout", timeout)
     return frame
+
+
+def _new_uuid() -> str:
+    """Returns a random UUID, in a third of the time of `str(uuid.uuid4())`."""
+    h = os.urandom(16).hex()
+    return f"{h[:8]}-{h[8:12]}-4{h[13:16]}-a{h[17:20]}-{h[20:]}"
 
 
 def on_behalf(grant: str) -> pb.AuthorizationContext:
@@ -194,7 +204,7 @@ class Outgoing:
     def receipt(self, frame: pb.SendReceipt) -> Receipt:
         if frame.calls_only:
             _warn_once(self.to)
-        return Receipt(
+        return _new_receipt(
             self.message_id,
             self.to,
             frame.duplicate,

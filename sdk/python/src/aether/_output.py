@@ -12,10 +12,11 @@ from collections.abc import Awaitable, Callable, Iterable, Iterator
 from . import _fork
 from . import proto as pb
 from ._connection import Connection
-from ._live import INTERVAL, LiveWriter
+from ._live import LiveWriter
 from ._query import query
 from .errors import AetherError, InvalidArgument, TurnEnded
 
+_TEXT, _DATA = pb.StoredEvent.KIND_TEXT, pb.StoredEvent.KIND_DATA
 _MAX_EVENTS = 256
 _MAX_BATCH = 256 << 10
 """Bytes of text in one event, and of data in one append. A larger part goes alone."""
@@ -40,9 +41,10 @@ class _Piece:
         return same and not repeated and not self.media_type and not last.media_type
 
     def encode(self) -> pb.StoredEvent:
-        kind = pb.StoredEvent.KIND_DATA if self.media_type else pb.StoredEvent.KIND_TEXT
+        if not (self.media_type or self.step or self.child_id):
+            return pb.StoredEvent(kind=_TEXT, name=self.name, data=bytes(self.data))
         return pb.StoredEvent(
-            kind=kind,
+            kind=_DATA if self.media_type else _TEXT,
             name=self.name,
             media_type=self.media_type,
             data=bytes(self.data),
@@ -121,6 +123,8 @@ class Output:
         self._pieces: collections.deque[_Piece] = collections.deque()
         self._added = 0
         self._size = 0
+        self._pass = -1
+        """The loop's pass at the last write."""
         self._paused = False
         self._closed: AetherError | asyncio.CancelledError | None = None
         self._work = asyncio.Event()
@@ -171,7 +175,7 @@ class Output:
 
     def relay(self, child_id: str, event: pb.StoredEvent) -> None:
         """Copies a child's event after `wait_for_room`. A split could lose a part in a crash."""
-        is_data = event.kind == pb.StoredEvent.KIND_DATA
+        is_data = event.kind == _DATA
         media_type = event.media_type if is_data else ""
         data = bytearray(event.data)
         files = tuple(map(copy.deepcopy, event.files))
@@ -182,7 +186,10 @@ class Output:
     async def wait_for_room(self) -> None:
         _fork.check()
         # A handler that never waits would otherwise starve the stream and miss its cancellation.
-        await asyncio.sleep(0)
+        if self._pass == (current := self._connection.passes.current()) or self._closed:
+            await asyncio.sleep(0)
+            current = self._connection.passes.current()
+        self._pass = current
         while (self._full or self._paused) and not self._closed:
             self._changed.clear()
             await self._changed.wait()
@@ -262,10 +269,11 @@ class Output:
         return self._size >= self._limit or len(self._pieces) >= _MAX_EVENTS
 
     def _check_open(self) -> None:
+        if self._closed is None:
+            return
         if isinstance(self._closed, AetherError):
             raise self._closed._copy()
-        if self._closed:
-            raise asyncio.CancelledError(*self._closed.args)
+        raise asyncio.CancelledError(*self._closed.args)
 
     async def _admit(self, source: Source) -> None:
         await self.wait_for_room()
@@ -282,10 +290,8 @@ class Output:
             self._pieces.append(piece)
             self._added += 1
         self._size += len(piece.data)
-        relaxed = self._live.interval > INTERVAL
         plain = not piece.media_type and not piece.origin_seq
-        self._live.add(piece.name, piece.data, joined=self._pieces[-1] is last, plain=plain)
-        if relaxed and self._live.interval == INTERVAL:
+        if self._live.add(piece.name, piece.data, joined=self._pieces[-1] is last, plain=plain):
             self._due.set()
         self._work.set()
         if self._full:

@@ -40,6 +40,8 @@ _GAP_REASONS = {
 class Consumer(Protocol):
     """Hands messages to the program."""
 
+    running: set[asyncio.Task[None]]
+
     def offer(self) -> None:
         """A message may be ready for `Receiver.take`."""
 
@@ -134,7 +136,7 @@ class Receiver(Part):
         recent = time.monotonic() - self._flushed_at < _ACK_INTERVAL
         if not recent or self._adaptive or self._stopped or self._interrupted:
             return False
-        if self._inbox.find(bool) is None or not self.consumer.demand().running:
+        if not self._inbox or not self.consumer.running:
             return False
         if self._held_since != self._flushed_at:
             self._held_since = self._flushed_at
@@ -186,7 +188,8 @@ class Receiver(Part):
             self._prefetcher.running -= len(message._ids)
         for delivery_id in message._ids:
             self._acks.settle(delivery_id, settlement)
-        self._link.wake()
+        if not self._holds_acks(self._link):
+            self._link.wake()
 
     async def send(self, to: str, payload: Payload, options: SendOptions) -> Receipt:
         return await self._sender.send(to, payload, options)

@@ -96,7 +96,7 @@ class Requests(Part):
     def claim(self, message: Delivery) -> bool:
         """Takes a delivery that answers a request of this client, whether pending or ended."""
         metadata = message._frame.metadata
-        key = metadata.get(CORRELATION_ID, "")
+        key = metadata.get(CORRELATION_ID, "") if metadata else ""
         if not key.startswith(self._prefix):
             return False
         if REPLY_TO in metadata and message.source == self._connection.session.address:

@@ -63,7 +63,7 @@ class Sender(Part):
         send.awaits_reply = awaits_reply
         if self._closed is not None:
             raise send.label(self._closed, not_stored=True)
-        loop = asyncio.get_running_loop()
+        loop = self._connection.loop
         if timeout := options.get("timeout"):
             send.timer = loop.call_later(timeout, self._give_up, send, f"timeout of {timeout:g} s")
         send.result.add_done_callback(lambda _: self._remove(send))

@@ -1,5 +1,6 @@
-"""Backoff, and the conversion of the protocol's timestamps."""
+"""Backoff, clocks, and the conversion of the protocol's timestamps."""
 
+import asyncio
 import random
 import time
 from datetime import UTC, datetime
@@ -33,6 +34,25 @@ class Stopwatch:
 
     def elapsed(self) -> float:
         return max(time.monotonic() - self._monotonic, time.time() - self._wall)
+
+
+class Passes:
+    """Numbers the passes of an event loop, so that a task can tell whether it has yielded."""
+
+    def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
+        self._loop = loop
+        self._number = 0
+        self._counting = False
+
+    def current(self) -> int:
+        if not self._counting:
+            self._counting = True
+            self._loop.call_soon(self._next)
+        return self._number
+
+    def _next(self) -> None:
+        self._number += 1
+        self._counting = False
 
 
 def from_seconds(seconds: float) -> datetime | None:

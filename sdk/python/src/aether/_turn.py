@@ -118,10 +118,12 @@ class Turn:
         if self._draining and self._replay is not None:
             await self.give_back()
             return
-        pump = asyncio.create_task(self._pump())
-        self._handling = asyncio.create_task(self._handle(handler))
+        self._handling = self._connection.loop.create_task(self._handle(handler))
+        pump = self._connection.loop.create_task(self._pump())
         try:
-            await asyncio.wait([self._handling])
+            await asyncio.sleep(0)  # A handler that never waits has then ended.
+            if not self._handling.done():
+                await asyncio.wait([self._handling])
             if self._replay is not None:
                 await self._replay.steps.wait()  # A step's thread keeps the slot.
             self._hold.returned = True
