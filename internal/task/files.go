@@ -319,6 +319,25 @@ func needsFiles(a *aetherv1.TaskAssignment) bool {
 	return slices.ContainsFunc(refs, func(ref *aetherv1.FileRef) bool { return !transcript.Embeds(mediaType, data, ref) })
 }
 
+// candidatesForFiles narrows the candidates for a queued call with files to the workers that can fetch them.
+// The call waits while those are full. If the pool has none, it goes to another worker and fails there.
+func (s *Service) candidatesForFiles(ctx context.Context, t *store.Task, need candidateRequest, all []candidate) []candidate {
+	if !t.IsCall() || !slices.ContainsFunc(all, func(c candidate) bool { return c.NoFiles }) || t.Turn == 0 && filesOf(t) == "" {
+		return all
+	}
+	next := *t
+	next.Turn++
+	a, err := s.assignmentOf(ctx, &next)
+	if s.logFailure("reading the input of a task failed", err); err == nil && !needsFiles(a) {
+		return all
+	}
+	need.Files = true
+	if able, absent := s.candidates(ctx, need); !absent {
+		return able
+	}
+	return all
+}
+
 // refuseFiles fails the attempt of a call whose worker cannot fetch its files, and reports whether it could.
 func (s *Service) refuseFiles(ctx context.Context, t *store.Task, w *Worker) bool {
 	reason := wireerr.New(wireerr.NotImplemented, "the call %s has files, which the SDK of %s cannot fetch; upgrade that SDK", t.ID, w.Identity)

@@ -48,7 +48,9 @@ type candidate struct {
 	Identity string `json:"identity"`
 	Rank     int    `json:"rank"`
 	// Room is the number of tasks that all fitting workers of the gateway can take.
-	Room    int `json:"room,omitempty"`
+	Room int `json:"room,omitempty"`
+	// NoFiles reports that the worker cannot fetch files.
+	NoFiles bool `json:"no_files,omitempty"`
 	gateway string
 }
 
@@ -58,6 +60,8 @@ type candidateRequest struct {
 	Missed    []string   `json:"missed,omitempty"`
 	Calls     bool       `json:"calls,omitempty"`
 	Resumable bool       `json:"resumable,omitempty"`
+	// Files narrows the pool to the workers that serve calls, can fetch files and have not rejected the task.
+	Files bool `json:"files,omitempty"`
 }
 
 type assignRequest struct {

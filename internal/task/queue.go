@@ -75,7 +75,7 @@ next:
 			q.Plain = true
 			continue
 		}
-		for _, c := range all {
+		for _, c := range s.candidatesForFiles(ctx, t, need, all) {
 			if s.assignTo(ctx, offerOf(t), c) {
 				assigned++
 				continue next

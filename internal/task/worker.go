@@ -220,12 +220,15 @@ func (ws *workers) bestOfPool(q candidateRequest) (best candidate, present bool)
 		if !acl.CoversWorkspace(&w.Principal, q.Pool.Workspace) {
 			continue
 		}
+		if q.Files && (!w.Files || !w.servesCalls() || slices.Contains(q.Missed, w.Identity)) {
+			continue
+		}
 		if present = true; !w.fits(q.Resumable) || w.declines(store.TaskPool, laneOf(q.Calls)) || slices.Contains(q.Missed, w.Identity) {
 			continue
 		}
 		best.Room += w.room(store.TaskPool, laneOf(q.Calls))
 		if r := w.rank(q.Calls); best.Identity == "" || r < best.Rank || r == best.Rank && w.Identity < best.Identity {
-			best.Identity, best.Rank = w.Identity, r
+			best.Identity, best.Rank, best.NoFiles = w.Identity, r, !w.Files
 		}
 	}
 	return best, present
