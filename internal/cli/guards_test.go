@@ -37,6 +37,7 @@ import (
 // neither table fails the test.
 var guardedPaths = map[string][]string{
 	"/console/agents/": {"/console/agents/shop"},
+	"/files/ws/":       {"/files/ws/shop/a.json"},
 
 	"/a2a/": {"/a2a/ag/shop/a/1/", "/a2a/ag/shop/a/1/message:send", "/a2a/tb/shop/a/message:stream"},
 	"/mcp/": {"/mcp/ws/shop", "/mcp/ag/shop/a/1"},
@@ -113,6 +114,10 @@ func TestEveryRouteIsGuarded(t *testing.T) {
 			}
 			if strings.HasPrefix(path, "/mcp/ag/") {
 				delete(cases, "a dense body") // the gateway passes it on without decoding it
+			}
+			if route == "/files/ws/" { // the body is a file, which streams
+				delete(cases, "a dense body")
+				delete(cases, "a long batch")
 			}
 			for name, c := range cases {
 				if got := g.post(t, path, c[0], "application/json", c[1]); !strings.Contains(got, c[2]) {

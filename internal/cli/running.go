@@ -99,6 +99,7 @@ func (g *running) routes() map[string]http.Handler {
 		services[path] = g.web
 	}
 	services[file.Path] = http.HandlerFunc(g.web.ServeFiles)
+	services[httpapi.UploadPath] = http.HandlerFunc(g.frontend.ServeUpload)
 	g.mountChat(services)
 	g.mountMCP(services)
 	g.mountDirect(services)

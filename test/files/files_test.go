@@ -49,14 +49,20 @@ func wantText(t *testing.T, got any, parts ...string) {
 }
 
 // start returns a gateway whose agent runs a handler, and the user ann.
-func start(t *testing.T, handler client.CallHandler) (*a2atest.Gateway, *client.Client) {
+func start(t *testing.T, handler client.CallHandler, more ...gatewaytest.Option) (*a2atest.Gateway, *client.Client) {
 	t.Helper()
 	t.Parallel()
 	var options *gateway.Options
-	g := a2atest.Start(t, httpapi.Options{PublicURLIsDefault: true}, gatewaytest.WithFiles(t), func(o *gateway.Options) { o.MaxPayload, options = 4096, o })
+	g := a2atest.Start(t, httpapi.Options{PublicURLIsDefault: true}, gatewaytest.WithFiles(t), func(o *gateway.Options) {
+		o.MaxPayload, options = 4096, o
+		for _, set := range more {
+			set(o)
+		}
+	})
 	mux, web := http.NewServeMux(), server.NewWeb(server.WebOptions{})
 	web.Use(g.Server)
 	mux.HandleFunc(file.Path, web.ServeFiles)
+	mux.HandleFunc(httpapi.UploadPath, options.Frontend.ServeUpload)
 	mux.Handle("/mcp/", mcp.New(options.Frontend, nil))
 	mux.Handle(a2aserver.Path, a2aserver.New(options.Frontend, slog.New(slog.DiscardHandler)))
 	routes := testservices.HTTPServer(t, mux)

@@ -1,9 +1,14 @@
 package a2a
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/a2aproject/a2a-go/v2/a2a"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
@@ -15,16 +20,48 @@ func (x *agentRequest) attachFiles(in *httpapi.Input, m *a2a.Message) {
 	for _, p := range m.Parts {
 		switch content := p.Content.(type) {
 		case a2a.Raw:
-			files = append(files, httpapi.File{Name: p.Filename, MediaType: transcript.MediaType(p), Data: content})
+			files = append(files, httpapi.File{Name: shortName(p.Filename), MediaType: transcript.MediaType(p), Data: content})
 		case a2a.Text:
 			texts++
 		}
 	}
-	if len(files) == 0 || !x.caller.MayAttach(len(files)) {
+	if len(files) == 0 || !x.caller.MayAttach(len(files)+len(in.Files)) {
 		return
 	}
-	in.Files = files
+	in.Files = append(files, in.Files...)
 	if !x.caller.Fits(in.Data) && len(m.Parts) > 1 && texts+len(files) == len(m.Parts) {
 		in.MediaType, in.Data = "", []byte(transcript.Text(m))
 	}
+}
+
+// shortName returns the end of a name that is too long for a file. A2A sets no limit.
+func shortName(name string) string {
+	return strings.ToValidUTF8(name[max(len(name)-file.MaxLabel, 0):], "")
+}
+
+// takeUploads removes the parts that name uploads from a message, and returns them as attachments.
+func takeUploads(m *a2a.Message) (files []httpapi.File) {
+	m.Parts = slices.DeleteFunc(m.Parts, func(p *a2a.Part) bool {
+		uri, _ := p.Content.(a2a.URL)
+		isUpload := strings.HasPrefix(string(uri), httpapi.FileURI)
+		if isUpload {
+			files = append(files, httpapi.File{URI: string(uri)})
+		}
+		return isUpload
+	})
+	if len(m.Parts) == 0 {
+		m.Parts = append(m.Parts, a2a.NewTextPart(""))
+	}
+	return files
+}
+
+// sameFiles reports whether an input has the stored attachments. It disregards the files in its payload if
+// none are stored, as in release 0.2.0.
+func sameFiles(in httpapi.Input, stored []*aetherv1.FileRef) bool {
+	if len(stored) == 0 && in.MediaType != "" {
+		return !slices.ContainsFunc(in.Files, func(f httpapi.File) bool { return f.URI != "" })
+	}
+	return slices.EqualFunc(in.Files, stored, func(f httpapi.File, ref *aetherv1.FileRef) bool {
+		return f.URI == httpapi.FileURI+ref.GetId() || f.URI == "" && transcript.Embeds("", f.Data, ref)
+	})
 }

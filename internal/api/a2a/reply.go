@@ -90,6 +90,13 @@ func (x *agentRequest) firstDelivery(ctx context.Context, id a2a.TaskID, in http
 	}
 	sent := sync.OnceValue(func() []byte { return parts(in.MediaType, in.Data) })
 	return x.caller.FindInput(ctx, string(id), func(e *aetherv1.StoredEvent) bool {
-		return e.GetName() == in.Name && bytes.Equal(parts(e.GetMediaType(), e.GetData()), sent())
+		if e.GetName() != in.Name {
+			return false
+		}
+		files := e.GetFiles()
+		if len(files) > 0 && files[0].GetContent() {
+			return transcript.Embeds("", in.Data, files[0]) && sameFiles(in, files[1:])
+		}
+		return sameFiles(in, files) && bytes.Equal(parts(e.GetMediaType(), e.GetData()), sent())
 	})
 }

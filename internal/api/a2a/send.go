@@ -115,12 +115,16 @@ func (x *agentRequest) input(r *a2a.SendMessageRequest, whole bool) (in httpapi.
 	if err != nil {
 		return in, err
 	}
+	in.Files = takeUploads(r.Message)
 	in.MediaType, in.Data, err = transcript.EncodeRequest(r, whole)
 	if err != nil {
 		return in, invalid("the message cannot be stored: %v", err)
 	}
 	// Some clients reuse a message id, so only the same content counts as a retry.
 	digest := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q %s", x.target, r.Message.ID, r.Message.ContextID, in.MediaType, in.Data))
+	for _, f := range in.Files {
+		digest = sha256.Sum256(append(digest[:], f.URI...))
+	}
 	in.Key = fmt.Sprintf("a2a:%x", digest)
 	if in.Question != 0 {
 		in.Key += fmt.Sprint(":", in.Question)

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -20,6 +21,25 @@ const (
 )
 
 var errSlowBody = errors.New("front: incomplete body")
+
+// bodyOf reads a body within the limit of its route.
+func (f *Frontend) bodyOf(c *Caller, w *writer, r *http.Request, route Route) ([]byte, *wireerr.Error) {
+	if route.streams {
+		return nil, w.charge.claim.Grow(headCost(r))
+	}
+	if c.s.hasFiles() {
+		route.MaxBody = cmp.Or(route.MaxBody, maxFileBody)
+	}
+	body, err := f.readBody(w, r, max(route.MaxBody, int64(2*c.s.Router.MaxPayload()+bodyOverhead)))
+	switch {
+	case err == nil || err.Code != wireerr.PayloadTooLarge:
+	case c.s.hasFiles():
+		err.Message += "; PUT a large file to " + c.baseURL + UploadPath + c.workspace + "/NAME, and send the uri of the response in its place"
+	default:
+		err.Message += "; an operator enables larger requests with the key files.url"
+	}
+	return body, err
+}
 
 // readBody reads a request's whole body within the read timeout.
 func (f *Frontend) readBody(w *writer, r *http.Request, limit int64) ([]byte, *wireerr.Error) {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"io"
 	"slices"
+	"strings"
 
 	"google.golang.org/protobuf/proto"
 
@@ -26,6 +27,8 @@ const (
 type File struct {
 	Name, MediaType string
 	Data            []byte
+	// URI names an upload, in place of the other fields. It is empty or begins with [FileURI].
+	URI string
 }
 
 func (s *Services) hasFiles() bool { return s.Files != nil && s.Files.MaxSize() > 0 }
@@ -36,11 +39,18 @@ func (c *Caller) Fits(data []byte) bool { return len(data) <= c.s.Router.MaxPayl
 // MayAttach reports whether the gateway has a file store, and a call may have n attachments.
 func (c *Caller) MayAttach(n int) bool { return c.s.hasFiles() && n <= task.MaxAttachments }
 
+func checkCount(files int) error {
+	if files > task.MaxAttachments {
+		return wireerr.New(wireerr.InvalidArgument, "a request can have at most %d files", task.MaxAttachments)
+	}
+	return nil
+}
+
 // withFiles uploads attachments and large content into e, and runs write. It then discards the uploads
 // that no call has taken.
 func (c *Caller) withFiles(ctx context.Context, e *aetherv1.StoredEvent, files []File, write func() error) error {
-	if len(files) > task.MaxAttachments {
-		return wireerr.New(wireerr.InvalidArgument, "%d files are attached; the limit is %d", len(files), task.MaxAttachments)
+	if err := checkCount(len(files)); err != nil {
+		return err
 	}
 	spills := !c.Fits(e.GetData())
 	isContent := spills && len(files) == 1 && files[0].MediaType == e.GetMediaType() && bytes.Equal(files[0].Data, e.GetData())
@@ -48,15 +58,16 @@ func (c *Caller) withFiles(ctx context.Context, e *aetherv1.StoredEvent, files [
 		files = slices.Concat([]File{{MediaType: e.GetMediaType(), Data: e.GetData()}}, files)
 	}
 	for _, f := range files {
-		ticket, err := c.fileRequest(ctx, aetherv1.FileRequest_OP_TYPE_UPLOAD, &aetherv1.FileRef{Name: f.Name, MediaType: f.MediaType, Size: uint64(len(f.Data))})
+		if id, ok := strings.CutPrefix(f.URI, FileURI); ok {
+			e.Files = append(e.Files, &aetherv1.FileRef{Id: id})
+			continue
+		}
+		ref, err := c.upload(ctx, &aetherv1.FileRef{Name: f.Name, MediaType: f.MediaType, Size: uint64(len(f.Data))}, bytes.NewReader(f.Data), nil)
 		if err != nil {
 			return err
 		}
-		defer c.fileRequest(ctx, aetherv1.FileRequest_OP_TYPE_DISCARD, ticket.GetFile()) //nolint:errcheck // the upload expires
-		if err := c.upload(ctx, ticket.GetTicket(), f.Data); err != nil {
-			return err
-		}
-		e.Files = append(e.Files, ticket.GetFile())
+		defer c.discard(ctx, ref)
+		e.Files = append(e.Files, ref)
 	}
 	if isContent {
 		e.Files = append(e.Files, proto.CloneOf(e.GetFiles()[0]))
@@ -72,16 +83,6 @@ func (c *Caller) fileRequest(ctx context.Context, op aetherv1.FileRequest_OpType
 	defer cancel()
 	response, err := c.s.Tasks.File(ctx, c.task, &aetherv1.FileRequest{Op: op, File: ref, Workspace: c.workspace})
 	return response, asError(err)
-}
-
-func (c *Caller) upload(ctx context.Context, ticket string, data []byte) error {
-	t, err := c.s.Files.Begin(ctx, ticket, file.Up, nil)
-	if err != nil {
-		return err
-	}
-	defer t.Close()
-	_, err = t.Receive(bytes.NewReader(data), int64(len(data)))
-	return err
 }
 
 // fileReader completes the events of one response, which the caller is known to be allowed to read.
@@ -131,7 +132,9 @@ func (r *fileReader) complete(ctx context.Context, e *aetherv1.StoredEvent) (*ae
 	r.inlined += size
 	whole := proto.CloneOf(e) // subscribers may share an event
 	whole.MediaType, whole.Data = ref.GetMediaType(), make([]byte, size)
-	if err := r.read(ctx, ref.GetId(), whole.GetData()); err != nil || !r.hold(r.c.charge.costOf(whole)-size) {
+	if err := r.read(ctx, ref.GetId(), whole.GetData()); IsNotFound(err) {
+		return e, nil // its link reports the loss, and the rest of the call stays readable
+	} else if err != nil || !r.hold(r.c.charge.costOf(whole)-size) {
 		return e, err
 	}
 	return whole, nil
@@ -151,10 +154,10 @@ func (r *fileReader) read(ctx context.Context, id string, into []byte) error {
 		defer content.Close()
 		_, err = io.ReadFull(content, into)
 	}
-	if err != nil { // ERR_NOT_FOUND would be taken for that of the call
+	if err != nil && !IsNotFound(err) {
 		return wireerr.New(wireerr.Unavailable, "the file %s cannot be read from the file store", id).Because(err)
 	}
-	return nil
+	return err
 }
 
 // completing returns a yield function that completes each update first.

@@ -6,7 +6,6 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -166,6 +165,9 @@ type Route struct {
 	Decoded func(*aetherv1.StoredEvent) int64
 	// Reject writes the status and the body of a rejection; nil writes plain text.
 	Reject func(http.ResponseWriter, *http.Request, *Rejection)
+
+	// streams leaves the body to the handler, which bounds its size and time.
+	streams bool
 }
 
 // Rejection is why a request was not admitted.
@@ -178,7 +180,7 @@ var statuses = map[wireerr.Code]int{
 	wireerr.Unauthenticated: http.StatusUnauthorized, wireerr.PermissionDenied: http.StatusForbidden, wireerr.NotFound: http.StatusNotFound,
 	wireerr.PayloadTooLarge: http.StatusRequestEntityTooLarge, wireerr.OutputTooLarge: http.StatusRequestEntityTooLarge, wireerr.InvalidArgument: http.StatusBadRequest,
 	wireerr.RateLimited: http.StatusTooManyRequests, wireerr.WorkspaceRateLimited: http.StatusTooManyRequests,
-	wireerr.QuotaExceeded: http.StatusTooManyRequests, wireerr.Unavailable: http.StatusServiceUnavailable,
+	wireerr.QuotaExceeded: http.StatusTooManyRequests, wireerr.Unavailable: http.StatusServiceUnavailable, wireerr.NotImplemented: http.StatusNotImplemented,
 }
 
 // RejectionOf returns an error of this package with its HTTP status.
@@ -228,11 +230,16 @@ func (f *Frontend) Reject(w http.ResponseWriter, r *http.Request, route Route, e
 // for the calls and cards that the handler reads, and for a write that the client has not read.
 func (f *Frontend) Serve(w http.ResponseWriter, r *http.Request, route Route, next http.Handler) {
 	if err := f.serve(w, r, route, next); err != nil {
-		if r.ProtoMajor == 1 && r.ContentLength != 0 {
-			w.Header().Set("Connection", "close") // do not wait for the rest of the body
-		}
-		f.Reject(w, r, route, err)
+		f.rejectUnread(w, r, route, err)
 	}
+}
+
+// rejectUnread is [Frontend.Reject] without a wait for the rest of the body.
+func (f *Frontend) rejectUnread(w http.ResponseWriter, r *http.Request, route Route, err error) {
+	if r.ProtoMajor == 1 && r.ContentLength != 0 {
+		w.Header().Set("Connection", "close")
+	}
+	f.Reject(w, r, route, err)
 }
 
 func (f *Frontend) serve(w http.ResponseWriter, r *http.Request, route Route, next http.Handler) error {
@@ -267,14 +274,8 @@ func (f *Frontend) serve(w http.ResponseWriter, r *http.Request, route Route, ne
 	defer held.claim.Release()
 	out := &writer{ResponseWriter: w, control: http.NewResponseController(w), timeout: f.o.WriteTimeout, charge: held}
 	c.baseURL = f.BaseURL(r)
-	if s.hasFiles() {
-		route.MaxBody = cmp.Or(route.MaxBody, maxFileBody)
-	}
-	body, rejected := f.readBody(out, r, max(route.MaxBody, int64(2*s.Router.MaxPayload()+bodyOverhead)))
+	body, rejected := f.bodyOf(c, out, r, route)
 	if rejected != nil {
-		if rejected.Code == wireerr.PayloadTooLarge && route.MaxBody == 0 {
-			rejected.Message += "; an operator enables larger requests with the key files.url"
-		}
 		return rejected
 	}
 	if err := c.account(r.Context(), body, route.Opaque); err != nil {
@@ -282,7 +283,11 @@ func (f *Frontend) serve(w http.ResponseWriter, r *http.Request, route Route, ne
 	}
 	ctx, stop := c.watch(r.Context(), f.closing, out, f.o.EndTimeout)
 	defer stop()
-	next.ServeHTTP(out, admitted(ctx, r, body))
+	in := admitted(ctx, r, body)
+	if route.streams {
+		in.Body, in.ContentLength = r.Body, r.ContentLength
+	}
+	next.ServeHTTP(out, in)
 	return nil
 }
 

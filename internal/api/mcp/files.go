@@ -3,6 +3,7 @@ package mcp
 import (
 	"cmp"
 	"encoding/base64"
+	"strings"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
@@ -14,14 +15,24 @@ import (
 
 // fileInput is an attachment of ask.
 type fileInput struct {
-	Name      string `json:"name,omitempty"`
-	MediaType string `json:"media_type,omitempty"`
-	Data      string `json:"data" jsonschema:"The bytes in base64."`
+	Name      string  `json:"name,omitempty"`
+	MediaType string  `json:"media_type,omitempty"`
+	Data      *string `json:"data,omitempty" jsonschema:"The bytes in base64; about 12 MB for all files."`
+	URI       string  `json:"uri,omitempty" jsonschema:"In place of data: the urn:aether:file: URI of an upload to the gateway."`
 }
 
 func decodeFiles(inputs []fileInput) (files []httpapi.File, err error) {
 	for i, f := range inputs {
-		data, err := base64.StdEncoding.DecodeString(f.Data)
+		switch {
+		case (f.Data == nil) == (f.URI == ""):
+			return nil, wireerr.New(wireerr.InvalidArgument, "files[%d] needs either data or uri", i)
+		case strings.HasPrefix(f.URI, httpapi.FileURI):
+			files = append(files, httpapi.File{URI: f.URI})
+			continue
+		case f.URI != "":
+			return nil, wireerr.New(wireerr.InvalidArgument, "files[%d].uri must come from an upload to %sWORKSPACE/NAME; the gateway fetches no URL", i, httpapi.UploadPath)
+		}
+		data, err := base64.StdEncoding.DecodeString(*f.Data)
 		if err != nil {
 			return nil, wireerr.New(wireerr.InvalidArgument, "files[%d].data is not base64", i)
 		}

@@ -1,7 +1,6 @@
 package mcp
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -62,6 +61,10 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 	if err == nil {
 		err = httpapi.Keep(ctx, callCost)
 	}
+	var whole joinedBody
+	if err == nil {
+		whole, err = resolveUploads(ctx, body)
+	}
 	if err != nil {
 		h.frontend.Reject(w, r, httpapi.Route{Reject: rejectFor(body)}, err)
 		return
@@ -69,7 +72,7 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 	early := keepAlive(w, r, body, eventsType)
 	defer early.finish()
 	w = early
-	response, err := h.send(r, body, to)
+	response, err := h.send(r, whole, to)
 	if offline(err) {
 		if err := httpapi.Hold(ctx, catalogCopies*int64(len(entry.Card.GetDocument()))+budget.JSON(body, catalog.Depth).Overhead); err != nil {
 			h.frontend.Reject(w, r, httpapi.Route{Reject: rejectFor(body)}, err)
@@ -81,7 +84,7 @@ func (h *Handler) serveJoined(w http.ResponseWriter, r *http.Request, to address
 		c.Release()
 		err = whenOnline(ctx, func() (err error) {
 			if err = h.connectors.LaunchAndWait(ctx, to, c.Identity); err == nil {
-				response, err = h.send(r, body, to) //nolint:bodyclose // closed below
+				response, err = h.send(r, whole, to) //nolint:bodyclose // closed below
 			}
 			return err
 		})
@@ -117,8 +120,8 @@ func offline(err error) bool {
 
 // send sends a request's method, its protocol headers and its body. The path and the query stay
 // behind, so that a caller cannot reach anything but the joined URL.
-func (h *Handler) send(r *http.Request, body []byte, to address.Address) (*http.Response, error) {
-	out, err := http.NewRequestWithContext(r.Context(), r.Method, "/", bytes.NewReader(body))
+func (h *Handler) send(r *http.Request, body joinedBody, to address.Address) (*http.Response, error) {
+	out, err := body.request(r.Context(), r.Method)
 	if err != nil {
 		return nil, err
 	}

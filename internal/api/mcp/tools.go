@@ -34,7 +34,7 @@ const instructions = "These tools reach the agents of one workspace. Find an age
 type askInput struct {
 	Agent       string      `json:"agent,omitempty" jsonschema:"The agent's address from list_agents. Required unless task_id is given."`
 	Message     string      `json:"message" jsonschema:"The request, or the answer to the agent's question. JSON text for an agent that has an input_schema."`
-	Files       []fileInput `json:"files,omitempty" jsonschema:"Attachments, of about 12 MB in all."`
+	Files       []fileInput `json:"files,omitempty" jsonschema:"Attachments, each with data or uri."`
 	ContextID   string      `json:"context_id,omitempty" jsonschema:"The context_id of an earlier result, to continue that conversation."`
 	TaskID      string      `json:"task_id,omitempty" jsonschema:"The task whose question this message answers."`
 	QuestionID  *uint64     `json:"question_id,omitempty" jsonschema:"The question_id of the question that this message answers. Always pass it with task_id."`

@@ -26,9 +26,10 @@ const (
 	Path = "/files/"
 	// TicketLifetime is how long a ticket can start a transfer.
 	TicketLifetime = 10 * time.Minute
+	// MaxLabel bounds the name and the media type of a file, in bytes.
+	MaxLabel = 256
 
-	idBytes  = 16
-	maxLabel = 256
+	idBytes = 16
 )
 
 // Direction is what a ticket permits.
@@ -63,8 +64,8 @@ func (s *Service) Announce(ctx context.Context, workspace, uploader string, r *a
 		return nil, errNoStore()
 	case r.GetSize() > uint64(s.o.MaxSize):
 		return nil, tooLarge(s.o.MaxSize, "the file has %d bytes; the limit is %d (files.max_size)")
-	case len(r.GetName()) > maxLabel || len(r.GetMediaType()) > maxLabel:
-		return nil, wireerr.New(wireerr.InvalidArgument, "the name and the media type of a file must have at most %d bytes", maxLabel)
+	case len(r.GetName()) > MaxLabel || len(r.GetMediaType()) > MaxLabel:
+		return nil, wireerr.New(wireerr.InvalidArgument, "the name and the media type of a file must have at most %d bytes", MaxLabel)
 	}
 	now := s.o.Now()
 	f := store.File{
