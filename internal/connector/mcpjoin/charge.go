@@ -1,7 +1,7 @@
 package mcpjoin
 
 import (
-	"bytes"
+	"context"
 	"encoding/json"
 	"errors"
 	"io"
@@ -49,13 +49,16 @@ func admitting(next http.Handler, cost func(body []byte) int64) http.Handler {
 		}
 		claim := memory.Claim(address.Owner(r.Header.Get(client.HTTPCallerHeader)))
 		defer claim.Release()
+		long := &spools{}
+		defer long.hold()()
+		r = r.WithContext(context.WithValue(r.Context(), spoolsKey{}, long))
 		if body, ok := admit(w, r, claim, cost); ok {
 			next.ServeHTTP(chargingWriter{w, claim}, withBody(r, body))
 		}
 	})
 }
 
-// bodyOf returns the body of a request from [withBody], without a copy.
+// bodyOf returns the body of a request from [withBody], without a copy. It lacks the spooled strings.
 func bodyOf(r *http.Request) []byte {
 	body, _ := r.Body.(memoryBody)
 	return body.all
@@ -70,16 +73,39 @@ func withBody(r *http.Request, body []byte) *http.Request {
 	r = r.Clone(r.Context())
 	r.Body, r.ContentLength = http.NoBody, int64(len(body))
 	if len(body) > 0 {
-		r.GetBody = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(body)), nil }
-		r.Body = memoryBody{io.NopCloser(bytes.NewReader(body)), body}
+		long := spoolsOf(r.Context())
+		r.GetBody = func() (io.ReadCloser, error) {
+			again, _ := long.restore(body)
+			return io.NopCloser(again), nil
+		}
+		whole, size := long.restore(body)
+		r.Body, r.ContentLength = memoryBody{io.NopCloser(whole), body}, size
 	}
 	return r
+}
+
+// readRequest reads a body, and spools the long arguments of an oversized one.
+func readRequest(r *http.Request, claim *budget.Claim) ([]byte, error) {
+	if r.ContentLength <= maxBody {
+		return claim.ReadAll(http.MaxBytesReader(nil, r.Body, maxBody))
+	}
+	long := newSpool(ownerOf(r))
+	spoolsOf(r.Context()).add(long)
+	body, err := claim.ReadAll(http.MaxBytesReader(nil, &shortReader{ReadCloser: r.Body, spool: long}, maxBody))
+	var call struct {
+		ID     json.RawMessage
+		Params struct{ Arguments json.RawMessage }
+	}
+	if err == nil && (json.Unmarshal(body, &call) != nil || call.ID == nil || !long.allIn(call.Params.Arguments)) {
+		return nil, wireerr.New(wireerr.PayloadTooLarge, "only the arguments of a single request can exceed %d bytes", maxBody)
+	}
+	return body, err
 }
 
 // admit reads a request's body and charges its operations, or answers the request and returns false.
 // The gateway charges only its own memory, and a call over the HTTP proxy can have a far larger body.
 func admit(w http.ResponseWriter, r *http.Request, claim *budget.Claim, cost func([]byte) int64) (body []byte, ok bool) {
-	body, err := claim.ReadAll(http.MaxBytesReader(nil, r.Body, maxBody))
+	body, err := readRequest(r, claim)
 	rejected, full := errors.AsType[*wireerr.Error](err)
 	if err != nil && !full {
 		httpcall.Fail(w, httpcall.Errorf(httpcall.TooLarge, "the request is incomplete or has more than %d bytes", maxBody))

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/wire/httpcall"
 )
 
 // The two revisions ask a host in different ways. A legacy server sends a request during the call. A
@@ -120,6 +122,11 @@ func (x exchange) follow(ctx context.Context, l *link, c *call) (object, error) 
 				l.recheckLists()
 			}
 			x.hub.abandon(c.inbox)
+			if d.long != nil {
+				if x.out.long.add(d.long); !d.long.chargeTo(x.host.owner) {
+					return nil, failure(httpcall.Errorf(httpcall.Unavailable, "%s", errDiskShare.Message))
+				}
+			}
 			if d.Error != nil {
 				return nil, d.Error
 			}

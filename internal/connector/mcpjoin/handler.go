@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// maxBody bounds a request; a larger one is rejected.
+	// maxBody bounds a request, without its spooled strings.
 	maxBody = catalog.MaxRequest
 	// maxSessions bounds the deferred sessions that have begun. The oldest is forgotten, and begins
 	// again with its next request.

@@ -36,7 +36,7 @@ type link struct {
 	hub   *hub
 	hold  func() (release func()) // keeps the server running
 
-	requests chan []byte
+	requests chan outgoing
 	control  chan []byte
 	done     chan struct{} // closed when the server's output has ended
 
@@ -65,24 +65,37 @@ type call struct {
 	token  json.RawMessage // the host's progress token
 }
 
+// outgoing is a message to the server. It holds its spools, so that a host that hangs up leaves no half line.
+type outgoing struct {
+	line    []byte
+	long    *spools
+	release func()
+}
+
 // newLink begins to read a server's output, and to write its input, until the output ends.
 func newLink(input io.Writer, output io.Reader, owner string, h *hub, log *slog.Logger) *link {
 	l := &link{
-		name: rand.Text(), owner: owner, hub: h, requests: make(chan []byte), control: make(chan []byte, maxControl), done: make(chan struct{}),
+		name: rand.Text(), owner: owner, hub: h, requests: make(chan outgoing), control: make(chan []byte, maxControl), done: make(chan struct{}),
 		calls: map[string]*call{}, lingering: map[string]time.Time{}, tasks: fifo.New[string, string](maxTasks),
 		prepared: map[string]bool{}, changed: map[string]bool{}, toolEnded: make(chan struct{}, 1),
 	}
 	go l.read(&messageReader{lines: bufio.NewReader(output), limit: maxMessage, log: log})
 	go func() {
 		for {
-			var line []byte
-			select {
-			case line = <-l.control:
-			case line = <-l.requests:
+			select { // no write reports its failure: the output of a server that has gone ends too
+			case line := <-l.control:
+				_, _ = input.Write(line)
+			case m := <-l.requests:
+				if p, ok := input.(*poster); ok {
+					_ = p.post(m.line, m.long)
+				} else {
+					whole, _ := m.long.restore(m.line)
+					_, _ = io.Copy(input, whole)
+				}
+				m.release()
 			case <-l.done:
 				return
 			}
-			_, _ = input.Write(line) // the output of a server that has gone ends too
 		}
 	}()
 	return l
@@ -91,10 +104,10 @@ func newLink(input io.Writer, output io.Reader, owner string, h *hub, log *slog.
 func (l *link) read(messages *messageReader) {
 	for {
 		line, err := messages.next()
-		var m message
+		m := message{long: messages.long}
 		if len(line) > 0 && json.Unmarshal(line, &m) == nil {
 			l.route(m, len(line))
-		} else if len(line) > 0 && m.Method == "" {
+		} else if m.long.close(); len(line) > 0 && m.Method == "" {
 			l.route(message{ID: m.ID, Error: failure(httpcall.Errorf(httpcall.Reset, "the server's result is not an object"))}, 0)
 		}
 		if err != nil {
@@ -119,12 +132,16 @@ func (l *link) tell(m message) {
 
 // send sends a message after all that were sent before it.
 func (l *link) send(ctx context.Context, m message) error {
+	long := spoolsOf(ctx)
+	release := long.hold()
 	select {
-	case l.requests <- m.line():
+	case l.requests <- outgoing{m.line(), long, release}:
 		return nil
 	case <-l.done:
+		release()
 		return errGone
 	case <-ctx.Done():
+		release()
 		return context.Cause(ctx)
 	}
 }
@@ -186,11 +203,13 @@ func (l *link) ask(ctx context.Context, method string, params object) (object, e
 	}
 	defer l.forget(c)
 	d, err := c.take(ctx, l.done)
-	switch {
+	switch d.long.close(); {
 	case err != nil:
 		return nil, err
 	case d.Error != nil:
 		return nil, d.Error
+	case d.long != nil:
+		return nil, errors.New("the response is too large")
 	case d.Result == nil:
 		return nil, errors.New("the response has no result")
 	}
@@ -211,6 +230,8 @@ func (l *link) route(m message, size int) {
 				}
 			}
 			c.put(l, m, 0)
+		} else {
+			m.long.close()
 		}
 	case m.Method == "ping" && m.ID != nil:
 		l.tell(message{ID: m.ID, Result: object{}})

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// maxMessage bounds a line of a server's standard output.
+	// maxMessage bounds a line of a server's standard output, without its spooled strings.
 	maxMessage = 16 << 20
 	// maxOutline bounds the top level of a line, which holds its id.
 	maxOutline = 4 << 10
@@ -27,23 +27,36 @@ type messageReader struct {
 	lines *bufio.Reader
 	limit int
 	log   *slog.Logger
+	// long has the long strings of the last line, if that exceeded the limit.
+	long *spool
 }
 
 // next reads one line, and returns the message for it, if there is one.
 func (m *messageReader) next() (line []byte, err error) {
 	var top outline
 	size := 0
+	m.long = nil
 	for more := true; more; more = errors.Is(err, bufio.ErrBufferFull) {
 		var piece []byte
 		piece, err = m.lines.ReadSlice('\n')
 		top.add(piece)
-		if size += len(piece); size <= m.limit {
+		switch size += len(piece); {
+		case size <= m.limit:
 			line = append(line, piece...)
+		case m.long == nil:
+			m.long = newSpool("")
+			line = m.long.shorten(m.long.shorten(nil, line), piece)
+		case len(line) <= m.limit:
+			line = m.long.shorten(line, piece)
 		}
 	}
-	if size > m.limit {
+	if m.long != nil && m.long.err != nil {
+		m.log.Warn("a large message of the server is lost", "bytes", size, "error", m.long.err)
+		return top.failure(httpcall.Errorf(httpcall.TooLarge, "the server's response has %d bytes: %s", size, m.long.err.Message)), err
+	}
+	if m.long != nil && (len(line) > m.limit || top.responseID() == nil) {
 		m.log.Warn("the server wrote a message above the limit", "bytes", size, "limit", m.limit)
-		return top.failure(httpcall.Errorf(httpcall.TooLarge, "the server's response has %d bytes; the limit is %d", size, m.limit)), err
+		return top.failure(httpcall.Errorf(httpcall.TooLarge, "the server's response has %d bytes; the limit is %d, apart from long strings", size, m.limit)), err
 	}
 	if line = bytes.TrimSpace(line); len(line) == 0 {
 		return nil, err
@@ -86,9 +99,18 @@ func (o *outline) add(piece []byte) {
 
 // failure returns an error response in place of the outlined response, or nil for any other line.
 func (o *outline) failure(cause *httpcall.Error) []byte {
-	var m message
-	if json.Unmarshal(o.text, &m) != nil || m.Version != "2.0" || m.ID == nil || m.Method != "" {
+	id := o.responseID()
+	if id == nil {
 		return nil
 	}
-	return message{ID: m.ID, Error: failure(cause)}.line()
+	return message{ID: id, Error: failure(cause)}.line()
+}
+
+// responseID returns the id of the outlined response, or nil for any other line.
+func (o *outline) responseID() json.RawMessage {
+	var m message
+	if json.Unmarshal(o.text, &m) != nil || m.Version != "2.0" || m.Method != "" {
+		return nil
+	}
+	return m.ID
 }

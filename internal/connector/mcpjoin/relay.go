@@ -54,7 +54,7 @@ type exchange struct {
 }
 
 func (y *relay) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	x := exchange{relay: y, http: r, out: &stream{w: w}}
+	x := exchange{relay: y, http: r, out: &stream{w: w, long: spoolsOf(r.Context())}}
 	id := r.Header.Get(catalog.SessionHeader)
 	session, hasSession := catalog.ParseDeferred(id)
 	x.host = host{owner: ownerOf(r), caller: r.Header.Get(client.HTTPCallerHeader), session: digest(ownerOf(r) + " " + id)}

@@ -1,6 +1,7 @@
 package mcpjoin
 
 import (
+	"io"
 	"net/http"
 	"slices"
 	"sync"
@@ -19,6 +20,7 @@ const retryField = "retry: 1000\n"
 type stream struct {
 	mu    sync.Mutex
 	w     http.ResponseWriter
+	long  *spools
 	begun bool
 }
 
@@ -32,9 +34,15 @@ func (s *stream) write(text []byte) {
 		s.w.WriteHeader(http.StatusOK)
 		_, _ = s.w.Write([]byte(retryField)) // a failure recurs below
 	}
-	if _, err := s.w.Write(text); err == nil {
+	if s.copy(text) == nil {
 		_ = http.NewResponseController(s.w).Flush() // the next write fails too
 	}
+}
+
+func (s *stream) copy(text []byte) error {
+	whole, _ := s.long.restore(text)
+	_, err := io.Copy(s.w, whole)
+	return err
 }
 
 func (s *stream) event(m message) {
@@ -53,5 +61,5 @@ func (s *stream) fail(status int, m message) {
 	s.begun = true
 	s.w.Header().Set("Content-Type", "application/json")
 	s.w.WriteHeader(status)
-	_, _ = s.w.Write(m.line()) // fails only if the caller has hung up
+	_ = s.copy(m.line()) // fails only if the caller has hung up
 }

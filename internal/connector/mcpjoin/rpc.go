@@ -60,6 +60,8 @@ type message struct {
 	Params  object          `json:"params,omitzero"`
 	Result  object          `json:"result,omitzero"`
 	Error   *rpcError       `json:"error,omitempty"`
+
+	long *spool // of an oversized response
 }
 
 type rpcError struct {

@@ -51,7 +51,7 @@ func dialSSE(start, life context.Context, server *join.Server, owner string) (in
 	if caller, _, _ := strings.Cut(owner, " "); caller != "" {
 		p.header.Set(client.HTTPCallerHeader, caller)
 	}
-	response, err := p.do(http.MethodGet, server.URL(), nil) //nolint:bodyclose // closed when life ends
+	response, err := p.do(http.MethodGet, server.URL(), http.NoBody, 0) //nolint:bodyclose // closed when life ends
 	if err != nil {
 		end()
 		return nil, nil, errors.Join(errNoSSE, err)
@@ -107,25 +107,33 @@ type poster struct {
 	endpoint  *url.URL
 }
 
-func (p *poster) do(method string, to *url.URL, body []byte) (*http.Response, error) {
-	r, err := http.NewRequestWithContext(p.ctx, method, to.String(), bytes.NewReader(body))
+func (p *poster) do(method string, to *url.URL, body io.Reader, size int64) (*http.Response, error) {
+	r, err := http.NewRequestWithContext(p.ctx, method, to.String(), body)
 	if err != nil {
 		return nil, err
 	}
-	r.Header = p.header.Clone()
+	r.Header, r.ContentLength = p.header.Clone(), size
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("Accept", "application/json, text/event-stream")
 	return p.transport.RoundTrip(r)
 }
 
 func (p *poster) Write(line []byte) (int, error) {
-	response, err := p.do(http.MethodPost, p.endpoint, line)
+	if err := p.post(line, &spools{}); err != nil {
+		return 0, err
+	}
+	return len(line), nil
+}
+
+func (p *poster) post(line []byte, long *spools) error {
+	whole, size := long.restore(line)
+	response, err := p.do(http.MethodPost, p.endpoint, whole, size)
 	if err == nil {
 		if response.Body.Close(); response.StatusCode/100 == 2 {
-			return len(line), nil
+			return nil
 		}
 		err = fmt.Errorf("HTTP status %d", response.StatusCode)
 	}
 	p.end()
-	return 0, err
+	return err
 }

@@ -31,7 +31,7 @@ func runServer(args []string) {
 	server := newServer(slices.Contains(args, "legacy"))
 	if args[0] == "stdio" {
 		fmt.Println("a greeting that is not MCP")
-		log.Println(server.Run(context.Background(), &sdk.StdioTransport{}))
+		log.Println(server.Run(context.Background(), &sdk.StdioTransport{MaxLineLength: -1}))
 		return
 	}
 	log.Println((&http.Server{Addr: args[0], Handler: httpServer(server, slices.Contains(args, "sessions")), ReadHeaderTimeout: time.Minute}).ListenAndServe())
@@ -39,7 +39,7 @@ func runServer(args []string) {
 
 func httpServer(server *sdk.Server, sessions bool) http.Handler {
 	mux := http.NewServeMux()
-	mux.Handle("/mcp", sdk.NewStreamableHTTPHandler(func(*http.Request) *sdk.Server { return server }, &sdk.StreamableHTTPOptions{Stateless: !sessions}))
+	mux.Handle("/mcp", sdk.NewStreamableHTTPHandler(func(*http.Request) *sdk.Server { return server }, &sdk.StreamableHTTPOptions{Stateless: !sessions, MaxRequestBodyBytes: -1}))
 	return mux
 }
 
