@@ -147,3 +147,19 @@ async def test_transfers_survive_a_lost_connection(world):
         received += chunk
     assert received == data
     await until(lambda: asyncio.to_thread(lambda: stored(world) - before == {file.id}))
+
+
+async def test_save_keeps_a_private_file_private(world, tmp_path):
+    async def handle(call):
+        await call.write_file(b"new", name="a")
+
+    answer = await (await world.user()).call((await world.serving(handle)).address, "")
+    await answer.text()
+    private, link, pipe = tmp_path / "private", tmp_path / "link", tmp_path / "pipe"
+    private.touch(0o600)
+    link.symlink_to(private)
+    await answer.files[0].save(link)
+    assert (private.read_bytes(), private.stat().st_mode & 0o777) == (b"new", 0o600)
+    os.mkfifo(pipe)
+    with pytest.raises(aether.InvalidArgument, match="not a regular file"):
+        await answer.files[0].save(pipe)

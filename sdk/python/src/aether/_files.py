@@ -62,10 +62,20 @@ class File:
                     yield source
 
 
-def _open_path(path: Path) -> BinaryIO:
+def _regular(path: Path) -> Path:
     if path.exists() and not path.is_file():
         raise InvalidArgument(f"{path} is not a regular file")
-    return path.open("rb")
+    return path
+
+
+def _open_path(path: Path) -> BinaryIO:
+    return _regular(path).open("rb")
+
+
+def _destination(path: Path) -> tuple[Path, int]:
+    """Returns the file that a download replaces, and permissions that keep it as private."""
+    path = _regular(path).resolve()
+    return path, path.stat().st_mode & 0o777 | 0o200 if path.exists() else 0o666
 
 
 @contextlib.contextmanager
@@ -128,9 +138,11 @@ class StoredFile(StoredFileFields):
 
     async def save(self, path: str | os.PathLike[str]) -> None:
         """Streams the bytes to a path. The file appears complete or not at all."""
-        partial = Path(path).with_name(f".{uuid.uuid4().hex}.part")
+        path, mode = await asyncio.to_thread(_destination, Path(path))
+        partial = path.with_name(f".{uuid.uuid4().hex}.part")
         try:
-            with partial.open("xb") as target:
+            partial.touch(mode, exist_ok=False)
+            with partial.open("wb") as target:
                 async with contextlib.aclosing(aiter(self)) as chunks:
                     async for chunk in chunks:
                         await asyncio.to_thread(target.write, chunk)
