@@ -75,6 +75,8 @@ func (c *doctorCmd) Run(p *program) error {
 		return !slices.ContainsFunc(problems, func(x config.Problem) bool { return x.Key == "" || strings.HasPrefix(x.Key, section+".") })
 	}
 	var noStreams bool
+	var opened backend
+	defer opened.close() //nolint:errcheck // it has only idle connections
 	checks := []struct {
 		subject string
 		wanted  bool
@@ -84,6 +86,7 @@ func (c *doctorCmd) Run(p *program) error {
 		{"postgres", usable("postgres"), func(r *report) { examinePostgres(ctx, r, cfg) }},
 		{"rabbitmq", usable("rabbitmq") && usable("streams"), func(r *report) { noStreams = examineRabbitMQ(ctx, r, cfg) }},
 		{"redis", usable("redis"), func(r *report) { examineRedis(ctx, r, cfg) }},
+		{"files", usable("files"), func(r *report) { examineFiles(ctx, r, &opened, cfg.Files.URL) }},
 		{"identity", usable("auth"), func(r *report) { examineIdentity(ctx, r, cfg) }},
 		{"tracing", usable("tracing"), func(r *report) { examineTracing(ctx, r, cfg, p.getenv) }},
 		{"grpc proxy", c.GRPCURL != "", func(r *report) { examineGRPCProxy(ctx, r, c.GRPCURL, c.CA) }},
@@ -107,7 +110,7 @@ func (c *doctorCmd) Run(p *program) error {
 	}
 	if sound("postgres") {
 		r := report{subject: "deployment"}
-		examineDeployment(ctx, &r, cfg, examined{placement: usable("streams"), redis: sound("redis"), noStreams: noStreams})
+		examineDeployment(ctx, &r, cfg, examined{placement: usable("streams"), redis: sound("redis"), files: sound("files"), noStreams: noStreams, blobs: opened.files})
 		findings = append(findings, r.findings...)
 	}
 	return c.print(p, findings)

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 )
 
@@ -23,8 +24,10 @@ const (
 
 // examined holds the results of the per-server checks that the deployment check needs.
 type examined struct {
-	// placement and redis are set if those settings can be used.
-	placement, redis bool
+	// placement, redis and files are set if those settings can be used.
+	placement, redis, files bool
+	// blobs is the file store, if there is one.
+	blobs blob.Store
 	// noStreams is set if the broker has none of the streams.
 	noStreams bool
 }
@@ -48,6 +51,9 @@ func examineDeployment(ctx context.Context, r *report, cfg *config.Config, x exa
 		r.ok("the placement is that of the stored messages")
 	default:
 		r.failed(errPlacement(d.Placement, own))
+	}
+	if x.files {
+		examineStoredFiles(ctx, r, s, x.blobs)
 	}
 	if x.noStreams && (d.Exclusive || len(d.Sharing) > 0) {
 		r.add(levelProblem, "gateways run on this database, but this broker and virtual host have none of their streams",

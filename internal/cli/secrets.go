@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/store/blob/s3"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/streams/rabbitmq"
 )
@@ -38,6 +39,7 @@ func withURLProblems(cfg *config.Config, err error) error {
 	check("postgres.direct_url", cfg.Postgres.DirectURL != "", func() error { return postgres.CheckURL(cfg.Postgres.DirectURL) })
 	check(onLog.key, len(cfg.RabbitMQ.StreamURLs) > 0, func() error { return rabbitmq.CheckURLs(cfg.RabbitMQ.StreamURLs) })
 	check(onRedis.key, cfg.Redis.URL != "", func() error { return redis.CheckURL(cfg.Redis.URL) })
+	check("files.url", strings.HasPrefix(cfg.Files.URL, "s3:"), func() error { _, err := s3.New(cfg.Files.URL, os.Getenv); return err })
 	checkTLS := func(section string, files config.ClientTLS) {
 		check(section+".ca_file", files.CAFile != "", func() error { _, err := input.ReadCertPool(files.CAFile); return err })
 		check(section+".cert_file", files.CertFile != "" && files.KeyFile != "", func() error {

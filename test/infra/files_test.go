@@ -136,6 +136,13 @@ func passLargestFile(t *testing.T, store fileStore, tooLarge []byte) {
 	wantText(t, "a stranger's download", fmt.Sprint(err), "ERR_NOT_FOUND")
 	_, err = stranger.Call(bounded(t), to, "", client.WithFiles(answer.Files()...))
 	wantText(t, "a stranger's attachment", fmt.Sprint(err), "ERR_PERMISSION_DENIED")
+	wantText(t, "doctor", d.run(0, "doctor"), "wrote, read and deleted a test file", "has a sample of the database's files")
+	wantText(t, "doctor with another store", d.with("AETHER_FILES_URL="+t.TempDir()).run(1, "doctor"), "the file store does not return it")
+	for right, wrong := range map[string]string{":password@": ":mistaken@", "endpoint=": "zone=a&endpoint="} {
+		if strings.Contains(url, right) {
+			wantText(t, "doctor with "+wrong, d.with("AETHER_FILES_URL="+strings.Replace(url, right, wrong, 1)).run(1, "doctor"), "files.url")
+		}
+	}
 	eventually(t, "only the call's files to remain", func() bool { return count() == 2 })
 	must(t, caller.DeleteConversation(bounded(t), workspace, "c"))
 	eventually(t, "the files to expire with their call", func() bool { return count() == 0 })

@@ -21,7 +21,7 @@ func check(tb testing.TB, err error) {
 }
 
 func directory(tb testing.TB) Directory {
-	return Directory{Path: filepath.Join(tb.TempDir(), "data dir?#%"), Database: "a.db", Others: []string{"key", "absent"}}
+	return Directory{Path: filepath.Join(tb.TempDir(), "data dir?#%"), Database: "a.db", Others: []string{"key", "absent"}, Files: "files"}
 }
 
 // saved returns a directory whose database is open, and a backup of it.
@@ -73,6 +73,30 @@ func TestSaveAndRestore(t *testing.T) {
 	}
 }
 
+func TestBackupHasOnlyTheStoredFiles(t *testing.T) {
+	t.Parallel()
+	from, to, file := directory(t), directory(t), filepath.Join(t.TempDir(), "backup")
+	f, err := sqlitefile.Open(filepath.Join(from.Path, from.Database))
+	check(t, err)
+	defer f.Close()
+	check(t, f.Write(t.Context(), func(tx *sqlitefile.Tx) error {
+		_, err := tx.Exec("create table files as select column1 id, column2 state from (values ('aa', 'stored'), ('bb', 'receiving'), ('dd', 'stored'), ('../a.db', 'stored'))")
+		return err
+	}))
+	check(t, os.Mkdir(filepath.Join(from.Path, from.Files), 0o700))
+	for _, id := range []string{"aa", "bb", "cc"} {
+		check(t, os.WriteFile(filepath.Join(from.Path, from.Files, id), []byte(id), 0o600))
+	}
+	_, err = from.Save(t.Context(), file)
+	check(t, err)
+	_, err = to.Restore(t.Context(), file)
+	check(t, err)
+	entries, _ := os.ReadDir(filepath.Join(to.Path, to.Files))
+	if content, err := os.ReadFile(filepath.Join(to.Path, to.Files, "aa")); string(content) != "aa" || len(entries) != 1 {
+		t.Errorf("restored %v with %q, %v", entries, content, err)
+	}
+}
+
 func archiveOf(tb testing.TB, name, content string) []byte {
 	var b bytes.Buffer
 	compressed := gzip.NewWriter(&b)
@@ -93,7 +117,8 @@ func TestInvalidBackupsRestoreNothing(t *testing.T) {
 	for name, content := range map[string][]byte{
 		"empty": nil, "text": []byte("this is not an archive"), "half": good[:len(good)/2], "without its end": good[:len(good)-2], "changed": changed,
 		"no database": archiveOf(t, "key", "secret"), "another path": archiveOf(t, "../a.db", "x"),
-		"empty database": archiveOf(t, "a.db", ""), "not a database": archiveOf(t, "a.db", strings.Repeat("x", 5000)),
+		"a path below the files": archiveOf(t, "files/../../../ab", "x"),
+		"empty database":         archiveOf(t, "a.db", ""), "not a database": archiveOf(t, "a.db", strings.Repeat("x", 5000)),
 	} {
 		to := directory(t)
 		check(t, os.WriteFile(file, content, 0o600))

@@ -100,7 +100,12 @@ func (b *Bucket) Open(ctx context.Context, id string, offset int64) (io.ReadClos
 			return nil, err
 		}
 	}
-	body, _, _, err := b.client.GetObject(ctx, b.name, path.Join(b.prefix, id), o)
+	body, _, header, err := b.client.GetObject(ctx, b.name, path.Join(b.prefix, id), o)
+	if err == nil && offset > 0 && header.Get("Content-Range") == "" { // a proxy may ignore the range
+		if _, err := io.CopyN(io.Discard, body, offset); err != nil {
+			return nil, errors.Join(err, body.Close())
+		}
+	}
 	return body, classify(err)
 }
 
@@ -111,6 +116,12 @@ func (b *Bucket) Delete(ctx context.Context, id string) error {
 		return nil
 	}
 	return err
+}
+
+// KeepsVersions reports whether the bucket is known to keep the bytes of deleted objects.
+func (b *Bucket) KeepsVersions(ctx context.Context) bool {
+	versioning, err := b.client.GetBucketVersioning(ctx, b.name)
+	return err == nil && versioning.Enabled()
 }
 
 func classify(err error) error {

@@ -1,0 +1,98 @@
+package cli
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/url"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/blob"
+	"github.com/aether-gateway/gateway/internal/store/blob/s3"
+)
+
+// filesTimeout leaves time for the check of the deployment if the file store is silent.
+const filesTimeout = 20 * time.Second
+
+// examineFiles checks the file store, and leaves it open in b.
+func examineFiles(ctx context.Context, r *report, b *backend, location string) {
+	if location == "" {
+		r.ok("not configured; max_payload limits the content of calls")
+		return
+	}
+	// A directory that doctor created could belong to another user than the gateway's.
+	if u, _ := url.Parse(location); u.Scheme == "file" { // package config has parsed it
+		if _, err := os.Stat(u.Path); errors.Is(err, fs.ErrNotExist) {
+			r.add(levelWarning, u.Path+" does not exist; a gateway would create it", "mount the directory that all gateways share")
+			return
+		}
+	}
+	if r.failed(b.openFiles(location)) {
+		return
+	}
+	ctx, cancel := context.WithTimeout(ctx, filesTimeout)
+	defer cancel()
+	bucket, isBucket := b.files.(*s3.Bucket)
+	switch err := probeFiles(ctx, b.files); {
+	case err != nil && isBucket:
+		r.add(levelProblem, err.Error(), "check the bucket, endpoint, region and credentials of files.url; the gateway needs s3:PutObject, s3:GetObject and s3:DeleteObject")
+	case r.failed(err):
+	case isBucket && bucket.KeepsVersions(ctx):
+		r.add(levelWarning, "the bucket keeps versions, so expired and erased files remain in it", "suspend its versioning, or expire noncurrent versions with a lifecycle rule")
+	default:
+		r.ok("wrote, read and deleted a test file")
+	}
+}
+
+// probeFiles uses each operation that a gateway needs.
+func probeFiles(ctx context.Context, files blob.Store) (err error) {
+	id := "doctor" + rand.Text()
+	defer func() {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), filesTimeout/2)
+		defer cancel()
+		if failed := files.Delete(ctx, id); failed != nil && err == nil {
+			err = fmt.Errorf("cannot delete the test file %s: %w", id, failed)
+		}
+	}()
+	if err := files.Put(ctx, id, strings.NewReader(id), int64(len(id))); err != nil {
+		return fmt.Errorf("cannot write a file: %w", err)
+	}
+	content, err := files.Open(ctx, id, 1)
+	if err != nil {
+		return fmt.Errorf("cannot read a file: %w", err)
+	}
+	defer content.Close()
+	if got, err := io.ReadAll(io.LimitReader(content, int64(len(id)))); err != nil || string(got) != id[1:] {
+		return errors.Join(errors.New("the store did not return the bytes that were written"), err)
+	}
+	return nil
+}
+
+// examineStoredFiles looks for a sample of the database's files in the file store, which may be nil.
+func examineStoredFiles(ctx context.Context, r *report, rows store.Files, files blob.Store) {
+	const fix = "give all gateways the same files.url, and share its directory"
+	sample, err := rows.Files(ctx, store.FileQuery{State: store.FileStored, Limit: 16})
+	if r.failed(err) || len(sample) == 0 {
+		return
+	}
+	if files == nil {
+		r.add(levelProblem, "the database has files, but files.url names no existing store", fix)
+		return
+	}
+	for i := range sample {
+		content, failed := files.Open(ctx, sample[i].ID, 0)
+		if failed == nil {
+			_ = content.Close()
+		} else if still, err := rows.Files(ctx, store.FileQuery{ID: sample[i].ID, State: store.FileStored}); err != nil || len(still) > 0 {
+			r.add(levelProblem, fmt.Sprintf("the database has the file %s, but the file store does not return it: %v", sample[i].ID, failed), fix)
+			return
+		}
+	}
+	r.ok("the file store has a sample of the database's files")
+}
