@@ -41,7 +41,7 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 	case nameRelayStream, nameRelaySQLite:
 		d.sdk, err = d.startLimit(ctx)
 		return d, err
-	case nameLimit: // the workload starts its server
+	case nameLimit, nameClaim: // the workload starts its server
 		return d, nil
 	case nameDBOS:
 		d.services, err = startDurableServices(s.broker)

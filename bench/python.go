@@ -14,11 +14,15 @@ import (
 const (
 	// fromPython is the name of the cells of this file in the flag -cells.
 	fromPython = "python"
-	// nameLimit is a bare gRPC relay in Python with one synced commit, and nameDBOS the library DBOS.
+	// nameLimit is a bare gRPC relay in Python with one synced commit, and nameClaim adds the agent's claim to it.
+	// nameDBOS is the library DBOS.
 	nameLimit = "limit"
+	nameClaim = "claim"
 	nameDBOS  = "dbos"
 	// ofLimit is the ratio to the limit at which a target against JetStream is also met.
 	ofLimit = 0.8
+	// otherProcesses is the role for the rest of the machine's CPU time.
+	otherProcesses = "other processes"
 	// pythonTimeout bounds one measurement.
 	pythonTimeout = 3 * time.Minute
 )
@@ -36,13 +40,13 @@ type pythonWork struct {
 var pythonWorks = []pythonWork{
 	{"token-1", "write to reader, %d answer at 50 tokens/s, p50", 1, "token", []string{nameJetStream}, 0.5},
 	{"token-200", "write to reader, %d answers at 50 tokens/s, p50", 200, "token", []string{nameJetStream}, 0.25},
-	{"first-token", "call to first token, p50 of %d", 500, "call", []string{nameJetStream, nameLimit}, 0.4},
+	{"first-token", "call to first token, p50 of %d", 500, "call", []string{nameJetStream, nameLimit, nameClaim}, 0.4},
 	{"python-calls", "%d calls of one token, 32 at a time", 3200, "call", []string{nameJetStream, nameLimit}, 0.4},
 	{"messages", "%d messages of 256 B, 256 in flight", 20_000, "message", []string{nameJetStream}, 1.2},
 	{"steps", "%d calls of ten empty steps, 32 at a time", 320, "call", []string{nameDBOS}, 2},
 }
 
-var baselineTitles = map[string]string{nameJetStream: "JetStream", nameLimit: "the limit", nameDBOS: "DBOS"}
+var baselineTitles = map[string]string{nameJetStream: "JetStream", nameLimit: "the limit", nameClaim: "the limit with a claim", nameDBOS: "DBOS"}
 
 func pythonNames() (names []string) {
 	for _, w := range pythonWorks {
@@ -82,7 +86,7 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 	library, addr, roles := d.system, "", []string{"agent", "caller"}
 	var cpu []process
 	switch d.system {
-	case nameLimit:
+	case nameLimit, nameClaim:
 		roles = []string{"server", "agent", "caller"}
 	case nameDBOS:
 		addr, roles = d.services.database.URL(), []string{"caller"}
@@ -107,7 +111,7 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 		Nanoseconds time.Duration
 		Count       uint64
 	}
-	before := usageOf(cpu)
+	before, machine := usageOf(cpu), machineTime()
 	_, err := d.stopwatch(ctx, d.system, w.name)(func() error {
 		line, err := last.nextLine(ctx, pythonTimeout)
 		if err != nil {
@@ -115,7 +119,12 @@ func (w pythonWork) measure(ctx context.Context, d *deployment) (outcome, error)
 		}
 		return json.Unmarshal([]byte(line), &result)
 	})
-	return outcome{Took: result.Nanoseconds, Messages: result.Count, CPU: before.since(cpu)}, err
+	used, rest := before.since(cpu), machineTime()-machine
+	for _, own := range used {
+		rest -= own
+	}
+	used[otherProcesses] = max(rest, 0)
+	return outcome{Took: result.Nanoseconds, Messages: result.Count, CPU: used}, err
 }
 
 // start runs python/main.py. A caller has ended its warm-up when start returns.
@@ -142,7 +151,8 @@ const aboutPython = "The caller and the agent are two Python processes, with the
 	"The ratio is the baseline's time divided by the gateway's: above 1 the gateway is faster. " +
 	"On JetStream a call is a message with an id in a work queue, and each token and the answer's end is a stored message. JetStream does not sync, and checks no permissions. " +
 	"The limit is a bare gRPC relay in Python, which batches frames and syncs each request to SQLite. A target against JetStream is also met at 0.8 of the limit. " +
-	"DBOS runs its workflows in the caller's process, on the same PostgreSQL setup as the gateway. CPU times omit PostgreSQL and RabbitMQ."
+	"With a claim, the agent first confirms the call, as it does on the gateway. " +
+	"DBOS runs its workflows in the caller's process, on the same PostgreSQL setup as the gateway. The other processes are mainly PostgreSQL and RabbitMQ."
 
 // python returns the figures of the Python cells.
 func (r *report) python() (rows []row) {
@@ -169,6 +179,9 @@ func (r *report) python() (rows []row) {
 				w := compare("  CPU per "+work.unit+": "+role, "µs", ours, baselineTitles[first], theirs)
 				w.Ratio = compare("", "", theirs, "", ours).Ratio
 				rows = append(rows, w)
+			}
+			if b.system == nameRabbitMQ {
+				rows = append(rows, compare("  CPU per "+work.unit+": "+otherProcesses, "µs", r.rounds(work.name, b.system, perMessage(otherProcesses)), "", nil))
 			}
 		}
 	}

@@ -8,6 +8,9 @@ import (
 	"time"
 )
 
+// tick is the unit of the kernel's CPU times.
+const tick = 10 * time.Millisecond
+
 // usage is the CPU time that processes have used, by role.
 type usage map[string]time.Duration
 
@@ -44,7 +47,6 @@ func cpuTime(pid int) (time.Duration, error) {
 // name in brackets, may hold spaces and brackets.
 func parseStat(b []byte) (time.Duration, error) {
 	const afterName, user, system = 2, 13, 14 // counted from 0
-	const tick = 10 * time.Millisecond
 	fields := bytes.Fields(b[bytes.LastIndexByte(b, ')')+1:])
 	if len(fields) <= system-afterName {
 		return 0, fmt.Errorf("bench: a stat file has %d fields", len(fields))
@@ -58,4 +60,14 @@ func parseStat(b []byte) (time.Duration, error) {
 		sum += time.Duration(n) * tick
 	}
 	return sum, nil
+}
+
+// machineTime returns the CPU time that all processes and interrupts have used, or 0 if it is unknown.
+func machineTime() time.Duration {
+	b, _ := os.ReadFile("/proc/stat")
+	var user, nice, system, idle, wait, hard, soft int64
+	if _, err := fmt.Sscanf(string(b), "cpu %d %d %d %d %d %d %d", &user, &nice, &system, &idle, &wait, &hard, &soft); err != nil {
+		return 0
+	}
+	return time.Duration(user+nice+system+hard+soft) * tick
 }

@@ -34,7 +34,7 @@ def _relay(into: asyncio.Queue[bytes], out_of: asyncio.Queue[bytes]) -> grpc.Rpc
     return grpc.stream_stream_rpc_method_handler(handle)
 
 
-async def _commit(requests: asyncio.Queue[bytes], stored: asyncio.Queue[bytes]) -> None:
+async def commit(requests: asyncio.Queue[bytes], stored: asyncio.Queue[bytes]) -> None:
     database = sqlite3.connect(f"{tempfile.mkdtemp()}/calls.db")
     database.executescript(
         "pragma journal_mode = wal; pragma synchronous = full; create table calls (frame blob)"
@@ -46,15 +46,25 @@ async def _commit(requests: asyncio.Queue[bytes], stored: asyncio.Queue[bytes]) 
 
 
 @contextlib.asynccontextmanager
-async def server(addr: str, cell: str) -> AsyncIterator[str]:
-    requests, stored, answers = (asyncio.Queue[bytes]() for _ in range(3))
-    methods = {"Caller": _relay(requests, answers), "Agent": _relay(answers, stored)}
+async def serving(
+    from_caller: asyncio.Queue[bytes],
+    to_agent: asyncio.Queue[bytes],
+    from_agent: asyncio.Queue[bytes],
+    to_caller: asyncio.Queue[bytes],
+) -> AsyncIterator[str]:
+    methods = {"Caller": _relay(from_caller, to_caller), "Agent": _relay(from_agent, to_agent)}
     relay = grpc.aio.server(handlers=[grpc.method_handlers_generic_handler("Relay", methods)])
     port = relay.add_insecure_port("127.0.0.1:0")
     await relay.start()
-    async with asyncio.TaskGroup() as group:
-        group.create_task(_commit(requests, stored))
-        yield f"127.0.0.1:{port}"
+    yield f"127.0.0.1:{port}"
+
+
+@contextlib.asynccontextmanager
+async def server(addr: str, cell: str) -> AsyncIterator[str]:
+    requests, stored, answers = (asyncio.Queue[bytes]() for _ in range(3))
+    async with serving(requests, stored, answers, answers) as opened, asyncio.TaskGroup() as group:
+        group.create_task(commit(requests, stored))
+        yield opened
 
 
 class Caller:
