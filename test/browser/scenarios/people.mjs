@@ -37,6 +37,12 @@ scenario('chat: on a phone, a user picks an agent, sees its tool calls, and rena
   await c.get('tool').first().locator('summary').click();
   await c.get('tool').getByText('in Leeds').waitFor();
   await usableEverywhere(page, 'tools');
+  await page.setViewportSize({ width: 380, height: 450 }); // the keyboard opens
+  const hidden = await c.get('chat-log').evaluate(async (log) => {
+    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+    return { above: log.scrollTop > 0, below: log.scrollHeight - log.scrollTop - log.clientHeight > 1 };
+  });
+  assert.deepEqual(hidden, { above: true, below: false });
 
   await c.act('Rename', { Title: 'Kettle' });
   await page.getByRole('heading', { name: 'Kettle', exact: true }).waitFor();

@@ -6,6 +6,7 @@ import path from 'node:path';
 import { alone, createTask, leave, operated, received, report, say, userToken } from '../harness/control.mjs';
 import { Agent } from '../harness/agent.mjs';
 import { Console } from '../harness/console.mjs';
+import { cause, withBrokenResearcher } from '../harness/launcher.mjs';
 import { scenario } from '../harness/scenario.mjs';
 
 const dir = process.env.PICTURES;
@@ -115,7 +116,21 @@ scenario('pictures of a dead letter and a task', { gateways: [operated], context
   await page.bringToFront();
   await c.open(`tasks/${first.id}`);
   await c.says('timeline', 'completed');
+  await c.button('Cancel').waitFor({ state: 'detached' });
   await shoot(page, 'task');
+});
+
+scenario('picture of a call', { gateways: [operated], context: { viewport: { width: 1280, height: 900 } } }, async ({ context, page }) => {
+  const [planner, request] = [await operated.enter('ag::travel::planner::1', 'plan'), 'Plan three days in Rome'];
+  await withBrokenResearcher('travel', async () => {
+    await (await Console.asUser(await context.newPage(), 'alice', 'travel', operated)).ask(planner, request);
+    await page.bringToFront();
+    const c = await Console.asOperator(page, 'calls', operated);
+    await page.getByRole('link', { name: request }).click();
+    await c.says('cause', cause);
+    await c.says('timeline', 'step outline');
+    await shoot(page, 'call');
+  });
 });
 
 const answer = `Two kettles are **blue** and in stock:

@@ -1,31 +1,14 @@
 // An operator finds out why an answer is stuck.
 
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { Console } from '../harness/console.mjs';
-import { operated, operatorToken, token } from '../harness/control.mjs';
+import { operated, operatorToken } from '../harness/control.mjs';
+import { cause, withBrokenResearcher } from '../harness/launcher.mjs';
 import { usableEverywhere } from '../harness/looks.mjs';
 import { eventually, scenario } from '../harness/scenario.mjs';
 
-const cause = "ModuleNotFoundError: No module named 'pydantic_ai'";
 const request = 'Plan a trip to <img src=x onerror=alert(1)>';
 const wishes = { name: 'wishes.txt', mimeType: 'text/plain', buffer: Buffer.from('No museums.') };
-
-/** Runs a launcher whose command cannot start, until body ends. */
-async function withBrokenResearcher(workspace, body) {
-  const { program, grpc } = await operated.describe();
-  const env = { PATH: process.env.PATH, AETHER_TOKEN: await token({ kind: 'orchestrator', impl: 'researcher', spec: '*', workspaces: [workspace] }) };
-  const args = ['run', '--addr', grpc, '--as', `tb::${workspace}::researcher`, '--', 'sh', '-c', `echo "${cause}" >&2; exit 1`];
-  const launcher = spawn(program, args, { env, stdio: 'ignore' });
-  const exited = once(launcher, 'exit');
-  try {
-    await Promise.race([body(), exited.then(([code]) => assert.fail(`the launcher exited with ${code}`))]);
-  } finally {
-    launcher.kill();
-    await exited;
-  }
-}
 
 scenario('operator: a name leads to the cause of a stuck answer', { gateways: [operated] }, async ({ context, page, name }) => {
   const planner = await operated.enter(`ag::${name}::planner::1`, 'plan');
@@ -41,6 +24,7 @@ scenario('operator: a name leads to the cause of a stuck answer', { gateways: [o
     const c = await new Console(page, operated).open('');
     await c.signIn(await operatorToken());
     await c.says('calls', `bob-${name}`);
+    await c.says('calls', cause);
     await usableEverywhere(page, 'calls');
 
     await page.getByLabel('User').click(); // the first click

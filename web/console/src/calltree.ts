@@ -1,7 +1,7 @@
 // Orders the calls of a tree, explains their states, and folds a call's events into its timeline.
 import type { StoredEvent } from "@aether-gateway/sdk/gen/aether/admin/v1/admin_pb";
 import type { Call, CallFile } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
-import { time } from "./format.ts";
+import { line, time } from "./format.ts";
 import { bookkeeping, ended, maxText } from "./history.ts";
 
 /** A call with its place in the tree. */
@@ -38,6 +38,13 @@ export function explain(c: Call, children: readonly Call[] = []): string {
   const open = children.filter((child) => !ended.has(child.status) && child.link !== "detached");
   if (open.length > 0) return `waits for ${[...new Set(open.map(agentOf))].join(", ")}`;
   return c.queuedDescendant?.reason ?? (c.status === "running" ? "" : c.reason);
+}
+
+/** Shortens a reason to its first line and the error of its stack trace. */
+export function gist(reason: string): string {
+  const [first = "", ...trace] = reason.trim().split("\n");
+  const error = trace.filter((text) => /^\S*(error|exception|panic)\b/i.test(text)).at(-1);
+  return [line(first), line(error ?? trace.join(" "))].filter(Boolean).join(" · ");
 }
 
 /** An entry of a call's timeline. */

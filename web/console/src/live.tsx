@@ -196,7 +196,7 @@ function Crowd({ overview }: { overview: OverviewResponse }) {
       <ul class="crowd">
         {spaces.slice(0, 12).map((s) => (
           <li key={s.space} data-id={s.space}>
-            {s.space === "" ? <span class="faint">no workspace</span> : <a class="name" href={href(["sessions"], { workspace: s.space })}><Name text={s.space} /></a>}
+            {s.space === "" ? <span class="faint">none</span> : <a class="name" href={href(["sessions"], { workspace: s.space })}><Name text={s.space} /></a>}
             <Bar parts={s.parts} most={most} label={s.parts.map((p) => `${p.value} ${p.label}`).join(", ")} />
             <span class="number">{count(s.sum)}</span>
           </li>

@@ -17,9 +17,7 @@ interface Scroll {
 export function useScroll(name: string, first: string | undefined): Scroll {
   const ref = useRef<HTMLDivElement>(null);
   const last = useRef({ name, first, height: 0, top: 0, follows: true });
-  useLayoutEffect(() => {
-    const log = ref.current;
-    if (!log) return;
+  const adjust = (log: HTMLDivElement): void => {
     const before = last.current;
     const movedUp = log.scrollTop < before.top - 1 && log.scrollHeight - log.scrollTop - log.clientHeight > nearEnd;
     const wasAtEnd = before.height - log.scrollTop - log.clientHeight <= nearEnd;
@@ -27,6 +25,19 @@ export function useScroll(name: string, first: string | undefined): Scroll {
     if (follows) log.scrollTop = log.scrollHeight;
     else if (first !== before.first) log.scrollTop += log.scrollHeight - before.height;
     last.current = { name, first, height: log.scrollHeight, top: log.scrollTop, follows };
+  };
+  useLayoutEffect(() => {
+    const log = ref.current;
+    if (!log) return undefined;
+    adjust(log);
+    // A phone's keyboard shrinks the log without a render.
+    let height = log.clientHeight;
+    const observer = new ResizeObserver(() => {
+      if (log.clientHeight !== height) adjust(log);
+      height = log.clientHeight;
+    });
+    observer.observe(log);
+    return () => observer.disconnect();
   });
   return {
     ref,

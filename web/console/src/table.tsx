@@ -38,7 +38,7 @@ export function Table<T>({ layout, rows }: { layout: Layout<T>; rows: readonly T
           {rows.map((row) => (
             <tr key={keyOf(row)} data-id={keyOf(row)} {...attributesOf?.(row)} onClick={open}>
               {columns.map((c, i) => (
-                <td key={c.title} class={c.class}>{i === 0 && linkOf ? <a class="row-link" href={linkOf(row)}>{c.cell(row)}</a> : c.cell(row)}</td>
+                <td key={c.title} class={c.class} data-title={c.title}>{i === 0 && linkOf ? <a class="row-link" href={linkOf(row)}>{c.cell(row)}</a> : c.cell(row)}</td>
               ))}
             </tr>
           ))}

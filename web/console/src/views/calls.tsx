@@ -1,6 +1,6 @@
 import type { Call } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
 import type { JSX } from "preact";
-import { agentOf, explain, userOf } from "../calltree.ts";
+import { agentOf, explain, gist, userOf } from "../calltree.ts";
 import { elapsed, line } from "../format.ts";
 import { anyOf, Choice, List, Period, Search, sinceMs, useRows } from "../list.tsx";
 import { live } from "../load.ts";
@@ -23,7 +23,7 @@ const layout: Layout<Call> = {
   columns: [
     {
       title: "Request", class: "wide",
-      cell: (c) => <span class="stacked"><Name text={titleOf(c)} /><Name text={line(explain(c))} class={c.status === "failed" ? "note why bad-text" : "note why"} /></span>,
+      cell: (c) => <span class="stacked"><Name text={titleOf(c)} /><Name text={gist(explain(c))} class={c.status === "failed" ? "note why bad-text" : "note why"} /></span>,
     },
     { title: "State", cell: (c) => statusBadge(c.status) },
     { title: "User", cell: (c) => <Name text={userOf(c)} /> },

@@ -1,6 +1,7 @@
 import type { Replicas } from "@aether-gateway/sdk/gen/aether/admin/v1/calls_pb";
 import type { JSX } from "preact";
-import { exact, line } from "../format.ts";
+import { gist } from "../calltree.ts";
+import { exact } from "../format.ts";
 import { List, Search, useRows } from "../list.tsx";
 import { live } from "../load.ts";
 import { none, type ViewProps } from "../page.tsx";
@@ -12,7 +13,7 @@ function State({ of: r }: { of: Replicas }): JSX.Element {
   if (r.replicas > 0n) return <Badge tone="green">online</Badge>;
   if (!r.launch || ["completed", "cancelled"].includes(r.launch.status)) return <Badge tone="grey">{r.registered ? "starts on demand" : "offline"}</Badge>;
   const failed = r.launch.status === "failed";
-  return <span class="stacked"><Badge tone={failed ? "red" : "amber"}>{failed ? "launch failed" : "launching"}</Badge><Name class="note why" text={line(r.launch.reason, 500)} /></span>;
+  return <span class="stacked"><Badge tone={failed ? "red" : "amber"}>{failed ? "launch failed" : "launching"}</Badge><Name class="note why" text={gist(r.launch.reason)} /></span>;
 }
 
 const count = (title: string, of: (r: Replicas) => bigint | undefined): Column<Replicas> => ({ title, class: "number", cell: (r) => (of(r) ? exact(of(r) ?? 0) : none()) });
@@ -36,8 +37,10 @@ export function ReplicaList({ admin, route }: ViewProps): JSX.Element {
     return { rows: r.implementations, next: r.nextPageToken, warning: r.incomplete ? "A gateway did not report all its replicas." : "" };
   });
   return (
-    <List route={route} page={page} layout={layout} empty="No agent is registered or connected.">
-      <Search route={route} name="workspace" label="Workspace" placeholder="all" />
-    </List>
+    <div class="replica-list">
+      <List route={route} page={page} layout={layout} empty="No agent is registered or connected.">
+        <Search route={route} name="workspace" label="Workspace" placeholder="all" />
+      </List>
+    </div>
   );
 }
