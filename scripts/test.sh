@@ -49,6 +49,7 @@ skipped="$chaos|TestDefects"
 # The tests of test/infra that CI runs. They need no further software but SeaweedFS.
 setups='TestSentinelFailoverLosesNothing|TestSentinelMistakesAreNamed|TestRedisClusterIsRefused|TestRedisUserWithoutRightsIsRefused'
 setups="$setups|TestSwitchoverBetweenListedHosts|TestBrowsersOutlastADatabaseOutageBehindHAProxy|TestRabbitMQWithTLS|TestLargestFileThroughTwoGateways"
+setups="$setups|TestUploadPassesThroughAJoinedServer"
 setups="$setups|TestErasureWithS3ContinuesAfterCrashes"
 setups="^($setups)\$|^TestRollingRestartLosesNothing\$/^HAProxy\$"
 
@@ -141,7 +142,7 @@ computing_suites() {
 
 production_setups() {
 	stage installations go_test -count=1 -p 2 -run "^($installations)\$" ./test/e2e ./test/packages ./scripts
-	stage infra go_test -count=1 -parallel 3 -run "$setups" ./test/infra
+	stage infra go_test -count=1 -parallel 3 -run "$setups" ./test/infra ./test/protocols/mcp
 	stage "storage costs" go_test -count=1 ./internal/store/tables
 }
 

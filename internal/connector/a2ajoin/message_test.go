@@ -34,8 +34,12 @@ func TestFilesPassInBothDirections(t *testing.T) {
 	alice := a2atest.Must(f.Connect(client.Options{Identity: client.User("alice", "1"), Token: f.UserToken("alice", "shop")}))(t)
 	attached := a2atest.Must(alice.Upload(f.Ctx, client.Upload{Name: "a.png", Content: bytes.NewReader(photo)}))(t)
 	call := a2atest.Must(alice.Call(f.Ctx, a2atest.Address, "look", client.WithFiles(attached)))(t)
+	byURI := a2atest.Ask("look", "")
+	byURI.Message.Parts = append(byURI.Message.Parts, &a2a.Part{Content: a2a.URL(httpapi.FileURI + attached.ID)})
 
-	for caller, task := range map[string]*a2a.Task{"A2A": f.Send(f.As("alice"), r), "SDK": f.Await(f.As("alice"), a2a.TaskID(call.ID), a2atest.Ended)} {
+	for caller, task := range map[string]*a2a.Task{
+		"uploading": f.Send(f.As("alice"), byURI), "A2A": f.Send(f.As("alice"), r), "SDK": f.Await(f.As("alice"), a2a.TaskID(call.ID), a2atest.Ended),
+	} {
 		if len(task.Artifacts) != 1 || !reflect.DeepEqual(task.Artifacts[0].Parts, r.Message.Parts) {
 			t.Errorf("the parts of an %s caller have changed; the task is %s", caller, task.Status.State)
 		}
