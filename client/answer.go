@@ -7,6 +7,7 @@ import (
 	"math"
 	"strings"
 	"sync/atomic"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -41,7 +42,7 @@ func (c *Client) Attach(ctx context.Context, id string, opts ...AttachOption) (*
 	return a, nil
 }
 
-// Answer reads the stored output of a call. It holds no resources between reads.
+// Answer reads the stored output of a call. It needs no closing.
 // Cancel, Question and the Reply methods are safe for concurrent use; the other
 // methods belong to one goroutine at a time.
 type Answer struct {
@@ -60,6 +61,8 @@ type Answer struct {
 	text      strings.Builder
 	files     []*File
 	question  atomic.Uint64
+	early     atomic.Pointer[feed] // the subscription that began with the call, until it is read
+	expiry    *time.Timer          // of early
 }
 
 // Question returns the id of the last question that was read; 0 before the first.
@@ -221,6 +224,7 @@ func (a *Answer) reply(ctx context.Context, question uint64, mediaType string, d
 	if e := a.c.checkContent(mediaType, data); e != nil {
 		return e
 	}
+	a.dropEarly() // it would end at the question
 	x := transfers{c: a.c, endUser: a.endUser, workspace: a.workspace}
 	if a.workspace == "" {
 		x.call = a.ID

@@ -20,6 +20,9 @@ const (
 // feed buffers the batches of one subscription to task events. The gateway ends the
 // subscription after feedBytes, which bounds the buffer.
 type feed struct {
+	id      string
+	link    *link
+	last    *aetherv1.TaskEventBatch   // guarded by feeds.mu
 	batches []*aetherv1.TaskEventBatch // guarded by feeds.mu
 	ready   chan struct{}              // capacity 1
 }
@@ -30,20 +33,38 @@ type feeds struct {
 	by map[string]*feed
 }
 
-func (fs *feeds) open(id string) *feed {
+func (fs *feeds) open(l *link) *feed {
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
+	return fs.add(l)
+}
+
+// add needs the lock.
+func (fs *feeds) add(l *link) *feed {
 	if fs.by == nil {
 		fs.by = map[string]*feed{}
 	}
-	fs.by[id] = &feed{ready: make(chan struct{}, 1)}
-	return fs.by[id]
+	f := &feed{id: feedPrefix + strconv.FormatUint(l.c.requestSeq.Add(1), 36), link: l, ready: make(chan struct{}, 1)}
+	fs.by[f.id] = f
+	return f
 }
 
-func (fs *feeds) close(id string) {
+// close forgets a feed, which may be nil. It reports whether the subscription may still run.
+func (fs *feeds) close(f *feed) bool {
+	if f == nil {
+		return false
+	}
 	fs.mu.Lock()
 	defer fs.mu.Unlock()
-	delete(fs.by, id)
+	delete(fs.by, f.id)
+	return f.last.GetEnd() == aetherv1.TaskEventBatch_END_UNSPECIFIED
+}
+
+// cancel closes a feed and ends its subscription.
+func (fs *feeds) cancel(f *feed) {
+	if fs.close(f) {
+		go f.link.unsubscribe(f.id)
+	}
 }
 
 // put buffers a batch, and reports false if its subscription is unknown.
@@ -52,7 +73,7 @@ func (fs *feeds) put(b *aetherv1.TaskEventBatch) bool {
 	defer fs.mu.Unlock()
 	f := fs.by[b.GetSubscriptionId()]
 	if f != nil {
-		f.batches = append(f.batches, b)
+		f.batches, f.last = append(f.batches, b), b
 		signalOnce(f.ready)
 	}
 	return f != nil
@@ -97,7 +118,7 @@ func (l *link) unsubscribe(id string) {
 func (a *Answer) readEvents(ctx context.Context, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
 	for stopped := false; !stopped; {
 		var unfetched error
-		end, err := a.subscribe(ctx, after, func(e *aetherv1.StoredEvent) bool {
+		end, err := a.readFeed(ctx, after, func(e *aetherv1.StoredEvent) bool {
 			var event AnswerEvent
 			if event, unfetched = (transfers{c: a.c, endUser: a.endUser}).event(ctx, e); unfetched != nil {
 				return false
@@ -118,24 +139,21 @@ func (a *Answer) readEvents(ctx context.Context, after uint64, yield func(Answer
 	return nil, nil
 }
 
-// subscribe reads one subscription and returns its last batch. That is nil if the
-// session ended or yield stopped it.
-func (a *Answer) subscribe(ctx context.Context, after uint64, yield func(*aetherv1.StoredEvent) bool) (end *aetherv1.TaskEventBatch, err error) {
+// subscribe returns a feed of the events after a seq. The caller cancels it, also after an error.
+func (a *Answer) subscribe(ctx context.Context, after uint64) (f *feed, err error) {
+	if ctx.Err() == nil {
+		if f = a.takeEarly(); f != nil {
+			return f, nil
+		}
+	}
 	c := a.c
 	var id string
-	var f *feed
-	var l *link
 	// Each try has a subscription of its own, so that no event arrives twice.
-	trying := func(on *link) {
-		c.feeds.close(id)
-		id = feedPrefix + strconv.FormatUint(c.requestSeq.Add(1), 36)
-		f, l = c.feeds.open(id), on
+	trying := func(l *link) {
+		c.feeds.close(f)
+		f = c.feeds.open(l)
+		id = f.id
 	}
-	defer func() {
-		if c.feeds.close(id); end == nil && l != nil {
-			go l.unsubscribe(id)
-		}
-	}()
 	_, err = c.persist(ctx, query{
 		frame: func(request string) *aetherv1.UpstreamMessage {
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: &aetherv1.SubscribeTaskEvents{
@@ -145,15 +163,23 @@ func (a *Answer) subscribe(ctx context.Context, after uint64, yield func(*aether
 		},
 		trying: trying, idempotent: always, patient: true, extension: callExtension(a.endUser != ""),
 	})
+	return f, err
+}
+
+// readFeed reads one subscription and returns its last batch. That is nil if the
+// session ended or yield stopped it.
+func (a *Answer) readFeed(ctx context.Context, after uint64, yield func(*aetherv1.StoredEvent) bool) (*aetherv1.TaskEventBatch, error) {
+	f, err := a.subscribe(ctx, after)
+	defer a.c.feeds.cancel(f)
 	for err == nil {
 		select {
 		case <-f.ready:
-		case <-l.ctx.Done():
+		case <-f.link.ctx.Done():
 			return nil, nil
 		case <-ctx.Done():
 			return nil, gaveUp("the answer has not ended", ctx.Err())
 		}
-		for _, b := range c.feeds.take(f) {
+		for _, b := range a.c.feeds.take(f) {
 			for _, e := range b.GetEvents() {
 				if !yield(e) {
 					return nil, nil

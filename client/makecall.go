@@ -213,7 +213,7 @@ func (c *Client) newCallRequest(ctx context.Context, to, text string, opts []Cal
 
 func (c *Client) createCall(ctx context.Context, r *aetherv1.CreateTaskRequest, extension string) (*Answer, error) {
 	live := r.GetCall().GetSubscribe().GetLive()
-	r.Call.Subscribe = nil // the answer subscribes when it is read
+	var early *feed
 	frame, err := c.persist(ctx, query{
 		frame: func(id string) *aetherv1.UpstreamMessage {
 			r.RequestId = id
@@ -223,10 +223,21 @@ func (c *Client) createCall(ctx context.Context, r *aetherv1.CreateTaskRequest, 
 			answer := f.GetCreateTask()
 			return rejectionOf(answer.GetSuccess(), answer.GetErrorCode()+": "+answer.GetErrorMessage())
 		},
+		trying: func(l *link) {
+			c.feeds.close(early)
+			early = c.feeds.openEarly(l, r.GetCall(), live)
+		},
 		idempotent: always, extension: extension,
 	})
 	if err != nil {
+		c.feeds.cancel(early)
 		return nil, err
 	}
-	return &Answer{ID: frame.GetCreateTask().GetTaskId(), c: c, live: live, endUser: r.GetCall().GetEndUser()}, nil
+	a := &Answer{ID: frame.GetCreateTask().GetTaskId(), c: c, live: live, endUser: r.GetCall().GetEndUser()}
+	if frame.GetCreateTask().GetSubscribed() {
+		a.keep(early)
+	} else {
+		c.feeds.close(early)
+	}
+	return a, nil
 }
