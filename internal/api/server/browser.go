@@ -151,6 +151,7 @@ type downlink struct {
 
 var (
 	_ session.Downlink  = (*downlink)(nil)
+	_ session.Batching  = (*downlink)(nil)
 	_ session.Measuring = (*downlink)(nil)
 )
 
@@ -189,6 +190,23 @@ func (d *downlink) Decode(b []byte) (*aetherv1.UpstreamMessage, error) {
 		return nil, malformed(b, err)
 	}
 	return f, nil
+}
+
+// TakeBatches does nothing, because the session calls Unpack for each upload.
+func (d *downlink) TakeBatches() {}
+
+func (d *downlink) Unpack(b []byte) (frames [][]byte, bad *session.MalformedError) {
+	if !holdsBatch(b) {
+		return nil, nil
+	}
+	in := inbound{batches: true, left: b}
+	if reason := in.checkBatch(b); reason != "" {
+		return nil, &session.MalformedError{Batch: reason}
+	}
+	for frame, ok := in.nextInBatch(); ok; frame, ok = in.nextInBatch() {
+		frames = append(frames, frame)
+	}
+	return frames, nil
 }
 
 func (d *downlink) FrameSize() int { return d.size }

@@ -59,14 +59,7 @@ func (in *inbound) next() (*aetherv1.UpstreamMessage, error) {
 		}
 		in.left = in.message
 	}
-	for len(in.left) > 0 {
-		num, typ, n := fieldOf(in.left)
-		field := in.left[:n]
-		in.left = in.left[n:]
-		if num != upBatch || typ != protowire.BytesType {
-			continue
-		}
-		_, b, _ := bytesField(field)
+	if b, ok := in.nextInBatch(); ok {
 		frame, batch, err := in.parse(b)
 		if batch {
 			return nil, &session.MalformedError{Batch: "batches cannot be nested"}
@@ -75,6 +68,20 @@ func (in *inbound) next() (*aetherv1.UpstreamMessage, error) {
 	}
 	in.release()
 	return nil, io.EOF
+}
+
+// nextInBatch returns the next encoded frame of a valid batch.
+func (in *inbound) nextInBatch() (frame []byte, ok bool) {
+	for len(in.left) > 0 {
+		num, typ, n := fieldOf(in.left)
+		field := in.left[:n]
+		in.left = in.left[n:]
+		if num == upBatch && typ == protowire.BytesType {
+			_, frame, _ = bytesField(field)
+			return frame, true
+		}
+	}
+	return nil, false
 }
 
 // release frees the buffers of the current message.

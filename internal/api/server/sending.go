@@ -40,6 +40,13 @@ func (s *sender) Send(b []byte) error {
 	return s.stream.SendMsg(&s.out)
 }
 
+func (s *sender) SendBatch(frames [][]byte) error {
+	s.out.batch = frames
+	err := s.stream.SendMsg(&s.out)
+	s.out.batch = nil
+	return err
+}
+
 // sendParts sends an encoded message, and tracks it if it is large. The caller keeps its references.
 func (s *sender) sendParts(parts mem.BufferSlice) error {
 	if parts.Len() > largeFrame {

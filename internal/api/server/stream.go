@@ -64,13 +64,6 @@ func (s *stream) ChargeTo(claim *budget.Claim) {
 	}
 }
 
-func (s *stream) SendBatch(frames [][]byte) error {
-	s.out.batch = frames
-	err := s.st.SendMsg(&s.out)
-	s.out.batch = nil
-	return err
-}
-
 func (s *stream) SendShared(frames [][]byte) error {
 	if len(frames[0]) > largeFrame { // a large frame is never in a batch
 		return s.sendParts(mem.BufferSlice{mem.SliceBuffer(frames[0])})

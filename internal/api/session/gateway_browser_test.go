@@ -132,3 +132,36 @@ func upload(c *grpcweb.Client, session string, sequence uint64, frame *aetherv1.
 	err := c.Unary(ctx, grpcweb.Send, &aetherv1.BrowserSend{SessionId: session, Frame: frame, Sequence: sequence}, reply)
 	return reply, err
 }
+
+// A browser's batch runs once, through any gateway, and its responses arrive on the stream.
+func TestBrowserBatches(t *testing.T) {
+	t.Parallel()
+	c := gatewaytest.NewCluster(t)
+	token, init := c.A.UserToken("u", "w"), gatewaytest.UserInit("u", "1")
+	init.Delivery = &aetherv1.DeliveryOptions{AckMode: aetherv1.AckMode_ACK_MODE_CLIENT, Batch: true}
+	agent := c.Agent(t, c.B, nil)
+	user := gatewaytest.MustDial(t, c.A.Web(nil, server.WebOptions{}), token, init)
+	there := webClient(t, c.B.Web(nil, server.WebOptions{}), token)
+	chat := func(text string) *aetherv1.UpstreamMessage {
+		return sendUp(gatewaytest.Chat(gatewaytest.Echo, text, ""))
+	}
+	first := batch(chat("0"), batch(chat("nested")), chat("1"))
+	for _, u := range []struct {
+		sequence uint64
+		batch    *aetherv1.UpstreamMessage
+		errors   int
+	}{
+		{1, first, 0},
+		{1, first, 0},
+		{2, batch(chat("too large"), chat(strings.Repeat("x", 32<<10))), 1},
+		{3, batch(chat("2")), 0},
+	} {
+		if reply, err := upload(there, user.SessionID(), u.sequence, u.batch); err != nil || len(reply.GetReplies()) != u.errors {
+			t.Fatalf("sequence %d: got %v, %v", u.sequence, reply, err)
+		}
+	}
+	gatewaytest.ExpectNumbers(t, agent, 0, 2)
+	if e := user.Error(); e.GetCode() != "ERR_INVALID_ARGUMENT" {
+		t.Errorf("the nested batch got %v", e)
+	}
+}

@@ -21,6 +21,8 @@ type Downlink interface {
 	Stream
 	// Decode decodes an uploaded frame. The error is a [MalformedError].
 	Decode(frame []byte) (*aetherv1.UpstreamMessage, error)
+	// Unpack returns the encoded frames of an uploaded batch, or none if the upload is no batch.
+	Unpack(upload []byte) ([][]byte, *MalformedError)
 	// Enter counts an authenticated stream against its user's limit until the stream ends. An error
 	// is the status of the stream.
 	Enter(identity auth.Identity) error
@@ -164,15 +166,30 @@ func (s *Session) awaitTeardown(ctx context.Context) error {
 	return errNoSession()
 }
 
-// handleUpload handles the uploaded frame whose turn it is. It reports false, and does nothing, if
+// handleUpload handles the frame or batch whose turn it is. It reports false, and does nothing, if
 // the session has ended.
 func (s *Session) handleUpload(encoded []byte, collector *replyCollector) (handled bool) {
 	defer collector.release()
 	defer s.uploads.end()
 	s.guard(func() {
-		frame, err := s.downlink.Decode(encoded)
-		bad, _ := errors.AsType[*MalformedError](err)
-		handled = (&frameHandler{s, collector}).accept(frame, bad)
+		h, frames := &frameHandler{s, collector}, [][]byte{encoded}
+		if s.batches != nil {
+			switch batch, bad := s.downlink.Unpack(encoded); {
+			case bad != nil:
+				handled = h.accept(nil, bad)
+				return
+			case batch != nil: // its responses go on the stream, so that a slow one delays no other
+				h.collector, frames = nil, batch
+			}
+		}
+		for _, b := range frames {
+			frame, err := s.downlink.Decode(b)
+			bad, _ := errors.AsType[*MalformedError](err)
+			if !h.accept(frame, bad) {
+				return
+			}
+			handled = true
+		}
 	})
 	return handled
 }
