@@ -69,7 +69,7 @@ export function eventOf(e: StoredEvent, files?: Files): AnswerEvent {
 }
 
 /**
- * Reads the stored output of a call. It holds no resources between reads. Iterate over it, or call {@link text}, in
+ * Reads the stored output of a call. It needs no closing. Iterate over it, or call {@link text}, in
  * one place at a time; `attach` makes further readers.
  */
 export class Answer implements AsyncIterable<AnswerEvent> {
@@ -88,10 +88,10 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     readonly id: string,
     private readonly rpc: Rpc,
     private readonly feeds: Feeds,
-    { afterSeq = 0, endUser = "", live = false }: { live?: boolean | undefined; afterSeq?: number | undefined; endUser?: string } = {},
+    { afterSeq = 0, endUser = "", live = false, early = "" }: { early?: string; live?: boolean | undefined; afterSeq?: number | undefined; endUser?: string } = {},
   ) {
     if (!(Number.isSafeInteger(afterSeq) && afterSeq >= 0)) throw invalid(`afterSeq is ${afterSeq}`);
-    this.#cursor = { afterSeq: BigInt(afterSeq), live };
+    this.#cursor = { afterSeq: BigInt(afterSeq), live, early };
     this.#afterSeq = afterSeq;
     this.#endUser = endUser;
     this.#files = new Files(rpc, endUser);
@@ -177,6 +177,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
     const named: number | undefined = options.question;
     if (named !== undefined && !(Number.isSafeInteger(named) && named > 0)) throw invalid(`${named} is not the id of a question`);
     const question: number = named ?? (this.#question || (await this.#skippedQuestion(options)));
+    this.feeds.dropEarly(this.#cursor.early); // it would end at the question
     await this.#files.reply({ taskId: this.id, question: BigInt(question), endUser: this.#endUser }, content, { ...options, taskId: this.id });
   }
 

@@ -27,8 +27,14 @@ export interface CallOptions {
   signal?: AbortSignal;
 }
 
-/** Whether a frame may be sent again after this session may have applied it. */
-type Repeat = boolean | ((link: Link) => boolean);
+/** Whether a frame may be sent again after this session may have applied it. A function may adapt the frame to the session. */
+type Repeat = boolean | ((link: Link, frame: Frame) => boolean);
+
+/** The most bytes that a {@link Repeat} adds to a frame. */
+const maxAdded: number = 64;
+
+/** Begins the ids of the SDK's requests about calls, which travel in batches. */
+export const requestPrefix: string = "sdk-call-";
 
 /** Frames that have an answer of their own, other than sends. */
 export class Calls {
@@ -64,7 +70,7 @@ export class Calls {
   async execute(frame: Frame, o: CallOptions & { repeat: Repeat }): Promise<DownstreamMessage[]> {
     if (this.#closed) throw this.#closed;
     // A copy, so that a retry sends the same frame.
-    const { message } = encodable(UpstreamMessageSchema, { payload: frame });
+    const { message, size } = encodable(UpstreamMessageSchema, { payload: frame });
     const copy: Frame = clone(UpstreamMessageSchema, message).payload;
     const timeoutMs = o.timeoutMs ?? defaultTimeoutMs;
     if (!(timeoutMs >= 1)) throw invalid(`timeoutMs is ${timeoutMs}`);
@@ -84,7 +90,7 @@ export class Calls {
     this.#ends.add(late.reject);
     try {
       if (queued) await Promise.race([turn.promise, late.promise]);
-      return await Promise.race([this.run(copy, o.repeat, timeoutMs, over.signal), late.promise]);
+      return await Promise.race([this.run(copy, size + maxAdded, o.repeat, timeoutMs, over.signal), late.promise]);
     } finally {
       over.abort();
       cancel();
@@ -100,10 +106,11 @@ export class Calls {
     next();
   }
 
-  /** An answer that came on the stream; false if nothing waits for it. */
+  /** An answer that came on the stream; false if the program should get it. */
   answer(frame: DownstreamMessage): boolean {
-    const waiting = this.#waiting.get(requestIdOf(frame.payload));
-    if (!waiting) return false;
+    const id: string = requestIdOf(frame.payload);
+    const waiting = this.#waiting.get(id);
+    if (!waiting) return id.startsWith(requestPrefix);
     // An error frame with the cause follows a failed KVResponse.
     if (frame.payload.case === "kv" && !frame.payload.value.success) return true;
     if (frame.payload.case === "error") waiting.reject(refusal(frame.payload.value));
@@ -117,15 +124,15 @@ export class Calls {
   }
 
   /** Tries until it has an answer, or until `over` aborts; the caller has its error by then. */
-  private async run(frame: Frame, repeat: Repeat, timeoutMs: number, over: AbortSignal): Promise<DownstreamMessage[]> {
+  private async run(frame: Frame, size: number, repeat: Repeat, timeoutMs: number, over: AbortSignal): Promise<DownstreamMessage[]> {
     const pauses = new Backoff(this.clock, 100, 2000);
     while (!over.aborted) {
       const link = await this.connection.connected(timeoutMs);
       if (over.aborted) break;
-      const again = typeof repeat === "boolean" ? repeat : repeat(link);
+      const again = typeof repeat === "boolean" ? repeat : repeat(link, frame);
       let hintMs = 0;
       try {
-        const replies = await this.once(link, frame, over);
+        const replies = await this.once(link, frame, size, over);
         if (!again || !replies.some((r) => this.transient(failureCode(r)))) return replies;
       } catch (reason) {
         const e = reason as AetherError;
@@ -140,15 +147,15 @@ export class Calls {
     return [];
   }
 
-  private async once(link: Link, frame: Frame, over: AbortSignal): Promise<DownstreamMessage[]> {
+  private async once(link: Link, frame: Frame, size: number, over: AbortSignal): Promise<DownstreamMessage[]> {
     const id = requestIdOf(frame);
-    if (!id) return link.send(frame);
+    if (!id) return frame.case === "unsubscribeTaskEvents" ? link.post(frame, size) : link.send(frame);
     const streamed = deferred<DownstreamMessage[]>();
     const stop = () => streamed.resolve([]);
     over.addEventListener("abort", stop);
     this.#waiting.set(id, streamed);
     try {
-      const replies = await link.send(frame);
+      const replies = await (id.startsWith(requestPrefix) ? link.post(frame, size) : link.send(frame));
       // What takes long is answered on the stream.
       return replies.length === 0 ? await streamed.promise : replies;
     } finally {

@@ -55,7 +55,7 @@ export class Children {
     };
     const parent = { ...run.fence, link: detached ? Link.DETACHED : Link.CHILD, ordinal };
     const patient: boolean = options.timeoutMs === undefined;
-    const id: string = await run.guard((signal: AbortSignal) => createCall(run.host.rpc, to, content, { ...options, signal, patient }, parent), options.signal);
+    const { id } = await run.guard((signal: AbortSignal) => createCall(run.host.rpc, run.host.feeds, to, content, { ...options, signal, patient }, parent), options.signal);
     const stored: bigint | undefined = run.journal?.relayed.get(id);
     const child: Child = this.#children.get(id) ?? { id, to, relayed: undefined, copied: stored !== undefined, detached, settled: false };
     if (relay) child.relayed ??= stored ?? 0n;

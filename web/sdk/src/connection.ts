@@ -335,6 +335,7 @@ export class Connection {
         maxUnacked: this.s.maxUnacked,
         filters: wireFilters(this.filters),
         echo: this.s.echo,
+        batch: true,
         ...(this.s.pooled && { prefetch: this.events.prefetch(), durable: this.s.durable }),
       },
     };

@@ -1,6 +1,7 @@
 import type { CallOptions } from "./calls.js";
 import type { Content } from "./content.js";
 import { appsExtension } from "./extensions.js";
+import type { Feeds } from "./feeds.js";
 import type { FilesOptions, WireContent } from "./files.js";
 import { Files } from "./files.js";
 import { CallParent_Link as Link, TaskAssignmentMode, TaskPriority, WhenBusy as WireWhenBusy } from "./gen/aether/v1/task_pb.js";
@@ -86,8 +87,14 @@ export function needsApps(needed: unknown): Pick<RpcOptions, "extension"> {
   return needed ? { extension: appsExtension } : {};
 }
 
-/** Stores a call, and returns its task id. */
-export async function createCall(rpc: Rpc, to: string, content: Content, o: AskOptions & Pick<RpcOptions, "patient">, parent?: Parent): Promise<string> {
+/** The ids of a stored call and of the subscription that began with it. */
+interface Created {
+  id: string;
+  early: string;
+}
+
+/** Stores a call. */
+export async function createCall(rpc: Rpc, feeds: Feeds, to: string, content: Content, o: AskOptions & Pick<RpcOptions, "patient">, parent?: Parent): Promise<Created> {
   const [prefix, workspace = "", implementation = "", ...rest] = to.split("::");
   const pool: boolean = prefix === "tb" && implementation !== "" && rest.length === 0;
   if (!pool && !((prefix === "ag" || prefix === "tu") && rest.length === 1)) {
@@ -112,10 +119,10 @@ export async function createCall(rpc: Rpc, to: string, content: Content, o: AskO
     metadata: { ...o.metadata },
   };
   const destination = { ...o, workspace, taskId: parent && child ? parent.taskId : "" };
-  return new Files(rpc, extras.endUser).attach(content, destination, async (wire: WireContent): Promise<string> => {
+  return new Files(rpc, extras.endUser).attach(content, destination, async (wire: WireContent): Promise<Created> => {
     const call = { mediaType: wire.mediaType, files: wire.files, ...extras, ...(parent && { parent: { ...parent, ordinal: parent.ordinal?.(wire) ?? 0 } }) };
-    const answer = await rpc.request({ case: "createTask", value: { ...value, payload: wire.data, call } }, "createTask", { ...o, ...needsApps(child || Object.values(extras).some(Boolean)) });
+    const [answer, early] = await feeds.create({ case: "createTask", value: { ...value, payload: wire.data, call } }, Boolean(o.live), { ...o, ...needsApps(child || Object.values(extras).some(Boolean)) });
     if (!answer.success) throw rejection(`${answer.errorCode}: ${answer.errorMessage}`);
-    return answer.taskId;
+    return { id: answer.taskId, early };
   });
 }

@@ -1,23 +1,36 @@
+import { create } from "@bufbuild/protobuf";
 import type { CallOptions, Calls } from "./calls.js";
 import { AetherError } from "./errors.js";
 import { Waker } from "./events.js";
+import { liveExtension } from "./extensions.js";
 import type { TaskEventBatch } from "./gen/aether/v1/call_pb.js";
 import { SubscribeTaskEvents_Until as Until, TaskEventBatch_End as End } from "./gen/aether/v1/call_pb.js";
 import type { LivePosition } from "./gen/aether/v1/live_pb.js";
-import { randomId } from "./ids.js";
+import type { CallRequest } from "./gen/aether/v1/task_pb.js";
+import { CallSubscriptionSchema, TaskStatus } from "./gen/aether/v1/task_pb.js";
 import type { Link } from "./link.js";
-import type { Rpc } from "./rpc.js";
+import type { ResponseOf } from "./responses.js";
+import type { Rpc, RpcOptions } from "./rpc.js";
+import type { Frame } from "./uplink.js";
 
 /** How much a subscription may send before the program has read it. It bounds the buffer of a feed. */
 const feedBytes: bigint = 1n << 20n;
 /** Tells the SDK's subscriptions from those of raw frames. */
 const prefix: string = "sdk-";
+/** With this many subscriptions, a new call gets none before it is read. */
+const maxEarly: number = 256;
+/** Replaces feedBytes for a subscription that begins with its call. */
+const earlyBytes: bigint = 64n << 10n;
+/** How long such a subscription waits for its reader. */
+const keepEarlyMs: number = 1000;
 
 /** Where a subscription begins. */
 export interface Cursor {
   afterSeq: bigint;
   live?: boolean;
   position?: LivePosition;
+  /** The subscription from {@link Feeds.create}. Only the first read gets it. */
+  early?: string;
 }
 
 /** One subscription to task events. */
@@ -28,11 +41,14 @@ interface Feed {
   link?: Link;
   /** The gateway has ended it. */
   ended?: boolean;
+  /** Set while it has begun with its call and has no reader. */
+  cancelExpiry?: (() => void) | undefined;
 }
 
 /** A session's subscriptions to task events. */
 export class Feeds {
   readonly #open = new Map<string, Feed>();
+  #opened: number = 0;
 
   constructor(
     private readonly rpc: Rpc,
@@ -55,13 +71,58 @@ export class Feeds {
 
   /** A session has ended, and its subscriptions with it. */
   end(): void {
-    for (const feed of this.#open.values()) feed.waker.wake();
+    for (const feed of this.#open.values()) {
+      this.dropEarly(feed.id);
+      feed.waker.wake();
+    }
+  }
+
+  /** Sends a frame that creates a call, and subscribes in the same frame if it can. Returns the response and {@link Cursor.early}. */
+  async create(frame: Frame, live: boolean, options: RpcOptions): Promise<[ResponseOf<"createTask">, string]> {
+    let feed: Feed | undefined;
+    const repeat = (link: Link, sent: Frame): boolean => {
+      const { call } = sent.value as { call: CallRequest };
+      if (feed) this.close(feed);
+      // To the gateway, a subscription to a linked call means that its parent waits.
+      feed = this.#open.size < maxEarly && !call.parent && link.supports(liveExtension) ? this.open() : undefined;
+      if (feed) feed.link = link;
+      call.subscribe = feed && create(CallSubscriptionSchema, { subscriptionId: feed.id, maxBytes: earlyBytes, live });
+      return true;
+    };
+    try {
+      const response: ResponseOf<"createTask"> = await this.rpc.request(frame, "createTask", { ...options, repeat });
+      const id: string = feed?.id ?? "";
+      if (response.subscribed && feed?.link?.alive) feed.cancelExpiry = this.rpc.clock.after(keepEarlyMs, (): void => this.dropEarly(id));
+      else this.#open.delete(id);
+      return [response, id];
+    } catch (e) {
+      if (feed) this.close(feed);
+      throw e;
+    }
+  }
+
+  /** Ends a subscription from {@link create}, unless it has a reader. */
+  dropEarly(id: string | undefined): void {
+    const feed: Feed | undefined = this.takeEarly(id);
+    if (feed) this.close(feed);
+  }
+
+  private takeEarly(id: string = ""): Feed | undefined {
+    const feed: Feed | undefined = this.#open.get(id);
+    if (!feed?.cancelExpiry) return undefined;
+    feed.cancelExpiry();
+    feed.cancelExpiry = undefined;
+    const last: TaskStatus | undefined = feed.batches.at(-1)?.status?.status;
+    if (last === undefined || last === TaskStatus.COMPLETED) return feed;
+    this.close(feed); // a reply or a retry may have changed the status since
+    return undefined;
   }
 
   /** Yields the batches after `cursor()`, and subscribes again whenever a subscription ends. The reader stops it. */
   async *read(taskId: string, endUser: string, cursor: () => Cursor, signal: AbortSignal | undefined): AsyncGenerator<TaskEventBatch, void> {
     for (;;) {
-      const feed: Feed = await this.rpc.persist((options: CallOptions) => this.subscribe(taskId, endUser, cursor(), options), signal);
+      const { early, ...from } = cursor();
+      const feed: Feed = this.takeEarly(early) ?? (await this.rpc.persist((options: CallOptions) => this.subscribe(taskId, endUser, from, options), signal));
       // A released handler never resumes its loop, so the abort itself ends the subscription.
       const stop = (): void => {
         this.close(feed);
@@ -85,12 +146,11 @@ export class Feeds {
 
   /** Each try has a subscription id of its own, so no batch arrives twice. */
   private async subscribe(taskId: string, endUser: string, cursor: Cursor, options: CallOptions): Promise<Feed> {
-    const feed: Feed = { id: prefix + randomId(), batches: [], waker: new Waker() };
+    const feed: Feed = this.open();
     const repeat = (link: Link): boolean => {
       feed.link = link;
       return false;
     };
-    this.#open.set(feed.id, feed);
     try {
       const value = { subscriptionId: feed.id, taskId, endUser, ...cursor, omitTask: true, until: Until.WAITING, maxBytes: feedBytes };
       await this.rpc.request({ case: "subscribeTaskEvents", value }, "subscribeTaskEvents", { ...options, repeat });
@@ -99,6 +159,12 @@ export class Feeds {
       this.close(feed);
       throw e;
     }
+  }
+
+  private open(): Feed {
+    const feed: Feed = { id: prefix + ++this.#opened, batches: [], waker: new Waker() };
+    this.#open.set(feed.id, feed);
+    return feed;
   }
 
   private close(feed: Feed): void {

@@ -4,6 +4,7 @@ import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { Clock } from "./clock.js";
 import { AckLog } from "./acks.js";
+import { Batcher } from "./batch.js";
 import { AetherError, statusError } from "./errors.js";
 import { deferred } from "./events.js";
 import type { Extension } from "./extensions.js";
@@ -65,6 +66,7 @@ export class Link {
   readonly #end = deferred<AetherError>();
   #why: AetherError | undefined;
   #uplink: Uplink;
+  readonly #batcher: Batcher;
   #heard: number;
   #asked = false;
   #cancelWatch: () => void = () => undefined;
@@ -87,6 +89,7 @@ export class Link {
       this.#abort.signal,
       (e) => this.close(new AetherError("CLIENT_CONNECTION", `the session has ended: ${e.message}`, { retryable: true })),
     );
+    this.#batcher = new Batcher(this.#uplink);
   }
 
   /** Subscribes; resolves when the gateway has accepted. */
@@ -130,7 +133,13 @@ export class Link {
 
   /** Executes one frame; see {@link Uplink.send}. */
   send(frame: Frame): Promise<DownstreamMessage[]> {
+    this.#batcher.flush(); // frames keep their order
     return this.#uplink.send(frame);
+  }
+
+  /** Executes a frame in a batch, if the gateway accepts batches; see {@link Batcher.post}. */
+  post(frame: Frame, size: number): Promise<DownstreamMessage[]> {
+    return this.ack.batch ? this.#batcher.post(frame, size) : this.send(frame);
   }
 
   /** Ends it, for this reason unless there is one already. */
@@ -222,11 +231,11 @@ export class Link {
     });
   }
 
-  private async call(sequence: bigint, frame: Frame, signal: AbortSignal): Promise<BrowserReply> {
+  private async call(sequence: bigint, frame: Frame | Frame[], signal: AbortSignal): Promise<BrowserReply> {
     const token = this.parts.token();
     try {
       return await this.#client.send(
-        { sessionId: this.ack.sessionId, sequence, frame: { payload: frame } },
+        { sessionId: this.ack.sessionId, sequence, frame: Array.isArray(frame) ? { batch: frame.map((payload: Frame) => ({ payload })) } : { payload: frame } },
         { signal, timeoutMs: callTimeoutMs, headers: bearer(token) },
       );
     } catch (e) {
@@ -247,20 +256,22 @@ export class Link {
         { init: create(initSchema, init) },
         { signal: this.#abort.signal, headers: bearer(this.parts.token()) },
       );
-      for await (const frame of stream) {
-        if (!this.alive) return;
-        this.#heard = this.parts.clock.now();
-        this.#asked = false;
-        if (this.ack) {
-          this.parts.events.frame(this, frame);
-        } else if (frame.payload.case === "connectionAck") {
-          this.ack = frame.payload.value;
-          this.parts.events.accepted(this);
-          accepted();
-          // Listeners that are added as soon as there is a session miss nothing.
-          await new Promise((resolve) => setTimeout(resolve, 0));
-        } else {
-          throw new AetherError("CLIENT_CONNECTION", "the gateway did not begin with a ConnectionAck", { retryable: true });
+      for await (const message of stream) {
+        for (const frame of message.batch.length > 0 ? message.batch : [message]) {
+          if (!this.alive) return;
+          this.#heard = this.parts.clock.now();
+          this.#asked = false;
+          if (this.ack) {
+            this.parts.events.frame(this, frame);
+          } else if (frame.payload.case === "connectionAck") {
+            this.ack = frame.payload.value;
+            this.parts.events.accepted(this);
+            accepted();
+            // Listeners that are added as soon as there is a session miss nothing.
+            await new Promise((resolve) => setTimeout(resolve, 0));
+          } else {
+            throw new AetherError("CLIENT_CONNECTION", "the gateway did not begin with a ConnectionAck", { retryable: true });
+          }
         }
       }
       why = new AetherError("CLIENT_CONNECTION", "the gateway has ended the session", { retryable: true });

@@ -1,3 +1,4 @@
+import { afterPass } from "./batch.js";
 import { liveExtension } from "./extensions.js";
 import type { LivePiece } from "./gen/aether/v1/live_pb.js";
 import { Audience } from "./gen/aether/v1/live_pb.js";
@@ -27,12 +28,19 @@ export class Pieces {
     if (!this.link.alive || !this.link.supports(liveExtension) || this.#queued.length === maxPieces || this.#bytes > maxBytes) return false;
     this.#queued.push(piece);
     this.#bytes += piece.text.length;
-    if (!this.#sending) void this.send();
+    if (!this.#sending) afterPass((): void => void this.send());
+    this.#sending = true;
     return true;
   }
 
+  /** Removes the queued pieces of a call. */
+  drop(taskId: string): void {
+    this.#queued = this.#queued.filter((piece: Piece): boolean => piece.taskId !== taskId);
+    this.#bytes = this.#queued.reduce((sum: number, piece: Piece): number => sum + piece.text.length, 0);
+  }
+
   private async send(): Promise<void> {
-    for (this.#sending = true; this.#queued.length > 0; ) {
+    while (this.#queued.length > 0) {
       const pieces: Piece[] = this.#queued.splice(0);
       this.#bytes = 0;
       // The text of a lost piece follows in an append.

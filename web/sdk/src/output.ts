@@ -1,3 +1,4 @@
+import { afterPass } from "./batch.js";
 import { sleep } from "./clock.js";
 import { bytesOf, textOf } from "./content.js";
 import type { Deferred } from "./events.js";
@@ -75,7 +76,7 @@ export class Output {
   readonly #waker: Waker = new Waker();
   #buffered: number = 0;
   #room: Deferred<void> | undefined; // set while the buffer is full
-  #pause: AbortController | undefined;
+  #pause: AbortController | undefined; // set from the first append on
   #linger: AbortController | undefined; // ends the wait for relaxedMs
   readonly #live: LiveWriter;
   #check: boolean = false;
@@ -210,6 +211,7 @@ export class Output {
 
   /** Rejects further writes, and lets {@link send} finish. */
   close(reason: unknown): void {
+    if (!this.#closed && !this.#pause) this.rpc.pieces?.drop(this.taskId); // the last operation carries all the output
     this.#closed ??= { reason };
     this.#room?.reject(reason);
     this.#pause?.abort();
@@ -238,6 +240,8 @@ export class Output {
         first.passed.resolve();
         continue;
       }
+      // A handler that returns in this pass needs no append.
+      if (!this.#pause && !this.#closed) await new Promise<void>(afterPass);
       const events: Part[] = this.take();
       const more: boolean = this.#events.length > 0;
       if (this.#closed && !more) return events;

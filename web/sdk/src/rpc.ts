@@ -1,5 +1,6 @@
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { CallOptions, Calls } from "./calls.js";
+import { requestPrefix } from "./calls.js";
 import type { Clock } from "./clock.js";
 import { Backoff, sleep } from "./clock.js";
 import { AetherError } from "./errors.js";
@@ -21,8 +22,8 @@ export type Operation = Exclude<MessageInitShape<typeof TaskOperationSchema>, { 
 export interface RpcOptions extends CallOptions {
   /** Retries until `signal` aborts or the session closes, whatever the timeout and `failFast`. */
   patient?: boolean;
-  /** Is called with the session of each try, and returns whether the request may be sent again; default true. */
-  repeat?: (link: Link) => boolean;
+  /** Is called with the session and the frame of each try, and returns whether the request may be sent again; default true. */
+  repeat?: (link: Link, frame: Frame) => boolean;
   /** The extension that the request needs; default urn:aether:calls. */
   extension?: Extension;
 }
@@ -44,6 +45,7 @@ export class Rpc {
   url: string = "";
   /** The live output of the last session. */
   pieces: Pieces | undefined;
+  #requests: number = 0;
 
   constructor(
     readonly clock: Clock,
@@ -62,12 +64,12 @@ export class Rpc {
   /** Sends a frame with a new request id, and returns its response. */
   async request<K extends ResponseKind>(frame: Frame, response: K, o: RpcOptions): Promise<ResponseOf<K>> {
     const { extension = callsExtension } = o;
-    const repeat = (link: Link): boolean => {
+    const repeat = (link: Link, sent: Frame): boolean => {
       if (!link.supports(extension)) throw unsupported(extension);
-      return o.repeat?.(link) ?? true;
+      return o.repeat?.(link, sent) ?? true;
     };
     const send = async (options: CallOptions): Promise<ResponseOf<K>> => {
-      const replies = await this.calls.execute({ ...frame, value: { ...frame.value, requestId: randomId() } } as Frame, { ...options, repeat });
+      const replies = await this.calls.execute({ ...frame, value: { ...frame.value, requestId: requestPrefix + ++this.#requests } } as Frame, { ...options, repeat });
       return responseOf(replies, response);
     };
     return o.patient ? this.persist(send, o.signal) : send(o);

@@ -10,7 +10,7 @@ import type { DownstreamMessage, UpstreamMessageSchema } from "./gen/aether/v1/g
 export type Frame = NonNullable<MessageInitShape<typeof UpstreamMessageSchema>["payload"]>;
 
 /** One call of Send. */
-export type Call = (sequence: bigint, frame: Frame, signal: AbortSignal) => Promise<BrowserReply>;
+export type Call = (sequence: bigint, frame: Frame | Frame[], signal: AbortSignal) => Promise<BrowserReply>;
 
 /**
  * The way up of one session: numbers the frames, which the gateway executes in that order
@@ -35,11 +35,11 @@ export class Uplink {
   }
 
   /**
-   * Executes one frame. The first error frame among the answers is thrown, as an AetherError
+   * Executes one frame or batch. The first error frame among the answers is thrown, as an AetherError
    * without `terminal`; so is what ended the session before an answer came: `broken` is then
    * the error's code.
    */
-  async send(frame: Frame): Promise<DownstreamMessage[]> {
+  async send(frame: Frame | Frame[]): Promise<DownstreamMessage[]> {
     const own = new AbortController();
     if (this.signal.aborted) own.abort();
     this.#own.add(own);
@@ -50,7 +50,7 @@ export class Uplink {
     }
   }
 
-  private async execute(sequence: bigint, frame: Frame, signal: AbortSignal): Promise<DownstreamMessage[]> {
+  private async execute(sequence: bigint, frame: Frame | Frame[], signal: AbortSignal): Promise<DownstreamMessage[]> {
     const pauses = new Backoff(this.clock, 100, 2000);
     for (;;) {
       if (signal.aborted) throw ended();

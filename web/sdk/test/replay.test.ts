@@ -7,7 +7,7 @@ import type { BrowserReply, BrowserSend } from "../src/gen/aether/v1/browser_pb.
 import { UpstreamMessageSchema } from "../src/gen/aether/v1/gateway_pb.js";
 import type { Answer, Call, Session } from "../src/index.js";
 import { InputRequired } from "../src/index.js";
-import { Site } from "./sessions.js";
+import { Site, unbatched } from "./sessions.js";
 
 /** Returns whole numbers below a bound. */
 type Random = (below: number) => number;
@@ -107,7 +107,8 @@ describe("a random handler that is interrupted at random points", { concurrency:
         let left: number = replicas.length < interruptions ? 1 + random(10) : Number.POSITIVE_INFINITY;
         const kind: number = random(3);
         const interrupt: Interceptor = (next) => async (request) => {
-          const frame = (request.message as BrowserSend).frame?.payload;
+          const sent = (request.message as BrowserSend).frame;
+          const frame = (sent?.batch.find((f) => f.payload.case === "taskOp") ?? sent?.batch[0] ?? sent)?.payload;
           const fatal: boolean = callFrames.includes(frame?.case) && --left === 0;
           const stop = (): number => replicas.push(replica.close({ timeoutMs: kind === 0 ? 60_000 : 0 }).then(start));
           if (fatal && kind < 2) stop();
@@ -127,7 +128,7 @@ describe("a random handler that is interrupted at random points", { concurrency:
           }
           return response;
         };
-        const replica: Session = await site.replica(`seed${seed}`, { transport: (baseUrl) => createGrpcWebTransport({ baseUrl, interceptors: [interrupt] }) });
+        const replica: Session = await site.replica(`seed${seed}`, { transport: (baseUrl) => createGrpcWebTransport({ baseUrl, interceptors: seed % 2 ? [interrupt] : [unbatched, interrupt] }) });
         const handler = async (call: Call): Promise<void> => {
           for (const action of actions) await action.run(call, (step) => stored.has(step) && repeated.add(step));
         };

@@ -1,5 +1,8 @@
+import type { Interceptor } from "@connectrpc/connect";
 import type { Environment } from "../src/environment.js";
 import { platform } from "../src/environment.js";
+import type { BrowserSubscribe } from "../src/gen/aether/v1/browser_pb.js";
+import type { InitConnection } from "../src/gen/aether/v1/connection_pb.js";
 import type { ConnectOptions, Session } from "../src/index.js";
 import { connectIn } from "../src/session.js";
 import { Gateway } from "./server.js";
@@ -43,6 +46,20 @@ export class Site {
     await this.gateway.close();
   }
 }
+
+/** Changes the init frame of each session. */
+export function withInit(change: (init: InitConnection) => void): Interceptor {
+  async function* changed<T>(messages: AsyncIterable<T>): AsyncIterable<T> {
+    for await (const message of messages) {
+      change((message as BrowserSubscribe).init as InitConnection);
+      yield message;
+    }
+  }
+  return (next) => (request) => next(request.stream ? { ...request, message: changed(request.message) } : request);
+}
+
+/** Negotiates no batches, so that each frame has its own request and reply. */
+export const unbatched: Interceptor = withInit(({ delivery }) => Object.assign(delivery ?? {}, { batch: false }));
 
 /** A list whose length a test can wait for. */
 export class Log<T> {
