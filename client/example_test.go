@@ -52,7 +52,7 @@ func ExampleClient_Call() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	answer, err := user.Call(ctx, "ag::demo::echo::1", "What do I owe?")
+	answer, err := user.Call(ctx, "ag::demo::echo::1", "What do I owe?", client.WithLiveOutput())
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -2,7 +2,7 @@
 
 ```python
 async with aether.connect(user="alice", workspace="shop") as client:
-    answer = await client.call("ag::shop::billing::1", "What do I owe?")
+    answer = await client.call("ag::shop::billing::1", "What do I owe?", live=True)
     async for event in answer:
         print(event.text, end="")
 ```
