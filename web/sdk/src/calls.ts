@@ -82,7 +82,8 @@ export class Calls {
     const over = new AbortController();
     const giveUp = (why: string) => late.reject(new AetherError("CLIENT_UNKNOWN_OUTCOME", why, { retryable: true }));
     const cancel = this.clock.after(timeoutMs, () => giveUp(`no response within ${timeoutMs} ms`));
-    o.signal?.addEventListener("abort", () => giveUp("aborted by the caller"), { signal: over.signal });
+    const aborted = (): void => giveUp("aborted by the caller");
+    o.signal?.addEventListener("abort", aborted);
     const turn = deferred<void>();
     const queued = this.#running >= maxCalls;
     if (queued) this.#queued.add(turn.resolve);
@@ -92,7 +93,8 @@ export class Calls {
       if (queued) await Promise.race([turn.promise, late.promise]);
       return await Promise.race([this.run(copy, size + maxAdded, o.repeat, timeoutMs, over.signal), late.promise]);
     } finally {
-      over.abort();
+      over.abort(null); // the default reason captures a stack trace
+      o.signal?.removeEventListener("abort", aborted);
       cancel();
       this.#ends.delete(late.reject);
       if (!this.#queued.delete(turn.resolve)) this.passTurn();

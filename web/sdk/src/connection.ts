@@ -151,6 +151,7 @@ export class Connection {
 
   /** The current session, or the next one. Rejects when there will be none, or when the time is over. */
   async connected(timeoutMs: number): Promise<Link> {
+    if (this.state !== "closed" && this.link?.alive) return this.link;
     const late = new AbortController();
     const cancel = this.env.clock.after(timeoutMs, () => late.abort());
     try {
