@@ -75,13 +75,14 @@ test("the requests of a call", { timeout: 120_000 }, async (t) => {
 
   await t.test("a retry repeats no output", async () => {
     let tries: number = 0;
-    const { session } = await watch(site, "retry", (next) => async (request) => {
+    const { session, requests } = await watch(site, "retry", (next) => async (request) => {
       const response = await next(request);
       const reply = (response.message as BrowserReply).replies?.[0]?.payload;
       if (reply?.case === "createTask" && ++tries === 1) reply.value.errorCode = "ERR_UNAVAILABLE";
       return response;
     });
-    assert.deepEqual([await (await session.call(echo, "once")).text(), tries], ["once", 2]);
+    assert.equal(await (await session.call(echo, "once")).text(), "once");
+    assert.equal(requests.items.join().match(/createTask/g)?.length, 2); // the second may travel in a batch
   });
 
   await t.test("output continues after the first window", async () => {
