@@ -74,7 +74,7 @@ type BrowserSend struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Valid only together with its principal's credential.
 	SessionId string `protobuf:"bytes,1,opt,name=session_id,json=sessionId,proto3" json:"session_id,omitempty"`
-	// Any frame except init and batch.
+	// Any frame except init. The responses to the frames of a batch arrive on the stream.
 	Frame *UpstreamMessage `protobuf:"bytes,2,opt,name=frame,proto3" json:"frame,omitempty"`
 	// Starts at 1 and increases by one within a session. A retry of one of the last 64 frames gets
 	// the cached response and is not executed again. A frame up to 64 ahead waits for the earlier

@@ -209,7 +209,7 @@ type UpstreamMessage struct {
 	Payload          isUpstreamMessage_Payload `protobuf_oneof:"payload"`
 	ActiveExtensions []string                  `protobuf:"bytes,32,rep,name=active_extensions,json=activeExtensions,proto3" json:"active_extensions,omitempty"`
 	// Up to 64 frames, or 32 KB (a larger frame goes alone), handled in order as if sent
-	// one by one. Only after ConnectionAck.batch; never nested, never in BrowserSend.
+	// one by one. Only after ConnectionAck.batch; never nested.
 	Batch         []*UpstreamMessage `protobuf:"bytes,110,rep,name=batch,proto3" json:"batch,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

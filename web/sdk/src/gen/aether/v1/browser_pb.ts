@@ -52,7 +52,7 @@ export type BrowserSend = Message<"aether.v1.BrowserSend"> & {
   sessionId: string;
 
   /**
-   * Any frame except init and batch.
+   * Any frame except init. The responses to the frames of a batch arrive on the stream.
    *
    * @generated from field: aether.v1.UpstreamMessage frame = 2;
    */

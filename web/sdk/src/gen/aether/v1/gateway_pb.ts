@@ -394,7 +394,7 @@ export type UpstreamMessage = Message<"aether.v1.UpstreamMessage"> & {
 
   /**
    * Up to 64 frames, or 32 KB (a larger frame goes alone), handled in order as if sent
-   * one by one. Only after ConnectionAck.batch; never nested, never in BrowserSend.
+   * one by one. Only after ConnectionAck.batch; never nested.
    *
    * @generated from field: repeated aether.v1.UpstreamMessage batch = 110;
    */
