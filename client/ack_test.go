@@ -121,6 +121,22 @@ func TestAckLogIsBounded(t *testing.T) {
 	}
 }
 
+func TestWindowRemembersExactlyTheLastMessages(t *testing.T) {
+	t.Parallel()
+	key := func(i int) messageKey { return messageKey{uint64(i * i), uint64(i)} } // many share a chain
+	for _, limit := range []int{1, 2, 37, 64} {
+		w := newWindow(limit)
+		for last := range 200 {
+			w.finish(key(last), acked)
+			for i := range 200 {
+				if _, v := w.find(key(i)); (v == acked) != (i <= last && i > last-limit) {
+					t.Fatalf("limit %d, after message %d: message %d has the verdict %d", limit, last, i, v)
+				}
+			}
+		}
+	}
+}
+
 func TestWindow(t *testing.T) {
 	t.Parallel()
 	w := newWindow(3)
@@ -145,8 +161,8 @@ func TestWindow(t *testing.T) {
 		w.begin(key(i), &Message{})
 		w.finish(key(i), dropped)
 	}
-	if len(w.working) != 0 || len(w.done) != 3 || len(w.order) != 3 {
-		t.Errorf("%d, %d and %d entries", len(w.working), len(w.done), len(w.order))
+	if len(w.working) != 0 || len(w.done) != 3 || len(w.heads) > 8 {
+		t.Errorf("%d, %d and %d entries", len(w.working), len(w.done), len(w.heads))
 	}
 	none := newWindow(-1)
 	none.begin(key(1), &Message{})

@@ -13,6 +13,7 @@ import (
 
 // codec is the protobuf codec of gRPC with the buffers of [bufpool]. Each connection has its own.
 type codec struct {
+	decoder
 	// spliced is the data of the last received frame, if that is a large chunk of an HTTP body. The
 	// chunk then has none, and the receive loop must free it.
 	spliced mem.BufferSlice
@@ -56,7 +57,7 @@ func (c *codec) Unmarshal(data mem.BufferSlice, v any) error {
 	}
 	buf := data.MaterializeToBuffer(bufpool.Frames)
 	defer buf.Free()
-	if isFrame && decodeFrame(buf.ReadOnlyData(), frame) {
+	if isFrame && c.decodeFrame(buf.ReadOnlyData(), frame) {
 		return nil
 	}
 	return proto.Unmarshal(buf.ReadOnlyData(), m)

@@ -35,10 +35,44 @@ const (
 	receiptStatus    = 3
 )
 
+// decoder reuses the structs of deliveries and receipts, which are valid until the next frame. Their
+// strings and payloads stay valid.
+type decoder struct {
+	deliveries slab[struct {
+		frame    aetherv1.DownstreamMessage
+		kind     aetherv1.DownstreamMessage_Msg
+		message  aetherv1.IncomingMessage
+		position uint64
+	}]
+	receipts slab[struct {
+		frame   aetherv1.DownstreamMessage
+		kind    aetherv1.DownstreamMessage_Receipt
+		receipt aetherv1.SendReceipt
+	}]
+}
+
+// slab hands out zero values, and reuses up to batchFrames of them after a reset.
+type slab[T any] []T
+
+func (s *slab[T]) take() *T {
+	if len(*s) == cap(*s) {
+		*s = make([]T, 0, min(2*cap(*s)+1, batchFrames))
+	}
+	*s = (*s)[:len(*s)+1]
+	return &(*s)[len(*s)-1]
+}
+
+func (s *slab[T]) reset() {
+	clear(*s)
+	*s = (*s)[:0]
+}
+
 // decodeFrame decodes a batch, a plain delivery or a plain receipt as protobuf does, with
-// half the allocations. It reports false, and leaves frame unchanged, if b is anything else.
-func decodeFrame(b []byte, frame *aetherv1.DownstreamMessage) bool {
-	if one := decodePlain(b, nil); one != nil {
+// few allocations. It reports false, and leaves frame unchanged, if b is anything else.
+func (d *decoder) decodeFrame(b []byte, frame *aetherv1.DownstreamMessage) bool {
+	d.deliveries.reset()
+	d.receipts.reset()
+	if one := d.decodePlain(b, nil); one != nil {
 		frame.Reset()
 		frame.Payload = one.Payload
 		return true
@@ -49,7 +83,7 @@ func decodeFrame(b []byte, frame *aetherv1.DownstreamMessage) bool {
 		if !f.next() || f.tag != delimited(downBatch) {
 			return false
 		}
-		one := decodePlain(f.bytes, last)
+		one := d.decodePlain(f.bytes, last)
 		if one == nil {
 			one = new(aetherv1.DownstreamMessage)
 			if proto.Unmarshal(f.bytes, one) != nil {
@@ -71,27 +105,22 @@ func decodeFrame(b []byte, frame *aetherv1.DownstreamMessage) bool {
 
 // decodePlain returns a delivery or a receipt, or nil if the frame needs protobuf. A
 // delivery shares equal strings with last, which may be nil.
-func decodePlain(b []byte, last *aetherv1.IncomingMessage) *aetherv1.DownstreamMessage {
+func (d *decoder) decodePlain(b []byte, last *aetherv1.IncomingMessage) *aetherv1.DownstreamMessage {
 	f := field{rest: b}
 	if !f.next() || len(f.rest) > 0 {
 		return nil
 	}
 	switch f.tag {
 	case delimited(downMessage):
-		return decodeDelivery(f.bytes, last)
+		return d.decodeDelivery(f.bytes, last)
 	case delimited(downReceipt):
-		return decodeReceipt(f.bytes)
+		return d.decodeReceipt(f.bytes)
 	}
 	return nil
 }
 
-func decodeDelivery(b []byte, last *aetherv1.IncomingMessage) *aetherv1.DownstreamMessage {
-	all := new(struct {
-		frame    aetherv1.DownstreamMessage
-		kind     aetherv1.DownstreamMessage_Msg
-		message  aetherv1.IncomingMessage
-		position uint64
-	})
+func (d *decoder) decodeDelivery(b []byte, last *aetherv1.IncomingMessage) *aetherv1.DownstreamMessage {
+	all := d.deliveries.take()
 	m := &all.message
 	var payload []byte
 	for f := (field{rest: b}); len(f.rest) > 0; {
@@ -131,12 +160,8 @@ func decodeDelivery(b []byte, last *aetherv1.IncomingMessage) *aetherv1.Downstre
 	return &all.frame
 }
 
-func decodeReceipt(b []byte) *aetherv1.DownstreamMessage {
-	all := new(struct {
-		frame   aetherv1.DownstreamMessage
-		kind    aetherv1.DownstreamMessage_Receipt
-		receipt aetherv1.SendReceipt
-	})
+func (d *decoder) decodeReceipt(b []byte) *aetherv1.DownstreamMessage {
+	all := d.receipts.take()
 	r := &all.receipt
 	for f := (field{rest: b}); len(f.rest) > 0; {
 		ok := f.next()

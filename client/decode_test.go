@@ -39,7 +39,9 @@ func decodesLikeProtobuf(t *testing.T, b []byte) bool {
 	t.Helper()
 	var got, want aetherv1.DownstreamMessage
 	recycled := bytes.Clone(b)
-	if !decodeFrame(recycled, &got) {
+	var d decoder
+	d.decodeFrame(b, new(aetherv1.DownstreamMessage)) // the next frame reuses its memory
+	if !d.decodeFrame(recycled, &got) {
 		return false
 	}
 	clear(recycled)

@@ -27,28 +27,43 @@ func newKey(source, topic, id string) messageKey {
 // window remembers the messages in progress and the most recent finished ones. It forgets a failed
 // message at once, because that must be processed again. Not safe for concurrent use.
 //
-// It keeps at most limit finished messages, at about 90 bytes each, and evicts the oldest.
+// It keeps at most limit finished messages, at about 50 bytes each, and evicts the oldest.
 // MaxUnacked bounds those in progress.
 type window struct {
-	limit   int
+	limit   uint64
 	working map[messageKey]*Message
-	done    map[messageKey]verdict
-	order   []messageKey // of done; a ring once it is full
-	oldest  int
+	// The finished messages are numbered from 1 to last. They form a hash table whose chains run
+	// from newer to older ones, so that eviction only overwrites a slot of the ring.
+	last  uint64
+	done  []finishedMessage // a ring once it is full
+	heads []uint64          // the newest number of each chain; the length is a power of two
+}
+
+type finishedMessage struct {
+	key     messageKey
+	older   uint64
+	verdict verdict
 }
 
 func newWindow(limit int) window {
-	return window{
-		limit: max(limit, 0), working: make(map[messageKey]*Message), done: make(map[messageKey]verdict),
-	}
+	return window{limit: uint64(max(limit, 0)), working: make(map[messageKey]*Message), heads: make([]uint64, 1)}
 }
+
+func (w *window) head(k messageKey) *uint64 { return &w.heads[k[0]&uint64(len(w.heads)-1)] }
 
 // find returns the message in progress, or the verdict on a done one, or open.
 func (w *window) find(k messageKey) (*Message, verdict) {
 	if m := w.working[k]; m != nil {
 		return m, open
 	}
-	return nil, w.done[k]
+	for n := *w.head(k); n > w.last-uint64(len(w.done)); {
+		f := &w.done[(n-1)%w.limit]
+		if f.key == k {
+			return nil, f.verdict
+		}
+		n = f.older
+	}
+	return nil, open
 }
 
 func (w *window) begin(k messageKey, m *Message) { w.working[k] = m }
@@ -60,12 +75,23 @@ func (w *window) finish(k messageKey, v verdict) {
 	if v == requeued || v == released || w.limit == 0 {
 		return
 	}
-	w.done[k] = v
-	if len(w.order) < w.limit {
-		w.order = append(w.order, k)
-		return
+	if w.last < w.limit {
+		w.grow()
 	}
-	delete(w.done, w.order[w.oldest])
-	w.order[w.oldest] = k
-	w.oldest = (w.oldest + 1) % w.limit
+	head := w.head(k)
+	w.done[w.last%w.limit] = finishedMessage{k, *head, v}
+	w.last++
+	*head = w.last
+}
+
+// grow adds a slot to a ring that has not wrapped. It keeps two chains per slot.
+func (w *window) grow() {
+	if 2*len(w.done) >= len(w.heads) {
+		w.heads = make([]uint64, 2*len(w.heads))
+		for i := range w.done {
+			head := w.head(w.done[i].key)
+			w.done[i].older, *head = *head, uint64(i+1)
+		}
+	}
+	w.done = append(w.done, finishedMessage{})
 }

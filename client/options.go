@@ -152,7 +152,7 @@ type Options struct {
 	// Echo: also deliver this client's own broadcasts.
 	Echo bool
 	// DedupeWindow is the number of processed messages that the client remembers for
-	// deduplication, at about 90 bytes each. Acknowledged and shared messages each have a
+	// deduplication, at about 50 bytes each. Acknowledged and shared messages each have a
 	// window. After a gateway crash or a broken connection, the gateway may redeliver
 	// about the last second of acknowledged messages, so the window should exceed two
 	// seconds of this client's traffic. 0 means DefaultDedupeWindow, or more if

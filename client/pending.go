@@ -35,6 +35,11 @@ func (p *Pending) Done() <-chan struct{} { return p.done }
 // ends, the error has CodeGaveUp and the send stays in flight.
 func (p *Pending) Wait(ctx context.Context) (Receipt, error) {
 	select {
+	case <-p.done: // much cheaper than the select below
+		return p.receipt, p.err
+	default:
+	}
+	select {
 	case <-p.done:
 	case <-ctx.Done():
 		select {
@@ -49,6 +54,7 @@ func (p *Pending) Wait(ctx context.Context) (Receipt, error) {
 // outgoing is a send from the call until its outcome. Only the writer changes the
 // frame, under sendQueue.mu.
 type outgoing struct {
+	sendMemory
 	frame      *aetherv1.UpstreamMessage
 	msg        *aetherv1.SendMessage
 	requestID  string
@@ -287,6 +293,7 @@ func (q *sendQueue) next(l *link) *outgoing {
 	} else if o.post {
 		m.RequestId = "" // a Post needs the receipt only to outlast throttling
 	}
+	o.users.Add(1)
 	o.inFlight = true
 	o.writes++
 	if o.writes == 1 {
@@ -312,8 +319,9 @@ func (q *sendQueue) nextUnwritten() *outgoing {
 	return nil
 }
 
-// written completes a send that gets no response.
+// written ends the writer's use of a send, and completes one that gets no response.
 func (q *sendQueue) written(l *link, o *outgoing) {
+	defer o.release()
 	if o.msg == nil || o.msg.GetRequestId() != "" && l.session.Extended {
 		return
 	}
@@ -332,6 +340,7 @@ func (q *sendQueue) stored(r *aetherv1.SendReceipt) {
 			Outcome: receiptOutcome(r.GetStatus()), Reason: r.GetReason(), Acked: int(r.GetAcked()), Eligible: int(r.GetEligible()),
 			NoConsumers: r.GetNoConsumers(), CallsOnly: r.GetCallsOnly(),
 		}, nil)
+		o.release()
 	}
 }
 

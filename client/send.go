@@ -199,14 +199,9 @@ func (c *Client) Post(ctx context.Context, to string, payload []byte, opts ...Se
 }
 
 func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bool, opts []SendOption) (*Pending, error) {
-	all := new(struct { // one allocation
-		outgoing outgoing
-		frame    aetherv1.UpstreamMessage
-		kind     aetherv1.UpstreamMessage_Send
-		msg      aetherv1.SendMessage
-	})
-	msg := &all.msg
-	all.kind.Send, all.frame.Payload = msg, &all.kind
+	o := newOutgoing()
+	defer o.release()
+	msg := o.msg
 	// The queue numbers the send later. Until then, Sequence 0 means fail-fast.
 	msg.TargetTopic, msg.Sequence = to, 1
 	for _, opt := range opts {
@@ -231,14 +226,11 @@ func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bo
 		}
 		return nil, err.at(msg)
 	}
-	msg.Payload = append([]byte(nil), payload...)
-	all.outgoing = outgoing{
-		frame: &all.frame, msg: msg, size: size, post: post,
-		failFast: c.opts.FailFast || msg.GetSequence() == 0, awaitReply: msg.GetAwaitReply(),
-		requestID: string(strconv.AppendUint(append(make([]byte, 0, 16), 's'), c.requestSeq.Add(1), 36)),
-		pending:   &Pending{MessageID: msg.GetMessageId(), done: make(chan struct{})},
-	}
-	o := &all.outgoing
+	o.copyPayload(payload)
+	o.size, o.post = size, post
+	o.failFast, o.awaitReply = c.opts.FailFast || msg.GetSequence() == 0, msg.GetAwaitReply()
+	o.requestID = string(strconv.AppendUint(append(make([]byte, 0, 16), 's'), c.requestSeq.Add(1), 36))
+	o.pending = &Pending{MessageID: msg.GetMessageId(), done: make(chan struct{})}
 	o.deadline, _ = ctx.Deadline()
 	if err := c.sends.add(ctx, o); err != nil {
 		return nil, err
