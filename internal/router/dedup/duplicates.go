@@ -59,13 +59,17 @@ func (vs *Verdicts) put(position int64, v Verdict) Verdict {
 // Classify records a message that the tail reads, and returns its verdict. own reports that this
 // gateway sent it.
 func (t *Table[W]) Classify(v *envelope.View, position int64, own bool) Verdict {
-	key, sum := keyOfView(v), digestOfView(v)
-	i := t.index[key]
+	key := keyOfView(v)
+	i := t.lookup(key)
 	if i == 0 {
-		t.addStored(key, sum, v, position, own)
+		t.addStored(key, digestOfView(v), v, position, own)
 		return Verdict{}
 	}
 	r := &t.slots[i]
+	sum := r.Digest
+	if !own || v.Seq != r.Seq { // else the record is of this very send
+		sum = digestOfView(v)
+	}
 	inLog := r.Position != noPosition
 	if r.Digest != sum || v.TimestampMS-r.sentMS > Window.Milliseconds() {
 		// A different message reuses the id. A send that is still in flight keeps its record,

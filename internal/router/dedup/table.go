@@ -13,7 +13,7 @@ const (
 	// PerPair bounds the ids of one sender and address. The oldest is evicted.
 	PerPair = 4096
 
-	// maxIDs bounds the ids of a gateway, at about 110 bytes each. Each partition has an equal
+	// maxIDs bounds the ids of a gateway, at about 90 bytes each. Each partition has an equal
 	// share, but at least minIDs.
 	maxIDs = 1 << 20
 	minIDs = 4 * PerPair
@@ -32,7 +32,8 @@ type Table[W any] struct {
 	// Limit bounds the ids. The oldest is evicted.
 	Limit int
 
-	index          map[Key]slot
+	chains         []slot // the index; its length is a power of two
+	count          int
 	pairs          map[uint64]pairList
 	slots          []Record // slots[0] is unused
 	free           []slot
@@ -58,6 +59,7 @@ type Record struct {
 	// Outcome is 0 while the send is unconfirmed.
 	Outcome streams.Outcome
 
+	nextInChain              slot
 	key                      Key
 	sentMS                   int64
 	older, newer             slot
@@ -78,7 +80,7 @@ type waiters[W any] struct {
 // Find returns the record of an id, or nil if the id is free. tailSeq is the last sequence number
 // of this gateway that the tail has read.
 func (t *Table[W]) Find(key Key, nowMS int64, tailSeq uint64) *Record {
-	i := t.index[key]
+	i := t.lookup(key)
 	if i == 0 {
 		return nil
 	}
@@ -92,11 +94,11 @@ func (t *Table[W]) Find(key Key, nowMS int64, tailSeq uint64) *Record {
 
 // Add records an unconfirmed send. It replaces an older record of the id.
 func (t *Table[W]) Add(key Key, digest uint64, sentMS int64, seq uint64) *Record {
-	if t.index == nil {
-		t.index, t.pairs = map[Key]slot{}, map[uint64]pairList{}
+	if t.pairs == nil {
+		t.pairs = map[uint64]pairList{}
 		t.slots = make([]Record, 1, 64)
 	}
-	if i := t.index[key]; i != 0 {
+	if i := t.lookup(key); i != 0 {
 		t.remove(i)
 	}
 	pair := t.pairs[key.pair]
@@ -104,7 +106,7 @@ func (t *Table[W]) Add(key Key, digest uint64, sentMS int64, seq uint64) *Record
 	case pair.n >= PerPair:
 		t.remove(pair.oldest)
 		pair = t.pairs[key.pair]
-	case len(t.index) >= t.Limit:
+	case t.count >= t.Limit:
 		t.remove(t.oldest)
 		pair = t.pairs[key.pair]
 	}
@@ -129,7 +131,7 @@ func (t *Table[W]) Add(key Key, digest uint64, sentMS int64, seq uint64) *Record
 	t.newest, pair.newest = i, i
 	pair.n++
 	t.pairs[key.pair] = pair
-	t.index[key] = i
+	t.indexNewest()
 	return &t.slots[i]
 }
 
@@ -162,14 +164,16 @@ func (t *Table[W]) remove(i slot) {
 	} else {
 		t.pairs[r.key.pair] = pair
 	}
-	delete(t.index, r.key)
+	t.unindex(i)
 	*r = Record{}
 	t.free = append(t.free, i)
 }
 
 // Rewind forgets what the tail has read after a position, because the log has lost it.
 func (t *Table[W]) Rewind(to int64) {
-	for _, i := range t.index {
+	for next := t.oldest; next != 0; {
+		i := next
+		next = t.slots[i].newer
 		switch r := &t.slots[i]; {
 		case r.Position <= to:
 		case r.Outcome == 0: // the writer resends it
@@ -191,15 +195,15 @@ func (t *Table[W]) Expire(nowMS int64) {
 		}
 		t.remove(t.oldest)
 	}
-	if len(t.index) == 0 && len(t.slots) > 1<<12 {
-		t.index, t.pairs, t.slots, t.free = nil, nil, nil, nil // they never shrink otherwise
+	if t.count == 0 && len(t.slots) > 1<<12 {
+		t.chains, t.pairs, t.slots, t.free = nil, nil, nil, nil // they never shrink otherwise
 	}
 }
 
 // Settle records the outcome of this gateway's send, and returns the retries that wait for it.
 // The id of a send that was not stored becomes free.
 func (t *Table[W]) Settle(key Key, seq uint64, outcome streams.Outcome) []W {
-	if i := t.index[key]; i != 0 && t.slots[i].Seq == seq {
+	if i := t.lookup(key); i != 0 && t.slots[i].Seq == seq {
 		switch r := &t.slots[i]; {
 		case r.Position != noPosition: // the log has the message, whichever send stored it
 			r.Outcome = streams.Stored

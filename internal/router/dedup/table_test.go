@@ -33,8 +33,8 @@ func TestFullTableStaysCheap(t *testing.T) {
 	if full > 20*filling+10*time.Microsecond {
 		t.Fatalf("an id costs %v when the memory is full, and %v before", full, filling)
 	}
-	if len(d.index) != limit || len(d.pairs) != limit {
-		t.Fatalf("%d ids of %d pairs are kept", len(d.index), len(d.pairs))
+	if d.count != limit || len(d.pairs) != limit {
+		t.Fatalf("%d ids of %d pairs are kept", d.count, len(d.pairs))
 	}
 	if d.Find(keyOf("a", fmt.Sprint(n-1), "id"), 0, 0) != nil || d.Find(keyOf("a", fmt.Sprint(n), "id"), 0, 0) == nil {
 		t.Fatal("the table did not evict its oldest ids")
@@ -54,12 +54,12 @@ func TestUnstoredIDIsForgotten(t *testing.T) {
 	for i := range PerPair {
 		add("rejected", uint64(i+2), streams.NotStored)
 	}
-	if d.Find(keyOf("a", "b", "stored"), 0, 0) == nil || d.Find(keyOf("a", "b", "rejected"), 0, 0) != nil || len(d.index) != 1 {
-		t.Fatalf("%d are kept", len(d.index))
+	if d.Find(keyOf("a", "b", "stored"), 0, 0) == nil || d.Find(keyOf("a", "b", "rejected"), 0, 0) != nil || d.count != 1 {
+		t.Fatalf("%d are kept", d.count)
 	}
 	d.Settle(keyOf("a", "b", "stored"), 1, streams.NotStored)
-	if len(d.index) != 0 || len(d.pairs) != 0 || d.oldest != 0 || d.newest != 0 {
-		t.Fatalf("%d ids of %d pairs are left", len(d.index), len(d.pairs))
+	if d.count != 0 || len(d.pairs) != 0 || d.oldest != 0 || d.newest != 0 {
+		t.Fatalf("%d ids of %d pairs are left", d.count, len(d.pairs))
 	}
 }
 
@@ -81,8 +81,8 @@ func TestTableIsBounded(t *testing.T) {
 			t.Fatalf("%d records of a pair, %d in order", pair.n, inOrder)
 		}
 	}
-	if len(d.index) != 70*PerPair || len(d.slots) > 70*PerPair+2 {
-		t.Fatalf("%d records in %d slots", len(d.index), len(d.slots))
+	if d.count != 70*PerPair || len(d.slots) > 70*PerPair+2 {
+		t.Fatalf("%d records in %d slots", d.count, len(d.slots))
 	}
 	if d.Find(keyOf("69", "to", "9"), 0, 0) != nil || d.Find(keyOf("69", "to", "4105"), 0, 0) == nil {
 		t.Fatal("the table evicted the wrong ids")
@@ -93,8 +93,8 @@ func TestTableIsBounded(t *testing.T) {
 	for range 70*PerPair/expireBatch + 1 {
 		d.Expire(Window.Milliseconds() + 1)
 	}
-	if len(d.index) != 0 || len(d.pairs) != 0 || len(d.slots) != 0 {
-		t.Fatalf("%d left after their time, in %d slots", len(d.index), len(d.slots))
+	if d.count != 0 || len(d.pairs) != 0 || len(d.slots) != 0 {
+		t.Fatalf("%d left after their time, in %d slots", d.count, len(d.slots))
 	}
 }
 
