@@ -219,7 +219,11 @@ func (w *Writer[T]) next(s *writerConn, pace *pacer) (id uint64, data []byte, du
 		w.wantItem = true
 		return 0, nil, time.Time{}, true
 	}
-	if len(w.unconfirmed) >= w.o.MaxUnconfirmed {
+	limit := w.o.MaxUnconfirmed
+	if len(w.pending) > 1 && len(w.pending[0].data) > MaxEntryBytes/2 {
+		limit *= 2 // a full entry gains nothing from a wait
+	}
+	if len(w.unconfirmed) >= limit {
 		w.wantRoom = true
 		return 0, nil, time.Time{}, false
 	}

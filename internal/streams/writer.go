@@ -68,7 +68,8 @@ type WriterOptions[T any] struct {
 	// Timeout sets three limits: the wait for an envelope's outcome, the outage after which Append
 	// fails at once, and the wait for a confirm before the writer reconnects. Default 5 s.
 	Timeout time.Duration
-	// MaxUnconfirmed is the maximum number of entries in flight. Default 4.
+	// MaxUnconfirmed is the maximum number of entries in flight. Large, full entries may double it.
+	// Default 4.
 	MaxUnconfirmed int
 	// Pace is the longest time that an entry waits after the one before it, to
 	// gather envelopes. The wait shrinks to zero under light load. A full entry
@@ -121,7 +122,7 @@ type Writer[T any] struct {
 
 	mu          sync.Mutex
 	pending     []*batch[T] // batches without an id; bounded by MaxPendingBytes
-	unconfirmed []*batch[T] // sent batches, by ascending id; at most MaxUnconfirmed
+	unconfirmed []*batch[T] // sent batches, by ascending id; see MaxUnconfirmed
 	free        []*batch[T] // recycled; at most maxFree
 	bytes       int         // the size of pending, unconfirmed and settled
 	appended    uint64      // the number of items since the start

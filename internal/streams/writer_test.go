@@ -441,3 +441,17 @@ func TestWriterCloses(t *testing.T) {
 		}
 	})
 }
+
+func TestLargeEntriesDoubleTheUnconfirmed(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		f := setup(t, nil).connected()
+		f.m.HoldConfirms(true)
+		for range 12 {
+			f.append(string(make([]byte, streams.MaxEntryBytes)))
+		}
+		f.wantSends(8)
+		f.m.HoldConfirms(false)
+		f.clock.Advance(time.Second)
+	})
+}

@@ -18,6 +18,8 @@ const (
 	// credits is the number of chunks that the broker sends ahead of the handler. A chunk holds
 	// entries that were stored together, up to about one frame.
 	credits = 10
+	// creditBatch is the number of credits that a consumer returns at once. Each return wakes the broker.
+	creditBatch = credits / 2
 	// consumerName serves only for QueryOffset, which probes a consumer's connection. The driver
 	// stores no offset under it.
 	consumerName = "aether"
@@ -48,8 +50,10 @@ type consumer struct {
 
 	active     context.Context // cancelled to stop the calls of handle
 	deactivate context.CancelFunc
-	gate       sync.Mutex // held while handle runs
-	next       uint64     // the lowest offset to pass to handle; guarded by gate
+	gate       sync.Mutex             // held while handle runs
+	next       uint64                 // the lowest offset to pass to handle; guarded by gate
+	chunk      stream.ConsumerContext // identifies the last chunk; guarded by gate
+	chunks     int                    // received; guarded by gate
 }
 
 // OpenConsumer implements [streams.Driver]. Its errors are of type [Error]
@@ -103,7 +107,8 @@ func (d *Driver) consumerOn(env *environment, part *partition, from streams.Star
 	c.from, _ = from.Offset()
 	c.next = c.from
 	c.gate.Lock()
-	c.lib, c.closes, err = subscribe(env, part, consumerOptions(begin).SetInitialCredits(credits), c.onMessage)
+	options := consumerOptions(begin).SetInitialCredits(credits).SetCreditStrategy(stream.ManualCreditStrategy)
+	c.lib, c.closes, err = subscribe(env, part, options, c.onMessage)
 	if err != nil {
 		c.abandon()
 		return nil, err
@@ -230,6 +235,7 @@ func (c *consumer) onMessage(cc stream.ConsumerContext, m *amqp.Message) {
 	if c.active.Err() != nil {
 		return
 	}
+	c.credit(cc)
 	offset := uint64(cc.Consumer.GetOffset())
 	if offset < c.next {
 		return
@@ -247,6 +253,19 @@ func (c *consumer) onMessage(cc stream.ConsumerContext, m *amqp.Message) {
 	c.next = offset + 1
 	c.part.observe(c.generation, offset)
 	c.handle(e)
+}
+
+// credit counts the chunks, and returns their credits. The context points to its chunk, so it
+// differs for each.
+func (c *consumer) credit(cc stream.ConsumerContext) {
+	if cc == c.chunk {
+		return
+	}
+	c.chunk = cc
+	c.chunks++
+	if c.chunks%creditBatch == 0 {
+		_ = cc.Consumer.Credit(creditBatch) // it fails only for invalid arguments
+	}
 }
 
 // connected reports whether the consumer's connection still answers, which proves that a jump of

@@ -6,6 +6,8 @@ import (
 
 	"github.com/rabbitmq/rabbitmq-stream-go-client/pkg/amqp"
 	"github.com/rabbitmq/rabbitmq-stream-go-client/pkg/message"
+
+	"github.com/aether-gateway/gateway/internal/base/bufpool"
 )
 
 const (
@@ -30,17 +32,18 @@ var _ message.StreamMessage = (*outgoing)(nil)
 
 // newOutgoing encodes a copy of data as an AMQP 1.0 message with one data section.
 func newOutgoing(id uint64, data []byte) *outgoing {
-	head := [dataHeader]byte{0x00, 0x53, 0x75} // described by the small ulong 0x75: data
-	b := head[:3]
+	b := append((*bufpool.Frames.Get(dataHeader + len(data)))[:0], 0x00, 0x53, 0x75) // described by the small ulong 0x75: data
 	if len(data) < 256 {
 		b = append(b, 0xa0, byte(len(data))) // vbin8
 	} else {
 		b = append(b, 0xb0) // vbin32
 		b = binary.BigEndian.AppendUint32(b, uint32(len(data)))
 	}
-	// Unlike make, append does not zero the memory that it is about to fill.
-	return &outgoing{id: int64(id), encoded: append(b[:len(b):len(b)], data...)}
+	return &outgoing{id: int64(id), encoded: append(b, data...)}
 }
+
+// recycle frees the buffer of a confirmed message, which the library has written whole.
+func (m *outgoing) recycle() { bufpool.Frames.Put(new(m.encoded)) }
 
 func (m *outgoing) MarshalBinary() ([]byte, error) { return m.encoded, nil }
 func (m *outgoing) UnmarshalBinary([]byte) error {

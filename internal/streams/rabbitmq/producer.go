@@ -283,7 +283,10 @@ func (p *producer) onConfirms(statuses []*stream.ConfirmationStatus) {
 			continue
 		}
 		for i := range p.pending { // the list is short
-			if p.pending[i].id == id {
+			if p.pending[i].id == id && !p.pending[i].stored {
+				if m, ok := s.GetMessage().(*outgoing); ok {
+					m.recycle()
+				}
 				p.pending[i].stored = true
 				break
 			}
