@@ -13,6 +13,7 @@ import (
 const (
 	minGarbageBytes   = 16 << 20
 	minGarbagePercent = 25
+	busyPerScanned    = 4 // bytes under load, for each scanned byte
 )
 
 // Under load, serve allows as much garbage as it makes in busyInterval, up to maxBusyBytes.
@@ -29,16 +30,19 @@ type heap struct {
 
 // garbagePercent returns the GOGC value of dev. By default Go doubles the memory of full buffers.
 // A collection costs time only for the scanned bytes, so message buffers need little headroom.
+// Under load it allows more, because a burst on many sessions allocates an I/O buffer for each.
 func garbagePercent(h heap) int {
-	return int(min(max(100*max(h.scanned, minGarbageBytes)/max(h.live, 1), minGarbagePercent), 100))
+	garbage := max(h.scanned, minGarbageBytes, min(busyPerScanned*h.scanned, h.busyBytes()))
+	return min(max(int(100*garbage/max(h.live, 1)), minGarbagePercent), busyPercent(h))
 }
+
+func (h heap) busyBytes() uint64 { return uint64(min(h.rate*busyInterval.Seconds(), maxBusyBytes)) }
 
 // busyPercent returns the GOGC value of serve. By default Go collects a small, busy heap many times a
 // second, which takes a sixth of the gateway's CPU time.
 func busyPercent(h heap) int {
 	const leastHeap = 4 << 20 // Go multiplies this by GOGC too
-	garbage := min(h.rate*busyInterval.Seconds(), maxBusyBytes)
-	return max(int(100*garbage/float64(max(h.live, leastHeap))), 100)
+	return max(int(100*h.busyBytes()/max(h.live, leastHeap)), 100)
 }
 
 var garbageOnce sync.Once

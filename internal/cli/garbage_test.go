@@ -38,3 +38,12 @@ func TestOnlyABusySmallHeapGetsMoreHeadroom(t *testing.T) {
 		}
 	}
 }
+
+func TestBusyDevGetsHeadroomForSessionsButNotForBuffers(t *testing.T) {
+	t.Parallel()
+	for scannedMiB, want := range map[uint64]int{4: 50, 24: 200} {
+		if got := garbagePercent(heap{live: 32 << 20, scanned: scannedMiB << 20, rate: 1 << 30}); got != want {
+			t.Errorf("%d MiB scanned: GOGC is %d, want %d", scannedMiB, got, want)
+		}
+	}
+}

@@ -58,10 +58,11 @@ type Options struct {
 const maxReceive = 4 << 20
 
 // The most bytes that one system call reads or writes. The buffers are pooled, but a connection
-// whose client does not read keeps its write buffer.
+// whose client does not read keeps its write buffer. So does each connection in a burst of small
+// frames, because gRPC yields before it writes them.
 const (
 	pooledReadBuffer = 288 << 10
-	writeBuffer      = 128 << 10
+	writeBuffer      = 64 << 10
 )
 
 // keptReadBuffer is the read buffer of a connection that keeps it while idle, as one with TLS
