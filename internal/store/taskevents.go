@@ -156,7 +156,7 @@ type TaskEvents interface {
 	// empty. ok is false if there is none. The kind must not be [EventText].
 	LastTaskEvent(ctx context.Context, id string, kind TaskEventKind) (e TaskEvent, ok bool, err error)
 	// LastTransitions returns a task's last reset and its last status event of each name, in any
-	// order. Only their Seq, Kind and Name are set.
+	// order. Only their Seq, Kind and Name are set. It may omit the first "queued" and "running".
 	LastTransitions(ctx context.Context, id string) ([]TaskEvent, error)
 	// ReadTaskEvents returns one page for each cursor. A page has up to limit events,
 	// and those after its first one have less than maxBytes.

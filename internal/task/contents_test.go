@@ -64,3 +64,36 @@ func TestHistoryReadsPackedCallsTogether(t *testing.T) {
 		}
 	})
 }
+
+// forgetfulPacker drops the requests to pack until a time, as a gateway does that stops.
+type forgetfulPacker struct {
+	storedTasks
+	until time.Time
+}
+
+func (s forgetfulPacker) PackOutput(ctx context.Context, ids []string) error {
+	if time.Now().Before(s.until) {
+		return nil
+	}
+	return s.storedTasks.PackOutput(ctx, ids)
+}
+
+func TestMissedOutputIsPackedLater(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		var tasks store.Tasks
+		c := newChat(t, func(o *task.Options) {
+			tasks, o.Store = o.Store, forgetfulPacker{o.Store, time.Now().Add(30 * time.Second)}
+		})
+		c.serve(&aetherv1.ServeCalls{Concurrency: 1})
+		id := c.say("next")
+		c.starts("next")
+		c.complete(id, "two", "pieces")
+		for want := 1; want >= 0; want-- {
+			time.Sleep([]time.Duration{2 * time.Minute, 20 * time.Second}[want])
+			if ids, _, err := tasks.UnpackedTasks(t.Context(), "", time.Now()); len(ids) != want || err != nil {
+				t.Fatalf("%d calls are unpacked, want %d: %v", len(ids), want, err)
+			}
+		}
+	})
+}

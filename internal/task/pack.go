@@ -13,15 +13,18 @@ const (
 	packEvery = 5 * time.Second
 	// packPage is the number of calls in one request to the store.
 	packPage = 500
-	// maxUnpacked bounds the calls that wait. The output of further ones stays as it was written.
+	// maxUnpacked bounds the calls that wait. Further ones are left to packMissed.
 	maxUnpacked = 100_000
+	// missedAfter is the interval of packMissed, and the age of the output that it takes.
+	missedAfter = time.Minute
 )
 
-// unpacked holds the tasks that have ended or asked a question at this gateway. Packing only saves space, so the list is not stored.
+// unpacked holds the tasks that have ended or asked a question at this gateway.
 type unpacked struct {
 	mu     sync.Mutex
 	recent []string
 	due    []string // only packOutput uses it
+	cursor string   // only packMissed uses it
 }
 
 func (u *unpacked) add(id string) {
@@ -43,5 +46,22 @@ func (s *Service) packOutput(ctx context.Context) error {
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	u.due, u.recent = u.recent, nil
+	return nil
+}
+
+// packMissed packs the output that a stopped gateway or an earlier release has left. Each run searches the next
+// part of the store.
+func (s *Service) packMissed(ctx context.Context) error {
+	u := &s.ended.unpacked
+	for range maxPages {
+		ids, next, err := s.o.Store.UnpackedTasks(ctx, u.cursor, s.o.Now().Add(-missedAfter))
+		if err != nil {
+			return err
+		}
+		u.cursor = next
+		if err := s.o.Store.PackOutput(ctx, ids); err != nil || next == "" {
+			return err
+		}
+	}
 	return nil
 }

@@ -29,7 +29,8 @@ func (d *deployment) wantStored(files, marker string, want ...string) {
 	driver, tables := "sqlite", `select name from sqlite_schema where type = 'table'`
 	source := "file:" + filepath.Join(d.dataDir(), "aether.db") + "?mode=ro&_pragma=busy_timeout(60000)"
 	if d.kind == cluster {
-		driver, source, tables = "pgx", d.database.URL(), `select tablename from pg_tables where schemaname = current_schema()`
+		driver, source, tables = "pgx", d.database.URL(), `select tablename from pg_tables where schemaname = current_schema()
+			and tablename <> 'packed_events'` // task_events includes its rows
 	}
 	db, err := sql.Open(driver, source)
 	must(t, err)

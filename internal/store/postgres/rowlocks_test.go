@@ -268,3 +268,22 @@ func TestTransitionFollowsTheAppendThatItWaitedFor(t *testing.T) {
 		t.Errorf("the events are %+v", e)
 	}
 }
+
+// The primary key does not reject a seq whose row has moved to packed_events.
+func TestStaleAppendStoresNothingDuringPacking(t *testing.T) {
+	t.Parallel()
+	url := withTables(t).URL()
+	s := open(t, url, postgres.Options{})
+	if _, _, err := s.CreateTask(t.Context(), store.Task{ID: "t", Mode: store.TaskPool, State: store.TaskRunning, MaxAttempts: 1}); err != nil {
+		t.Fatal(err)
+	}
+	const cancelAndMove = `with moved as (delete from only task_events returning *)
+		insert into packed_events select * from moved union all select 't', 2, 1, 'status', 'cancelled', '', '', 0, 0, 0, 128, 0, ''`
+	interleave(t, url, cancelAndMove, func() error {
+		stored, err := s.AppendTaskEvents(t.Context(), [][]store.TaskEvent{{{TaskID: "t", Seq: 2, Kind: store.EventText}}})
+		if err == nil && stored[0] {
+			t.Error("seq 2 is stored twice")
+		}
+		return err
+	})
+}

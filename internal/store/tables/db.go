@@ -114,7 +114,7 @@ type Options struct {
 	ForUpdate string
 	// WritableWith reports that the clauses of a "with" statement may change rows.
 	WritableWith bool
-	// Lateral reports that the engine has lateral joins and arrays.
+	// Lateral reports that the engine has lateral joins, arrays and the table packed_events.
 	Lateral bool
 	// Scans runs the reads that may take [store.ScanTimeout]. It is nil for an engine without a timeout.
 	Scans DB

@@ -17,10 +17,10 @@ import (
 
 const (
 	kindPack store.TaskEventKind = "pack"
-	// A pack has minPieces to maxPieces pieces, and at most maxPackText bytes of text.
-	minPieces, maxPieces = 4, 1024
-	maxPackText          = 16 << 10
-	packHead, packEntry  = 2, 4
+	// A pack has at most maxPieces pieces and maxPackText bytes of text.
+	maxPieces           = 1024
+	maxPackText         = 16 << 10
+	packHead, packEntry = 2, 4
 )
 
 var errPack = errors.New("store: a row of packed output is damaged")
@@ -79,13 +79,11 @@ func unpack(e store.TaskEvent) ([]store.TaskEvent, error) {
 }
 
 // eachEvent calls take with a copy of each event of a task's rows that follows a seq, until take returns false.
-func eachEvent(rows []store.TaskEvent, after int64, take func(*store.TaskEvent) bool) (err error) {
+func eachEvent(rows []store.TaskEvent, after int64, take func(*store.TaskEvent) bool) error {
 	for i := range rows {
-		events := []store.TaskEvent{rows[i]}
-		if rows[i].Kind == kindPack {
-			if events, err = unpack(rows[i]); err != nil {
-				return err
-			}
+		events, err := eventsOf(rows[i])
+		if err != nil {
+			return err
 		}
 		for k := range events {
 			if e := &events[k]; e.Seq > after {

@@ -30,7 +30,7 @@ func (t *Tables) ReadTaskEvents(ctx context.Context, cursors []store.TaskCursor,
 	pages, err := t.readEventRows(ctx, cursors, limit, maxBytes)
 	for i := range pages {
 		page, rows := &pages[i], pages[i].Events
-		if !slices.ContainsFunc(rows, func(e store.TaskEvent) bool { return e.Kind == kindPack }) {
+		if !slices.ContainsFunc(rows, isPacked) {
 			continue
 		}
 		page.Events = nil

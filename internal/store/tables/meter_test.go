@@ -6,6 +6,7 @@ import (
 	"context"
 	"database/sql"
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -24,8 +25,14 @@ import (
 
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
 
-// cost is the work of some statements: the rows that they returned, and the blocks or pages that they touched.
-type cost struct{ statements, rows, blocks int }
+// cost is the work of some statements: the rows and bytes that they returned, and the blocks or pages that they touched.
+type cost struct{ statements, rows, blocks, bytes int }
+
+// report prints a cost at the usual size and at ten times that.
+func (e *engine) report(name string, usual, tenfold cost) {
+	fmt.Fprintf(e.t.Output(), "%-34s statements %4d %4d   rows %4d %4d   blocks %5d %5d   bytes %6d %6d\n", name,
+		usual.statements, tenfold.statements, usual.rows, tenfold.rows, usual.blocks, tenfold.blocks, usual.bytes, tenfold.bytes)
+}
 
 // engine is a store, and a second connection to its database that counts the work of statements.
 type engine struct {
@@ -88,7 +95,7 @@ func eachEngine(t *testing.T, test func(*testing.T, *engine)) {
 // settle does the work of PostgreSQL's autovacuum.
 func (e *engine) settle() {
 	if e.postgres {
-		e.exec("vacuum analyze tasks, task_events, task_counts")
+		e.exec("vacuum analyze tasks, task_events, packed_events, task_counts")
 	}
 }
 
@@ -159,9 +166,24 @@ func (m *meter) Query(query string, args []any, row func(tables.Scan) error) err
 	}
 	defer rows.Close()
 	for ; rows.Next(); m.rows++ {
+		m.count(rows)
 		m.e.must(row(rows.Scan))
 	}
 	return rows.Err()
+}
+
+// count adds the size of the current row, as text.
+func (m *meter) count(rows *sql.Rows) {
+	columns, err := rows.Columns()
+	m.e.must(err)
+	values, targets := make([][]byte, len(columns)), make([]any, len(columns))
+	for i := range values {
+		targets[i] = &values[i]
+	}
+	m.e.must(rows.Scan(targets...))
+	for _, v := range values {
+		m.bytes += len(v)
+	}
 }
 
 func (m *meter) Exec(query string, args ...any) (int64, error) { return 0, m.Query(query, args, nil) }

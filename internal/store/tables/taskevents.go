@@ -41,12 +41,14 @@ var insertEvents = &Bulk{
 
 // insertSuccessors is insertEvents for events that follow the last stored one. A writer's cached seq is
 // too high after a restore of the database, and a reader cannot pass a hole. A seq inside a pack has no row
-// that would reject a stale writer.
+// that would reject a stale writer. The lock skips rows that were packed after the statement began.
 var insertSuccessors = &Bulk{
 	Row: insertEvent + `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13
 		where (select max(seq) from task_events where task_id = $1) = $2 - 1` + unlessTaken,
 	Rows: insertEvent + `select * from ` + eventArrays + ` as e (` + eventColumns + `)
-		where (select max(p.seq) from task_events p where p.task_id = e.task_id) = e.seq - 1` + unlessTaken,
+		where e.seq - 1 = coalesce((select p.seq from only task_events p where p.task_id = e.task_id order by p.seq desc limit 1 for key share),
+			(select p.seq from packed_events p where p.task_id = e.task_id
+				and (select min(seq) from only task_events where task_id = e.task_id) is null order by p.seq desc limit 1))` + unlessTaken,
 }
 
 // scanEvent reads eventColumns, which follow the columns for before.

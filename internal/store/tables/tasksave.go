@@ -51,14 +51,14 @@ var appendEvents = &Bulk{
 		from task_events where task_id = $1 and (select write_id from tasks where id = $1) = $9 order by seq desc limit 1
 		returning ` + eventColumns,
 	// A function call for each row would cost as much as the update. So the function gets only the events
-	// that need a charge, or that lose their seq to a concurrent append.
+	// that need a charge, follow a packed turn, or lose their seq to a concurrent append.
 	Rows: `with pending as (
 			select * from unnest($1::text[], $2::bigint[], $3::text[], $4::text[], $5::bytea[], $6::bigint[], $7::bigint[], $8::text[])
 				as e (id, attempt, kind, name, data, at, size, detail)
 			where (select write_id from tasks where id = e.id) = $9
 		), added as (
 			` + insertEvent + `select p.id, e.seq + 1, p.attempt, p.kind, p.name, '', p.data, p.at, e.turn, e.written, e.bytes + p.size, e.counted, p.detail
-			from pending p, lateral (select * from task_events where task_id = p.id order by seq desc limit 1) as e
+			from pending p, lateral (select * from only task_events where task_id = p.id order by seq desc limit 1) as e
 			where e.bytes - e.counted < 1024
 			on conflict do nothing returning ` + eventColumns + `
 		)
