@@ -53,7 +53,7 @@ func (r *report) sections() []section {
 		{"Reconnecting", "An offline agent reconnects and receives its backlog. First-time clients connect to a log full of unrelated messages.", append(r.returns(), r.arrivals()...)},
 		{"Sessions", "", slices.Concat(r.memories(), r.stalledMemory(), r.connected(), r.churnRows())},
 		{"HTTP proxy", "", r.proxied()},
-		{"Keys, grants, tasks, calls from Go, launches", "", slices.Concat(r.snapshots(), r.onBehalf(), r.tasked(), r.called(), r.begun())},
+		{"Keys, grants, tasks, calls from Go, launches", "", slices.Concat(r.snapshots(), r.onBehalf(), r.tasked(), r.called(), r.expired(), r.begun())},
 	}
 	for i := range all {
 		all[i].Rows = shown(all[i].Rows)

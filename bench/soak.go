@@ -107,16 +107,20 @@ type soaking struct {
 // tokenText returns a token of 12 bytes.
 func tokenText(i int) string { return fmt.Sprintf("token %5d ", i) }
 
-// stream keeps the answers going until all samples are taken. A failed call or a wrong text ends the soak.
-func (k *soaking) stream(ctx context.Context, caller, agent *client.Client) (outcome, error) {
-	write := func(_ context.Context, call *client.Call) (err error) {
-		for i, began := 0, time.Now(); i < soakTokens && err == nil; i++ {
+// writeTokens returns a handler that streams the first n tokens.
+func writeTokens(n int) client.CallHandler {
+	return func(_ context.Context, call *client.Call) (err error) {
+		for i, began := 0, time.Now(); i < n && err == nil; i++ {
 			time.Sleep(time.Until(began.Add(time.Duration(i) * tokenEvery)))
 			_, err = call.WriteString(tokenText(i))
 		}
 		return err
 	}
-	return outcome{}, whileServing(ctx, agent, soakAnswers, write, func(ctx context.Context) error {
+}
+
+// stream keeps the answers going until all samples are taken. A failed call or a wrong text ends the soak.
+func (k *soaking) stream(ctx context.Context, caller, agent *client.Client) (outcome, error) {
+	return outcome{}, whileServing(ctx, agent, soakAnswers, writeTokens(soakTokens), func(ctx context.Context) error {
 		ctx, fail := context.WithCancelCause(ctx)
 		defer fail(nil)
 		var readers sync.WaitGroup

@@ -60,6 +60,8 @@ type outcome struct {
 	Granted, Ungranted float64
 	// Tasks were created, assigned, run and completed in a second.
 	Tasks float64
+	// Deleted is expired answers per second.
+	Deleted float64
 	// Tokens are the latencies of streamed tokens, from the write to the reader.
 	Tokens []time.Duration
 	// Starts is launches per second. StartedAgain counts launches of agents without a backlog.
