@@ -22,16 +22,6 @@ const (
 	lastEventOfKind = `select ` + eventColumns + ` from task_events where task_id = $1 and kind = $2 order by seq desc limit 1`
 	lastTransitions = `select max(seq), kind, name from task_events where task_id = $1 and kind in ('status', 'reset') group by kind, name`
 	lockTask        = `select rev, write_id from tasks where id = $1`
-
-	trashHead   = `select task_id from task_event_trash order by task_id limit $1`
-	purgeEvents = `delete from task_events where (task_id, seq) in
-		(select task_id, seq from task_events where task_id in (` + trashHead + `) limit $1)`
-	// purgeSteps takes fewer rows, because a step can be as large as a payload.
-	purgeSteps = `delete from call_steps where (task_id, name) in
-		(select task_id, name from call_steps where task_id in (` + trashHead + `) limit 200)`
-	purgeTrash = `delete from task_event_trash where task_id in (` + trashHead + `)
-		and not exists (select 1 from task_events e where e.task_id = task_event_trash.task_id)
-		and not exists (select 1 from call_steps s where s.task_id = task_event_trash.task_id)`
 )
 
 var insertEvents = &Bulk{
@@ -309,27 +299,4 @@ func (t *Tables) LastTransitions(ctx context.Context, id string) (events []store
 		})
 	})
 	return events, err
-}
-
-// PurgeTaskEvents implements [store.TaskEvents].
-func (t *Tables) PurgeTaskEvents(ctx context.Context, most int64) (total int64, err error) {
-	const what = "delete the events of deleted tasks"
-	for total < most {
-		if left, err := t.texts(ctx, what, trashHead, 1); err != nil || len(left) == 0 {
-			return total, err
-		}
-		var removed int64
-		err := t.db.Transact(ctx, what, func(w Writer) (err error) {
-			removed = 0
-			step := func(query string, row func(Scan) error) Step {
-				return Step{&Bulk{query, query}, 1, row, []any{expireBatch}}
-			}
-			return w.Pipeline(step(purgeEvents+" returning 1", countInto(&removed)), step(purgeSteps+" returning 1", countInto(&removed)), step(purgeTrash, nil))
-		})
-		if err != nil {
-			return total, err
-		}
-		total += removed
-	}
-	return total, nil
 }
