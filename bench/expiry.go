@@ -15,7 +15,7 @@ import (
 const (
 	cellExpiry = "expiry"
 	// Each of expiryPairs pairs of clients streams expiryWindow answers at once, expiryTurns times.
-	expiryPairs, expiryWindow, expiryTurns = 4, 500, 3
+	expiryPairs, expiryWindow, expiryTurns = 4, 500, 2
 	expiryTokens                           = 50
 	// packedAfter is the time in which a gateway packs an answer.
 	packedAfter = 11 * time.Second
@@ -85,9 +85,7 @@ func deleteAnswers(ctx context.Context, url string, answers int) (rate float64, 
 	if err != nil {
 		return 0, err
 	}
-	fmt.Println("DBG expire", time.Since(began))
 	rows, err := s.PurgeTaskEvents(ctx, math.MaxInt64)
-	fmt.Println("DBG purge", time.Since(began), rows)
 	if err == nil && (calls != int64(answers) || rows < 2*calls) {
 		err = fmt.Errorf("the store deleted %d of %d calls, with %d rows of events", calls, answers, rows)
 	}
