@@ -61,18 +61,27 @@ func (t *Tables) readEventRows(ctx context.Context, cursors []store.TaskCursor, 
 	var pages []store.TaskEventPage
 	err := t.db.Read(ctx, "read task events", func(r Reader) error {
 		pages = make([]store.TaskEventPage, n)
-		_, err := r.Bulk(selectEvents, n, func(scan Scan) error {
+		return t.readByKey(r, Step{selectEvents, n, func(scan Scan) error {
 			var i, last int64
 			e, err := scanEvent(scan, &i, &last)
 			pages[i] = store.TaskEventPage{Events: append(pages[i].Events, e), More: e.Seq < last}
 			return err
-		}, indexes, ids, after, int64(max(limit, 1)), int64(max(maxBytes, 1)))
-		return err
+		}, []any{indexes, ids, after, int64(max(limit, 1)), int64(max(maxBytes, 1))}})
 	})
 	if err != nil {
 		return nil, err
 	}
 	return pages, nil
+}
+
+// readByKey runs a read with the fixed plan of [Writer.Pipeline]. PostgreSQL would otherwise plan it each time,
+// which costs several times as much as the read.
+func (t *Tables) readByKey(r Reader, s Step) error {
+	if w, ok := r.(Writer); ok && t.o.Lateral {
+		return w.Pipeline(s)
+	}
+	_, err := r.Bulk(s.Bulk, s.N, s.Row, s.Args...)
+	return err
 }
 
 const selectPayloads = `select id, (select payload from tasks where id = c.id) from (select id,
