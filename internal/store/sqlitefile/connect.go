@@ -29,6 +29,8 @@ var settings = []struct{ key, pragma, set, want string }{
 type connector struct{ driver.Connector }
 
 func newPool(path string, readOnly bool, conns int) (*sql.DB, error) {
+	// fdatasync is as durable as fsync, but does not wait for the file's timestamps.
+	_, _ = sqlite.Fdatasync(true) // it fails on systems without that call, which keep fsync
 	query := url.Values{}
 	for _, s := range settings {
 		query.Set(s.key, s.set)
