@@ -103,10 +103,17 @@ func (w *writer) Changed(subject store.Subject) error {
 // Bulk implements [tables.Writer].
 func (w *writer) Bulk(b *tables.Bulk, n int, row func(tables.Scan) error, args ...any) (int64, error) {
 	return tables.ByRow(n, args, func(values []any) (int64, error) {
-		if row != nil {
+		if row != nil && !b.Echo {
 			return 0, w.Query(b.Row, values, row)
 		}
-		return w.Exec(b.Row, values...)
+		changed, err := w.Exec(b.Row, values...)
+		if row == nil || changed == 0 {
+			return changed, err
+		}
+		return 0, row(func(dest ...any) error {
+			*dest[0].(*string) = values[0].(string)
+			return nil
+		})
 	})
 }
 

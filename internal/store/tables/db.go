@@ -57,6 +57,9 @@ type Bulk struct {
 	// Rows takes each column as an array, so that its text does not depend on the number of
 	// rows.
 	Rows string
+	// Echo marks a write whose Rows returns the first value of each row that it changed, which is a text.
+	// Row has no "returning", for which SQLite would create a temporary table.
+	Echo bool
 }
 
 // Records is the only argument of a [Bulk] that has many columns: the values of each row, which are

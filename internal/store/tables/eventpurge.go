@@ -40,8 +40,8 @@ func (t *Tables) PurgeTaskEvents(ctx context.Context, most int64) (total int64, 
 			removed = 0
 			return w.Pipeline(
 				Step{purgeEvents, 1, countInto(&removed), []any{purgeTasksAtOnce, expireBatch}},
-				Step{&Bulk{purgeSteps, purgeSteps}, 1, countInto(&removed), []any{purgeTasksAtOnce}},
-				Step{&Bulk{purgeTrash, purgeTrash}, 1, nil, []any{purgeTasksAtOnce}})
+				Step{&Bulk{Row: purgeSteps, Rows: purgeSteps}, 1, countInto(&removed), []any{purgeTasksAtOnce}},
+				Step{&Bulk{Row: purgeTrash, Rows: purgeTrash}, 1, nil, []any{purgeTasksAtOnce}})
 		})
 		if err != nil {
 			return total, err

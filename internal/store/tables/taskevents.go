@@ -24,8 +24,16 @@ const (
 	lockTask        = `select rev, write_id from tasks where id = $1`
 )
 
+// insertEventIf returns SQLite's insert of an event, which does nothing if its seq is taken or the condition is
+// false. The latter makes the key null. An insert with a select would need a temporary table.
+func insertEventIf(condition string) string {
+	return `insert or ignore into task_events (` + eventColumns + `)
+		values (case when ` + condition + ` then $1 end, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)`
+}
+
 var insertEvents = &Bulk{
-	Row:  insertEvent + `values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)` + unlessTaken,
+	Echo: true,
+	Row:  insertEventIf(`true`),
 	Rows: insertEvent + `select * from ` + eventArrays + unlessTaken,
 }
 
@@ -33,8 +41,8 @@ var insertEvents = &Bulk{
 // too high after a restore of the database, and a reader cannot pass a hole. A seq inside a pack has no row
 // that would reject a stale writer. The lock skips rows that were packed after the statement began.
 var insertSuccessors = &Bulk{
-	Row: insertEvent + `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13
-		where (select max(seq) from task_events where task_id = $1) = $2 - 1` + unlessTaken,
+	Echo: true,
+	Row: insertEventIf(`(select max(seq) from task_events where task_id = $1) = $2 - 1`),
 	Rows: insertEvent + `select * from ` + eventArrays + ` as e (` + eventColumns + `)
 		where e.seq - 1 = coalesce((select p.seq from only task_events p where p.task_id = e.task_id order by p.seq desc limit 1 for key share),
 			(select p.seq from packed_events p where p.task_id = e.task_id

@@ -22,11 +22,12 @@ var (
 )
 
 var insertTasks = &Bulk{
-	Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing returning id`,
+	Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing`,
 	Rows: insertTaskInto + `select *, 0 from unnest($1::task_insert[]) on conflict do nothing returning id`,
+	Echo: true,
 }
 
-var updateTasks = &Bulk{Row: updateTaskRow + ` returning id`, Rows: updateTaskRows + ` returning t.id`}
+var updateTasks = &Bulk{Row: updateTaskRow, Rows: updateTaskRows + ` returning t.id`, Echo: true}
 
 // updateLaunches skips an update that would create a second active launch of an identity.
 var updateLaunches = &Bulk{
@@ -37,8 +38,7 @@ var updateLaunches = &Bulk{
 }
 
 var insertFirstEvents = &Bulk{
-	Row: insertEvent + `select $1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13
-		where (select write_id from tasks where id = $1) = $14`,
+	Row: insertEventIf(`(select write_id from tasks where id = $1) = $14`),
 	Rows: insertEvent + `select * from ` + eventArrays + ` as e (task_id)
 		where (select write_id from tasks where id = e.task_id) = $14`,
 }
