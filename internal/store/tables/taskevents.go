@@ -42,7 +42,7 @@ var insertEvents = &Bulk{
 // that would reject a stale writer. The lock skips rows that were packed after the statement began.
 var insertSuccessors = &Bulk{
 	Echo: true,
-	Row: insertEventIf(`(select max(seq) from task_events where task_id = $1) = $2 - 1`),
+	Row:  insertEventIf(`(select max(seq) from task_events where task_id = $1) = $2 - 1`),
 	Rows: insertEvent + `select * from ` + eventArrays + ` as e (` + eventColumns + `)
 		where e.seq - 1 = coalesce((select p.seq from only task_events p where p.task_id = e.task_id order by p.seq desc limit 1 for key share),
 			(select p.seq from packed_events p where p.task_id = e.task_id
