@@ -128,3 +128,17 @@ async def test_write_yields_only_if_the_handler_has_not(world):
         return str([*busy, await yields(call)])
 
     assert await (await user.call(agent.address, "")).text() == "[False, True, True, False]"
+
+
+async def test_unawaited_writes_keep_their_order(world):
+    agent, user = await world.agent(), await world.user()
+
+    @agent.serve
+    async def careless(call):
+        writes = [asyncio.create_task(call.write("a"))]
+        loop = asyncio.get_running_loop()
+        loop.call_soon(lambda: writes.append(asyncio.create_task(call.write("c"))))
+        await asyncio.create_task(call.write("b"))
+        await asyncio.gather(*writes)
+
+    assert await (await user.call(agent.address, "")).text() == "abc"

@@ -125,6 +125,8 @@ class Output:
         self._size = 0
         self._pass = -1
         """The loop's pass at the last write."""
+        self._yielding = 0
+        """The writers that wait for the next pass. A later one must not overtake them."""
         self._paused = False
         self._closed: AetherError | asyncio.CancelledError | None = None
         self._work = asyncio.Event()
@@ -186,8 +188,13 @@ class Output:
     async def wait_for_room(self) -> None:
         _fork.check()
         # A handler that never waits would otherwise starve the stream and miss its cancellation.
-        if self._pass == (current := self._connection.passes.current()) or self._closed:
-            await asyncio.sleep(0)
+        current = self._connection.passes.current()
+        if self._pass == current or self._yielding or self._closed:
+            self._yielding += 1
+            try:
+                await asyncio.sleep(0)
+            finally:
+                self._yielding -= 1
             current = self._connection.passes.current()
         self._pass = current
         while (self._full or self._paused) and not self._closed:
