@@ -156,7 +156,7 @@ soak: ## Stream 200 answers through `serve`, and check that disk, memory, gorout
 
 .PHONY: storage-costs
 storage-costs: ## Print and check the statements, rows, blocks and bytes that stored calls cost
-	@AETHER_TEST_INFRA=1 scripts/go.sh test -vet=off -ldflags=-w -count=1 -v -run 'TestCostOf' ./internal/store/tables
+	@AETHER_TEST_INFRA=1 AETHER_TEST_LONG=1 scripts/go.sh test -vet=off -ldflags=-w -count=1 -v -run 'TestCostOf' ./internal/store/tables
 
 .PHONY: deps
 deps: ## Install the test dependencies: C compiler, RabbitMQ, PostgreSQL, Redis, HAProxy, Python with gRPC, Chromium

@@ -128,6 +128,9 @@ func TestCostOfAnswers(t *testing.T) {
 				}
 				return err
 			})
+			if !e.postgres && disk[i] <= 3000 && !testtier.Long() {
+				return // SQLite meets the target at the usual size, and the larger one is slow
+			}
 		}
 		if fmt.Fprintf(t.Output(), "bytes on disk for each answer: %d of 1,000, and %d of 10,000\n", disk[0], disk[1]); disk[1] > 3000 {
 			t.Error("an answer takes more than 3 kB")
