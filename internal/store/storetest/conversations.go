@@ -15,6 +15,7 @@ import (
 
 var conversationTests = []test{
 	{"CreateCall", createCall},
+	{"CreateAssignedCall", createAssignedCall},
 	{"RaceOfCalls", raceOfCalls},
 	{"BlockedThreads", blockedThreads},
 	{"CallDefaults", callDefaults},
@@ -120,6 +121,53 @@ func createCall(t *testing.T, b *fixture) {
 	}
 	_, err = b.s.CreateCall(t.Context(), edit, onlyNew)
 	b.succeeds(err)
+}
+
+// PostgreSQL stores a call that has a worker without a transaction of several round trips.
+func createAssignedCall(t *testing.T, b *fixture) {
+	running := func(n int, id, conversation, key string) store.Task {
+		call := tripCall(n, id)
+		call.State, call.ContextID, call.IdempotencyKey = store.TaskRunning, conversation, key
+		return call
+	}
+	first := b.addCall(running(5, "m", "trip", "key"))
+	if last, _, err := b.s.LastTaskEvent(t.Context(), "m", ""); err != nil || last.Seq != 2 {
+		t.Errorf("the last event is %v, %v", last, err)
+	}
+	if late := b.addCall(running(1, "a", "trip", "")); !late.CreatedAt.After(first.CreatedAt) {
+		t.Errorf("the call of a gateway with a slow clock is created at %v", late.CreatedAt)
+	}
+	if retry := b.addCall(running(6, "retry", "other", "key")); retry.ID != "m" {
+		t.Errorf("a known key returns %s", retry.ID)
+	}
+	b.wantConversations("trip m")
+	for round := range rounds {
+		var ids [2]string
+		create := func(i int) func() {
+			return func() { ids[i] = b.addCall(running(10+round, fmt.Sprint(i, "-", round), "trip", fmt.Sprint(round))).ID }
+		}
+		if together(create(0), create(1)); ids[0] != ids[1] {
+			t.Fatalf("one key made the calls %v", ids)
+		}
+	}
+
+	gated := running(1000, "gated", "new", "")
+	b.succeeds(b.s.SetCallDefault(t.Context(), store.Pool{Workspace: gated.Workspace, Implementation: gated.Implementation}, gated.Target, store.GateQueue))
+	var seen store.Gate
+	_, err := b.s.CreateCall(t.Context(), store.NewCall{Task: gated}, func(v *store.ThreadView) ([]*store.TaskWrite, error) {
+		seen = v.Default
+		return onlyNew(v)
+	})
+	if err != nil || seen != store.GateQueue {
+		t.Errorf("the stored decision saw the default %q; error %v", seen, err)
+	}
+
+	blocked := tripCall(1001, "blocked")
+	blocked.Gate = store.GateQueue
+	b.addCall(blocked)
+	if ids, err := b.s.AwaitedTasks(t.Context(), []string{"gated", "m"}); err != nil || !slices.Equal(ids, []string{"m"}) {
+		t.Errorf("the calls that hold up their threads are %v, %v", ids, err)
+	}
 }
 
 func raceOfCalls(t *testing.T, b *fixture) {

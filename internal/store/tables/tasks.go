@@ -42,9 +42,11 @@ var markNotified = &Bulk{
 
 var awaitedTasks = &Bulk{
 	Row: `select awaited from task_waits where awaited = $1
-		union all select parent_id from tasks where parent_id = $1 and ` + isOpenChild + ` limit 1`,
+		union all select parent_id from tasks where parent_id = $1 and ` + isOpenChild + `
+		union all select id from tasks c where id = $1 and ` + holdsUpThread + ` limit 1`,
 	Rows: `select w.* from unnest($1::text[]) as t (id), lateral (select awaited from task_waits where awaited = t.id
-		union all select parent_id from tasks where parent_id = t.id and ` + isOpenChild + ` limit 1) as w`,
+		union all select parent_id from tasks where parent_id = t.id and ` + isOpenChild + `
+		union all select id from tasks c where id = t.id and ` + holdsUpThread + ` limit 1) as w`,
 }
 
 var beatTasks = &Bulk{

@@ -39,6 +39,10 @@ const (
 	// anyBlocked has an order, because PostgreSQL otherwise scans the table if it expects many matches.
 	anyBlocked = `select 1 from (select ` + threadColumns + ` from tasks where ` + isBlocked + ` and (` + threadColumns + `) >= ($1, $2, $3, $4, $5)
 		order by ` + threadColumns + ` limit 1) head where (` + threadColumns + `) = ($1, $2, $3, $4, $5)`
+	// holdsUpThread is anyBlocked as a condition for a call c without a gate.
+	holdsUpThread = `c.context_id <> '' and c.gate = '' and (select (` + threadColumns + `) = ` + threadOfC + ` from tasks
+		where ` + isBlocked + ` and (` + threadColumns + `) >= ` + threadOfC + ` order by ` + threadColumns + ` limit 1)`
+	threadOfC      = `(c.workspace, c.conversation_owner, c.context_id, c.implementation, c.target)`
 	blockedThreads = `select ` + threadColumns + ` from tasks where ` + isBlocked + ` and (` + threadColumns + `) > ($1, $2, $3, $4, $5)
 		order by ` + threadColumns + ` limit $6`
 
@@ -95,7 +99,12 @@ func (t *Tables) CreateCall(ctx context.Context, c store.NewCall, decide store.T
 		return nil, err
 	}
 	c.Title = append([]byte{}, c.Title...)
-	again := false
+	again := t.o.WritableWith && runsInParallel(&c)
+	if again {
+		if writes := t.createParallel(ctx, c, decide); writes != nil {
+			return writes, nil
+		}
+	}
 	err = t.transactThread(ctx, "create a call", func(w Writer) error {
 		call, view := c.Task, &store.ThreadView{}
 		var createdAt int64
