@@ -80,6 +80,8 @@ type Options struct {
 	TaskGrace, StartDeadline, TaskRetention time.Duration
 	// TaskMaxAge is how long a conversation can keep a finished call; 0 selects the default.
 	TaskMaxAge time.Duration
+	// ClaimWait is [task.Options.ClaimWait].
+	ClaimWait time.Duration
 	// MaxOpenTasks is [task.Options.MaxOpen].
 	MaxOpenTasks int
 	// MaxTreeDepth and MaxTreeCalls limit a tree of calls; 0 selects the default.

@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"errors"
 	"sync/atomic"
 	"time"
 
@@ -26,15 +27,10 @@ type unstored struct {
 	running *store.Task
 }
 
-// createAssigned stores a new task and gives it to its target. If tried is false, it has stored
-// nothing. That is so if t starts in a queue, has a grant or files, or may have to wait for its conversation, or if the
-// target is not connected to this gateway, has not adopted its earlier tasks yet, is full, or has a backlog.
-func (s *Service) createAssigned(ctx context.Context, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, tried bool, err error) {
-	w := s.workers.find(t.Target)
-	if w == nil || startsQueued(r, t) || t.Grant.GrantID != "" || filesOf(t) != "" || w.needsAdmission(t) || !s.workers.adopted(w) {
-		return stored, false, false, nil
-	}
-	x := s.workers.reserve(w, offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall(), New: true})
+// createAssigned stores a new task and gives it to a worker of this gateway. If tried is false, it has stored
+// nothing, because [workers.reserveNew] has found no slot.
+func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored store.Task, created, tried bool, err error) {
+	w, x := s.workers.reserveNew(t)
 	if x == nil {
 		return stored, false, false, nil
 	}
@@ -50,15 +46,18 @@ func (s *Service) createAssigned(ctx context.Context, r *aetherv1.CreateTaskRequ
 		created, delivered, err = s.storeAssigned(ctx, &stored, w, x)
 	}
 	s.workers.endBusy(w, x, delivered)
-	if !created && (err == nil || wireerr.From(err).Code == wireerr.QuotaExceeded) {
+	if !created && (err == nil || errors.Is(err, errNeedsAdmission) || wireerr.From(err).Code == wireerr.QuotaExceeded) {
 		s.workers.reservationUnused(w, x)
 	}
 	return stored, created, true, err
 }
 
-// startsQueued reports whether a new task other than a call cannot be stored as assigned to its target.
-// The followers of a parent get each transition of its children.
+// startsQueued reports whether a new task cannot be stored as assigned. The followers of a parent get each
+// transition of its children that are not calls.
 func startsQueued(r *aetherv1.CreateTaskRequest, t *store.Task) bool {
+	if t.Grant.GrantID != "" || filesOf(t) != "" || t.Gate != "" {
+		return true
+	}
 	return !t.IsCall() && (t.Mode != store.TaskTargeted || t.Launch != "" || t.ParentID != "" || r.GetTargetIdentity() != "")
 }
 

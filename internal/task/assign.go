@@ -168,6 +168,9 @@ func (s *Service) dispatch(t *store.Task) {
 		s.launchQueued.Store(true)
 		s.chores.add(chore{kind: choreLaunches})
 	case t.Mode == store.TaskPool:
+		if t.IsCall() {
+			s.routes.of(t.Queue().Pool).backlog.Store(true)
+		}
 		s.chores.add(chore{kind: chorePool, pool: store.Pool{Workspace: t.Workspace, Implementation: t.Implementation}, calls: t.IsCall()})
 	case t.Mode == store.TaskTargeted:
 		s.chores.add(chore{kind: choreTarget, id: t.Target, calls: t.IsCall()})

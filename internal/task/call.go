@@ -105,7 +105,7 @@ func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
 	w.lanes[laneCalls].lingering = int(r.GetLingering())
 	w.lanes[laneCalls].limit = int(r.GetConcurrency())
 	if w.lanes[laneCalls].limit > 0 {
-		w.backlog = true
+		w.backlog, w.poolBacklog = true, true
 		w.serveQueues(w.Principal.Workspace, laneCalls)
 	}
 	return nil

@@ -173,10 +173,10 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 		s.recordEnd(before, after)
 		s.emitCompletion(after)
 		s.open.drop(after.Workspace)
-		s.noteEnded(after.ID)
+		s.noteEnded(after)
 	}
 	if effects.Has(machine.WakeDependents) {
-		s.noteEnded(after.ID)
+		s.noteEnded(after)
 	}
 	if effects.Has(machine.LaunchFailed) {
 		s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", machine.LoggedReason(after))

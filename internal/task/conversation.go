@@ -123,9 +123,14 @@ func (s *Service) entry(ctx context.Context, reader *contents, calls []store.Tas
 	}
 	return &aetherv1.ConversationEntry{
 		Task: s.Info(t), Events: folded.Events, LastSeq: uint64(folded.LastSeq), Truncated: folded.Truncated,
-		Request: &aetherv1.StoredEvent{
-			Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: machine.SpecOf(t).MediaType, Data: content.Payload, AtMs: t.CreatedAt.UnixMilli(),
-			Files: file.Decode(filesOf(t), t.ID),
-		},
+		Request: requestOf(t, content.Payload),
 	}, nil
+}
+
+// requestOf returns the request of a call as an event.
+func requestOf(t *store.Task, payload []byte) *aetherv1.StoredEvent {
+	return &aetherv1.StoredEvent{
+		Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: machine.SpecOf(t).MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(),
+		Files: file.Decode(filesOf(t), t.ID),
+	}
 }

@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"errors"
 	"strings"
 	"sync/atomic"
 
@@ -61,8 +62,14 @@ type arrangement struct {
 	changes []*machine.Change // those of the last run of decide
 }
 
+// errNeedsAdmission rejects a new call that already has a worker, if another worker has given the pool a when_busy.
+var errNeedsAdmission = errors.New("task: the call must be admitted before its assignment")
+
 // decide is a [store.ThreadDecision].
 func (a *arrangement) decide(view *store.ThreadView) (writes []*store.TaskWrite, err error) {
+	if t := view.New; t != nil && t.Mode == store.TaskPool && t.State != store.TaskQueued && view.Default != "" {
+		return nil, errNeedsAdmission
+	}
 	if a.changes, err = a.s.machine.Arrange(view, a.s.o.Now()); err != nil {
 		return nil, err
 	}
@@ -92,9 +99,15 @@ func (x chore) thread() store.Thread {
 	return store.Thread{ConversationKey: store.ConversationKey{Workspace: p[0], Owner: p[1], ContextID: p[2]}, Implementation: p[3], Target: p[4]}
 }
 
+// endedWithoutGate reports whether a call of a conversation ran in parallel and has ended. Its thread rarely has
+// a blocked call, so the lookup of its dependents checks that.
+func endedWithoutGate(t *store.Task) bool {
+	return t.InConversation() && t.Gate == "" && t.State.Over()
+}
+
 // noteConversation follows the change of a call that has a context id.
 func (s *Service) noteConversation(before, after *store.Task, effects machine.Effects) {
-	if effects.Has(machine.ArrangeThread) {
+	if effects.Has(machine.ArrangeThread) && !endedWithoutGate(after) {
 		s.chores.add(threadChore(choreArrange, after))
 	}
 	if before.Phase() == store.PhaseAsking && after.State == store.TaskQueued {

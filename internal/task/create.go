@@ -79,6 +79,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if t.IsCall() {
 		s.events.Expect(c.Session, t.ID)
 	}
+	firstID := t.ID
 	stored, created, tried, storeErr := s.createAtTarget(ctx, c, r, t)
 	if !tried {
 		stored, created, storeErr = s.Create(ctx, *t)
@@ -99,7 +100,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 			return err
 		}
 	}
-	if created {
+	if created || stored.ID == firstID { // the response to a delegation may be lost
 		s.recordStart(c, &stored, to)
 	}
 	if created && !tried && !stored.Blocked() {

@@ -1,8 +1,10 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -10,7 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
-// The gateway of a call's target can store the call with its assignment and its claim (ahead.go), so the
+// The gateway of a call's worker can store the call with its assignment and its claim (ahead.go), so the
 // caller's gateway delegates the creation to it. If the outcome is unknown, the caller's gateway stores
 // the call itself under another id. The idempotency key then admits only one, as for a client's retry.
 
@@ -25,32 +27,45 @@ type delegated struct {
 	Stored *store.Task `json:"stored,omitempty"`
 }
 
-// createAtTarget is [Service.createAssigned] on the gateway of the call's target.
+// createAtTarget is [Service.createAssigned] on the gateway of the task's worker. If tried is false, it may have
+// changed the id of t.
 func (s *Service) createAtTarget(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, tried bool, err error) {
-	switch remote, err := s.delegate(ctx, c, t); {
-	case err != nil:
-		return stored, false, true, err
-	case remote != nil:
-		return *remote, true, true, nil
+	if startsQueued(r, t) {
+		return stored, false, false, nil
 	}
-	return s.createAssigned(ctx, r, t)
+	gateway, done := s.gatewayFor(ctx, t)
+	defer done()
+	switch {
+	case gateway == s.o.Presence.Self().ID:
+		if stored, created, tried, err = s.createAssigned(ctx, t); !errors.Is(err, errNeedsAdmission) {
+			return stored, created, tried, err
+		}
+		err = s.changeID(c, t) // the worker may have an assignment with the old one
+	case gateway != "" && carriable(t) && t.IdempotencyKey != "" && t.Launch == "":
+		var remote *store.Task
+		if remote, err = s.delegate(ctx, c, t, gateway); remote != nil {
+			return *remote, true, true, nil
+		}
+	}
+	return store.Task{}, false, err != nil, err
 }
 
-// delegate returns a new call that its target's gateway has stored. Otherwise it returns nil, and may
+// gatewayFor is [Service.placeInPool] for any new task.
+func (s *Service) gatewayFor(ctx context.Context, t *store.Task) (gateway string, done func()) {
+	if t.Mode == store.TaskPool {
+		return s.placeInPool(ctx, t.Queue().Pool)
+	}
+	entry, _ := s.o.Presence.Lookup(t.Target)
+	return cmp.Or(entry.Instance, s.o.Presence.Self().ID), func() {}
+}
+
+// delegate returns a new call that another gateway has stored. Otherwise it returns nil, and may
 // have changed the id of t.
-func (s *Service) delegate(ctx context.Context, c *Caller, t *store.Task) (*store.Task, error) {
-	// A tree, a grant and a file refer to the id.
-	if !carriable(t) || t.IdempotencyKey == "" || t.Link != "" || t.Launch != "" || t.Grant.GrantID != "" || filesOf(t) != "" {
-		return nil, nil
-	}
-	entry, ok := s.o.Presence.Lookup(t.Target)
-	if !ok || entry.Instance == s.o.Presence.Self().ID {
-		return nil, nil
-	}
+func (s *Service) delegate(ctx context.Context, c *Caller, t *store.Task, gateway string) (*store.Task, error) {
 	defer yield(ctx)()
 	ctx, cancel := context.WithTimeout(ctx, delegateTimeout)
 	defer cancel()
-	response, err := s.o.Peers.Call(ctx, entry.Instance, kindCreate, encode(newAssignRequest(offerOf(t), t.Target)))
+	response, err := s.o.Peers.Call(ctx, gateway, kindCreate, encode(assignRequest{Row: t, Build: version.String()}))
 	var r delegated
 	if err != nil || json.Unmarshal(response, &r) != nil || r.Tried && r.Stored == nil {
 		return nil, s.changeID(c, t)
@@ -83,7 +98,7 @@ func (s *Service) handleCreate(ctx context.Context, request []byte) []byte {
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	stored, created, tried, err := s.createAssigned(ctx, nil, q.Row) // only other tasks need the request
+	stored, created, tried, err := s.createAssigned(ctx, q.Row)
 	if err != nil || !created {
 		return encode(delegated{Tried: tried})
 	}

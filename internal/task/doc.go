@@ -10,11 +10,11 @@
 // A call is a task whose output is stored as events (package taskevent). Each assignment of it is a
 // turn. A call reaches its worker as follows:
 //   - [Service.CreateFor] validates the request and checks that the caller may send to the target.
-//   - If the target is connected and has room, its gateway stores the call as already assigned
+//   - If the target or a worker of the pool has room, its gateway stores the call as already assigned
 //     (ahead.go, delegate.go). The service stores any other call as queued. It also queues a call that
 //     has a grant, or that would overtake the queued calls of its target.
 //   - The service offers a queued call to its target, or to the least loaded worker of its pool
-//     (offer.go). A worker on another gateway gets the offer by RPC. If there is no worker and the
+//     (candidate.go, route.go). A worker on another gateway gets the offer by RPC. If there is no worker and the
 //     implementation is registered, the [Launcher] creates a launch.
 //   - The worker's gateway reserves one of the worker's slots (slots.go), stores the assignment and
 //     sends it (assign.go). If the worker is full, the call stays queued until a slot is free.

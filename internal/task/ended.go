@@ -4,6 +4,8 @@ import (
 	"context"
 	"sync"
 	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
 )
 
 const (
@@ -16,15 +18,16 @@ const (
 // ended holds the ended tasks whose dependents are not looked up yet. Few tasks have
 // dependents, so one statement covers many.
 type ended struct {
-	mu  sync.Mutex
-	ids []string // at most maxChores; further ones are dropped and left to the recheck of the waiting task
+	mu      sync.Mutex
+	ids     []string         // at most maxChores; further ones are dropped and left to the recheck of the waiting task
+	threads map[string]chore // for those of ids that [endedWithoutGate]
 
 	unpacked unpacked
 }
 
 // noteEnded wakes the dependents of a task, cancels its children and packs its output soon. It does not block.
-func (s *Service) noteEnded(id string) {
-	e := &s.ended
+func (s *Service) noteEnded(t *store.Task) {
+	e, id := &s.ended, t.ID
 	e.unpacked.add(id)
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -33,6 +36,12 @@ func (s *Service) noteEnded(id string) {
 		return
 	}
 	e.ids = append(e.ids, id)
+	if endedWithoutGate(t) {
+		if e.threads == nil {
+			e.threads = map[string]chore{}
+		}
+		e.threads[id] = threadChore(choreArrange, t)
+	}
 	s.chores.add(chore{kind: choreEnded})
 }
 
@@ -42,6 +51,13 @@ func (s *Service) findAwaited(ctx context.Context) {
 	n := min(len(e.ids), maxEnded)
 	ids := e.ids[:n:n]
 	e.ids = e.ids[n:]
+	threads := map[string]chore{}
+	for _, id := range ids {
+		if arrange, ok := e.threads[id]; ok {
+			threads[id] = arrange
+			delete(e.threads, id)
+		}
+	}
 	if len(e.ids) > 0 {
 		s.chores.add(chore{kind: choreEnded})
 	}
@@ -50,6 +66,9 @@ func (s *Service) findAwaited(ctx context.Context) {
 	s.logFailure("reading the dependents of ended tasks failed", err)
 	for _, id := range awaited {
 		s.chores.add(chore{kind: choreWake, id: id})
+		if arrange, ok := threads[id]; ok {
+			s.chores.add(arrange)
+		}
 	}
 	if n > 1 && n < maxEnded {
 		select {

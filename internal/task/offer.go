@@ -3,8 +3,6 @@ package task
 import (
 	"context"
 	"encoding/json"
-	"slices"
-	"strings"
 
 	"github.com/aether-gateway/gateway/internal/base/version"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -42,28 +40,6 @@ func offerOf(t *store.Task) offer {
 	return offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall(), Resumable: t.Replay.Required, row: t}
 }
 
-// candidate is a gateway's best worker for a pool task. Identity is empty if the gateway has
-// workers of the pool, but none with room.
-type candidate struct {
-	Identity string `json:"identity"`
-	Rank     int    `json:"rank"`
-	// Room is the number of tasks that all fitting workers of the gateway can take.
-	Room int `json:"room,omitempty"`
-	// NoFiles reports that the worker cannot fetch files.
-	NoFiles bool `json:"no_files,omitempty"`
-	gateway string
-}
-
-// candidateRequest describes a task that needs a worker. Missed are the identities that have rejected it.
-type candidateRequest struct {
-	Pool      store.Pool `json:"pool"`
-	Missed    []string   `json:"missed,omitempty"`
-	Calls     bool       `json:"calls,omitempty"`
-	Resumable bool       `json:"resumable,omitempty"`
-	// Files narrows the pool to the workers that serve calls, can fetch files and have not rejected the task.
-	Files bool `json:"files,omitempty"`
-}
-
 type assignRequest struct {
 	offer
 	Identity string `json:"identity"`
@@ -73,16 +49,19 @@ type assignRequest struct {
 	Build string      `json:"build,omitempty"`
 }
 
-// maxCarriedRow bounds the payload and the spec of [assignRequest.Row], in bytes.
-const maxCarriedRow = 4 << 10
+// The bounds of [assignRequest.Row], in bytes. Its JSON must fit into a notice.
+const (
+	maxCarriedPayload = 32 << 10
+	maxCarriedSpec    = 4 << 10
+)
 
 func carriable(t *store.Task) bool {
-	return t.IsCall() && !t.IsChild() && t.Rev <= 1 && len(t.Payload)+len(t.Spec) <= maxCarriedRow
+	return t.IsCall() && t.Rev <= 1 && len(t.Payload) <= maxCarriedPayload && len(t.Spec) <= maxCarriedSpec
 }
 
 func newAssignRequest(o offer, identity string) assignRequest {
 	q := assignRequest{offer: o, Identity: identity}
-	if t := o.row; t != nil && carriable(t) {
+	if t := o.row; t != nil && carriable(t) && !t.IsChild() { // a child's revision does not cover its parent
 		q.Row, q.Build = t, version.String()
 	}
 	return q
@@ -94,19 +73,6 @@ func encode(v any) []byte {
 		panic("task: a request cannot be encoded: " + err.Error())
 	}
 	return b
-}
-
-// handleCandidate returns this gateway's candidate. The response is empty if the pool has no
-// worker here.
-func (s *Service) handleCandidate(_ context.Context, request []byte) []byte {
-	var q candidateRequest
-	if json.Unmarshal(request, &q) != nil {
-		return nil
-	}
-	if best, present := s.workers.bestOfPool(q); present {
-		return encode(best)
-	}
-	return nil
 }
 
 // handleAssign assigns a task to a local worker for another gateway.
@@ -136,38 +102,6 @@ func (s *Service) handleRecall(ctx context.Context, request []byte) []byte {
 	}
 	s.adopt(ctx, q.ID, w)
 	return []byte("ok")
-}
-
-// candidates returns each gateway's candidate, best first. absent reports that the pool certainly has
-// no worker.
-func (s *Service) candidates(ctx context.Context, q candidateRequest) (all []candidate, absent bool) {
-	self := s.o.Presence.Self().ID
-	best, present := s.workers.bestOfPool(q)
-	if best.Identity != "" {
-		best.gateway = self
-		if all = append(all, best); best.Rank == 0 { // no other gateway can have a better one
-			return all, false
-		}
-	}
-	list, certain := s.o.Presence.Instances()
-	if len(list) > 1 {
-		responses, _ := s.o.Peers.CallAll(ctx, kindCandidate, encode(q))
-		for _, a := range responses {
-			var c candidate
-			present = present || a.Err != nil || len(a.Payload) > 0
-			if a.Err == nil && a.From.ID != self && len(a.Payload) > 0 && json.Unmarshal(a.Payload, &c) == nil && c.Identity != "" {
-				c.gateway = a.From.ID
-				all = append(all, c)
-			}
-		}
-	}
-	slices.SortFunc(all, func(a, b candidate) int {
-		if a.Rank != b.Rank {
-			return a.Rank - b.Rank
-		}
-		return strings.Compare(a.Identity, b.Identity)
-	})
-	return all, certain && !present
 }
 
 // assignTo assigns a task to a worker on any gateway.

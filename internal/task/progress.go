@@ -61,7 +61,7 @@ func (s *Service) Reported(p *aetherv1.ProgressReport, workspace string) {
 	}
 }
 
-// publishReports sends the buffered reports to local subscribers and other gateways.
+// publishReports sends the buffered reports to the followers on all gateways.
 func (s *Service) publishReports() {
 	s.reports.mu.Lock()
 	by := s.reports.by
@@ -70,12 +70,11 @@ func (s *Service) publishReports() {
 	if len(by) == 0 {
 		return
 	}
-	list, certain := s.o.Presence.Instances()
-	alone := certain && len(list) < 2
+	gateways := s.events.Following()
 	for _, r := range by {
 		s.sendReport(&r)
-		if !alone {
-			_ = s.o.Presence.Send("", kindReported, encode(r)) // the next report replaces a lost one
+		for _, gateway := range gateways {
+			_ = s.o.Presence.Send(gateway, kindReported, encode(r)) // the next report replaces a lost one
 		}
 	}
 }

@@ -45,6 +45,10 @@ func (s *Service) servePool(ctx context.Context, pool store.Pool, calls bool) {
 		tasks, more, err := s.readQueue(ctx, q, calls)
 		s.logFailure("reading a pool's queue failed", err)
 		assigned, full := s.assignToPool(ctx, tasks, all, &q)
+		if calls && err == nil && !more && !full {
+			s.routes.of(pool).backlog.Store(false)
+			s.workers.endPoolBacklog(pool)
+		}
 		if assigned > 0 && more && !full {
 			s.chores.add(chore{kind: chorePool, pool: pool, calls: calls})
 		}

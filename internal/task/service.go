@@ -160,6 +160,7 @@ type Service struct {
 	finishes    batch.Queue[*store.TaskWrite] // the updates with output
 	ended       ended
 	workers     workers
+	routes      routes
 	chores      chores
 	heartbeats  heartbeats
 	reports     reports
@@ -191,12 +192,13 @@ func New(o Options) *Service {
 	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
 	s.finishes.Flush, s.finishes.Gather = s.flushSaves, gatherSaves
 	s.workers.init()
+	s.routes.init()
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
 		OnRemote: s.workers.observeRemote, OnReader: s.workers.readerJoined,
 	})
 	s.chores.init(s)
-	s.o.Peers.Handle(kindCandidate, s.handleCandidate)
+	s.o.Peers.HandleFrequent(kindCandidate, s.handleCandidate)
 	s.o.Peers.HandleFrequent(kindCreate, s.handleCreate)
 	s.o.Peers.Handle(kindAssign, s.handleAssign)
 	s.o.Peers.Handle(kindRecall, s.handleRecall)
@@ -208,6 +210,7 @@ func New(o Options) *Service {
 	s.o.Peers.Handle(kindExited, s.handleExited)
 	s.o.Peers.Handle(kindFollow, s.handleFollow)
 	s.stops = []func(){
+		s.o.Presence.Listen(kindHosting, s.routes.onHosting),
 		s.o.Presence.Listen(kindReported, s.onReportNotice),
 		s.o.Presence.Listen(kindLaunchQueued, func(presence.Notice) { s.chores.add(chore{kind: choreLaunches}) }),
 	}

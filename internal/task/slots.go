@@ -18,6 +18,38 @@ func (ws *workers) reserve(w *Worker, o offer) *slot {
 	return w.reserve(o)
 }
 
+// reserveNew takes a slot for a task that is not stored yet, in its target or in the best worker of its pool. The
+// slot is nil if that worker has not adopted its earlier tasks, is full, or has a backlog of calls. It is also
+// nil if the task may have to wait for its conversation.
+func (ws *workers) reserveNew(t *store.Task) (*Worker, *slot) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	w := ws.byIdentity[t.Target]
+	if t.Mode == store.TaskPool {
+		best, _ := ws.bestOfPoolLocked(candidateRequest{Pool: t.Queue().Pool, Calls: true})
+		w = best.worker
+	}
+	switch {
+	case w == nil, !w.adopted, t.IsCall() && w.backlog, w.needsAdmission(t):
+		return nil, nil
+	case t.Mode == store.TaskPool && w.poolBacklog:
+		w.s.chores.add(chore{kind: chorePool, pool: t.Queue().Pool, calls: true}) // another gateway may have emptied the queue
+		return nil, nil
+	}
+	return w, w.reserve(offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall()})
+}
+
+// endPoolBacklog records that a pool has no queued call that its workers could take.
+func (ws *workers) endPoolBacklog(pool store.Pool) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	for w := range ws.pools[pool.Implementation] {
+		if w.Principal.Workspace == pool.Workspace && (!w.lanes[laneCalls].declined || w.room(store.TaskPool, laneCalls) > 0) {
+			w.poolBacklog = false
+		}
+	}
+}
+
 // reserveCalls reserves slots for the first calls in the queue of a worker's identity. all reports
 // that the queue has no other calls, which ends the backlog if the worker has room for each.
 func (ws *workers) reserveCalls(w *Worker, calls []store.Task, all bool) []reservation {

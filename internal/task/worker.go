@@ -67,6 +67,7 @@ type Worker struct {
 	taken            uint64 // counts the slots that it has had
 	adopted          bool   // slots include the tasks of the identity's earlier sessions
 	backlog          bool   // calls to its identity may be queued, and a new one must not overtake them
+	poolBacklog      bool   // the same for calls to its pool
 	left             bool
 	deliveryFailedAt time.Time // when a delivery last failed
 }
@@ -167,6 +168,7 @@ func (s *Service) Join(w *Worker) {
 		s.workers.orchestrators = append(s.workers.orchestrators, w)
 		s.chores.add(chore{kind: choreLaunches})
 	}
+	first := w.Implementation != "" && !s.workers.hasSibling(w)
 	if w.Implementation != "" {
 		pool := s.workers.pools[w.Implementation]
 		if pool == nil {
@@ -177,7 +179,23 @@ func (s *Service) Join(w *Worker) {
 	}
 	s.workers.toAdopt = append(s.workers.toAdopt, w)
 	s.workers.mu.Unlock()
+	if first {
+		s.announceHosting(w)
+	}
 	s.chores.add(chore{kind: choreAdopt})
+}
+
+// hasSibling reports whether a local worker is in every pool of w. The caller holds ws.mu.
+func (ws *workers) hasSibling(w *Worker) bool {
+	if w.Principal.Kind == acl.Service { // it can cover several workspaces
+		return false
+	}
+	for other := range ws.pools[w.Implementation] {
+		if acl.CoversWorkspace(&other.Principal, w.Principal.Workspace) {
+			return true
+		}
+	}
+	return false
 }
 
 // Leave stops the assignment of tasks to the worker. It does not block.
@@ -211,37 +229,17 @@ func (ws *workers) find(identity string) *Worker {
 	return ws.byIdentity[identity]
 }
 
-// bestOfPool returns the local worker that meets a request, has room and has the lowest rank. Its
-// Identity is empty if there is none. present reports whether the pool has any local worker.
-func (ws *workers) bestOfPool(q candidateRequest) (best candidate, present bool) {
-	ws.mu.Lock()
-	defer ws.mu.Unlock()
-	for w := range ws.pools[q.Pool.Implementation] {
-		if !acl.CoversWorkspace(&w.Principal, q.Pool.Workspace) {
-			continue
-		}
-		if q.Files && (!w.Files || !w.servesCalls() || slices.Contains(q.Missed, w.Identity)) {
-			continue
-		}
-		if present = true; !w.fits(q.Resumable) || w.declines(store.TaskPool, laneOf(q.Calls)) || slices.Contains(q.Missed, w.Identity) {
-			continue
-		}
-		best.Room += w.room(store.TaskPool, laneOf(q.Calls))
-		if r := w.rank(q.Calls); best.Identity == "" || r < best.Rank || r == best.Rank && w.Identity < best.Identity {
-			best.Identity, best.Rank, best.NoFiles = w.Identity, r, !w.Files
-		}
-	}
-	return best, present
-}
-
 // fits reports whether the worker's handler can run a call, which may need a resumable one.
 func (w *Worker) fits(needsResumable bool) bool { return !needsResumable || w.resumable.Load() }
+
+// rankPerTask exceeds the difference between the ranks of two workers with equal load.
+const rankPerTask = 4
 
 // rank orders the workers of a pool by load. At equal load a non-unique task comes first,
 // because it exists only to take pool work. The caller holds workers.mu.
 func (w *Worker) rank(calls bool) int {
 	c := &w.lanes[laneOf(calls)]
-	rank := (c.used + c.lingering) * 4
+	rank := (c.used + c.lingering) * rankPerTask
 	switch w.Principal.Kind {
 	case acl.Task:
 	case acl.Service:
@@ -276,6 +274,7 @@ func (w *Worker) declines(mode store.TaskMode, l lane) bool {
 	}
 	w.lanes[l].declined = true
 	w.backlog = w.backlog || l == laneCalls && mode == store.TaskTargeted
+	w.poolBacklog = w.poolBacklog || l == laneCalls && mode == store.TaskPool
 	return true
 }
 

@@ -155,7 +155,7 @@ func (x *agentRequest) start(ctx context.Context, r *a2a.SendMessageRequest, in 
 	if err != nil {
 		return nil, x.failed(err)
 	}
-	call, err := x.caller.Outline(ctx, id)
+	call, err := x.caller.NewOutline(ctx, id)
 	if err != nil {
 		return nil, x.taskFailed(a2a.TaskID(id), err)
 	}

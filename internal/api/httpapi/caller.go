@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/google/uuid"
@@ -18,6 +19,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -41,6 +43,8 @@ type Caller struct {
 	generation uint32
 	accounts   []*limits.Account // one for each operation
 	charge     *charge
+	card       atomic.Pointer[card.Entry] // see knownCard
+	started    atomic.Pointer[started]
 
 	ended chan struct{} // closed when the response has to end
 	why   *wireerr.Error

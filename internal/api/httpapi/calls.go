@@ -55,7 +55,7 @@ func asError(err *wireerr.Error) error {
 
 // Start makes a call and returns its id. The target must have a card.
 func (c *Caller) Start(ctx context.Context, r Request) (id string, err error) {
-	e, err := c.Card(ctx, r.To)
+	e, err := c.knownCard(ctx, r.To)
 	if err != nil {
 		return "", err
 	}
@@ -83,6 +83,7 @@ func (c *Caller) Start(ctx context.Context, r Request) (id string, err error) {
 		create.Payload, create.Call = content.GetData(), &aetherv1.CallRequest{MediaType: content.GetMediaType(), Files: content.GetFiles()}
 		created, rejected := c.s.Tasks.CreateFor(ctx, c.task, create)
 		id = created.GetTaskId()
+		c.noteStarted(id, create)
 		return asError(rejected)
 	})
 	return id, err

@@ -5,6 +5,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -34,7 +35,16 @@ func (c *Caller) Card(ctx context.Context, a address.Address) (card.Entry, error
 	if err != nil {
 		return e, err
 	}
+	c.card.Store(&card.Entry{Address: a, Card: &aetherv1.AgentCard{Protocol: e.Card.GetProtocol(), MaxAttempts: e.Card.GetMaxAttempts()}})
 	return e, asError(c.charge.hold(int64(proto.Size(e.Card))))
+}
+
+// knownCard returns the protocol and the attempts of a card. It needs no read after [Caller.Card].
+func (c *Caller) knownCard(ctx context.Context, a address.Address) (card.Entry, error) {
+	if e := c.card.Load(); e != nil && e.Address == a {
+		return *e, nil
+	}
+	return c.Card(ctx, a)
 }
 
 // Cards returns the cards of the route's workspace whose targets the caller may send to, without

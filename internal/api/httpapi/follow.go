@@ -170,7 +170,7 @@ func (c *Caller) subscribe(ctx context.Context, r *aetherv1.SubscribeTaskEvents,
 
 // Wait is [Caller.Read] after the call has settled or the limit has passed. 0 means no limit.
 func (c *Caller) Wait(ctx context.Context, id string, limit time.Duration) (*Call, error) {
-	waiting := ctx
+	waiting, read := ctx, c.keepAnswer(id)
 	if limit > 0 {
 		var cancel context.CancelFunc
 		waiting, cancel = context.WithTimeout(ctx, limit)
@@ -181,5 +181,5 @@ func (c *Caller) Wait(ctx context.Context, id string, limit time.Duration) (*Cal
 			return nil, err
 		}
 	}
-	return c.Read(ctx, id)
+	return read(ctx, id)
 }

@@ -18,6 +18,7 @@ type expected struct {
 	taskSeq int64       // the last seq at that revision
 	events  []store.TaskEvent
 	pieces  pieceQueue
+	kept    bool // it outlasts the subscription
 }
 
 // Expect collects the events of a call that a session is about to create,
@@ -54,28 +55,58 @@ func (h *hub) collect(t *store.Task, events []store.TaskEvent) {
 	}
 }
 
+// Expected returns a recent revision of a call that the session has just created, or nil. It is read-only.
+func (s *Service) Expected(session, id string) *store.Task {
+	h := &s.hub
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if e := h.expected[id]; e != nil && e.session == session {
+		return e.task
+	}
+	return nil
+}
+
+// Keep continues to collect the events of an expected call after its subscription. take ends that. It returns
+// the call as [Service.Expected] does, with its events from the first one.
+func (s *Service) Keep(session, id string) (take func() (*store.Task, []store.TaskEvent)) {
+	h := &s.hub
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if e := h.expected[id]; e != nil && e.session == session {
+		e.kept = true
+	}
+	return func() (*store.Task, []store.TaskEvent) {
+		h.mu.Lock()
+		defer h.mu.Unlock()
+		e := h.expected[id]
+		if e == nil || e.session != session {
+			return nil, nil
+		}
+		delete(h.expected, id)
+		return e.task, e.events
+	}
+}
+
 // SubscribeExpected is [Service.Subscribe] for the first subscription to a call that
 // the session has just created. It returns the task and its last seq, or nil if the
 // caller must read them and use Subscribe.
 func (s *Service) SubscribeExpected(session string, r *aetherv1.SubscribeTaskEvents, sink Sink, allowed func(*store.Task) bool) (*store.Task, int64) {
 	h, id := &s.hub, r.GetTaskId()
-	var t *store.Task
-	h.mu.Lock()
-	e := h.expected[id]
-	if e != nil && e.session == session {
-		t = e.task
-	}
-	h.mu.Unlock()
+	t := s.Expected(session, id)
 	if t == nil || startOf(r) > 0 || r.GetUntil() == aetherv1.SubscribeTaskEvents_UNTIL_STORED || !allowed(t) {
 		return nil, 0
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	if h.expected[id] != e {
+	e := h.expected[id]
+	if e == nil {
 		return nil, 0
 	}
-	delete(h.expected, id)
+	if !e.kept {
+		delete(h.expected, id)
+	}
 	x := &subscription{session: session, request: r, sink: sink, allowed: allowed, fresh: slices.Clip(e.events), pieces: e.pieces}
+	e.pieces = pieceQueue{}
 	if h.add(x) != nil {
 		return nil, 0
 	}

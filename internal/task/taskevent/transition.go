@@ -71,9 +71,9 @@ func (s *Service) Publish(before *store.Task, w *store.TaskWrite) {
 	}
 	var further []string
 	switch {
-	case !t.IsCall(), t.Launch != "", before != nil && before.Launch != "":
+	case t.Mode == store.TaskStart, t.Launch != "", before != nil && before.Launch != "":
 		further = []string{""}
-	case before != nil && before.AssignedTo != "":
+	case before != nil && (before.AssignedTo != "" || before.Holder != ""):
 		further = []string{before.HolderGateway} // all gateways, if the worker's is unknown
 	}
 	s.publish(&update{ID: t.ID, Transition: c, Stored: c.storesEvent(), Events: w.Events}, &t, further...)

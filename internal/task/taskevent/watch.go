@@ -149,6 +149,20 @@ func (s *Service) AddFollowing(gateway string) {
 	ws.following[gateway] = ws.now + watchPolls
 }
 
+// Following returns the other gateways that may have followers, of which "" means all.
+func (s *Service) Following() []string {
+	switch out := s.newOutbox(); {
+	case out == nil:
+		return nil
+	case !out.informed:
+		return []string{""}
+	}
+	ws := &s.watchers
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	return slices.DeleteFunc(slices.Collect(maps.Keys(ws.following)), func(gateway string) bool { return gateway == s.self })
+}
+
 // PrepareFollow precedes [Service.Follow]. Unless the other gateways already send all transitions here,
 // it calls ask, which makes them call [Service.AddFollowing].
 func (s *Service) PrepareFollow(ask func()) {

@@ -37,6 +37,8 @@ type Cluster struct {
 	// PayloadsDown fails only the reads of payloads. RevisionsLost lists the holds with revision 1, as
 	// after a restore.
 	PayloadsDown, RevisionsLost atomic.Bool
+	// Notices counts the notices that nodes have received, including those of RPCs.
+	Notices atomic.Int64
 	// Configure changes the options of the nodes that start afterwards. It may be nil.
 	Configure func(*task.Options)
 
@@ -176,6 +178,7 @@ func (n *Node) Send(to, kind string, payload []byte) error {
 	defer n.c.mu.Unlock()
 	for id, other := range n.c.nodes {
 		if id == to || to == "" && other != n {
+			n.c.Notices.Add(1)
 			other.inbox.Put(presence.Notice{From: n.id, Kind: kind, Payload: bytes.Clone(payload)})
 		}
 	}

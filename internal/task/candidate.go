@@ -1,0 +1,187 @@
+package task
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"sync"
+
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// candidate is a gateway's best worker for a pool task. Identity is empty if the gateway has
+// workers of the pool, but none with room.
+type candidate struct {
+	Identity string `json:"identity"`
+	Rank     int    `json:"rank"`
+	// Room is the number of tasks that the gateway's fitting workers can take, and Workers counts those with room.
+	Room    int `json:"room,omitempty"`
+	Workers int `json:"workers,omitempty"`
+	// NoFiles reports that the worker cannot fetch files.
+	NoFiles bool `json:"no_files,omitempty"`
+	gateway string
+	worker  *Worker // nil on other gateways
+}
+
+// candidateRequest describes a task that needs a worker. Missed are the identities that have rejected it.
+type candidateRequest struct {
+	Pool      store.Pool `json:"pool"`
+	Missed    []string   `json:"missed,omitempty"`
+	Calls     bool       `json:"calls,omitempty"`
+	Resumable bool       `json:"resumable,omitempty"`
+	// Files narrows the pool to the workers that serve calls, can fetch files and have not rejected the task.
+	Files bool `json:"files,omitempty"`
+}
+
+// bestOfPool returns the local worker that meets a request, has room and has the lowest rank. Its
+// Identity is empty if there is none. present reports whether the pool has any local worker.
+func (ws *workers) bestOfPool(q candidateRequest) (best candidate, present bool) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	return ws.bestOfPoolLocked(q)
+}
+
+func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present bool) {
+	for w := range ws.pools[q.Pool.Implementation] {
+		if !acl.CoversWorkspace(&w.Principal, q.Pool.Workspace) {
+			continue
+		}
+		if q.Files && (!w.Files || !w.servesCalls() || slices.Contains(q.Missed, w.Identity)) {
+			continue
+		}
+		if present = true; !w.fits(q.Resumable) || w.declines(store.TaskPool, laneOf(q.Calls)) || slices.Contains(q.Missed, w.Identity) {
+			continue
+		}
+		best.Room += w.room(store.TaskPool, laneOf(q.Calls))
+		best.Workers++
+		if r := w.rank(q.Calls); best.Identity == "" || r < best.Rank || r == best.Rank && w.Identity < best.Identity {
+			best.Identity, best.Rank, best.NoFiles, best.worker = w.Identity, r, !w.Files, w
+		}
+	}
+	return best, present
+}
+
+// handleCandidate returns this gateway's candidate. The response is empty if the pool has no
+// worker here.
+func (s *Service) handleCandidate(_ context.Context, request []byte) []byte {
+	var q candidateRequest
+	if json.Unmarshal(request, &q) != nil {
+		return nil
+	}
+	if best, present := s.workers.bestOfPool(q); present {
+		return encode(best)
+	}
+	return nil
+}
+
+// announceHosting notifies the other gateways of the first local worker of a pool.
+func (s *Service) announceHosting(w *Worker) {
+	pool := store.Pool{Workspace: w.Principal.Workspace, Implementation: w.Implementation}
+	if w.Principal.Kind == acl.Service {
+		pool.Workspace = ""
+	}
+	_ = s.o.Presence.Send("", kindHosting, encode(pool)) // vacancyTTL replaces a lost notice
+}
+
+// otherGateways returns the sorted ids of the live gateways, without this one.
+func (s *Service) otherGateways() (ids []string, certain bool) {
+	list, certain := s.o.Presence.Instances()
+	for _, g := range list {
+		if g.ID != s.o.Presence.Self().ID {
+			ids = append(ids, g.ID)
+		}
+	}
+	slices.Sort(ids)
+	return ids, certain
+}
+
+// survey collects the candidates of one search.
+type survey struct {
+	search
+	request candidateRequest
+	route   *route
+	found   []candidate // best first
+	present bool        // the pool has a worker, or may have one
+}
+
+// beginSurvey plans a search, and adds this gateway's candidate.
+func (s *Service) beginSurvey(q candidateRequest) *survey {
+	best, present := s.workers.bestOfPool(q)
+	others, certain := s.otherGateways()
+	v := &survey{request: q, route: s.routes.of(q.Pool), present: present || !certain}
+	if best.Identity != "" {
+		best.gateway = s.o.Presence.Self().ID
+		if v.found = append(v.found, best); best.Rank == 0 { // no other gateway can have a better one
+			return v
+		}
+	}
+	limit := len(others)
+	if q.Calls {
+		limit = maxCompared
+	}
+	v.search = v.route.plan(others, limit)
+	return v
+}
+
+// ask adds the candidates of some gateways to a survey.
+func (s *Service) ask(ctx context.Context, v *survey, gateways []string) {
+	var mu sync.Mutex
+	var calls sync.WaitGroup
+	for _, gateway := range gateways {
+		calls.Go(func() {
+			response, err := s.o.Peers.Call(ctx, gateway, kindCandidate, encode(v.request))
+			c, isHost := candidate{gateway: gateway}, err != nil || len(response) > 0
+			if !v.request.Files { // that request omits some workers
+				v.route.learn(&v.search, gateway, isHost)
+			}
+			mu.Lock()
+			defer mu.Unlock()
+			if v.present = v.present || isHost; err == nil && json.Unmarshal(response, &c) == nil && c.Identity != "" {
+				v.found = append(v.found, c)
+			}
+		})
+	}
+	calls.Wait()
+	slices.SortFunc(v.found, func(a, b candidate) int { return cmp.Or(a.Rank-b.Rank, cmp.Compare(a.Identity, b.Identity)) })
+}
+
+// candidates returns the candidates of some gateways, best first. If there is none, a free slot or a timer
+// serves the pool again. absent reports that the pool certainly has no worker.
+func (s *Service) candidates(ctx context.Context, q candidateRequest) (all []candidate, absent bool) {
+	v := s.beginSurvey(q)
+	if s.ask(ctx, v, v.first); len(v.found) > 0 {
+		return v.found, false
+	}
+	limited := q.Calls && !q.Resumable && !q.Files && len(q.Missed) == 0 && len(v.rest) > maxCompared
+	if limited && v.route.postpone(func() { s.chores.add(chore{kind: chorePool, pool: q.Pool, calls: true}) }) {
+		return nil, false
+	}
+	if s.ask(ctx, v, v.rest); limited && len(v.found) == 0 {
+		v.route.backOff(&v.search)
+	}
+	return v.found, !v.present
+}
+
+// placeInPool returns the gateway that should store a new call of a pool, or "" if the call must be queued.
+// The caller calls done when that gateway has responded.
+func (s *Service) placeInPool(ctx context.Context, pool store.Pool) (gateway string, done func()) {
+	r := s.routes.of(pool)
+	if r.backlog.Load() {
+		return "", func() {}
+	}
+	return r.place(func() []candidate {
+		v := s.beginSurvey(candidateRequest{Pool: pool, Calls: true})
+		switch {
+		case len(v.first) == 1 && len(v.found) == 0: // there is no choice
+			return []candidate{{gateway: v.first[0]}}
+		case len(v.first) > 0:
+			defer yield(ctx)()
+			ctx, cancel := context.WithTimeout(ctx, delegateTimeout)
+			defer cancel()
+			s.ask(ctx, v, v.first)
+		}
+		return v.found
+	})
+}

@@ -1,0 +1,198 @@
+package task
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/fifo"
+	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// A gateway remembers which gateways have workers of a pool, its hosts. It compares a few of them for each
+// call, and asks the remaining gateways only if those have no room. An outdated route therefore affects
+// only the balance of the load.
+
+const (
+	// kindHosting is the notice that a gateway has its first worker of a pool. An empty workspace means all.
+	kindHosting = "task.hosting"
+	// maxRoutes bounds the routes. A forgotten one is learned again.
+	maxRoutes = 4096
+	// maxCompared is the number of other hosts that are compared for a call.
+	maxCompared = 3
+	// These are multiplied by the number of gateways, so that the rate of requests does not depend on it.
+	// vacancyTTL is how long a gateway without workers is not asked, and searchBackoff the pause after
+	// no gateway had room.
+	vacancyTTL    = 3 * time.Second
+	searchBackoff = 10 * time.Millisecond
+)
+
+// routes holds the route of each pool. Its lock is a leaf.
+type routes struct {
+	mu     sync.Mutex
+	byPool fifo.Map[store.Pool, *route]
+}
+
+func (rs *routes) init() { rs.byPool = fifo.New[store.Pool, *route](maxRoutes) }
+
+func (rs *routes) of(pool store.Pool) *route {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	r, ok := rs.byPool.Get(pool)
+	if !ok {
+		r = &route{gateways: map[string]hosting{}, placed: map[string]placements{}, next: rand.IntN(1 << 16)}
+		rs.byPool.Put(pool, r)
+	}
+	return r
+}
+
+// matching returns the known routes of a notice's pool.
+func (rs *routes) matching(pool store.Pool) []*route {
+	rs.mu.Lock()
+	defer rs.mu.Unlock()
+	if pool.Workspace == "" {
+		return slices.Collect(rs.byPool.Values())
+	}
+	if r, ok := rs.byPool.Get(pool); ok {
+		return []*route{r}
+	}
+	return nil
+}
+
+func (rs *routes) onHosting(n presence.Notice) {
+	var pool store.Pool
+	if json.Unmarshal(n.Payload, &pool) != nil {
+		return
+	}
+	for _, r := range rs.matching(pool) {
+		r.mu.Lock()
+		delete(r.gateways, n.From)
+		r.notices++
+		r.mu.Unlock()
+	}
+}
+
+// route is what this gateway knows about a pool in the cluster. Its lock is a leaf.
+type route struct {
+	// backlog is set from when this gateway queues a call until it has emptied the queue.
+	backlog atomic.Bool
+
+	mu       sync.Mutex
+	gateways map[string]hosting // the other gateways; a missing one must be asked
+	placed   map[string]placements
+	notices  int       // counts those of kindHosting
+	next     int       // rotates the hosts that are compared
+	searchAt time.Time // the end of the searchBackoff
+	retrying bool      // a timer runs until searchAt
+}
+
+// hosting is a gateway's last response. The zero value is that of a host.
+type hosting struct{ vacantUntil time.Time }
+
+// placements counts the new calls that this gateway has passed to a host.
+type placements struct{ begun, ended int }
+
+// search is the plan of one search for a worker.
+type search struct {
+	first, rest []string // the other gateways, in the order in which they are asked
+	notices     int
+}
+
+func (x *search) gateways() time.Duration { return time.Duration(1 + len(x.first) + len(x.rest)) }
+
+// plan puts the unknown gateways and up to limit hosts first. others must be sorted.
+func (r *route) plan(others []string, limit int) (x search) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if len(r.gateways) > 2*len(others) { // most have stopped
+		clear(r.gateways)
+		maps.DeleteFunc(r.placed, func(_ string, p placements) bool { return p.begun == p.ended })
+	}
+	var hosts []string
+	now := time.Now()
+	for _, gateway := range others {
+		switch h, known := r.gateways[gateway]; {
+		case known && h.vacantUntil.IsZero():
+			hosts = append(hosts, gateway)
+		case now.Before(h.vacantUntil):
+			x.rest = append(x.rest, gateway)
+		default:
+			x.first = append(x.first, gateway)
+		}
+	}
+	r.next++
+	for i := range hosts {
+		if host := hosts[(r.next+i)%len(hosts)]; i < limit {
+			x.first = append(x.first, host)
+		} else {
+			x.rest = append(x.rest, host)
+		}
+	}
+	x.notices = r.notices
+	return x
+}
+
+// learn records a gateway's response in a search.
+func (r *route) learn(x *search, gateway string, isHost bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if isHost {
+		r.gateways[gateway] = hosting{}
+	} else if x.notices == r.notices { // otherwise a notice may have outdated the response
+		r.gateways[gateway] = hosting{time.Now().Add(x.gateways() * vacancyTTL)}
+	}
+}
+
+// backOff records that a search has found no room on any gateway.
+func (r *route) backOff(x *search) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.searchAt = time.Now().Add(x.gateways() * searchBackoff)
+}
+
+// postpone reports whether the backoff lasts. It then calls one retry at its end.
+func (r *route) postpone(retry func()) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	wait := time.Until(r.searchAt)
+	if wait > 0 && !r.retrying {
+		r.retrying = true
+		time.AfterFunc(wait, func() {
+			r.mu.Lock()
+			r.retrying = false
+			r.mu.Unlock()
+			retry()
+		})
+	}
+	return wait > 0
+}
+
+// place returns the gateway of the best candidate that find returns, or "". It counts concurrent placements as
+// load, because a burst of calls would otherwise go to one gateway. The caller calls done when the call is stored.
+func (r *route) place(find func() []candidate) (gateway string, done func()) {
+	r.mu.Lock()
+	before := maps.Clone(r.placed)
+	r.mu.Unlock()
+	all := find()
+	if len(all) == 0 {
+		return "", func() {}
+	}
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	rank := func(c candidate) int {
+		return c.Rank + max(r.placed[c.gateway].begun-before[c.gateway].ended, 0)/max(c.Workers, 1)*rankPerTask
+	}
+	gateway = slices.MinFunc(all, func(a, b candidate) int { return cmp.Compare(rank(a), rank(b)) }).gateway
+	r.placed[gateway] = placements{r.placed[gateway].begun + 1, r.placed[gateway].ended}
+	return gateway, func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.placed[gateway] = placements{r.placed[gateway].begun, r.placed[gateway].ended + 1}
+	}
+}
