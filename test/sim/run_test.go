@@ -35,7 +35,7 @@ type workload interface {
 }
 
 var workloads = map[string]func(*run) workload{
-	"messages": newMessages, "probes": newProbes, "tasks": newTasks, "calls": newCalls, "applications": newApplications,
+	"messages": newMessages, "probes": newProbes, "tasks": newTasks, "calls": newCalls, "applications": newApplications, "bursts": newBursts,
 }
 
 // plan is what a seed has chosen for a run.
@@ -78,6 +78,9 @@ func newRun(seed uint64, all *tally) *run {
 		// A run with few kinds of fault reaches states that a run with all kinds leaves too soon.
 		faults:    someOf(d, slices.Sorted(maps.Keys(faultKinds)), oneOf(d, 0.15, 0.35, 0.8), *faultsFlag),
 		workloads: someOf(d, slices.Sorted(maps.Keys(workloads)), 0.65, *workloadsFlag),
+	}
+	if seed%8 == 0 && seed > usualRuns {
+		r.plan.gateways = 6 // a gateway then compares only some others for a pool's call
 	}
 	return r
 }
