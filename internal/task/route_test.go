@@ -225,8 +225,8 @@ func TestNewCallDoesNotOvertakeThoseThatAnotherGatewayHasQueued(t *testing.T) {
 		p := newSpreadPool(t, 3, 1, 1)
 		p.call()
 		running, queued := p.next(), p.call()
-		p.caller = p.nodes[1].Connect("ag::w::boss::2")
-		p.StoreDown.Store(true) // only the read of the queue fails
+		p.caller = p.nodes[1].Connect(p.caller.Identity) // another caller could have the next turn
+		p.StoreDown.Store(true)                          // only the read of the queue fails
 		p.complete(running)
 		p.StoreDown.Store(false)
 		if late := p.call(); p.next().id != queued {
