@@ -36,6 +36,11 @@ func (m *messageReader) next() (line []byte, err error) {
 	var top outline
 	size := 0
 	m.long = nil
+	fail := func(reason *httpcall.Error) []byte {
+		m.long.close()
+		m.long = nil
+		return top.failure(reason)
+	}
 	for more := true; more; more = errors.Is(err, bufio.ErrBufferFull) {
 		var piece []byte
 		piece, err = m.lines.ReadSlice('\n')
@@ -52,18 +57,18 @@ func (m *messageReader) next() (line []byte, err error) {
 	}
 	if m.long != nil && m.long.err != nil {
 		m.log.Warn("a large message of the server is lost", "bytes", size, "error", m.long.err)
-		return top.failure(httpcall.Errorf(httpcall.TooLarge, "the server's response has %d bytes: %s", size, m.long.err.Message)), err
+		return fail(httpcall.Errorf(httpcall.TooLarge, "the server's response has %d bytes: %s", size, m.long.err.Message)), err
 	}
 	if m.long != nil && (len(line) > m.limit || top.responseID() == nil) {
 		m.log.Warn("the server wrote a message above the limit", "bytes", size, "limit", m.limit)
-		return top.failure(httpcall.Errorf(httpcall.TooLarge, "the server's response has %d bytes; the limit is %d, apart from long strings", size, m.limit)), err
+		return fail(httpcall.Errorf(httpcall.TooLarge, "the server's response has %d bytes; the limit is %d, apart from long strings", size, m.limit)), err
 	}
 	if line = bytes.TrimSpace(line); len(line) == 0 {
 		return nil, err
 	}
 	if _, invalid := jsonrpc.DecodeMessage(line); invalid != nil || !json.Valid(line) {
 		m.log.Warn("the server wrote a line that is not MCP to its standard output", "line", fmt.Sprintf("%.200s", line))
-		return top.failure(httpcall.Errorf(httpcall.Reset, "the server's response is not valid JSON-RPC")), err
+		return fail(httpcall.Errorf(httpcall.Reset, "the server's response is not valid JSON-RPC")), err
 	}
 	return append(line, '\n'), err
 }

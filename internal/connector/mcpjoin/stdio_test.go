@@ -75,6 +75,9 @@ func readMessages(t *testing.T, output string) string {
 	var all strings.Builder
 	for m := (&messageReader{lines: bufio.NewReaderSize(strings.NewReader(output), 16), limit: 200, log: slog.New(slog.DiscardHandler)}); ; {
 		line, err := m.next()
+		if m.long != nil && strings.Contains(string(line), `"error"`) {
+			t.Error("a failure keeps the spool of the rejected message")
+		}
 		if all.Write(line); err != nil {
 			return all.String()
 		}
