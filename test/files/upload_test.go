@@ -84,9 +84,11 @@ func TestOnlyTheSameFilesMakeAReplyARetry(t *testing.T) {
 		}
 	})
 	id := g.Send(g.As("ann"), a2atest.Ask("begin", "")).ID
-	for n, content := range []a2a.PartContent{a2a.Raw(large), a2a.Raw(large[1:]), a2a.Text(large), upload(g, large[2:]), upload(g, large[3:])} {
-		for range 2 {
-			task := g.Send(g.As("ann"), withPart("yes", id, a2a.Part{Content: content}))
+	for n, content := range []a2a.PartContent{a2a.Raw(large), a2a.Raw(large[1:]), a2a.Text(large), upload(g, large[2:]), upload(g, large[3:]), a2a.Data{Value: string(large)}} {
+		for try := range 2 {
+			reply := withPart("yes", id, a2a.Part{Content: content})
+			reply.Metadata = map[string]any{"try": try}
+			task := g.Send(g.As("ann"), reply)
 			wantText(t, task.Status.Message.Parts[0].Text(), fmt.Sprintf("after %d replies", n+1))
 		}
 	}
@@ -107,4 +109,19 @@ func TestCallStaysReadableWithoutTheBytesOfAFile(t *testing.T) {
 	}
 	link := g.Send(g.As("ann"), withPart("look", "", a2a.Part{Content: uri})).Artifacts[0].Parts[1].Content.(a2a.URL)
 	wantText(t, fetch(g, "GET", string(link), ""), "404", "files.url")
+}
+
+func TestInputModesApplyToTheStoredTypeOfAnUpload(t *testing.T) {
+	g, _ := start(t, echo)
+	for mode, want := range map[string]string{"image/png": "<nil>", "application/pdf": "not image/png"} {
+		_, name, _ := strings.Cut(mode, "/")
+		card := &client.Card{Name: name, InputModes: []string{"text/plain", mode}}
+		agent := must(g.Connect(client.Options{Identity: client.Agent("shop", "billing", name), Token: g.AgentToken("shop", "billing"), Card: card}))
+		go agent.Serve(g.Ctx, echo) //nolint:errcheck // it ends with the test
+		r := withPart("look", "", a2a.Part{Content: upload(g, large), MediaType: "application/pdf"})
+		for range 2 {
+			_, err := g.Client("HTTP+JSON", "/a2a/ag/shop/billing/"+name+"/", g.UserToken("ann", "shop")).SendMessage(g.Ctx, r)
+			wantText(t, err, want)
+		}
+	}
 }

@@ -1,6 +1,7 @@
 package a2a
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -64,4 +65,21 @@ func sameFiles(in httpapi.Input, stored []*aetherv1.FileRef) bool {
 	return slices.EqualFunc(in.Files, stored, func(f httpapi.File, ref *aetherv1.FileRef) bool {
 		return f.URI == httpapi.FileURI+ref.GetId() || f.URI == "" && transcript.Embeds("", f.Data, ref)
 	})
+}
+
+// labelUploads gives each part that names an upload the stored media type, which is the one that the agent gets.
+func (x *agentRequest) labelUploads(ctx context.Context, m *a2a.Message) (err error) {
+	var ids []string
+	var parts []*a2a.Part
+	for _, p := range m.Parts {
+		uri, _ := p.Content.(a2a.URL)
+		if id, isUpload := strings.CutPrefix(string(uri), httpapi.FileURI); isUpload {
+			ids, parts = append(ids, id), append(parts, p)
+		}
+	}
+	refs, err := x.caller.UploadRefs(ctx, ids)
+	for i, ref := range refs {
+		parts[i].MediaType = ref.GetMediaType()
+	}
+	return err
 }

@@ -89,14 +89,16 @@ func (x *agentRequest) firstDelivery(ctx context.Context, id a2a.TaskID, in http
 		return encoded
 	}
 	sent := sync.OnceValue(func() []byte { return parts(in.MediaType, in.Data) })
+	sameParts := func(e *aetherv1.StoredEvent) bool { return bytes.Equal(parts(e.GetMediaType(), e.GetData()), sent()) }
 	return x.caller.FindInput(ctx, string(id), func(e *aetherv1.StoredEvent) bool {
 		if e.GetName() != in.Name {
 			return false
 		}
 		files := e.GetFiles()
 		if len(files) > 0 && files[0].GetContent() {
-			return transcript.Embeds("", in.Data, files[0]) && sameFiles(in, files[1:])
+			return sameFiles(in, files[1:]) &&
+				(transcript.Embeds("", in.Data, files[0]) || in.MediaType == transcript.RequestType && x.caller.MatchContent(ctx, e, sameParts))
 		}
-		return sameFiles(in, files) && bytes.Equal(parts(e.GetMediaType(), e.GetData()), sent())
+		return sameFiles(in, files) && sameParts(e)
 	})
 }

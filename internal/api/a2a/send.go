@@ -100,8 +100,13 @@ func (x *agentRequest) inputForAgent(ctx context.Context, r *a2a.SendMessageRequ
 		return httpapi.Input{}, x.failed(err)
 	}
 	joined := agent.Card.GetProtocol() == aetherv1.AgentCard_PROTOCOL_A2A
-	if err := checkModes(r.Message, agent.Card.GetInputModes()); err != nil && !joined { // a joined server decides itself
-		return httpapi.Input{}, err
+	if modes := agent.Card.GetInputModes(); len(modes) > 0 && !joined { // a joined server decides itself
+		if err := x.labelUploads(ctx, r.Message); err != nil {
+			return httpapi.Input{}, x.failed(err)
+		}
+		if err := checkModes(r.Message, modes); err != nil {
+			return httpapi.Input{}, err
+		}
 	}
 	if joined && r.Message.TaskID != "" && x.extensions != "" {
 		r.SetMeta(transcript.ExtensionsKey, x.extensions)

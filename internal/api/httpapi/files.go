@@ -175,3 +175,8 @@ func (c *Caller) completing(ctx context.Context, yield func(Update, error) bool)
 		return yield(u, err) && err == nil
 	}
 }
+
+// MatchContent calls matches with an event that has its bytes in place of a placeholder, if they can be read.
+func (c *Caller) MatchContent(ctx context.Context, e *aetherv1.StoredEvent, matches func(*aetherv1.StoredEvent) bool) bool {
+	return c.completing(ctx, func(u Update, err error) bool { return err == nil && matches(u.Event) })(Update{Event: e}, nil)
+}

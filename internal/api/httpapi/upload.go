@@ -109,12 +109,11 @@ type Upload struct {
 	Open func(context.Context) (io.ReadCloser, error)
 }
 
-// Uploads returns the caller's own uploads. Together they may have the size of the largest file.
-func (c *Caller) Uploads(ctx context.Context, ids []string) (uploads []Upload, err error) {
+// UploadRefs describes the caller's own uploads.
+func (c *Caller) UploadRefs(ctx context.Context, ids []string) (refs []*aetherv1.FileRef, err error) {
 	if err := checkCount(len(ids)); err != nil {
 		return nil, err
 	}
-	var total int64
 	for _, id := range ids {
 		ticket, err := c.fileRequest(ctx, aetherv1.FileRequest_OP_TYPE_DOWNLOAD, &aetherv1.FileRef{Id: id})
 		if IsNotFound(err) { // an MCP client takes the status 404 for the end of its session
@@ -122,7 +121,20 @@ func (c *Caller) Uploads(ctx context.Context, ids []string) (uploads []Upload, e
 		} else if err != nil {
 			return nil, err
 		}
-		size := int64(ticket.GetFile().GetSize())
+		refs = append(refs, ticket.GetFile())
+	}
+	return refs, nil
+}
+
+// Uploads returns the caller's own uploads. Together they may have the size of the largest file.
+func (c *Caller) Uploads(ctx context.Context, ids []string) (uploads []Upload, err error) {
+	refs, err := c.UploadRefs(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
+	var total int64
+	for i, id := range ids {
+		size := int64(refs[i].GetSize())
 		if total += size; total > c.s.Files.MaxSize() {
 			return nil, wireerr.New(wireerr.PayloadTooLarge, "the files of the request exceed %d bytes together (files.max_size)", c.s.Files.MaxSize())
 		}
