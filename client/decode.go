@@ -38,6 +38,7 @@ const (
 // decoder reuses the structs of deliveries and receipts, which are valid until the next frame. Their
 // strings and payloads stay valid.
 type decoder struct {
+	observed   bool // see [Options.observed]
 	deliveries slab[struct {
 		frame    aetherv1.DownstreamMessage
 		kind     aetherv1.DownstreamMessage_Msg
@@ -70,8 +71,10 @@ func (s *slab[T]) reset() {
 // decodeFrame decodes a batch, a plain delivery or a plain receipt as protobuf does, with
 // few allocations. It reports false, and leaves frame unchanged, if b is anything else.
 func (d *decoder) decodeFrame(b []byte, frame *aetherv1.DownstreamMessage) bool {
-	d.deliveries.reset()
-	d.receipts.reset()
+	if !d.observed {
+		d.deliveries.reset()
+		d.receipts.reset()
+	}
 	if one := d.decodePlain(b, nil); one != nil {
 		frame.Reset()
 		frame.Payload = one.Payload

@@ -61,7 +61,7 @@ func (c *Client) open(ctx context.Context, resume string) (*link, error) {
 	if err != nil {
 		return nil, err
 	}
-	codec := new(codec)
+	codec := &codec{decoder: decoder{observed: c.opts.observed()}}
 	conn, err := grpc.NewClient(c.addr(), c.opts.dialOptions(c.addr(), codec)...)
 	if err != nil {
 		return nil, &Error{Code: CodeInvalidArgument, Message: err.Error(), terminal: true, cause: err}

@@ -291,6 +291,9 @@ func (o *Options) fill() error {
 // addrs are all gateways, in the order in which they are tried.
 func (o *Options) addrs() []string { return append([]string{o.Addr}, o.Others...) }
 
+// observed reports whether an interceptor may keep frames. The client then reuses none.
+func (o *Options) observed() bool { return len(o.DialOptions) > 0 }
+
 // dialOptions are those of a connection to addr.
 func (o *Options) dialOptions(addr string, c *codec) []grpc.DialOption {
 	own := []grpc.DialOption{

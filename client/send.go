@@ -200,7 +200,9 @@ func (c *Client) Post(ctx context.Context, to string, payload []byte, opts ...Se
 
 func (c *Client) enqueue(ctx context.Context, to string, payload []byte, post bool, opts []SendOption) (*Pending, error) {
 	o := newOutgoing()
-	defer o.release()
+	if !c.opts.observed() {
+		defer o.release()
+	}
 	msg := o.msg
 	// The queue numbers the send later. Until then, Sequence 0 means fail-fast.
 	msg.TargetTopic, msg.Sequence = to, 1
