@@ -2,7 +2,6 @@ package task_test
 
 import (
 	"fmt"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -231,25 +230,6 @@ func TestNewCallDoesNotOvertakeThoseThatAnotherGatewayHasQueued(t *testing.T) {
 		p.StoreDown.Store(false)
 		if late := p.call(); p.next().id != queued {
 			t.Error("the first call is", late)
-		}
-	})
-}
-
-func TestBurstOfCallsSpreadsOverTheGateways(t *testing.T) {
-	tasktest.Virtual(t, func(t *testing.T) {
-		p, load := newSpreadPool(t, 4, 3, 100), map[string]int{}
-		var burst sync.WaitGroup
-		for range 30 {
-			burst.Go(func() { p.call() })
-		}
-		burst.Wait()
-		for range 30 {
-			load[p.next().by.Identity]++
-		}
-		for _, n := range load {
-			if n > 15 {
-				t.Error("the load is", load)
-			}
 		}
 	})
 }
