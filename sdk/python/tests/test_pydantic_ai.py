@@ -176,8 +176,20 @@ async def test_files_reach_the_model_and_a_child(world):
         aether.File(b"%PDF", name="b.pdf", media_type="application/pdf"),
     ]
     text = await (await (await world.user()).call(client.address, "", files=files)).text()
-    assert text.startswith("""["The file 'a.csv':\\na,b", BinaryContent(data=b'%PDF'""")
+    assert text.startswith("""["The file 'a.csv':\\na,b", "The file 'b.pdf':", Binary""")
+    assert "BinaryContent(data=b'%PDF'" in text
     assert text.endswith("a.csv b.pdf")
+
+
+async def test_parts_of_an_a2a_message_become_text(world):
+    async def stream(messages, info):
+        yield "|".join(messages[-1].parts[-1].content)
+
+    client = await serving(world, Agent(FunctionModel(stream_function=stream)))
+    request = {"message": {"parts": [{"text": "a"}, {"url": "https://example.com"}, {"data": [1]}]}}
+    user = await world.user()
+    answer = await user.call(client.address, request, media_type="application/a2a+json")
+    assert await answer.text() == "a|https://example.com|[1]"
 
 
 async def test_malformed_arguments_are_the_tools_error(world):

@@ -25,9 +25,9 @@ async def read_request(call: Call) -> list[str | Attachment]:
         raise Drop(f"the agent accepts at most {MAX_ATTACHED >> 20} MiB of files in a request")
     parts: list[str | Attachment] = []
     # An A2A request repeats its files in the content.
-    if files and call.media_type == "application/a2a+json":
-        others = (part for part in call.json()["message"]["parts"] if "raw" not in part)
-        parts += [part["text"] if "text" in part else json.dumps(part) for part in others]
+    if call.media_type == "application/a2a+json":
+        others = (p for p in call.json()["message"]["parts"] if not files or "raw" not in p)
+        parts += [p.get("text", p.get("url") or json.dumps(p.get("data", p))) for p in others]
     elif not files or (call.data and hashlib.sha256(call.data).hexdigest() != files[0].sha256):
         text = _text(call.media_type or "text/plain", call.data)
         parts.append(Attachment("request", call.media_type, call.data) if text is None else text)

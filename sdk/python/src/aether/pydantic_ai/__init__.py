@@ -137,10 +137,12 @@ def _streams(agent: Agent[Any, Any]) -> bool:
 
 
 async def _prompt(call: Call) -> object:
-    parts = [
-        part
-        if isinstance(part, str)
-        else BinaryContent(part.data, media_type=part.media_type, identifier=part.name)
-        for part in await read_request(call)
-    ]
+    parts: list[str | BinaryContent] = []
+    for part in await read_request(call):
+        if isinstance(part, str):
+            parts.append(part)
+            continue
+        if any(file.name == part.name for file in call.files):  # Models get no identifier.
+            parts.append(f"The file {part.name!r}:")
+        parts.append(BinaryContent(part.data, media_type=part.media_type, identifier=part.name))
     return parts[0] if len(parts) == 1 and isinstance(parts[0], str) else parts
