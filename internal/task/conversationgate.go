@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -34,9 +35,7 @@ func draftConversation(r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
 func (s *Service) createInConversation(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
 	spec, a := machine.SpecOf(&t), arrangement{s: s}
 	call := store.NewCall{Task: t, Replaces: spec.Replaces}
-	if spec.MediaType == "" || strings.HasPrefix(spec.MediaType, "text/") {
-		call.Title = t.Payload[:min(len(t.Payload), machine.MaxText)]
-	}
+	call.Title = transcript.Title(spec.MediaType, t.Payload[:min(len(t.Payload), machine.MaxText)])
 	writes, err := s.o.Store.CreateCall(ctx, call, a.decide)
 	if err != nil {
 		return &store.TaskWrite{}, err

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
 const (
@@ -61,15 +62,16 @@ func (s *Service) addDetails(ctx context.Context, calls []*adminv1.Call, rows []
 	}
 	digests, err := s.o.Store.CallDigests(ctx, ids)
 	launches, roots := map[string]*adminv1.LastLaunch{}, map[string]*adminv1.Call{}
-	below := store.TaskFilter{Calls: true, States: []store.TaskState{store.TaskQueued}}
+	below := store.TaskFilter{Calls: true, States: []store.TaskState{store.TaskQueued, store.TaskFailed}}
 	for i := 0; i < len(calls) && err == nil; i++ {
 		c, t, d := calls[i], &rows[i], digests[ids[i]]
 		s.recordRead(ctx, "calls read titles", c.GetCaller(), "")
 		c.InputTokens, c.OutputTokens = d.Input, d.Output
-		if media := machine.SpecOf(t).MediaType; media == "" || strings.HasPrefix(media, "text/") || strings.Contains(media, "json") {
-			c.Title = strings.ToValidUTF8(string(d.Head), "")
+		if media := machine.SpecOf(t).MediaType; media == transcript.RequestType || !strings.Contains(media, "json") {
+			d.Head = transcript.Title(media, d.Head)
 		}
-		if t.RootID == t.ID && !t.State.Over() {
+		c.Title = strings.ToValidUTF8(string(d.Head), "")
+		if t.RootID == t.ID {
 			roots[t.ID], below.RootIDs = c, append(below.RootIDs, t.ID)
 		}
 		if t.StartedAt.IsZero() {
@@ -85,10 +87,14 @@ func (s *Service) addDetails(ctx context.Context, calls []*adminv1.Call, rows []
 	if len(roots) == 0 {
 		return nil
 	}
-	queued, rejected := s.o.Tasks.Page(ctx, below, "", 0, maxPage)
-	for i := 0; rejected == nil && i < len(queued.Rows); i++ {
-		if t := &queued.Rows[i]; t.Link != "" {
-			roots[t.RootID].QueuedDescendant = callMessage(t, queued.Tasks[i])
+	found, rejected := s.o.Tasks.Page(ctx, below, "", 0, maxPage)
+	for i := 0; rejected == nil && i < len(found.Rows); i++ {
+		switch t := &found.Rows[i]; {
+		case t.Link == "":
+		case t.State == store.TaskFailed:
+			roots[t.RootID].FailedDescendant = callMessage(t, found.Tasks[i])
+		case roots[t.RootID].GetEndedAtMs() == 0:
+			roots[t.RootID].QueuedDescendant = callMessage(t, found.Tasks[i])
 		}
 	}
 	return taskStatus(rejected)

@@ -217,6 +217,8 @@ type Call struct {
 	Launch *LastLaunch `protobuf:"bytes,25,opt,name=launch,proto3" json:"launch,omitempty"`
 	// Of an open root: a queued call of its tree.
 	QueuedDescendant *Call `protobuf:"bytes,26,opt,name=queued_descendant,json=queuedDescendant,proto3" json:"queued_descendant,omitempty"`
+	// Of a root: a failed call of its tree.
+	FailedDescendant *Call `protobuf:"bytes,27,opt,name=failed_descendant,json=failedDescendant,proto3" json:"failed_descendant,omitempty"`
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
 }
@@ -429,6 +431,13 @@ func (x *Call) GetLaunch() *LastLaunch {
 func (x *Call) GetQueuedDescendant() *Call {
 	if x != nil {
 		return x.QueuedDescendant
+	}
+	return nil
+}
+
+func (x *Call) GetFailedDescendant() *Call {
+	if x != nil {
+		return x.FailedDescendant
 	}
 	return nil
 }
@@ -1463,7 +1472,7 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\x0eimplementation\x18\v \x01(\tR\x0eimplementation\x12\x1b\n" +
 	"\tend_users\x18\f \x01(\bR\bendUsers\x12\x1d\n" +
 	"\n" +
-	"context_id\x18\r \x01(\tR\tcontextId\"\xc8\x06\n" +
+	"context_id\x18\r \x01(\tR\tcontextId\"\x8c\a\n" +
 	"\x04Call\x12\x17\n" +
 	"\acall_id\x18\x01 \x01(\tR\x06callId\x12\x16\n" +
 	"\x06status\x18\x02 \x01(\tR\x06status\x12\x1c\n" +
@@ -1494,7 +1503,8 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\finput_tokens\x18\x17 \x01(\x03R\vinputTokens\x12#\n" +
 	"\routput_tokens\x18\x18 \x01(\x03R\foutputTokens\x123\n" +
 	"\x06launch\x18\x19 \x01(\v2\x1b.aether.admin.v1.LastLaunchR\x06launch\x12B\n" +
-	"\x11queued_descendant\x18\x1a \x01(\v2\x15.aether.admin.v1.CallR\x10queuedDescendant\"U\n" +
+	"\x11queued_descendant\x18\x1a \x01(\v2\x15.aether.admin.v1.CallR\x10queuedDescendant\x12B\n" +
+	"\x11failed_descendant\x18\x1b \x01(\v2\x15.aether.admin.v1.CallR\x10failedDescendant\"U\n" +
 	"\n" +
 	"LastLaunch\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x16\n" +
@@ -1613,19 +1623,20 @@ var file_aether_admin_v1_calls_proto_goTypes = []any{
 var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	2,  // 0: aether.admin.v1.Call.launch:type_name -> aether.admin.v1.LastLaunch
 	1,  // 1: aether.admin.v1.Call.queued_descendant:type_name -> aether.admin.v1.Call
-	0,  // 2: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	1,  // 3: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
-	0,  // 4: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	12, // 5: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
-	3,  // 6: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
-	16, // 7: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
-	13, // 8: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
-	2,  // 9: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
-	10, // [10:10] is the sub-list for method output_type
-	10, // [10:10] is the sub-list for method input_type
-	10, // [10:10] is the sub-list for extension type_name
-	10, // [10:10] is the sub-list for extension extendee
-	0,  // [0:10] is the sub-list for field type_name
+	1,  // 2: aether.admin.v1.Call.failed_descendant:type_name -> aether.admin.v1.Call
+	0,  // 3: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	1,  // 4: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
+	0,  // 5: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	12, // 6: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
+	3,  // 7: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
+	16, // 8: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
+	13, // 9: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
+	2,  // 10: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
+	11, // [11:11] is the sub-list for method output_type
+	11, // [11:11] is the sub-list for method input_type
+	11, // [11:11] is the sub-list for extension type_name
+	11, // [11:11] is the sub-list for extension extendee
+	0,  // [0:11] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_calls_proto_init() }
