@@ -101,3 +101,16 @@ scenario('chat: files return to the form after a failure, and can be sent withou
     assert.deepEqual([await c.download(kept.name), await c.outline()], [kept.buffer, [kept.name]]);
   }
 });
+
+scenario('chat: a double click replies once, and a revocation hides the conversation', async ({ page, name }) => {
+  const agent = await alone.enter(`ag::${name}::mailer::1`, 'approve tool');
+  const c = await Console.asUser(page, name, name);
+  await c.ask(agent, name);
+  await c.get('call').getByRole('button', { name: 'deny', disabled: false }).evaluate((button) => { button.click(); button.click(); });
+  await page.locator('[data-testid=call][data-status=completed]').waitFor();
+  await page.getByText(/sending/i).waitFor({ state: 'detached' });
+  assert.doesNotMatch(await c.get('view-chat').innerText(), /reply failed/);
+  await alone.run('token', 'revoke', '--user', name);
+  await c.says('view-chat', 'The session has ended.');
+  assert.equal(await c.get('call').count(), 0);
+});

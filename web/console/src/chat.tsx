@@ -33,6 +33,9 @@ export function Chat({ talk }: { talk: Talk }) {
     if (selection.to === "" && directory?.ready && usual !== undefined) selection.setTo(usual);
   }, [usual, directory?.ready]);
 
+  if (talk.link.state === "closed" && talk.link.error.includes("revoked")) {
+    return <div class="view chat" data-testid="view-chat"><h1 class="sr">Chat</h1><Notice talk={talk} /><Trouble text={talk.link.error} /></div>;
+  }
   return (
     <div class="view chat" data-testid="view-chat">
       <h1 class="sr">Chat</h1>

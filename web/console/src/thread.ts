@@ -90,6 +90,8 @@ export class FollowedCall {
   }
 }
 
+const replyFailed: string = "The reply failed";
+
 /** A question of a call. */
 export interface Question {
   call: FollowedCall;
@@ -117,6 +119,8 @@ export class Thread {
   #earlier = "";
   /** The last request that failed. Its key makes a retry idempotent. */
   #failed: Outgoing | undefined;
+  /** The last reply that the gateway has stored. */
+  #replied = "";
   #listed: ReadonlySet<string> = new Set();
   /** Orders loads and sends, so that a page has all calls that this thread made before it. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -183,6 +187,7 @@ export class Thread {
       if (call) this.#update(call, task);
     }
     this.#listed = new Set(own.map((t) => t.taskId));
+    if (missing && this.error.startsWith(replyFailed)) this.error = ""; // another window has continued
     if (missing) void this.load();
     this.changed();
   }
@@ -196,7 +201,7 @@ export class Thread {
     this.error = "";
     this.sending = [...this.sending, request];
     this.changed();
-    const ok = await this.#enqueue(question ? "The reply failed" : "The call failed", async () => {
+    const ok = await this.#enqueue(question ? replyFailed : "The call failed", async () => {
       try {
         const workspace = this.address.split("::")[1] ?? "";
         for (const file of files.slice(request.uploads.length)) request.uploads.push(await this.session.upload(file, { workspace }));
@@ -238,8 +243,11 @@ export class Thread {
   }
 
   async #reply({ call, id }: Question, { text, uploads: files }: Outgoing): Promise<void> {
+    const reply = JSON.stringify([call.id, id, text]);
+    if (reply === this.#replied && files.length === 0) return; // a double click
     try {
       await (await call.answer()).reply(text, { question: id, files });
+      this.#replied = reply;
     } finally {
       // After a rejection this shows the reply of the window that was faster.
       void call.follow();

@@ -23,7 +23,7 @@ const layout: Layout<Call> = {
   columns: [
     {
       title: "Request", class: "wide",
-      cell: (c) => <span class="stacked"><Name text={titleOf(c)} /><Name text={gist(explain(c))} class={c.status === "failed" ? "note why bad-text" : "note why"} /></span>,
+      cell: (c) => <span class="stacked"><Name text={titleOf(c)} /><Name text={gist(explain(c))} class={c.status === "failed" || (c.status === "completed" && c.failedDescendant) ? "note why bad-text" : "note why"} /></span>,
     },
     { title: "State", cell: (c) => statusBadge(c.status) },
     { title: "User", cell: (c) => <Name text={userOf(c)} /> },
@@ -48,7 +48,7 @@ export function Calls({ admin, route }: ViewProps): JSX.Element {
   return (
     <Page id="calls" title="Calls" about="The audit log records your reads of requests and answers.">
       <div class="call-list">
-        <List route={route} page={page} layout={layout} empty={Object.keys(route.query).length > 0 ? "No call matches." : "There are no calls yet."}>
+        <List route={route} page={page} layout={layout} empty={Object.keys(route.query).length > 0 ? "No call matches. Names are exact and case-sensitive." : "There are no calls yet."}>
           <Search route={route} name="user" label="User" placeholder="id or end user" />
           <Search route={route} name="agent" label="Agent" placeholder="name or address" />
           <Search route={route} name="workspace" label="Workspace" placeholder="all" />
