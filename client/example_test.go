@@ -60,6 +60,9 @@ func ExampleClient_Call() {
 		if err != nil {
 			log.Fatal(err)
 		}
+		if event.Kind == client.EventReset {
+			fmt.Print(" [reset] ")
+		}
 		fmt.Print(event.Text)
 	}
 }

@@ -137,7 +137,7 @@ func (r *Registry) Lookup(ctx context.Context, a address.Address) (Entry, error)
 	e, ok := resolve(entries, a)
 	if !ok {
 		return Entry{}, wireerr.New(wireerr.NotFound,
-			"%s has no card, so it cannot be called over HTTP; the agent passes one when it connects, or an operator runs: gateway impl register --card", a)
+			"%s has no card, so it cannot be called over HTTP; the agent passes one when it connects (with gateway run, start one replica), or an operator runs: gateway impl register --card", a)
 	}
 	return e, nil
 }

@@ -4,7 +4,7 @@
 async with aether.connect(user="alice", workspace="shop") as client:
     answer = await client.call("ag::shop::billing::1", "What do I owe?", live=True)
     async for event in answer:
-        print(event.text, end="")
+        print(" [reset] " if event.kind == "reset" else event.text, end="")
 ```
 
 `aether.blocking` has the same client for programs without asyncio. `aether.langgraph` and

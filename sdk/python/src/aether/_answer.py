@@ -267,7 +267,7 @@ class Answer:
         return self._text.getvalue()
 
     async def text(self) -> str:
-        """Reads the remaining events, and returns the whole valid main output."""
+        """Reads the remaining events, and returns the valid main output, from `after` on."""
         async for _ in self:
             pass
         return self.partial_text

@@ -34,7 +34,7 @@ _KINDS: dict[int, EventKind] = {
 
 @dataclass(frozen=True, slots=True)
 class Event:
-    """One stored event of a call.
+    """One event of a call. It is stored, unless its `seq` is 0.
 
     Attributes:
         seq: Counts from 1, without holes. With `live=True` it has holes, and can be 0.
