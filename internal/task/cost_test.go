@@ -62,13 +62,25 @@ func (m *meter) Exec(query string, args ...any) (int64, error) {
 	return result.RowsAffected()
 }
 
-// Pipeline runs the steps one row at a time, because database/sql cannot encode records.
+// Pipeline writes tasks one row at a time on both engines, because database/sql cannot encode records.
 func (m *meter) Pipeline(steps ...tables.Step) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	m.statements++
 	for _, s := range steps {
-		_, err := tables.ByRow(s.N, s.Args, func(values []any) (int64, error) { return 0, eachRow(m.db, s.Bulk.Row, values, s.Row) })
+		if s.N == 0 {
+			continue
+		}
+		var err error
+		query := s.Bulk.Row
+		if s.Bulk.Echo {
+			query += " returning id"
+		}
+		if _, records := s.Args[0].(tables.Records); m.lateral && !records {
+			err = eachRow(m.db, s.Bulk.Rows, s.Args, s.Row)
+		} else {
+			_, err = tables.ByRow(s.N, s.Args, func(values []any) (int64, error) { return 0, eachRow(m.db, query, values, s.Row) })
+		}
 		if err != nil {
 			return err
 		}
