@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"errors"
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -26,6 +27,34 @@ func yield(ctx context.Context) (resume func()) {
 		return release()
 	}
 	return func() {}
+}
+
+// write stores a change, unless the task has a later revision.
+func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent, step *store.CallStep) (*store.TaskWrite, error) {
+	if c.RestartsCall() {
+		if w, err := s.restart(ctx, c, events); w != nil || err != nil {
+			return w, err
+		}
+	}
+	c.Task.NotifiedRev = s.notifiedRev(c)
+	if w := sharedWrite(c, events, step); w != nil {
+		if err := s.saveTogether(ctx, w); err != nil || w.Done {
+			return w, err
+		} // a write of its own can wait for the quota
+	}
+	if step != nil {
+		stored, done, err := s.o.Store.UpdateTaskWithStep(ctx, c.Task, events, *step)
+		return &store.TaskWrite{Task: stored, Done: done}, err
+	}
+	if len(events) > 0 {
+		stored, done, err := s.o.Store.UpdateTaskWithEvents(ctx, c.Task, events)
+		return &store.TaskWrite{Task: stored, Done: done}, err
+	}
+	w, err := s.save(ctx, c.Task, false)
+	if errors.Is(err, store.ErrActive) && c.Relaunches() && c.CancelRelaunch() == nil {
+		return s.write(ctx, c, nil, nil)
+	}
+	return w, err
 }
 
 // save creates or updates a task. Calls share a statement. Other tasks do not: their
