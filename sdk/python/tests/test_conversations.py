@@ -6,7 +6,7 @@ import dataclasses
 import pytest
 
 import aether
-from aether._session import APPS
+from aether._connection.session import APPS
 from world import asked, forever, read_until
 
 

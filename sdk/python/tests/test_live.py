@@ -5,7 +5,8 @@ import asyncio
 import pytest
 
 import aether
-from aether import _batch, _live
+from aether._calls import live as _live
+from aether._connection import batch
 from world import asked, crash, read_until, until
 
 
@@ -98,8 +99,8 @@ async def test_short_call_needs_three_requests(world, monkeypatch):
         await call.write(call.text)
 
     await (await user.call(agent.address, "first")).text()
-    frames, encode = [], _batch.encode
-    monkeypatch.setattr(_batch, "encode", lambda frame: frames.append(frame) or encode(frame))
+    frames, encode = [], batch.encode
+    monkeypatch.setattr(batch, "encode", lambda frame: frames.append(frame) or encode(frame))
     assert await (await user.call(agent.address, "hello")).text() == "hello"
     assert [f.WhichOneof("payload") for f in frames] == ["create_task", "task_op", "task_op"]
 

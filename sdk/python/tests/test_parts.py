@@ -5,23 +5,27 @@ import uuid
 
 import pytest
 
-from aether import Event, InvalidArgument, _batch, _frozen, _notifier, _outgoing, notices, proto
-from aether._acks import ACK, AckLog, Settlement, Verdict
-from aether._delivery import DedupeWindow, Delivery
-from aether._inbox import Inbox
-from aether._output import Characters
-from aether._prefetch import Demand, Prefetch, Prefetcher
-from aether._transport import is_local
+from aether import Event, InvalidArgument, notices, proto
+from aether._base import frozen
+from aether._calls.output import Characters
+from aether._connection import batch
+from aether._connection import notifier as _notifier
+from aether._connection.transport import is_local
+from aether._messages import outgoing
+from aether._messages.acks import ACK, AckLog, Settlement, Verdict
+from aether._messages.delivery import DedupeWindow, Delivery
+from aether._messages.inbox import Inbox
+from aether._messages.prefetch import Demand, Prefetch, Prefetcher
 
 
 def test_batches_keep_order_within_their_bounds():
     sizes = [0, 1, 127, 128, 16_384, 40_000, *[1] * 200, *[9000] * 9]
     frames = [proto.UpstreamMessage(send=proto.SendMessage(payload=b"x" * n)) for n in sizes]
     unpacked = []
-    for encoded in _batch.pack(map(_batch.encode, frames)):
+    for encoded in batch.pack(map(batch.encode, frames)):
         message = proto.UpstreamMessage.FromString(encoded)
-        assert len(message.batch) <= _batch.MAX_FRAMES
-        assert not message.batch or len(encoded) <= _batch.MAX_BYTES
+        assert len(message.batch) <= batch.MAX_FRAMES
+        assert not message.batch or len(encoded) <= batch.MAX_BYTES
         unpacked += message.batch or [message]
     assert unpacked == frames
 
@@ -111,14 +115,14 @@ def test_only_local_addresses_get_plaintext():
 
 def test_fast_constructor_returns_the_frozen_class():
     values = (1, 2, "text", "a", "b", "c", b"d", None, "e", None)
-    event = _frozen.constructor(Event)(*values, by="alice")
+    event = frozen.constructor(Event)(*values, by="alice")
     assert event == Event(*values, by="alice")
     with pytest.raises(dataclasses.FrozenInstanceError):
         event.seq = 2
 
 
 def test_default_message_id_is_a_random_uuid():
-    first, second = (_outgoing.build_send("ag::w::i::s", "", {}, 1).send for _ in range(2))
+    first, second = (outgoing.build_send("ag::w::i::s", "", {}, 1).send for _ in range(2))
     parsed = uuid.UUID(first.message_id)
     assert (str(parsed), parsed.version) == (first.message_id, 4)
     assert first.message_id != second.message_id

@@ -8,7 +8,7 @@ import pytest
 
 import aether
 from aether import blocking
-from aether._question import build_question
+from aether._calls.question import build_question
 from world import asked, forever, kinds, until
 
 

@@ -8,7 +8,7 @@ import threading
 import pytest
 
 import aether
-from aether import _steps
+from aether._journal import steps as _steps
 from world import asked, crash, forever, kinds, read_until
 
 

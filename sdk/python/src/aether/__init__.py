@@ -15,30 +15,30 @@ import importlib as _importlib
 import typing as _typing
 
 from . import blocking, notices
-from ._activity import TOOL_CALL, TOOL_RESULT, USAGE
-from ._answer import Answer, CallOptions, Priority, WhenBusy
-from ._call import Call, NeedsInput
-from ._card import Card, Skill
-from ._checkpoints import Checkpoint, Checkpoints
-from ._checks import Payload
+from ._base.checks import Payload
+from ._calls.activity import TOOL_CALL, TOOL_RESULT, USAGE
+from ._calls.answer import Answer, CallOptions, Priority, WhenBusy
+from ._calls.conversation import CallRecord, ChatMessage, Conversation
+from ._calls.event import Content, Event, EventKind
+from ._calls.files import File, StoredFile
+from ._calls.question import Question, Reply
+from ._calls.taskinfo import TaskInfo, TaskStatus
 from ._client import Client, connect
-from ._conversation import CallRecord, ChatMessage, Conversation
-from ._event import Content, Event, EventKind
-from ._files import File, StoredFile
-from ._grants import Grant, Grants, GrantTerms
-from ._http import HTTPBody, HTTPOptions, HTTPResponse
-from ._keys import Keys, KeyScope
-from ._message import Drop, Message, MessageType, Principal, RetryAfter
-from ._options import Filter, Options, TokenSource
-from ._outgoing import Outcome, Receipt, SendOptions
-from ._progress import Progress, Report, Step
-from ._question import Question, Reply
-from ._server import ServeOptions
-from ._session import Config, Session
-from ._state import CallState
-from ._taskinfo import TaskInfo, TaskStatus
-from ._tasks import Tasks
+from ._connection.card import Card, Skill
+from ._connection.options import Filter, Options, TokenSource
+from ._connection.session import Config, Session
+from ._journal.state import CallState
+from ._messages.message import Drop, Message, MessageType, Principal, RetryAfter
+from ._messages.outgoing import Outcome, Receipt, SendOptions
+from ._services.checkpoints import Checkpoint, Checkpoints
+from ._services.grants import Grant, Grants, GrantTerms
+from ._services.http import HTTPBody, HTTPOptions, HTTPResponse
+from ._services.keys import Keys, KeyScope
+from ._tasks.progress import Progress, Report, Step
+from ._tasks.tasks import Tasks
 from ._version import __version__
+from ._worker.call import Call, NeedsInput
+from ._worker.server import ServeOptions
 from .errors import (
     AetherError,
     CallCancelled,

@@ -7,15 +7,14 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Generator, Itera
 from types import TracebackType
 from typing import Any, TypeAlias, TypeVar, Unpack, overload
 
-from . import _bridge, _exits, _fork, _keys, _threads, _views
-from . import _checks as check
+from . import _views
 from . import proto as pb
-from ._answer import WHEN_BUSY, Answer, CallOptions, WhenBusy, make_call
-from ._call import Call
-from ._checkpoints import Checkpoints
-from ._connection import Connection
-from ._consumer import Consumer, Handler
-from ._conversation import (
+from ._base import bridge as _bridge
+from ._base import checks as check
+from ._base import exits as _exits
+from ._base import fork, threads
+from ._calls.answer import WHEN_BUSY, Answer, CallOptions, WhenBusy, make_call
+from ._calls.conversation import (
     CallRecord,
     Conversation,
     change_conversation,
@@ -23,30 +22,35 @@ from ._conversation import (
     read_conversation,
     scope,
 )
-from ._event import Content
-from ._feeds import Feeds
-from ._files import File, Files, StoredFile
-from ._follows import Follows
-from ._grants import Grants
-from ._http import HTTPCalls, HTTPOptions, HTTPResponse
-from ._keys import Keys, KeyScope
-from ._link import Link
-from ._message import Message
-from ._options import Filter, Options
-from ._outgoing import Receipt, SendOptions
-from ._progress import Report, build_report
-from ._question import Question, list_questions
-from ._receiver import Receiver
-from ._renewal import Renewal
-from ._requests import Requests
-from ._scope import Scope
-from ._sender import Sender
-from ._server import ServeOptions, Server, Service
-from ._session import Config, Session
+from ._calls.event import Content
+from ._calls.feeds import Feeds
+from ._calls.files import File, Files, StoredFile
+from ._calls.question import Question, list_questions
+from ._calls.taskinfo import MAX_ATTEMPTS
+from ._connection.connection import Connection
+from ._connection.link import Link
+from ._connection.options import Filter, Options
+from ._connection.renewal import Renewal
+from ._connection.session import Config, Session
+from ._messages.consumer import Consumer, Handler
+from ._messages.message import Message
+from ._messages.outgoing import Receipt, SendOptions
+from ._messages.receiver import Receiver
+from ._messages.requests import Requests
+from ._messages.scope import Scope
+from ._messages.sender import Sender
+from ._services import keys as _keys
+from ._services.checkpoints import Checkpoints
+from ._services.grants import Grants
+from ._services.http import HTTPCalls, HTTPOptions, HTTPResponse
+from ._services.keys import Keys, KeyScope
 from ._shutdown import Shutdown, on_sigterm
-from ._taskinfo import MAX_ATTEMPTS
-from ._tasknotices import TaskNotices
-from ._tasks import Tasks
+from ._tasks.follows import Follows
+from ._tasks.progress import Report, build_report
+from ._tasks.tasknotices import TaskNotices
+from ._tasks.tasks import Tasks
+from ._worker.call import Call
+from ._worker.server import ServeOptions, Server, Service
 from .errors import Closed, InvalidArgument
 from .notices import Notice
 
@@ -122,7 +126,7 @@ class Client:
     @property
     def closed(self) -> bool:
         """Whether the client has ended, by `close` or by a permanent failure, such as a fork."""
-        return self._connection.done.is_set() or _fork.inherited
+        return self._connection.done.is_set() or fork.inherited
 
     # Calls
 
@@ -372,8 +376,8 @@ class Client:
 
     def on_notice(self, handler: N) -> N:
         """Registers a function that gets each of `notices`, one at a time."""
-        _fork.check()
-        _threads.is_async(handler)
+        fork.check()
+        threads.is_async(handler)
         if self._listener is not None:
             raise InvalidArgument("the client already has a notice handler")
         self._connection.notifier.observed = True
@@ -408,7 +412,7 @@ class Client:
 
     async def config(self) -> Config:
         """Returns the configuration that an agent or a task receives when it connects."""
-        _fork.check()
+        fork.check()
         connection = self._connection
         if not connection.identity.is_worker:
             raise InvalidArgument(
@@ -431,7 +435,7 @@ class Client:
 
         In the main thread, SIGTERM closes the client unless the program handles that signal.
         """
-        _fork.check()
+        fork.check()
         with on_sigterm(self._close_soon):
             await self._connection.done.wait()
         if self._connection.error is not None:
@@ -449,12 +453,12 @@ class Client:
         return await self._close(timeout, clean=True)
 
     async def _close(self, timeout: float | None, *, clean: bool) -> bool:
-        if _fork.inherited:  # The session is the parent's.
+        if fork.inherited:  # The session is the parent's.
             return True
         if timeout is None:
             timeout = self._connection.options.close_timeout
         closing = self._shutdown.begin(timeout, clean=clean)
-        if _threads.handling.get() is self._connection:
+        if threads.handling.get() is self._connection:
             return False
         try:
             return await asyncio.shield(closing)
@@ -476,10 +480,10 @@ class Client:
     def _adapt(
         self, handler: Callable[[Any], Any], view: Callable[[Any, _bridge.Bridge], object]
     ) -> Callable[[Any], Awaitable[object]]:
-        if _threads.is_async(handler):
+        if threads.is_async(handler):
             return handler
         bridge = _bridge.Bridge(self._loop)
-        return lambda argument: _threads.run_handler(handler, view(argument, bridge))
+        return lambda argument: threads.run_handler(handler, view(argument, bridge))
 
     async def _listen(self, handler: Callable[[Notice], object]) -> None:
         task = asyncio.current_task()
@@ -488,7 +492,7 @@ class Client:
             try:
                 async for notice in self.notices():
                     with _exits.Containment():
-                        await _threads.invoke(handler, notice)
+                        await threads.invoke(handler, notice)
                 return
             except BaseException as error:
                 # A program may exit at a notice. In another thread, that would only end the loop.

@@ -8,11 +8,11 @@ import threading
 from collections.abc import Awaitable, Callable, Iterator
 
 from . import proto as pb
-from ._connection import Connection
-from ._consumer import Consumer
-from ._receiver import Receiver
-from ._sender import Sender
-from ._server import Server
+from ._connection.connection import Connection
+from ._messages.consumer import Consumer
+from ._messages.receiver import Receiver
+from ._messages.sender import Sender
+from ._worker.server import Server
 from .errors import AetherError, Closed
 
 _HANDOVER_TIMEOUT = 1.0

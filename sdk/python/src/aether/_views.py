@@ -6,14 +6,18 @@ import queue
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any, TypeVar, Unpack
 
-from . import _answer, _call, _files, _message, _state
-from ._bridge import Bridge, Jobs, View, calls, iterates, waits
-from ._conversation import CallRecord, ChatMessage
-from ._event import Content, Event
-from ._hold import Hold
-from ._question import Reply
-from ._taskinfo import TaskStatus
-from ._threads import Function
+from ._base.bridge import Bridge, Jobs, View, calls, iterates, waits
+from ._base.threads import Function
+from ._calls import answer as _answer
+from ._calls import files as _files
+from ._calls.conversation import CallRecord, ChatMessage
+from ._calls.event import Content, Event
+from ._calls.hold import Hold
+from ._calls.question import Reply
+from ._calls.taskinfo import TaskStatus
+from ._journal import state as _state
+from ._messages import message as _message
+from ._worker import call as _call
 
 T = TypeVar("T")
 

@@ -17,18 +17,26 @@ from collections.abc import Callable, Coroutine, Iterator
 from types import TracebackType
 from typing import Any, Self, TypeVar, Unpack, overload
 
-from . import _answer, _checkpoints, _client, _fork, _grants, _http, _keys, _question, _tasks
-from . import _checks as check
-from ._bridge import Bridge, View, iterates, waits
-from ._conversation import CallRecord, Conversation
-from ._event import Content
-from ._files import File
-from ._options import Options
-from ._outgoing import SendOptions
-from ._server import ServeOptions
-from ._session import Session
+from . import _client
+from ._base import checks as check
+from ._base import fork as _fork
+from ._base.bridge import Bridge, View, iterates, waits
+from ._calls import answer as _answer
+from ._calls import question as _question
+from ._calls.conversation import CallRecord, Conversation
+from ._calls.event import Content
+from ._calls.files import File
+from ._connection.options import Options
+from ._connection.session import Session
+from ._messages.outgoing import SendOptions
+from ._services import checkpoints as _checkpoints
+from ._services import grants as _grants
+from ._services import http as _http
+from ._services import keys as _keys
 from ._shutdown import on_sigterm
+from ._tasks import tasks as _tasks
 from ._views import Answer, Call, CallState, Message, StoredFile, with_blocking_files
+from ._worker.server import ServeOptions
 from .errors import Closed, Forked
 from .notices import Notice
 

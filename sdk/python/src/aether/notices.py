@@ -12,10 +12,10 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from . import proto
-    from ._message import Message
-    from ._progress import Progress
-    from ._session import Session
-    from ._taskinfo import TaskStatus
+    from ._calls.taskinfo import TaskStatus
+    from ._connection.session import Session
+    from ._messages.message import Message
+    from ._tasks.progress import Progress
     from .errors import AetherError
 
 

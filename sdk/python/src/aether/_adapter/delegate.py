@@ -3,9 +3,9 @@
 import re
 from typing import Unpack
 
-from .._answer import CallOptions
-from .._call import Call
-from .._event import JSON
+from .._calls.answer import CallOptions
+from .._calls.event import JSON
+from .._worker.call import Call
 from ..errors import InvalidArgument
 
 

@@ -6,7 +6,7 @@ import uuid
 from collections.abc import Iterable, Iterator
 from typing import Self
 
-from .._call import Call
+from .._worker.call import Call
 
 # The first byte of a record: the value follows, or the keys of its chunks.
 _INLINE, _CHUNKED = b"=", b"@"

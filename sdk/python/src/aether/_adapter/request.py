@@ -4,8 +4,8 @@ import dataclasses
 import hashlib
 import json
 
-from .._call import Call
-from .._message import Drop
+from .._messages.message import Drop
+from .._worker.call import Call
 
 MAX_ATTACHED = 32 << 20
 """The bytes of one request's files. They become part of the state, which holds 64 MiB."""

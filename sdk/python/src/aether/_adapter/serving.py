@@ -8,13 +8,13 @@ from typing import Any, TypedDict
 
 from pydantic_core import to_json
 
-from .. import _checks as check
-from .._answer import WhenBusy
-from .._call import Call
-from .._card import Card
+from .._base import checks as check
+from .._calls.answer import WhenBusy
+from .._calls.question import Reply, build_question
 from .._client import Client, connect
-from .._question import Reply, build_question
-from .._turn import CallHandler
+from .._connection.card import Card
+from .._worker.call import Call
+from .._worker.turn import CallHandler
 from ..errors import InvalidArgument
 from .records import digest
 

@@ -18,8 +18,8 @@ except ModuleNotFoundError as error:
 from .._adapter.delegate import Delegate
 from .._adapter.records import digest
 from .._adapter.serving import register, run_until_stopped
-from .._card import Card
 from .._client import Client
+from .._connection.card import Card
 from ..errors import CallFailed, InvalidArgument
 from ._graph import Graph, Options, answer, running
 from ._nodes import Nodes

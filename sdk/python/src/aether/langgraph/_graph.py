@@ -15,8 +15,8 @@ from langgraph.types import Command, StateSnapshot
 from .._adapter.records import Records
 from .._adapter.request import Attachment, read_request
 from .._adapter.serving import APPROVE, DENY, SEPARATOR, AdapterOptions, as_output, ask, resolve
-from .._call import Call
-from .._message import Drop
+from .._messages.message import Drop
+from .._worker.call import Call
 from ._interrupts import collect_replies
 from ._nodes import NodeCall, Nodes, NodeSaver
 from ._reporter import Reporter, as_message

@@ -7,8 +7,8 @@ from typing import Any
 from langgraph.types import Interrupt, StateSnapshot
 
 from .._adapter.serving import APPROVE, DENY, AdapterOptions, approve, ask, jsonable
-from .._call import Call
-from .._event import decode_value
+from .._calls.event import decode_value
+from .._worker.call import Call
 
 
 async def collect_replies(

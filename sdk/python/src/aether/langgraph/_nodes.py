@@ -15,10 +15,10 @@ from langgraph.config import get_config
 
 from .. import proto as pb
 from .._adapter.records import Records
-from .._call import Call
-from .._event import JSON
-from .._output import Source
-from .._steps import MAX_STEPS, Step
+from .._calls.event import JSON
+from .._calls.output import Source
+from .._journal.steps import MAX_STEPS, Step
+from .._worker.call import Call
 from ..errors import InvalidArgument
 from ._saver import Saver
 

@@ -31,9 +31,9 @@ from .._adapter.serving import (
     resolve,
     run_until_stopped,
 )
-from .._call import Call
-from .._card import Card
 from .._client import Client
+from .._connection.card import Card
+from .._worker.call import Call
 from ..errors import CallFailed, InvalidArgument
 from ._durability import Durability, Journal, running
 from ._reporter import Reporter

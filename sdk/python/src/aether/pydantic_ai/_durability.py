@@ -20,8 +20,8 @@ from pydantic_ai.durable_exec import (
 from pydantic_ai.exceptions import ModelAPIError, ModelHTTPError, UserError
 
 from .._adapter.records import digest
-from .._call import Call
-from .._steps import current_step
+from .._journal.steps import current_step
+from .._worker.call import Call
 from ..errors import StepFailed
 
 

@@ -8,7 +8,7 @@ from pydantic_ai.capabilities import AbstractCapability
 from pydantic_ai.models import ModelRequestContext
 
 from .._adapter.serving import SEPARATOR, AdapterOptions, approve, ask, excerpt, jsonable
-from .._event import decode_value
+from .._calls.event import decode_value
 from ._durability import Journal
 
 

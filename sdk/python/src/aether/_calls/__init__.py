@@ -1,0 +1,1 @@
+"""What callers and handlers share: answers, events, files, questions and conversations."""

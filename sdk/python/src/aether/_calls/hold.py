@@ -1,0 +1,101 @@
+"""A worker's hold on one turn of a call, which all operations of the handler share."""
+
+import asyncio
+import contextlib
+import contextvars
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from .. import proto as pb
+from .._base import fork
+from .._connection.connection import Connection
+from .._connection.query import query
+from .._connection.session import APPS
+from ..errors import NotFound, TurnEnded
+from .files import Files
+from .output import Output
+
+current = contextvars.ContextVar["Hold | None"]("hold", default=None)
+"""The hold of the handler that is running."""
+
+
+class Hold:
+    """Fences the handler's requests by its turn. It calls `lose` if one finds the turn ended."""
+
+    def __init__(
+        self, connection: Connection, assignment: pb.TaskAssignment, lose: Callable[[], None]
+    ) -> None:
+        self.connection = connection
+        self.call_id: str = assignment.task_id
+        self.turn: int = assignment.turn
+        self.output = Output(connection, self.call_id, self.turn)
+        self.files = Files(connection)
+        self.lose = lose
+        self.lost = False
+        """The gateway has ended the turn, or the worker has given it up, while the handler ran."""
+        self.releasing = False
+        """The worker has asked the gateway to end the turn, so that a later one continues."""
+        self.returned = False
+        """The handler and its steps have ended."""
+        self._waiters: set[asyncio.Task[Any]] = set()
+
+    def interruption(self) -> asyncio.CancelledError | TurnEnded:
+        """Returns the exception for an operation after the turn's end.
+
+        After a release it is no `Exception`, because the handler must not take it for a failure.
+        """
+        if not self.lost:
+            return TurnEnded("the handler has returned")
+        if self.releasing:
+            return asyncio.CancelledError("the call has released its worker")
+        return TurnEnded("the call was cancelled, or this worker no longer holds it")
+
+    async def check(self) -> None:
+        """Raises if the turn has ended. Otherwise it does not yield."""
+        fork.check()
+        if self.lost or self.returned:
+            await asyncio.sleep(0)  # A handler that retries would otherwise block the loop.
+            raise self.interruption()
+
+    @contextlib.contextmanager
+    def waiting(self) -> Iterator[None]:
+        """Surrounds a wait that `cancel_waiters` interrupts."""
+        task = asyncio.current_task()
+        assert task is not None
+        self._waiters.add(task)
+        try:
+            yield
+        finally:
+            self._waiters.discard(task)
+
+    def cancel_waiters(self) -> None:
+        """Cancels the waits that the handler's cancellation has not reached, as in a thread."""
+        while self._waiters:
+            self._waiters.pop().cancel()
+
+    async def request(self, frame: pb.UpstreamMessage) -> Any:
+        """Sends an idempotent request in the name of the turn, and returns the response."""
+        await self.check()
+        request = getattr(frame, frame.WhichOneof("payload") or "")
+        request.task_id, request.turn = self.call_id, self.turn
+        try:
+            return await query(self.connection, frame, idempotent=True, requires=APPS, patient=True)
+        except (TurnEnded, NotFound):
+            await self.lose_now()
+            raise
+
+    async def lose_now(self) -> None:
+        """Ends the turn after a rejection that reports its end, and raises the interruption."""
+        if not self.returned:
+            self.lose()
+        await self.check()
+
+    async def confirm(self) -> None:
+        """Asks the gateway whether the turn still runs, and raises if it does not."""
+        await self.request(pb.UpstreamMessage(append_task_events=pb.AppendTaskEvents()))
+
+    async def void(self, *, step: str = "", child_id: str = "") -> None:
+        """Withdraws the output of a step or of a child."""
+        await self.output.flush()
+        request = pb.VoidOutput(step=step, child_id=child_id)
+        await self.request(pb.UpstreamMessage(void_output=request))

@@ -1,0 +1,323 @@
+"""Coalesces the output of a call's handler, and appends it exactly once."""
+
+import asyncio
+import codecs
+import collections
+import contextlib
+import copy
+import dataclasses
+import math
+from collections.abc import Awaitable, Callable, Iterable, Iterator
+
+from .. import proto as pb
+from .._base import fork
+from .._connection.connection import Connection
+from .._connection.query import query
+from ..errors import AetherError, InvalidArgument, TurnEnded
+from .live import LiveWriter
+
+_TEXT, _DATA = pb.StoredEvent.KIND_TEXT, pb.StoredEvent.KIND_DATA
+_MAX_EVENTS = 256
+_MAX_BATCH = 256 << 10
+"""Bytes of text in one event, and of data in one append. A larger part goes alone."""
+
+
+@dataclasses.dataclass(slots=True)
+class _Piece:
+    name: str
+    media_type: str
+    """Empty for text."""
+    data: bytearray
+    step: str = ""
+    child_id: str = ""
+    child_seq: int = 0
+    origin_seq: int = 0
+    files: tuple[pb.FileRef, ...] = ()
+
+    def continues(self, last: "_Piece") -> bool:
+        """Whether both are text of the same output and source, and neither is repeated."""
+        same = self.name == last.name and self.step == last.step and self.child_id == last.child_id
+        repeated = self.origin_seq or last.origin_seq
+        return same and not repeated and not self.media_type and not last.media_type
+
+    def encode(self) -> pb.StoredEvent:
+        if not (self.media_type or self.step or self.child_id):
+            return pb.StoredEvent(kind=_TEXT, name=self.name, data=bytes(self.data))
+        return pb.StoredEvent(
+            kind=_DATA if self.media_type else _TEXT,
+            name=self.name,
+            media_type=self.media_type,
+            data=bytes(self.data),
+            step=self.step,
+            child_id=self.child_id,
+            child_seq=self.child_seq,
+            origin_seq=self.origin_seq,
+            files=self.files,
+        )
+
+
+class Characters:
+    """Holds back the start of a character that is split between two writes."""
+
+    def __init__(self) -> None:
+        self._rest: dict[str, bytes | str] = {}
+
+    @property
+    def incomplete(self) -> bool:
+        return bool(self._rest)
+
+    def complete(self, name: str, text: str | bytes) -> bytes:
+        """Returns the whole characters as UTF-8. Invalid text changes nothing."""
+        before = self._rest.get(name)
+        if before is None and isinstance(text, str) and text.isascii():
+            return text.encode()
+        rest: bytes | str
+        try:
+            if isinstance(text, bytes) and not isinstance(before, str):
+                joined = (before or b"") + text
+                _, end = codecs.utf_8_decode(joined, "strict", False)
+                whole, rest = joined[:end], joined[end:]
+            elif isinstance(text, str) and not isinstance(before, bytes):
+                # Text that was cut in UTF-16, as by a JSON encoder, ends with half a pair.
+                chars = (before or "") + text
+                end = len(chars) - ("\ud800" <= chars[-1:] <= "\udbff")
+                paired = chars[:end].encode("utf-16-le", "surrogatepass").decode("utf-16-le")
+                whole, rest = paired.encode(), chars[end:]
+            else:
+                raise InvalidArgument("the previous write ended inside a character")
+        except UnicodeError:
+            raise InvalidArgument("the text is not valid Unicode") from None
+        self._rest.pop(name, None)
+        if rest:
+            self._rest[name] = rest
+        return whole
+
+
+class Source:
+    """The origin of output: a step, or the handler outside its steps."""
+
+    def __init__(self, step: str = "") -> None:
+        self.step = step
+        self.characters = Characters()
+        self.open = True
+        self.wrote = False
+        self.stored: dict[str, pb.WrittenOutput] = {}
+        """The output of earlier turns that this one has not yet repeated, by name."""
+
+    def require_whole_characters(self) -> None:
+        if self.characters.incomplete:
+            raise InvalidArgument("the output ends inside a character")
+
+
+class Output:
+    """The output of one turn. Writers wait while a full batch is buffered."""
+
+    def __init__(self, connection: Connection, task_id: str, turn: int) -> None:
+        self.offset = 0
+        """The number of events that the gateway has confirmed."""
+        self.handler = Source()
+        self._connection = connection
+        self._task_id = task_id
+        self._turn = turn
+        self._limit = min(connection.session.max_payload, _MAX_BATCH)
+        self._pieces: collections.deque[_Piece] = collections.deque()
+        self._added = 0
+        self._size = 0
+        self._pass = -1
+        """The loop's pass at the last write."""
+        self._yielding = 0
+        """The writers that wait for the next pass. A later one must not overtake them."""
+        self._paused = False
+        self._closed: AetherError | asyncio.CancelledError | None = None
+        self._work = asyncio.Event()
+        self._live = LiveWriter(connection, task_id, turn)
+        self._urgent = False
+        self._due = asyncio.Event()
+        """Wakes a pump that waits for its interval."""
+        self._changed = asyncio.Event()
+
+    def restore(self, written: Iterable[pb.WrittenOutput]) -> None:
+        """Skips the output that earlier turns have stored outside their steps."""
+        self.handler.stored = {output.name: output for output in written}
+
+    async def text(self, source: Source, name: str, text: str | bytes) -> None:
+        await self._admit(source)
+        data = source.characters.complete(name, text)
+        start = 0
+        if stored := source.stored.get(name):
+            start = min(stored.text_bytes, len(data))
+            stored.text_bytes -= start
+            while _continues(data, start):  # This turn's text differs from the stored one.
+                start += 1
+        while start < len(data):
+            end = start + max(self._limit, 4)
+            while _continues(data, end):
+                end -= 1
+            self._add(_Piece(name, "", bytearray(data[start:end]), source.step))
+            start = end
+
+    async def data(self, source: Source, name: str, media_type: str, data: bytes) -> None:
+        await self._admit(source)
+        if (stored := source.stored.get(name)) and stored.parts:
+            stored.parts -= 1
+        else:
+            self._add(_Piece(name, media_type, bytearray(data), source.step))
+
+    async def file(
+        self, source: Source, name: str, upload: Callable[[], Awaitable[pb.FileRef]]
+    ) -> None:
+        """Adds a part that is a file. A replay that skips the part uploads nothing."""
+        await self._admit(source)
+        if (stored := source.stored.get(name)) and stored.parts:
+            stored.parts -= 1
+            return
+        file = await upload()
+        await self._admit(source)
+        self._add(_Piece(name, "text/plain", bytearray(), source.step, files=(file,)))
+
+    def relay(self, child_id: str, event: pb.StoredEvent) -> None:
+        """Copies a child's event after `wait_for_room`. A split could lose a part in a crash."""
+        is_data = event.kind == _DATA
+        media_type = event.media_type if is_data else ""
+        data = bytearray(event.data)
+        files = tuple(map(copy.deepcopy, event.files))
+        self._add(
+            _Piece(event.name, media_type, data, "", child_id, event.seq, event.origin_seq, files)
+        )
+
+    async def wait_for_room(self) -> None:
+        fork.check()
+        # A handler that never waits would otherwise starve the stream and miss its cancellation.
+        current = self._connection.passes.current()
+        if self._pass == current or self._yielding or self._closed:
+            self._yielding += 1
+            try:
+                await asyncio.sleep(0)
+            finally:
+                self._yielding -= 1
+            current = self._connection.passes.current()
+        self._pass = current
+        while (self._full or self._paused) and not self._closed:
+            self._changed.clear()
+            await self._changed.wait()
+        self._check_open()
+
+    async def flush(self) -> None:
+        """Waits until the gateway has stored all that is written."""
+        added = self._added
+        while self.offset < added and not self._closed:
+            if self._pieces:
+                self._hurry()
+            self._changed.clear()
+            await self._changed.wait()
+        self._check_open()
+
+    @contextlib.contextmanager
+    def paused(self) -> Iterator[None]:
+        """Makes writers wait."""
+        self._paused = True
+        try:
+            yield
+        finally:
+            self._paused = False
+            self._changed.set()
+
+    def recheck(self) -> None:
+        """Asks whether the turn still runs, because its end may have been lost with a session."""
+        self._work.set()
+        self.reader_joined()
+
+    def reader_joined(self) -> None:
+        self._live.forget_audience()
+        self._due.set()
+
+    def close(self, reason: AetherError | asyncio.CancelledError | None = None) -> None:
+        """Rejects further writes with the first reason, and makes `pump` return."""
+        self._closed = self._closed or reason or TurnEnded("the handler has returned")
+        self._hurry()
+        self._work.set()
+        self._changed.set()
+
+    async def pump(self) -> list[pb.StoredEvent]:
+        """Appends output until `close`. Returns the last batch, for the turn's last operation."""
+        loop, last = self._connection.loop, -math.inf
+        while True:
+            await self._work.wait()
+            while not self._urgent and (due := last + self._live.interval) > loop.time():
+                self._due.clear()
+                timer = loop.call_at(due, self._due.set)
+                await self._due.wait()
+                timer.cancel()
+            batch = self._take()
+            if self._closed and not self._pieces:
+                return batch
+            if not self._closed and not self._pieces:
+                self._work.clear()
+                self._urgent = False
+            last = loop.time()
+            await self._append(batch)
+
+    def _hurry(self) -> None:
+        self._urgent = True
+        self._due.set()
+
+    async def _append(self, events: list[pb.StoredEvent]) -> None:
+        request = pb.AppendTaskEvents(
+            task_id=self._task_id, turn=self._turn, offset=self.offset, events=events
+        )
+        frame = pb.UpstreamMessage(append_task_events=request)
+        self._live.begin_append()
+        self._live.end_append(await query(self._connection, frame, idempotent=True, patient=True))
+        self.offset += len(events)
+        self._changed.set()
+
+    @property
+    def _full(self) -> bool:
+        return self._size >= self._limit or len(self._pieces) >= _MAX_EVENTS
+
+    def _check_open(self) -> None:
+        if self._closed is None:
+            return
+        if isinstance(self._closed, AetherError):
+            raise self._closed._copy()
+        raise asyncio.CancelledError(*self._closed.args)
+
+    async def _admit(self, source: Source) -> None:
+        await self.wait_for_room()
+        if not source.open:
+            raise TurnEnded(f"the step {source.step!r} has ended")
+        source.wrote = True
+
+    def _add(self, piece: _Piece) -> None:
+        last = self._pieces[-1] if self._pieces else None
+        if last and piece.continues(last) and len(last.data) + len(piece.data) <= self._limit:
+            last.data += piece.data
+            last.child_seq = piece.child_seq
+        else:
+            self._pieces.append(piece)
+            self._added += 1
+        self._size += len(piece.data)
+        plain = not piece.media_type and not piece.origin_seq
+        if self._live.add(piece.name, piece.data, joined=self._pieces[-1] is last, plain=plain):
+            self._due.set()
+        self._work.set()
+        if self._full:
+            self._hurry()
+
+    def _take(self) -> list[pb.StoredEvent]:
+        batch: list[pb.StoredEvent] = []
+        size = 0
+        while self._pieces and len(batch) < _MAX_EVENTS:
+            length = len(self._pieces[0].data)
+            if batch and size + length > self._limit:
+                break
+            batch.append(self._pieces.popleft().encode())
+            size += length
+        self._size -= size
+        self._changed.set()
+        return batch
+
+
+def _continues(data: bytes, index: int) -> bool:
+    """Whether a byte is inside a character."""
+    return index < len(data) and data[index] & 0xC0 == 0x80

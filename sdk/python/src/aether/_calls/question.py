@@ -1,0 +1,155 @@
+"""Questions and replies: how a handler asks, and how a principal finds what it may answer."""
+
+import base64
+import dataclasses
+import hashlib
+import json
+from collections.abc import AsyncIterator, Iterable
+from datetime import datetime
+from typing import Any, Self
+
+from .. import proto as pb
+from .._base import checks as check
+from .._base.time import from_milliseconds
+from .._connection.connection import Connection
+from .._connection.query import pages
+from .._connection.session import APPS
+from ..errors import InvalidArgument
+from .answer import send_reply
+from .event import JSON, Content, decode_value, encode_value, text_of
+from .files import Attachment, Files, StoredFile
+
+_MAX_DATA = 64 << 10
+_MAX_ITEMS = 64
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Reply:
+    """The reply to `Call.ask`.
+
+    Attributes:
+        text: The content, if it is text.
+        by: The id of the user who replied, or the identity of another principal.
+    """
+
+    text: str
+    data: bytes
+    media_type: str
+    by: str
+    files: tuple[StoredFile, ...] = ()
+
+    def json(self) -> Any:
+        """Parses `data` as JSON."""
+        return json.loads(self.data)
+
+    @classmethod
+    def _decode(cls, event: pb.StoredEvent, files: Files) -> Self:
+        return cls(
+            text_of(event.media_type, event.data),
+            event.data,
+            event.media_type,
+            event.by,
+            files.wrap(event.files),
+        )
+
+
+class QuestionFields:
+    """A question that waits for its reply.
+
+    Attributes:
+        id: The question's id within its call.
+        data: What the agent passed as `data`, or None.
+        choices: The only valid replies; empty if any is valid.
+        approvers: The only users who may reply; empty if the caller replies.
+        target: The address to which the call went.
+        context_id: The call's conversation; "" for an approver who is not the caller.
+    """
+
+    def __init__(self, question: pb.OpenQuestion) -> None:
+        event = question.event
+        self._open = question
+        self.id: int = event.seq
+        self.call_id: str = question.task_id
+        self.text: str = event.data.decode(errors="replace")
+        self.data: Any = decode_value(event.question.media_type, event.question.data)
+        self.choices: list[str] = list(event.question.choices)
+        self.approvers: list[str] = list(event.question.approvers)
+        self.target: str = question.target
+        self.workspace: str = question.workspace
+        self.context_id: str = question.context_id
+        self.time: datetime | None = from_milliseconds(event.at_ms)
+
+    def __repr__(self) -> str:
+        return f"<Question {self.id} of call {self.call_id}>"
+
+
+class Question(QuestionFields):
+    """An open question, from `Client.questions` or `Client.conversations`."""
+
+    def __init__(self, question: pb.OpenQuestion, connection: Connection, end_user: str) -> None:
+        super().__init__(question)
+        self._connection = connection
+        self._end_user = end_user
+
+    async def reply(
+        self, content: Content, *, media_type: str = "", files: Iterable[Attachment] | None = None
+    ) -> None:
+        """Answers this question and no other. The errors are those of `Answer.reply`."""
+        await send_reply(
+            self._connection,
+            self.call_id,
+            self.id,
+            content,
+            media_type,
+            self._end_user,
+            files,
+            self.workspace,
+        )
+
+
+async def list_questions(
+    connection: Connection, request: pb.ListQuestions
+) -> AsyncIterator[Question]:
+    async for page in pages(connection, pb.UpstreamMessage(list_questions=request), APPS):
+        for question in page.questions:
+            yield Question(question, connection, request.end_user)
+
+
+def build_question(
+    text: str,
+    data: object,
+    choices: Iterable[str] | None,
+    approvers: Iterable[str] | None,
+    timeout: float | None,
+) -> pb.WaitSpec:
+    """Checks the arguments of `Call.ask`. The key covers all that the user sees."""
+    check.text("the question", text, check.MAX_REASON, required=True)
+    question = pb.Question(
+        choices=_items("choices", choices), approvers=_items("approvers", approvers)
+    )
+    if data is not None:
+        question.media_type, question.data = encode_value("data", data, _MAX_DATA)
+    content = json.loads(question.data) if question.media_type == JSON else question.data.hex()
+    canonical = json.dumps(
+        [text, question.media_type, content, list(question.choices), sorted(question.approvers)],
+        sort_keys=True,
+        separators=(",", ":"),
+    )
+    digest = hashlib.sha256(canonical.encode()).digest()
+    return pb.WaitSpec(
+        reason=pb.WAIT_REASON_INPUT,
+        question=question if question.ByteSize() else None,
+        key=base64.urlsafe_b64encode(digest).rstrip(b"=").decode(),
+        timeout_ms=check.milliseconds("timeout", timeout),
+    )
+
+
+def _items(name: str, values: Iterable[str] | None) -> list[str]:
+    if values is None:
+        return []
+    items = check.texts(name, values, check.MAX_NAME)
+    # On the wire an empty list means no restriction, so it would let the caller approve.
+    if not 1 <= len(items) <= _MAX_ITEMS:
+        raise InvalidArgument(f"{name} must be None or have 1 to {_MAX_ITEMS} items")
+    # The order of a set differs between processes, and would change the question on a replay.
+    return sorted(items) if isinstance(values, set | frozenset) else items

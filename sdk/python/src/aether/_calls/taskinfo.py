@@ -1,0 +1,106 @@
+"""A task as its creator and its worker see it."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal, Self, TypeAlias, cast
+
+from .. import proto as pb
+from .._base.time import from_milliseconds, from_seconds
+
+TaskStatus: TypeAlias = Literal[
+    "queued",
+    "running",
+    "completed",
+    "failed",
+    "cancelled",
+    "rejected",
+    "waiting_input",
+    "waiting_authority",
+    "waiting_dependency",
+    "hibernated",
+    "unknown",
+]
+
+STATUSES: dict[str, pb.TaskStatus] = {
+    "queued": pb.TASK_STATUS_QUEUED,
+    "running": pb.TASK_STATUS_RUNNING,
+    "completed": pb.TASK_STATUS_COMPLETED,
+    "failed": pb.TASK_STATUS_FAILED,
+    "cancelled": pb.TASK_STATUS_CANCELLED,
+    "rejected": pb.TASK_STATUS_REJECTED,
+    "waiting_input": pb.TASK_STATUS_WAITING_INPUT,
+    "waiting_authority": pb.TASK_STATUS_WAITING_AUTHORITY,
+    "waiting_dependency": pb.TASK_STATUS_WAITING_DEPENDENCY,
+    "hibernated": pb.TASK_STATUS_HIBERNATED,
+}
+_NAMES = {number: cast(TaskStatus, name) for name, number in STATUSES.items()}
+
+MAX_ATTEMPTS = 100
+
+TERMINAL = frozenset({"completed", "failed", "cancelled", "rejected"})
+WAITING = frozenset({"waiting_input", "waiting_authority", "waiting_dependency", "hibernated"})
+
+
+def status_of(status: pb.TaskStatus) -> TaskStatus:
+    return _NAMES.get(status, "unknown")
+
+
+@dataclass(frozen=True, slots=True)
+class TaskInfo:
+    """The state of a task. Its times have a precision of one second.
+
+    Attributes:
+        worker: The identity that works on it, or "".
+        reason: Why it failed or was cancelled.
+        queue_reason: Why a queued call has not started.
+        user: The user at the root of a call's tree, or "".
+        deadline: When a call fails unless it has ended.
+    """
+
+    id: str
+    type: str
+    workspace: str
+    status: TaskStatus
+    worker: str
+    creator: str
+    attempt: int
+    max_attempts: int
+    reason: str
+    metadata: Mapping[str, str]
+    context_id: str
+    created: datetime | None
+    started: datetime | None
+    ended: datetime | None
+    queue_reason: str = ""
+    user: str = ""
+    end_user: str = ""
+    deadline: datetime | None = None
+
+    @property
+    def terminal(self) -> bool:
+        """Whether the task has ended. Only a retry reopens it."""
+        return self.status in TERMINAL
+
+    @classmethod
+    def _decode(cls, info: pb.TaskInfo) -> Self:
+        return cls(
+            id=info.task_id,
+            type=info.task_type,
+            workspace=info.workspace,
+            status=status_of(info.status),
+            worker=info.assigned_to,
+            creator=info.creator_actor_id,
+            attempt=info.attempt,
+            max_attempts=info.max_attempts,
+            reason=info.error,
+            metadata=dict(info.metadata),
+            context_id=info.context_id,
+            created=from_seconds(info.created_at),
+            started=from_seconds(info.started_at),
+            ended=from_seconds(info.completed_at),
+            queue_reason=info.queue_reason,
+            user=info.user,
+            end_user=info.end_user,
+            deadline=from_milliseconds(info.deadline_at_ms),
+        )

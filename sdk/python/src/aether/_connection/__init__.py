@@ -1,0 +1,1 @@
+"""Sessions with a gateway: options, credentials, the stream, requests and reconnects."""

@@ -1,0 +1,104 @@
+"""Requests that outlast a session."""
+
+import asyncio
+import contextlib
+from collections.abc import AsyncIterator
+from typing import Any
+
+from .. import proto as pb
+from .._base.time import Backoff
+from ..errors import AetherError, Throttled, UnknownOutcome, Unsupported
+from . import status
+from .connection import Connection
+from .link import Link
+
+
+async def query(
+    connection: Connection,
+    frame: pb.UpstreamMessage,
+    *,
+    idempotent: bool | str,
+    requires: str = "",
+    patient: bool = False,
+) -> Any:
+    """Waits for a session, sends a request, and returns the payload of its response.
+
+    An idempotent request is retried after a lost connection, a store outage or throttling, until
+    the caller is cancelled or the client ends.
+
+    Args:
+        idempotent: Whether the request is safe to retry, or the extension that makes it so.
+        requires: An extension that the gateway must support.
+        patient: Wait out throttling even if the client has `fail_fast`.
+    """
+    backoff = query_backoff()
+    unknown: UnknownOutcome | None = None
+    while True:
+        try:
+            link = await connection.usable_link()
+        except AetherError as reason:
+            if unknown is not None:  # It says more about the outcome.
+                raise unknown from reason
+            raise
+        require(link, requires)
+        try:
+            return await ask(link, frame)
+        except AetherError as error:
+            if not (link.supports(idempotent) if isinstance(idempotent, str) else idempotent):
+                raise
+            if isinstance(error, UnknownOutcome) and link.ended.done():
+                unknown = error
+                continue
+            fail_fast = connection.options.fail_fast and not patient
+            if error.code not in status.TRANSIENT or (fail_fast and isinstance(error, Throttled)):
+                raise
+            delay = backoff.next(error.retry_after)
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(delay):
+                await connection.done.wait()
+
+
+async def pages(
+    connection: Connection, frame: pb.UpstreamMessage, requires: str
+) -> AsyncIterator[Any]:
+    """Yields the responses to a request that has a `page_token`."""
+    request = getattr(frame, frame.WhichOneof("payload") or "")
+    while True:
+        page = await query(connection, frame, idempotent=True, requires=requires)
+        yield page
+        if not page.next_page_token:
+            return
+        request.page_token = page.next_page_token
+
+
+async def ask(link: Link, frame: pb.UpstreamMessage) -> Any:
+    """Sends a request once. It raises the error of a response that reports a failure."""
+    response = await link.ask(frame)
+    if getattr(response, "success", True):
+        return response
+    if isinstance(response, pb.CreateTaskResponse):
+        raise status.from_code(response.error_code, response.error_message)
+    if isinstance(response, pb.AuthorityGrantResponse):
+        raise status.from_code(response.error, response.message)
+    raise status.from_text(response.error)
+
+
+async def insist(link: Link, frame: pb.UpstreamMessage) -> Any:
+    """Sends a request until this session accepts it, or rejects it permanently."""
+    backoff = query_backoff()
+    while True:
+        try:
+            return await ask(link, frame)
+        except AetherError as error:
+            if error.code not in status.TRANSIENT:
+                raise
+            await asyncio.sleep(backoff.next(error.retry_after))
+
+
+def query_backoff() -> Backoff:
+    return Backoff(0.1, 2)
+
+
+def require(link: Link, extension: str) -> None:
+    if extension and not link.supports(extension):
+        raise Unsupported(f"the gateway does not support {extension}")

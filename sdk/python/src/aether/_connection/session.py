@@ -1,0 +1,88 @@
+"""The parameters of a session."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Self
+
+from .. import proto as pb
+from .._base.checks import MAX_FRAME
+from .._base.time import from_milliseconds
+from .identity import Identity
+
+# aether.v1.ExtensionDeclaration describes the extensions.
+JOBS = "urn:aether:jobs"
+FLOW = "urn:aether:flow"
+TASKS = "urn:aether:tasks"
+CALLS = "urn:aether:calls"
+APPS = "urn:aether:apps"
+FILES = "urn:aether:files"
+LIVE = "urn:aether:live"
+
+_FRAME_OVERHEAD = 64 << 10
+
+
+@dataclass(frozen=True, slots=True)
+class Session:
+    """The parameters that the gateway returned when the client connected.
+
+    Attributes:
+        id: Changes with each connection.
+        address: This principal's address, or "" if it has none.
+        resumed: The session resumed the previous one.
+        extensions: The negotiated extensions, such as `urn:aether:calls`.
+        max_payload: The largest payload in bytes.
+        heartbeat: The longest silence to expect from the gateway, in seconds.
+        credential_expires: When the session ends unless the client renews its credential.
+        epoch: Increases with each session of the identity. Use it as a fencing token.
+    """
+
+    id: str
+    address: str
+    resumed: bool
+    extensions: frozenset[str]
+    max_payload: int
+    heartbeat: float
+    credential_expires: datetime | None
+    epoch: int
+    server_version: str
+
+    @classmethod
+    def _decode(cls, identity: Identity, ack: pb.ConnectionAck) -> Self:
+        return cls(
+            id=ack.session_id,
+            address=identity.address(ack.assigned_id),
+            resumed=ack.resumed,
+            extensions=frozenset(e.uri for e in ack.negotiated_extensions if e.supported),
+            max_payload=min(ack.max_payload_bytes, MAX_FRAME - _FRAME_OVERHEAD),
+            heartbeat=ack.heartbeat_interval_ms / 1000,
+            credential_expires=from_milliseconds(ack.credential_expires_at_ms),
+            epoch=ack.epoch,
+            server_version=ack.server_version,
+        )
+
+
+@dataclass(frozen=True, slots=True)
+class Config:
+    """The configuration that an agent or a task receives when it connects.
+
+    Attributes:
+        workspace_keys: The keys of its implementation in its workspace.
+        global_keys: The keys of its implementation in all workspaces.
+        task: The task that it was launched for; `lp.NAME` is a launch parameter.
+        truncated: Some keys did not fit; read them with `Client.keys`.
+    """
+
+    workspace_keys: Mapping[str, bytes]
+    global_keys: Mapping[str, bytes]
+    task: Mapping[str, str]
+    truncated: bool
+
+    @classmethod
+    def _decode(cls, snapshot: pb.ConfigSnapshot) -> Self:
+        return cls(
+            dict(snapshot.workspace_exclusive_kv),
+            dict(snapshot.global_exclusive_kv),
+            dict(snapshot.task_context),
+            snapshot.truncated,
+        )

@@ -1,0 +1,56 @@
+"""The client's state of a received message, and its memory of processed ones."""
+
+import collections
+import hashlib
+
+from .. import proto as pb
+from .acks import Verdict
+from .message import Message, Origin
+
+_SHARED_KINDS = ("ga::", "gu::", "uw::", "pg::", "metric::")
+
+
+def key_of(frame: pb.IncomingMessage) -> bytes:
+    """Identifies a message. Senders choose ids, so an id is unique only per sender and address."""
+    name = f"{frame.source_topic}\0{frame.topic}\0{frame.message_id}"
+    return hashlib.blake2b(name.encode(), digest_size=16).digest()
+
+
+class Delivery(Message):
+    """A message with the state that the receiver keeps about it."""
+
+    __slots__ = ("_ids", "_job", "_key", "_session", "_settled", "_shared", "_since")
+
+    def __init__(self, frame: pb.IncomingMessage, origin: Origin, session: int) -> None:
+        super().__init__(frame, origin)
+        self._key = key_of(frame)
+        self._session = session
+        """The session that `_ids` belong to."""
+        self._ids = [frame.delivery_id] if frame.delivery_id else []
+        """The delivery ids of all its copies. A message that needs no ack has none."""
+        self._shared = not self._ids or self.topic.startswith(_SHARED_KINDS)
+        """It went to many receivers, and the gateway does not deliver it again."""
+        self._job = False
+        """It belongs to a pool, and counts against the prefetch."""
+        self._settled = False
+        self._since = 0.0
+        """When the job arrived or, later, started."""
+
+
+class DedupeWindow:
+    """Remembers the verdicts on the latest processed messages, and forgets the oldest."""
+
+    def __init__(self, limit: int) -> None:
+        self._limit = limit
+        self._verdicts: dict[bytes, Verdict] = {}
+        self._order: collections.deque[bytes] = collections.deque()
+
+    def get(self, key: bytes) -> Verdict | None:
+        return self._verdicts.get(key)
+
+    def add(self, key: bytes, verdict: Verdict) -> None:
+        if key not in self._verdicts:
+            self._order.append(key)
+        self._verdicts[key] = verdict
+        if len(self._order) > self._limit:
+            del self._verdicts[self._order.popleft()]

@@ -1,0 +1,32 @@
+"""Decides what an exception from a handler means, for messages and calls alike."""
+
+import logging
+
+from .._base import checks as check
+from .acks import Settlement
+from .message import Drop, RetryAfter
+
+log = logging.getLogger("aether")
+
+
+def leaves(error: BaseException) -> list[BaseException]:
+    """Returns the exceptions that a task group has wrapped, or the exception itself."""
+    if isinstance(error, BaseExceptionGroup):
+        return [leaf for inner in error.exceptions for leaf in leaves(inner)]
+    return [error]
+
+
+def settlement_of(error: BaseException, attempt: int, subject: object) -> Settlement:
+    """Translates a handler's exception, and logs an unexpected one.
+
+    In a group, a `Drop` counts first, and then the longest `RetryAfter`.
+    """
+    raised = leaves(error)
+    if not all(isinstance(leaf, Drop | RetryAfter) for leaf in raised):
+        log.warning("attempt %d at %r failed", attempt, subject, exc_info=error)
+    if drops := [leaf for leaf in raised if isinstance(leaf, Drop)]:
+        return Settlement.drop(drops[0])
+    if retries := [leaf for leaf in raised if isinstance(leaf, RetryAfter)]:
+        longest = max(retries, key=lambda retry: retry.delay)
+        return Settlement.retry(longest, longest.delay)
+    return Settlement.retry(check.describe(error))

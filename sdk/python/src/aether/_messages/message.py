@@ -1,0 +1,190 @@
+"""A received message, and the ways to settle it."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import datetime
+from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, Unpack, cast
+
+from .. import proto as pb
+from .._base import fork
+from .._base.checks import Payload, describe
+from .._base.time import from_milliseconds
+from .acks import ACK, Settlement
+
+if TYPE_CHECKING:
+    from .outgoing import Receipt, SendOptions
+
+MessageType: TypeAlias = Literal["chat", "control", "tool_call", "event", "metric", "opaque"]
+
+TYPES: dict[str, pb.MessageType] = {
+    "chat": pb.MESSAGE_TYPE_CHAT,
+    "control": pb.MESSAGE_TYPE_CONTROL,
+    "tool_call": pb.MESSAGE_TYPE_TOOL_CALL,
+    "event": pb.MESSAGE_TYPE_EVENT,
+    "metric": pb.MESSAGE_TYPE_METRIC,
+    "opaque": pb.MESSAGE_TYPE_OPAQUE,
+}
+_TYPE_NAMES = {number: cast(MessageType, name) for name, number in TYPES.items()}
+
+CORRELATION_ID = "correlation-id"
+REPLY_TO = "reply-to"
+
+
+class RetryAfter(Exception):
+    """Raise it in a handler to fail the attempt and name the delay before the next one.
+
+    The delay is in seconds, and is capped at one hour. It adds no attempt.
+    """
+
+    def __init__(self, delay: float, reason: object = "") -> None:
+        super().__init__(delay, reason)
+        self.delay = float(delay)
+        self.reason = reason
+
+    def __str__(self) -> str:
+        return str(self.reason or _cause(self) or f"retry after {self.delay:g} s")
+
+
+class Drop(Exception):
+    """Raise it in a handler to reject the message, or fail the call, without a retry."""
+
+    def __str__(self) -> str:
+        return super().__str__() or _cause(self)
+
+
+def _cause(error: Exception) -> str:
+    """Describes the exception that an error was raised from; empty if there is none."""
+    return "" if error.__cause__ is None else describe(error.__cause__)
+
+
+@dataclass(frozen=True, slots=True)
+class Principal:
+    """A kind of principal, such as `user`, and its id."""
+
+    type: str
+    id: str
+
+
+class Origin(Protocol):
+    """The client that received a message."""
+
+    def settle(self, message: Message, settlement: Settlement) -> None: ...
+
+    async def send(self, to: str, payload: Payload, options: SendOptions) -> Receipt: ...
+
+
+class MessageFields:
+    """The content of a message.
+
+    Attributes:
+        source: The sender's address, verified by the gateway.
+        topic: The address that it was sent to.
+        id: The sender's message id.
+        attempt: 1 plus the number of attempts that failed by a nack or a crash.
+    """
+
+    __slots__ = ("_frame", "attempt", "id", "source", "topic")
+
+    def __init__(self, frame: pb.IncomingMessage) -> None:
+        self._frame = frame
+        self.source: str = frame.source_topic
+        self.topic: str = frame.topic
+        self.id: str = frame.message_id
+        self.attempt: int = frame.failed_attempts + 1
+
+    def __repr__(self) -> str:
+        return f"<Message {self.id} from {self.source} to {self.topic}>"
+
+    @property
+    def payload(self) -> bytes:
+        return self._frame.payload
+
+    @property
+    def text(self) -> str:
+        """The payload as UTF-8. Invalid bytes become U+FFFD."""
+        return self._frame.payload.decode(errors="replace")
+
+    def json(self) -> Any:
+        """Parses the payload as JSON."""
+        return json.loads(self._frame.payload)
+
+    @property
+    def type(self) -> MessageType:
+        return _TYPE_NAMES.get(self._frame.message_type, "opaque")
+
+    @property
+    def subject(self) -> str:
+        return self._frame.subject
+
+    @property
+    def metadata(self) -> Mapping[str, str]:
+        """Set by the sender, and not verified."""
+        return dict(self._frame.metadata)
+
+    @property
+    def workspace(self) -> str:
+        return self._frame.workspace
+
+    @property
+    def time(self) -> datetime | None:
+        """When the gateway accepted the message."""
+        return from_milliseconds(self._frame.timestamp_ms)
+
+    @property
+    def on_behalf_of(self) -> Principal | None:
+        """The subject of the sender's grant, verified by the gateway."""
+        subject = self._frame.on_behalf_subject
+        return (
+            Principal(subject.principal_type, subject.principal_id) if subject.ByteSize() else None
+        )
+
+    @property
+    def redelivered(self) -> bool:
+        """The gateway knows of an earlier delivery. False proves nothing after a crash."""
+        return self._frame.redelivered
+
+    @property
+    def position(self) -> int | None:
+        """The position in the gateway's log, if it is known."""
+        return self._frame.position if self._frame.HasField("position") else None
+
+
+class Message(MessageFields):
+    """One delivery. Only the first call of `ack`, `nack` or `drop` has an effect."""
+
+    __slots__ = ("_origin",)
+
+    def __init__(self, frame: pb.IncomingMessage, origin: Origin) -> None:
+        super().__init__(frame)
+        self._origin = origin
+
+    def ack(self) -> None:
+        """Acknowledges the message, so that the gateway does not deliver it again."""
+        self._settle(ACK)
+
+    def nack(self, reason: object = "", *, retry_after: float = 0) -> None:
+        """Fails the attempt. The gateway retries after `retry_after` seconds, or with backoff."""
+        self._settle(Settlement.retry(reason, retry_after))
+
+    def drop(self, reason: object = "") -> None:
+        """Rejects the message without a retry."""
+        self._settle(Settlement.drop(reason))
+
+    def _settle(self, settlement: Settlement) -> None:
+        fork.check()
+        self._origin.settle(self, settlement)
+
+    async def reply(self, payload: Payload, **options: Unpack[SendOptions]) -> Receipt:
+        """Replies to the address in the `reply-to` metadata, or else to the sender.
+
+        The sender chooses that address. To reach only the verified sender, send to `source`.
+        A request takes one reply; use a call to stream an answer.
+        """
+        received = self._frame.metadata
+        options.setdefault("type", self.type)
+        correlation = {CORRELATION_ID: received.get(CORRELATION_ID) or self.id}
+        options["metadata"] = {**correlation, **(options.get("metadata") or {})}
+        return await self._origin.send(received.get(REPLY_TO) or self.source, payload, options)

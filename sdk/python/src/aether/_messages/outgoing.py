@@ -1,0 +1,231 @@
+"""A send: its options, its frame and its receipt."""
+
+import asyncio
+import functools
+import logging
+import os
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Literal, TypeAlias, TypedDict
+
+from .. import proto as pb
+from .._base import checks as check
+from .._base.frozen import constructor
+from .._base.time import Stopwatch
+from ..errors import AetherError, InvalidArgument, NotSent, UnknownOutcome
+from .message import TYPES, MessageType
+
+Outcome: TypeAlias = Literal["stored", "acked", "nacked", "timed_out"]
+
+RETRY_WINDOW = 9 * 60
+"""How long after its first write a send is retried. The gateway remembers ids for ten minutes."""
+
+_MAX_MESSAGE_ID = 64
+_MAX_SUBJECT_SEGMENTS = 20
+_MAX_TRACKING = 3600
+_TRACKING = {
+    "first": pb.TRACKING_MODE_FIRST,
+    "all": pb.TRACKING_MODE_ALL,
+    "declared": pb.TRACKING_MODE_UNSPECIFIED,
+}
+_OUTCOMES: dict[int, Outcome] = {
+    pb.SendReceipt.STATUS_ACKED: "acked",
+    pb.SendReceipt.STATUS_NACKED: "nacked",
+    pb.SendReceipt.STATUS_TIMED_OUT: "timed_out",
+}
+
+
+class SendOptions(TypedDict, total=False):
+    """The keyword arguments of a send. Durations are in seconds."""
+
+    type: MessageType
+    """The default is `opaque`, or the only type that an `event` or `metric` address accepts."""
+    message_id: str
+    """An idempotency key of 1 to 64 bytes. The default is random."""
+    subject: str
+    """A dotted subject, which receivers can filter by."""
+    metadata: Mapping[str, str] | None
+    """At most 64 keys and 16 KiB. No key may begin with `aether-`."""
+    ttl: float | None
+    """The time after which the gateway no longer delivers the message."""
+    track: Literal["first", "all", "declared"] | None
+    """Wait for the first receiver, for all, or as the operators declared for the address."""
+    track_timeout: float | None
+    """The time until the outcome is `timed_out`: 30 s by default, and at most an hour."""
+    workspace: str
+    """The message's workspace, for a sender that has none."""
+    grant: str
+    """The id of a grant, to send on behalf of its subject."""
+    fail_fast: bool
+    """Raise `Throttled` at once. The send may overtake earlier ones that wait."""
+    timeout: float | None
+    """Bounds the send across reconnects. Its error says whether the message may be stored."""
+
+
+@dataclass(frozen=True, slots=True)
+class Receipt:
+    """The outcome of a send.
+
+    Attributes:
+        duplicate: The gateway already had this message id, and did not store it again.
+        outcome: `stored`, unless the send was tracked.
+        reason: Why the outcome is `nacked`.
+        acked: How many of the `eligible` receivers of a tracked send had acknowledged it.
+        no_consumers: The pool has no worker and is not durable, so the job is discarded.
+        calls_only: The pool's connected members take only calls. The client also logs a warning.
+    """
+
+    message_id: str
+    to: str
+    duplicate: bool
+    outcome: Outcome
+    reason: str
+    acked: int
+    eligible: int
+    no_consumers: bool
+    calls_only: bool = False
+
+
+_new_receipt = constructor(Receipt)
+
+
+@functools.lru_cache(maxsize=256)
+def _warn_once(pool: str) -> None:
+    logging.getLogger("aether").warning(
+        "the members of the pool %s take only calls, not messages; use client.call", pool
+    )
+
+
+def build_send(
+    to: str, payload: check.Payload, options: SendOptions, max_payload: int
+) -> pb.UpstreamMessage:
+    """Validates a send and returns its frame. The gateway checks the address grammar."""
+    if options and (unknown := options.keys() - SendOptions.__optional_keys__):
+        raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
+    frame = pb.UpstreamMessage()
+    send = frame.send
+    send.target_topic = check.text(
+        "the address", to, check.MAX_ADDRESS, required=True, code="ERR_INVALID_TOPIC"
+    )
+    send.payload = check.payload("the payload", payload, max_payload)
+    kind = to.partition("::")[0]
+    default = kind if kind in ("event", "metric") else "opaque"
+    send.message_type = check.choice("type", options.get("type", default), TYPES)
+    if "message_id" in options:
+        send.message_id = check.text(
+            "message_id", options["message_id"], _MAX_MESSAGE_ID, required=True
+        )
+    else:
+        send.message_id = _new_uuid()
+    if not options:
+        return frame
+    send.subject = _subject(options.get("subject", ""))
+    metadata = check.mapping("metadata", options.get("metadata"))
+    if any(key.startswith("aether-") for key in metadata):
+        raise InvalidArgument("metadata keys that begin with aether- are reserved")
+    send.metadata.update(metadata)
+    send.ttl_ms = check.milliseconds("ttl", options.get("ttl"))
+    send.app_workspace = check.text("workspace", options.get("workspace", ""), check.MAX_ADDRESS)
+    if grant := options.get("grant"):
+        send.authorization.CopyFrom(on_behalf(grant))
+    timeout_ms = check.milliseconds("track_timeout", options.get("track_timeout"), _MAX_TRACKING)
+    if (track := options.get("track")) is not None:
+        send.tracking.SetInParent()
+        send.tracking.mode = check.choice("track", track, _TRACKING)
+        send.tracking.timeout_ms = timeout_ms
+    elif timeout_ms:
+        raise InvalidArgument("track_timeout needs track")
+    if (timeout := options.get("timeout")) is not None:
+        check.seconds("timeout", timeout)
+    return frame
+
+
+def _new_uuid() -> str:
+    """Returns a random UUID, in a third of the time of `str(uuid.uuid4())`."""
+    h = os.urandom(16).hex()
+    return f"{h[:8]}-{h[8:12]}-4{h[13:16]}-a{h[17:20]}-{h[20:]}"
+
+
+def on_behalf(grant: str) -> pb.AuthorizationContext:
+    grant_id = check.text("grant", grant, check.MAX_ID)
+    return pb.AuthorizationContext(authority_mode="on_behalf_of", grant_id=grant_id)
+
+
+def _subject(subject: str) -> str:
+    segments = check.text("subject", subject, check.MAX_NAME, code="ERR_INVALID_TOPIC").split(".")
+    if subject and (len(segments) > _MAX_SUBJECT_SEGMENTS or not all(segments)):
+        raise InvalidArgument(
+            f"a subject must have 1 to {_MAX_SUBJECT_SEGMENTS} non-empty segments",
+            code="ERR_INVALID_TOPIC",
+        )
+    return subject
+
+
+class Outgoing:
+    """A send from its call to its outcome."""
+
+    def __init__(self, frame: pb.UpstreamMessage, sequence: int, fail_fast: bool) -> None:
+        self.frame = frame
+        self.to: str = frame.send.target_topic
+        self.message_id: str = frame.send.message_id
+        self.request_id = frame.send.request_id = f"s{sequence:x}"
+        self.size = frame.ByteSize()
+        self.sequence = sequence
+        self.fail_fast = fail_fast
+        self.awaits_reply = False
+        self.result: asyncio.Future[Receipt] = asyncio.get_running_loop().create_future()
+        self.admitted: asyncio.Future[None] | None = None
+        """Set while the send waits for room in the queue."""
+        self.timer: asyncio.TimerHandle | None = None
+        self.in_flight = False
+        """It is written in this session, and not answered."""
+        self.writes = 0
+        """The number of copies that the gateway may have stored."""
+        self.first_write: Stopwatch | None = None
+        self.held_since: float | None = None
+
+    @property
+    def deduplicated(self) -> bool:
+        """Whether the gateway would still recognise a retry."""
+        return self.first_write is None or self.first_write.elapsed() <= RETRY_WINDOW
+
+    def encode(self, flow: bool, resumes_from: int) -> bytes:
+        """Returns the frame for a session with or without the flow extension, and counts it."""
+        send = self.frame.send
+        send.await_reply = flow and self.awaits_reply
+        send.sequence = self.sequence if flow and not self.fail_fast else 0
+        send.resumes_from = resumes_from
+        if not self.writes:
+            self.first_write = Stopwatch()
+        self.writes += 1
+        self.in_flight = True
+        return self.frame.SerializeToString()
+
+    def receipt(self, frame: pb.SendReceipt) -> Receipt:
+        if frame.calls_only:
+            _warn_once(self.to)
+        return _new_receipt(
+            self.message_id,
+            self.to,
+            frame.duplicate,
+            _OUTCOMES.get(frame.status, "stored"),
+            frame.reason,
+            frame.acked,
+            frame.eligible,
+            frame.no_consumers,
+            frame.calls_only,
+        )
+
+    def label(self, error: AetherError, *, not_stored: bool) -> AetherError:
+        """Returns a copy of the error that names this send."""
+        error = error._copy()
+        error.to, error.message_id = self.to, self.message_id
+        error.not_stored, error._deduplicated = not_stored, self.deduplicated
+        return error
+
+    def abandoned(self, reason: str) -> AetherError:
+        """Returns the error of a send that the client gives up."""
+        if self.writes:
+            error = UnknownOutcome(f"may have been stored: {reason}", retryable=True)
+            return self.label(error, not_stored=False)
+        return self.label(NotSent(f"not sent: {reason}", retryable=True), not_stored=True)

@@ -1,0 +1,242 @@
+"""Keeps sends in order until the gateway has answered them, across sessions."""
+
+import asyncio
+import collections
+import itertools
+import time
+
+from .. import notices
+from .. import proto as pb
+from .._base import fork
+from .._base.checks import Payload
+from .._connection import batch
+from .._connection.connection import Connection, Part
+from .._connection.link import Link
+from .._connection.session import FLOW
+from ..errors import AetherError, InvalidArgument
+from .outgoing import Outgoing, Receipt, SendOptions, build_send
+from .throttle import TICK, Throttle
+
+_MAX_WRITES = 8
+"""If the connection broke after each of this many writes, the send may be the cause."""
+THROTTLE_TIMEOUT = 30.0
+"""How long a send without a timeout waits out throttling."""
+
+
+class Sender(Part):
+    """The send queue. It is bounded by count and bytes; further callers wait in order."""
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+        self._options = connection.options
+        self._sequences = itertools.count(1)
+        self._pending: dict[str, Outgoing] = {}
+        self._unwritten: collections.OrderedDict[str, Outgoing] = collections.OrderedDict()
+        self._waiting: collections.OrderedDict[str, Outgoing] = collections.OrderedDict()
+        self._bytes = 0
+        self._throttles: dict[str, Throttle] = {}
+        self._ticker: asyncio.TimerHandle | None = None
+        self._closed: AetherError | None = None
+        connection.routes["receipt"] = self._on_receipt
+        connection.routes["dead_letter"] = self._on_dead_letter
+
+    async def send(self, to: str, payload: Payload, options: SendOptions) -> Receipt:
+        return await (await self.submit(to, payload, options)).result
+
+    async def post(self, to: str, payload: Payload, options: SendOptions) -> str:
+        if options.get("track") is not None:
+            raise InvalidArgument("a post has no receipt, so it cannot track an outcome")
+        send = await self.submit(to, payload, options)
+        send.result.add_done_callback(self._report_post)
+        return send.message_id
+
+    async def submit(
+        self, to: str, payload: Payload, options: SendOptions, *, awaits_reply: bool = False
+    ) -> Outgoing:
+        """Queues a send, and waits for room if necessary. Cancelling its result abandons it."""
+        try:
+            fork.check()
+            frame = build_send(to, payload, options, self._connection.session.max_payload)
+        except AetherError as error:
+            error.not_stored = True
+            raise
+        fail_fast = options.get("fail_fast", self._options.fail_fast)
+        send = Outgoing(frame, next(self._sequences), fail_fast)
+        send.awaits_reply = awaits_reply
+        if self._closed is not None:
+            raise send.label(self._closed, not_stored=True)
+        loop = self._connection.loop
+        if timeout := options.get("timeout"):
+            send.timer = loop.call_later(timeout, self._give_up, send, f"timeout of {timeout:g} s")
+        send.result.add_done_callback(lambda _: self._remove(send))
+        if not self._waiting and self._fits(send):
+            self._admit(send)
+            return send
+        send.admitted = loop.create_future()
+        self._waiting[send.request_id] = send
+        try:
+            await send.admitted
+        except BaseException:
+            send.result.cancel()
+            raise
+        return send
+
+    def close(self, reason: AetherError) -> list[asyncio.Future[Receipt]]:
+        """Rejects new sends, and returns the results that are pending."""
+        self._closed = self._closed or reason
+        waiting, self._waiting = self._waiting, collections.OrderedDict()
+        for send in waiting.values():
+            self._fail(send, send.label(self._closed, not_stored=True))
+        return [send.result for send in self._pending.values()]
+
+    def finish(self, reason: AetherError) -> None:
+        self.close(reason)
+        for send in list(self._pending.values()):
+            error = send.abandoned(str(reason))
+            error.__cause__ = reason
+            self._fail(send, error)
+
+    def attach(self, link: Link) -> None:
+        self._unwritten = collections.OrderedDict(self._pending)
+        for send in list(self._pending.values()):
+            if send.writes >= _MAX_WRITES or (send.writes and not send.deduplicated):
+                self._fail(send, send.abandoned("the connection broke, and a retry is not safe"))
+
+    def detach(self) -> None:
+        self._throttles.clear()
+        for send in self._pending.values():
+            send.in_flight, send.held_since = False, None
+
+    def outgoing(self, link: Link) -> list[bytes]:
+        frames: list[bytes] = []
+        size = 0
+        while not link.draining and len(frames) < batch.MAX_FRAMES and size < batch.MAX_BYTES:
+            if (due := self._next()) is None:
+                break
+            send, resumes_from = due
+            if not send.result.done():
+                frames.append(send.encode(link.supports(FLOW), resumes_from))
+                size += send.size
+        return frames
+
+    def rejected(self, request_id: str, error: AetherError) -> bool:
+        send = self._pending.get(request_id)
+        if send is None:
+            return False
+        if error.not_stored and send.in_flight:
+            send.writes -= 1
+        first = error.details.get("throttled_from", "")
+        if send.in_flight and not send.fail_fast and first.isdecimal():
+            send.in_flight = False
+            self._throttles.setdefault(send.to, Throttle(error)).rejected(send, int(first), error)
+            self._schedule_tick()
+        else:
+            # An earlier session may have stored a copy.
+            self._fail(send, send.label(error, not_stored=error.not_stored and not send.writes))
+        return True
+
+    def _next(self) -> tuple[Outgoing, int] | None:
+        for throttle in self._throttles.values():
+            if released := throttle.release():
+                return released
+        while self._unwritten:
+            _, send = self._unwritten.popitem(last=False)
+            holder = self._throttles.get(send.to)
+            if holder is None or send.fail_fast or holder.admits(send):
+                return send, 0
+        return None
+
+    def _fits(self, send: Outgoing) -> bool:
+        return not self._pending or (
+            len(self._pending) < self._options.max_pending
+            and self._bytes + send.size <= self._options.pending_bytes
+        )
+
+    def _admit(self, send: Outgoing) -> None:
+        self._pending[send.request_id] = self._unwritten[send.request_id] = send
+        self._bytes += send.size
+        if send.admitted is not None and not send.admitted.done():
+            send.admitted.set_result(None)
+        self._wake()
+
+    def _remove(self, send: Outgoing) -> None:
+        """Forgets a send that has its result, and admits the senders that wait."""
+        if send.timer is not None:
+            send.timer.cancel()
+        self._waiting.pop(send.request_id, None)
+        self._unwritten.pop(send.request_id, None)
+        if self._pending.pop(send.request_id, None):
+            self._bytes -= send.size
+        if throttle := self._holder(send):
+            throttle.held.remove(send)
+        while self._waiting and self._fits(next(iter(self._waiting.values()))):
+            self._admit(self._waiting.popitem(last=False)[1])
+
+    def _fail(self, send: Outgoing, error: AetherError) -> None:
+        waits = send.admitted is not None and not send.admitted.done()
+        future = send.admitted if waits else send.result
+        if future is not None and not future.done():
+            future.set_exception(error)
+        self._remove(send)
+
+    def _holder(self, send: Outgoing) -> Throttle | None:
+        throttle = self._throttles.get(send.to)
+        return throttle if throttle and not send.in_flight and send in throttle.held else None
+
+    def _give_up(self, send: Outgoing, reason: str) -> None:
+        if throttle := self._holder(send):
+            error = send.label(throttle.cause, not_stored=not send.writes)
+            error.message = f"still throttled at the {reason}: {error.message}"
+        else:
+            error = send.abandoned(reason)
+        self._fail(send, error)
+
+    def _schedule_tick(self) -> None:
+        if self._ticker is None and self._throttles:
+            self._ticker = asyncio.get_running_loop().call_later(TICK, self._tick)
+
+    def _tick(self) -> None:
+        self._ticker = None
+        now = time.monotonic()
+        rejections_due = set()
+        for send in list(self._pending.values()):
+            throttle = self._throttles.get(send.to)
+            if throttle is None:
+                continue
+            if send.in_flight:
+                if not send.fail_fast and send.sequence >= throttle.first:
+                    rejections_due.add(send.to)
+            elif not send.timer and send.held_since and now - send.held_since >= THROTTLE_TIMEOUT:
+                self._give_up(send, f"limit of {THROTTLE_TIMEOUT:g} s")
+        self._throttles = {
+            to: throttle
+            for to, throttle in self._throttles.items()
+            if throttle.tick(now, to in rejections_due)
+        }
+        self._wake()
+        self._schedule_tick()
+
+    def _wake(self) -> None:
+        if self._connection.link is not None:
+            self._connection.link.wake()
+
+    def _on_receipt(self, link: Link, frame: pb.SendReceipt) -> None:
+        send = self._pending.get(frame.request_id)
+        if send is not None and not send.result.done():
+            send.result.set_result(send.receipt(frame))
+
+    def _on_dead_letter(self, link: Link, frame: pb.DeadLetterNotice) -> None:
+        self._connection.notifier.put(
+            notices.DeadLettered(
+                frame.message_id,
+                frame.topic,
+                frame.reason,
+                frame.attempts,
+                frame.error,
+                frame.failed_by,
+            )
+        )
+
+    def _report_post(self, result: asyncio.Future[Receipt]) -> None:
+        if not result.cancelled() and isinstance(error := result.exception(), AetherError):
+            self._connection.notifier.put(notices.Rejected(error))

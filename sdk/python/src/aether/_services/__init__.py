@@ -1,0 +1,1 @@
+"""The gateway's smaller services: keys, checkpoints, grants and HTTP calls."""

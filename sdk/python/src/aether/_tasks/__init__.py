@@ -1,0 +1,1 @@
+"""Tasks that a program creates, claims and follows by itself."""

@@ -1,0 +1,197 @@
+"""What a client remembers of its tasks across sessions."""
+
+import collections
+import contextlib
+import dataclasses
+from collections.abc import Iterator
+from datetime import UTC, datetime
+
+from .. import proto as pb
+from .._calls.taskinfo import TERMINAL, WAITING, status_of
+from .progress import Progress
+
+_MAX_TRACKED = 1 << 16
+"""Bounds the held tasks and the created tasks. Beyond it, the tracker forgets the oldest."""
+_MAX_ENDED = 1024
+"""Ended tasks are remembered, because a notice and a response can overtake each other."""
+
+
+@dataclasses.dataclass(slots=True)
+class _Task:
+    """The state that the program learned last."""
+
+    attempt: int
+    status: str = ""
+    workspace: str = ""
+    version: int = 0
+    ending: int = 0
+    """The program's operations in flight that end the attempt."""
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class _Outcome:
+    attempt: int
+    reconciled: bool
+
+
+class TaskTracker:
+    """Decides which notices about tasks are new to the program, and which it has missed."""
+
+    def __init__(self) -> None:
+        self.clock = 0
+        """Rises with each update."""
+        self.incomplete = False
+        """The program may hold tasks that are not tracked."""
+        self._held: dict[str, _Task] = {}
+        self._created: dict[str, _Task] = {}
+        self._ended: collections.OrderedDict[str, _Outcome] = collections.OrderedDict()
+
+    def open_ids(self) -> list[str]:
+        return list(self._held | self._created)
+
+    def may_hold(self, task_id: str) -> bool:
+        return self.incomplete or task_id in self._held
+
+    def assigned(self, assignment: pb.TaskAssignment) -> bool:
+        """Records an assignment, and returns whether it is new to the program."""
+        if not assignment.attempt:
+            return True  # The gateway does not have the extension.
+        status, known = status_of(assignment.status), self._held.get(assignment.task_id)
+        repeatable = assignment.inherited or status != "queued"
+        if known and known.attempt == assignment.attempt and repeatable:
+            return False
+        self._put(self._held, assignment.task_id, assignment.workspace, assignment.attempt, status)
+        return True
+
+    def created(self, task_id: str, attempt: int) -> None:
+        """Records a task that the program created or retried."""
+        known = self._created.get(task_id)
+        if known is None or known.attempt < attempt:
+            self._put(self._created, task_id, "", attempt, "queued")
+
+    def hold(self, info: pb.TaskInfo) -> None:
+        """Records the response to an operation on a task that the program works on."""
+        self._put(self._held, info.task_id, info.workspace, info.attempt, status_of(info.status))
+
+    @contextlib.contextmanager
+    def ending(self, task_id: str) -> Iterator[int]:
+        """Wraps an operation that ends the program's attempt. It yields that attempt, or 0."""
+        task = self._held.get(task_id) or _Task(attempt=0)
+        task.ending += 1
+        try:
+            yield task.attempt
+        finally:
+            task.ending -= 1
+        if self._held.get(task_id) is task:
+            del self._held[task_id]
+
+    def heard(self, update: pb.ProgressUpdate) -> bool:
+        """Records a progress update, and returns whether it is new to the program."""
+        number = update.metadata.get("attempt", "")
+        if update.kind != pb.PROGRESS_KIND_TASK or not update.recipient or not number.isdecimal():
+            return True
+        task_id, attempt, status = update.task_id, int(number), update.state
+        outcome = self._ended.get(task_id)
+        if outcome and outcome.reconciled and attempt <= outcome.attempt:
+            return False
+        if status in TERMINAL:
+            self._end(task_id, _Outcome(attempt, reconciled=False))
+            return True
+        if task_id in self._created:
+            self._put(self._created, task_id, update.workspace, attempt, status)
+        if held := self._held.get(task_id):
+            if held.attempt < attempt:
+                del self._held[task_id]
+            else:
+                self._put(self._held, task_id, update.workspace, attempt, status)
+        return True
+
+    def compare(
+        self, task_id: str, info: pb.TaskInfo | None, address: str, as_of: int
+    ) -> Progress | None:
+        """Returns the notice that the program missed, if any.
+
+        Args:
+            info: The task after the clock showed `as_of`; None if the client cannot see it.
+            address: The client's own address.
+        """
+        state = info or pb.TaskInfo()
+        status, attempt = status_of(state.status), state.attempt
+        terminal = status in TERMINAL
+        notice, missed = _missed_notice(task_id, info, address), False
+
+        held = self._held.get(task_id)
+        # The response to an operation in flight gives the worker the outcome.
+        if (
+            held
+            and not held.ending
+            and (held.version <= as_of or (terminal and held.attempt <= attempt))
+        ):
+            if terminal or state.assigned_to != address or attempt != held.attempt:
+                del self._held[task_id]
+                notice, missed = dataclasses.replace(notice, workspace=held.workspace), True
+            else:
+                missed = (status in WAITING) != (held.status in WAITING)
+                self._put(self._held, task_id, state.workspace, attempt, status)
+
+        created = self._created.get(task_id)
+        if created and terminal:
+            missed = missed or created.attempt <= attempt
+        elif created and created.version <= as_of:
+            if info is None:
+                del self._created[task_id]
+            elif status not in WAITING:
+                missed = missed or (status, attempt) != (created.status, created.attempt)
+                self._put(self._created, task_id, state.workspace, attempt, status)
+
+        if missed and terminal:
+            self._end(task_id, _Outcome(attempt, reconciled=True))
+        return notice if missed else None
+
+    def _put(
+        self, tasks: dict[str, _Task], task_id: str, workspace: str, attempt: int, status: str
+    ) -> None:
+        """Records a state, unless a later one is known."""
+        task, outcome = tasks.get(task_id), self._ended.get(task_id)
+        if (outcome and outcome.attempt >= attempt) or (task and task.attempt > attempt):
+            return
+        if task is None and len(tasks) >= _MAX_TRACKED:
+            del tasks[next(iter(tasks))]
+            self.incomplete = True
+        if task is None or task.attempt != attempt:
+            task = tasks[task_id] = _Task(attempt)
+        self.clock += 1
+        task.status, task.workspace, task.version = status, workspace, self.clock
+
+    def _end(self, task_id: str, outcome: _Outcome) -> None:
+        for tasks in (self._held, self._created):
+            if task_id in tasks and tasks[task_id].attempt <= outcome.attempt:
+                del tasks[task_id]
+        self._ended[task_id] = outcome
+        if len(self._ended) > _MAX_ENDED:
+            self._ended.popitem(last=False)
+
+
+def _missed_notice(task_id: str, info: pb.TaskInfo | None, address: str) -> Progress:
+    """Returns a notice in the form of the gateway's own."""
+    notice = Progress(task_id=task_id, kind="task", recipient=address, time=datetime.now(UTC))
+    if info is None:
+        summary = "the task is no longer assigned to this worker"
+        return dataclasses.replace(
+            notice, state="queued", summary=summary, metadata={"status": "queued"}
+        )
+    status = status_of(info.status)
+    return dataclasses.replace(
+        notice,
+        state=status,
+        summary=info.error,
+        completion=float(status == "completed"),
+        workspace=info.workspace,
+        source=info.assigned_to or info.creator_actor_id,
+        metadata={
+            "status": status,
+            "task_type": info.task_type,
+            "attempt": str(info.attempt),
+            "started_at_ms": str(info.started_at * 1000),
+        },
+    )

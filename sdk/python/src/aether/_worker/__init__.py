@@ -1,0 +1,1 @@
+"""Serving calls: takes assignments, and runs a handler for each turn."""

@@ -1,0 +1,286 @@
+"""A call as its handler sees it."""
+
+import functools
+import json
+import math
+from collections.abc import Callable, Iterable, Mapping
+from datetime import datetime
+from typing import Any, Unpack
+
+from .. import proto as pb
+from .._base import checks as check
+from .._base.threads import Function
+from .._base.time import from_milliseconds
+from .._calls.activity import MAX_LABEL, MAX_TOKENS, TOOL_CALL, TOOL_RESULT, USAGE
+from .._calls.answer import Answer, CallOptions
+from .._calls.conversation import ChatMessage, read_history
+from .._calls.event import Content, encode_content, text_of
+from .._calls.files import Attachment, File, FileSource, StoredFile, content_limit
+from .._calls.hold import Hold
+from .._calls.output import Source
+from .._calls.question import Reply, build_question
+from .._journal.children import Children
+from .._journal.replay import Replay
+from .._journal.state import CallState
+from .._journal.steps import current_step, require_outside_step
+from ..errors import InvalidArgument, QuestionExpired
+
+USE_ASK = "a resumable handler asks with `await call.ask(...)`, not with needs_input"
+
+
+class NeedsInput(Exception):
+    """Ends a handler's turn with a question. `Call.needs_input` creates it."""
+
+
+class CallFields:
+    """The request that a handler answers.
+
+    Attributes:
+        id: The call's task id.
+        caller: The identity that made the call, verified by the gateway.
+        context_id: The caller's conversation, or "". Other callers may use the same id.
+        attempt: Counts from 1. A turn after a reply is not a new attempt.
+        resumed: The content is the reply to a question, not the request.
+        text: The request or reply, if it is text.
+        data: The request or reply as bytes.
+        media_type: Empty for plain text.
+        user: The id of the user at the root of the call's tree, or "". It gives no rights.
+        end_user: The person for whom a service made the call, or "". It gives no rights.
+        parent_id: The call whose handler made this one, or "".
+        traceparent: The W3C trace context, or "".
+        deadline: When the call fails unless it has ended.
+        resumable: The call can have steps. It is False for a call that a handler without
+            `resumable=True` has begun, which continues with `needs_input`.
+    """
+
+    def __init__(self, assignment: pb.TaskAssignment) -> None:
+        call = assignment.call
+        self._assignment = assignment
+        self.id: str = assignment.task_id
+        self.caller: str = call.caller
+        self.context_id: str = call.context_id
+        self.workspace: str = assignment.workspace
+        self.attempt: int = assignment.attempt
+        self.metadata: Mapping[str, str] = dict(assignment.metadata)
+        self.resumed: bool = call.HasField("input")
+        self.data: bytes = call.input.data if self.resumed else assignment.payload
+        self.media_type: str = call.input.media_type if self.resumed else call.media_type
+        self.text: str = text_of(self.media_type, self.data)
+        self.user: str = call.user
+        self.end_user: str = call.end_user
+        self.parent_id: str = call.parent_id
+        self.traceparent: str = call.traceparent
+        self.deadline: datetime | None = from_milliseconds(call.deadline_at_ms)
+        self.resumable: bool = call.resumable
+
+    def __repr__(self) -> str:
+        return f"<Call {self.id} from {self.caller}>"
+
+    def json(self) -> Any:
+        """Parses `data` as JSON."""
+        return json.loads(self.data)
+
+    def needs_input(self, question: str) -> NeedsInput:
+        """Returns the exception that asks the caller a question. Raise it.
+
+        After the reply a handler runs again, possibly in another process, at no cost in attempts.
+        """
+        if self.resumable:
+            raise InvalidArgument(USE_ASK)
+        return NeedsInput(question)
+
+
+class Call(CallFields):
+    """One turn of a call. Returning from the handler completes it, and an exception fails it."""
+
+    def __init__(
+        self, assignment: pb.TaskAssignment, hold: Hold, children: Children, replay: Replay | None
+    ) -> None:
+        super().__init__(assignment)
+        self.cancelled = False
+        """The call was cancelled, or this worker no longer holds it."""
+        self.state = CallState(hold)
+        """The private store of this conversation and target."""
+        self.files: list[StoredFile] = []
+        """The attachments of the request or reply."""
+        self._hold = hold
+        self._children = children
+        self._replay = replay
+
+    async def write(self, text: str | bytes, *, name: str = "") -> None:
+        """Appends text to the main output, or to the output `name`, such as `reasoning`.
+
+        A character may be split between writes. The call waits only while the buffer is full.
+        """
+        if not isinstance(text, str | bytes):
+            raise InvalidArgument(f"write takes a str or bytes, not {type(text).__name__}")
+        await self._hold.output.text(self._source(), check.text("name", name, check.MAX_NAME), text)
+
+    async def write_data(self, content: Content, *, name: str = "", media_type: str = "") -> None:
+        """Adds a whole part, such as JSON or an image. A URL has the type `text/uri-list`."""
+        check.text("name", name, check.MAX_NAME)
+        limit = content_limit(self._hold.connection)
+        media_type, data = encode_content(content, media_type, limit)
+        hold, media_type = self._hold, media_type or "text/plain"
+        if len(data) <= hold.connection.session.max_payload:
+            await hold.output.data(self._source(), name, media_type, data)
+        else:
+            upload = functools.partial(hold.files.store_content, media_type, data, "", self.id)
+            await hold.output.file(self._source(), name, upload)
+
+    async def write_file(
+        self, file: Attachment | FileSource, name: str = "", media_type: str = ""
+    ) -> None:
+        """Adds a file to the output: a `File`, its arguments, or a `StoredFile` without a copy."""
+        if not isinstance(file, Attachment):
+            file = File(file, name, media_type)
+        elif name or media_type:
+            raise InvalidArgument("a File or StoredFile has its own name and media_type")
+        upload = functools.partial(self._hold.files.store, file, "", self.id)
+        await self._hold.output.file(self._source(), "", upload)
+
+    async def file(self, file_id: str) -> StoredFile:
+        """Returns a file of this call or of an earlier one of its conversation."""
+        return await self._hold.files.find(file_id, self.id)
+
+    async def tool_call(self, id: str, name: str, arguments: Any = None) -> None:
+        """Reports that the agent uses a tool, with JSON arguments. The id is unique in the call.
+
+        Like `tool_result` and `usage`, it is not part of the answer's text or of `history`.
+        """
+        check.text("the tool call's id", id, MAX_LABEL, required=True)
+        check.text("the tool's name", name, MAX_LABEL, required=True)
+        fields = {"id": id, "name": name, "arguments": {} if arguments is None else arguments}
+        await self.write_data(fields, media_type=TOOL_CALL)
+
+    async def tool_result(self, id: str, result: Any = None, *, error: object = None) -> None:
+        """Reports the JSON result of a tool call, or its `error` as a text or an exception."""
+        check.text("the tool call's id", id, MAX_LABEL, required=True)
+        if error is not None and result is not None:
+            raise InvalidArgument("a tool call has a result or an error, not both")
+        outcome = {"result": result} if error is None else {"error": check.diagnostic(error)}
+        await self.write_data({"id": id, **outcome}, media_type=TOOL_RESULT)
+
+    async def usage(self, model: str, input_tokens: int, output_tokens: int) -> None:
+        """Reports the tokens of one model request. The reports of a call add up."""
+        fields = {
+            "model": check.text("the model", model, MAX_LABEL, required=True),
+            "input_tokens": check.integer("input_tokens", input_tokens, 0, MAX_TOKENS),
+            "output_tokens": check.integer("output_tokens", output_tokens, 0, MAX_TOKENS),
+        }
+        await self.write_data(fields, media_type=USAGE)
+
+    async def history(self, *, finished: bool = False) -> list[ChatMessage]:
+        """Returns the messages before the one that the handler is answering, oldest first.
+
+        They come from the conversation's last 100 calls. Unless the call is resumable, they
+        include its own earlier turns.
+
+        Args:
+            finished: Omit the calls that failed, are unfinished or gave no output, and join a
+                question with the output before it. The roles then alternate.
+        """
+        return await read_history(self._hold.connection, self.id, finished)
+
+    async def call(
+        self,
+        to: str,
+        content: Content,
+        relay: bool = False,
+        detached: bool = False,
+        **options: Unpack[CallOptions],
+    ) -> Answer:
+        """Makes a child call, which the gateway cancels when this call ends.
+
+        When the handler runs again, the nth call with the same target and content returns the
+        same child. In a resumable call, a question of the child goes to this call's caller.
+
+        Args:
+            relay: Copy the child's output into this call's, as the handler reads the answer.
+                The SDK reads the rest when the handler returns, unless the child is detached.
+            detached: The child outlives this call, and does not inherit its deadline.
+        """
+        return await self._children.call(to, content, options, relay=relay, detached=detached)
+
+    async def step(self, name: str, function: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
+        """Runs a function once for this call, and returns its stored result: JSON or bytes.
+
+        A plain function runs in a thread. The function runs again if its worker dies before the
+        result is stored; see `step_key`. Its output is valid only if its result is stored.
+
+        Args:
+            name: Unique in the call.
+
+        Raises:
+            StepFailed: The function raised an exception, or its result cannot be stored.
+                `RetryAfter`, `Drop` and a cancellation pass through unchanged.
+            CallLimit: The call has 1,000 steps.
+        """
+        return await self._step(name, Function(function, args, kwargs))
+
+    @property
+    def step_key(self) -> str:
+        """An idempotency key for the current step. It is a UUID, and the same in every run."""
+        if step := current_step(self._hold):
+            return step.key
+        raise InvalidArgument("call.step_key exists only inside a step")
+
+    async def ask(
+        self,
+        text: str,
+        *,
+        data: Any = None,
+        choices: Iterable[str] | None = None,
+        approvers: Iterable[str] | None = None,
+        timeout: float | None = None,
+    ) -> Reply:
+        """Asks a question, and releases the worker until the reply, which cancels the handler.
+
+        The handler then runs again, and the same question returns the reply.
+
+        Args:
+            data: JSON or bytes to show with the question.
+            choices: The only valid replies.
+            approvers: The ids of the only users who may reply. The default is the caller.
+            timeout: The seconds after which it raises `QuestionExpired`; 7 days by default.
+        """
+        return await self._ask(build_question(text, data, choices, approvers, timeout), text)
+
+    async def _ask(self, spec: pb.WaitSpec, text: str) -> Reply:
+        ended = await self._require_replay("call.ask").waits.wait(spec, text)
+        if not ended.HasField("reply"):
+            raise QuestionExpired(f"no reply to the question {text[:256]!r}")
+        await self._hold.files.fetch(ended.reply)
+        return Reply._decode(ended.reply, self._hold.files)
+
+    async def sleep(self, seconds: float) -> None:
+        """Releases the worker for a time, as `ask` does. Each run must pass the same time."""
+        waits = self._require_replay("call.sleep").waits
+        delay = max(math.ceil(check.number("seconds", seconds, check.MAX_SECONDS) * 1000), 1)
+        reason = pb.WAIT_REASON_HIBERNATION
+        await waits.wait(pb.WaitSpec(reason=reason, key=f"sleep:{delay}", timeout_ms=delay))
+
+    async def _fetch(self) -> None:
+        """Completes a request or reply that has files."""
+        call = self._assignment.call
+        if refs := call.input.files if self.resumed else call.files:
+            content = pb.StoredEvent(media_type=self.media_type, data=self.data, files=refs)
+            await self._hold.files.fetch(content)
+            self.media_type, self.data = content.media_type, content.data
+            self.text = text_of(self.media_type, self.data)
+            self.files = list(self._hold.files.wrap(content.files))
+
+    async def _step(self, name: str, function: Function) -> Any:
+        return await self._require_replay("call.step").steps.run(name, function)
+
+    def _require_replay(self, operation: str) -> Replay:
+        if self._replay is None:
+            raise InvalidArgument(
+                f"{operation} needs a call that began in a handler with serve(resumable=True)"
+            )
+        require_outside_step(self._hold, operation)
+        return self._replay
+
+    def _source(self) -> Source:
+        step = current_step(self._hold)
+        return step.source if step else self._hold.output.handler

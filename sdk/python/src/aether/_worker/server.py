@@ -1,0 +1,198 @@
+"""Takes the calls that the gateway assigns to a worker."""
+
+import asyncio
+import dataclasses
+import logging
+from typing import TypedDict
+
+from .. import proto as pb
+from .._calls.answer import WhenBusy
+from .._calls.feeds import Feeds
+from .._connection.connection import Connection, Part
+from .._connection.link import Link
+from .._connection.query import insist
+from .._connection.session import APPS, CALLS
+from ..errors import AetherError, InvalidArgument, Unsupported
+from .turn import CallHandler, Turn
+
+log = logging.getLogger("aether")
+
+
+class ServeOptions(TypedDict, total=False):
+    """The keyword arguments of `Client.serve`."""
+
+    concurrency: int
+    attempts: int
+    resumable: bool
+    when_busy: WhenBusy | None
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Service:
+    handler: CallHandler
+    concurrency: int
+    attempts: int
+    resumable: bool
+    when_busy: pb.WhenBusy
+
+
+class Server(Part):
+    """Runs one turn per assignment. The gateway bounds their number."""
+
+    def __init__(self, connection: Connection, feeds: Feeds) -> None:
+        self.running: dict[asyncio.Task[None], Turn] = {}
+        self._connection = connection
+        self._feeds = feeds
+        self._service: Service | None = None
+        self._busy: set[Turn] = set()
+        """The turns that have a slot. A cancelled handler keeps its slot until it returns."""
+        self._announcing = asyncio.Lock()
+        self._latest: dict[str, Turn] = {}
+        self._stopped = False
+        connection.routes["turn_ended"] = self._on_turn_ended
+        connection.routes["reader_joined"] = self._on_reader_joined
+        connection.routes["release_call"] = self._on_release_call
+
+    def serve(self, service: Service) -> None:
+        connection = self._connection
+        connection.check_open()
+        if not connection.identity.is_worker:
+            raise InvalidArgument("only agents and tasks serve calls", code="ERR_INVALID_PRINCIPAL")
+        required = APPS if service.resumable or service.when_busy else CALLS
+        if required not in connection.session.extensions:
+            raise Unsupported(f"the gateway does not support {required}")
+        if self._service is not None:
+            raise InvalidArgument("the client already has a call handler")
+        self._service = service
+        if connection.link is not None:
+            self.attach(connection.link)
+
+    def stop(self) -> None:
+        """Takes no more calls. Resumable ones leave after their running steps; others continue."""
+        self._stopped = True
+        self._announce()
+        for turn in self.running.values():
+            turn.drain()
+
+    async def interrupt(self) -> None:
+        """Cancels the handlers and ends their turns."""
+        turns = [turn for turn in self.running.values() if turn.claimed]
+        await asyncio.gather(*(turn.interrupt() for turn in turns), return_exceptions=True)
+
+    def attach(self, link: Link) -> None:
+        self._announce()
+        self._recheck()
+
+    def finish(self, reason: AetherError) -> None:
+        for task, turn in self.running.items():
+            turn.end()
+            task.cancel()
+
+    def has(self, call_id: str) -> bool:
+        return call_id in self._latest
+
+    def on_assignment(self, link: Link, assignment: pb.TaskAssignment) -> None:
+        if previous := self._latest.get(assignment.task_id):
+            if previous.number >= assignment.turn:
+                return
+            previous.end()
+        turn = Turn(self._connection, self._feeds, assignment, self._on_linger)
+        self._latest[assignment.task_id] = turn
+        task = asyncio.create_task(self._run(turn))
+        self.running[task] = turn
+        task.add_done_callback(self._forget)
+
+    def _on_turn_ended(self, link: Link, frame: pb.TurnEnded) -> None:
+        turn = self._latest.get(frame.task_id)
+        if turn is not None and turn.number <= frame.turn:
+            turn.end()
+
+    def _on_reader_joined(self, link: Link, frame: pb.ReaderJoined) -> None:
+        if turn := self._latest.get(frame.task_id):
+            turn.output.reader_joined()
+
+    def _on_release_call(self, link: Link, frame: pb.ReleaseCall) -> None:
+        turn = self._latest.get(frame.task_id)
+        if turn is not None and turn.number == frame.turn:
+            turn.yield_slot()
+
+    def _on_linger(self, turn: Turn) -> None:
+        if turn in self._busy:
+            self._announce()
+
+    def _release(self, turn: Turn) -> None:
+        if turn in self._busy:
+            self._busy.remove(turn)
+            if turn.lingering:
+                self._announce()
+
+    def _recheck(self) -> None:
+        for turn in self._busy:
+            turn.output.recheck()
+
+    def _lingering(self) -> int:
+        """Counts the handlers that still run, although the gateway has freed their slots."""
+        return sum(turn.lingering for turn in self._busy)
+
+    def _has_room(self, turn: Turn) -> bool:
+        service = self._service
+        if service is None:
+            return False
+        if turn.borrowed:  # An ancestor that cannot be released finishes only after this call.
+            return not self._stopped or not service.resumable
+        if self._stopped:
+            return False
+        limit = service.concurrency
+        return (
+            len(self._busy) < limit
+            or sum(not t.borrowed or t.lingering for t in self._busy) < limit
+        )
+
+    def _announce(self) -> asyncio.Future[object] | None:
+        """Sends the current capacity, if there is a session."""
+        link = self._connection.link
+        if link is None or self._service is None or not link.supports(CALLS):
+            return None
+        return link.spawn(self._send_capacity(link, self._service))
+
+    async def _send_capacity(self, link: Link, service: Service) -> None:
+        try:
+            async with self._announcing:  # A retry must not overtake a newer announcement.
+                lingering = self._lingering()
+                request = pb.ServeCalls(
+                    concurrency=0 if self._stopped else max(service.concurrency - lingering, 0),
+                    max_attempts=service.attempts,
+                    lingering=lingering,
+                    resumable=service.resumable,
+                    when_busy=service.when_busy,
+                )
+                await insist(link, pb.UpstreamMessage(serve_calls=request))
+        except AetherError as error:
+            self._connection.abort(error)
+
+    async def _run(self, turn: Turn) -> None:
+        try:
+            # Without the announcement, the gateway would assign a returned call here again.
+            if not self._has_room(turn) and (announced := self._announce()):
+                await asyncio.wait([announced])
+            if turn.call.cancelled:
+                return
+            if self._service is None or not self._has_room(turn):
+                if not self._stopped and not self._lingering():
+                    self._recheck()  # The gateway saw a free slot, so a turn may have ended.
+                await turn.give_back()
+                return
+            self._busy.add(turn)
+            try:
+                if await turn.claim():
+                    await turn.run(self._service.handler, lambda: self._release(turn))
+            finally:
+                self._release(turn)
+        except AetherError as error:
+            if not self._connection.done.is_set():
+                log.warning("the gateway rejected an operation on %r: %s", turn.call, error)
+
+    def _forget(self, task: asyncio.Task[None]) -> None:
+        turn = self.running.pop(task)
+        if self._latest.get(turn.call.id) is turn:
+            del self._latest[turn.call.id]

@@ -1,0 +1,252 @@
+"""One run of a call's handler, from the claim to the outcome."""
+
+import asyncio
+import math
+from collections.abc import Awaitable, Callable
+from typing import TypeAlias
+
+from .. import proto as pb
+from .._base import checks as check
+from .._base import trace
+from .._base.exits import Containment
+from .._base.threads import handling
+from .._calls import hold as _hold
+from .._calls.answer import operate
+from .._calls.feeds import Feeds
+from .._calls.hold import Hold
+from .._connection.connection import Connection
+from .._journal.children import Children
+from .._journal.replay import Replay
+from .._journal.waits import wait_for
+from .._messages.acks import Settlement, Verdict
+from .._messages.failure import leaves, settlement_of
+from ..errors import AetherError, InvalidArgument, NotFound, TurnEnded
+from .call import USE_ASK, Call, NeedsInput
+
+CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
+
+_Operation = pb.TaskOperation
+
+
+_UNWIND = 0.01
+"""The seconds in which a cancellation spreads through the handler's tasks by itself."""
+
+
+class Turn:
+    """The worker's side of one assignment. It calls `on_linger` when it begins to linger."""
+
+    def __init__(
+        self,
+        connection: Connection,
+        feeds: Feeds,
+        assignment: pb.TaskAssignment,
+        on_linger: Callable[["Turn"], None],
+    ) -> None:
+        call = assignment.call
+        self._hold = hold = Hold(connection, assignment, self.end)
+        self._replay = replay = Replay(hold) if call.resumable else None
+        first_run = not call.replay and assignment.attempt <= 1 and not call.HasField("input")
+        waits = replay.waits if replay else None
+        self._children = Children(hold, feeds, waits, first_run=first_run)
+        self.number: int = assignment.turn
+        self.borrowed: bool = call.borrowed
+        self.output = hold.output
+        self.call = Call(assignment, hold, self._children, replay)
+        self.claimed = False
+        self.lingering = False
+        """The gateway has freed the slot, although the handler may still run."""
+        self._connection = connection
+        self._has_journal: bool = call.replay
+        self._handling: asyncio.Task[pb.TaskOperation] | None = None
+        self._on_linger = on_linger
+        self._rejected = False
+        self._draining = False
+
+    def end(self) -> None:
+        """Cancels the handler, because this worker no longer holds the call."""
+        hold = self._hold
+        if self.call.cancelled:
+            return
+        self.call.cancelled, hold.lost = True, not hold.returned
+        self.output.close(hold.interruption())
+        # A second cancellation would abandon a thread, and free its slot while it runs.
+        if self._handling is not None and not self._rejected:
+            self._handling.cancel()
+        if not hold.releasing:  # A released handler usually ends in time to save two requests.
+            self._linger()
+        if hold.lost:
+            self._connection.loop.call_later(_UNWIND, self._cancel_rest)
+
+    def _cancel_rest(self) -> None:
+        self._hold.cancel_waiters()
+        self._linger()
+
+    def _linger(self) -> None:
+        if not self.lingering:
+            self.lingering = True
+            self._on_linger(self)
+
+    def drain(self) -> None:
+        """Returns a resumable call to its queue, as soon as no step runs."""
+        self._draining = True
+        if self._replay is not None and self._handling is not None:
+            self._replay.waits.propose(_rejection)
+
+    def yield_slot(self) -> None:
+        """Releases a resumable call that waits for its children."""
+        if self._replay is not None and self._children.awaited:
+            self._replay.waits.propose(self._children.propose_wait)
+
+    async def claim(self) -> bool:
+        self.claimed = await self._operate(_Operation(op=_Operation.OP_TYPE_CLAIM))
+        return self.claimed and not self.call.cancelled
+
+    async def give_back(self) -> None:
+        """Returns a call that has not started to its queue, at no cost."""
+        await self._operate(_rejection())
+
+    async def interrupt(self) -> None:
+        """Ends the turn at once, so that the caller does not wait for the grace window.
+
+        A resumable call returns to its queue. For any other, the attempt fails.
+        """
+        self._hold.releasing |= self._replay is not None and not self._hold.lost
+        self.end()
+        await self._operate(_rejection() if self._replay else _failure("the worker stopped"))
+
+    async def run(self, handler: CallHandler, handled: Callable[[], None]) -> None:
+        """Runs the handler of a claimed turn, calls `handled`, and reports the outcome."""
+        if self._draining and self._replay is not None:
+            await self.give_back()
+            return
+        self._handling = self._connection.loop.create_task(self._handle(handler))
+        pump = self._connection.loop.create_task(self._pump())
+        try:
+            await asyncio.sleep(0)  # A handler that never waits has then ended.
+            if not self._handling.done():
+                await asyncio.wait([self._handling])
+            if self._replay is not None:
+                await self._replay.steps.wait()  # A step's thread keeps the slot.
+            self._hold.returned = True
+            handled()
+            self.output.close()
+            if self.call.cancelled:
+                return
+            rest = await pump
+            if self._handling.cancelled():  # The handler cancelled its own task, and returned.
+                outcome = _failure("CancelledError")
+            else:
+                outcome = self._handling.result()
+            if isinstance(rest, AetherError):
+                await self._operate(_failure(rest, outcome))
+            elif not self.call.cancelled:
+                await self._finish(outcome, rest)
+        finally:
+            pump.cancel()
+            self._handling.cancel()
+            if self._replay is not None:
+                self._replay.waits.abort()
+
+    async def _pump(self) -> list[pb.StoredEvent] | AetherError:
+        try:
+            return await self.output.pump()
+        except (TurnEnded, NotFound):
+            self.end()
+            return []
+        except AetherError as error:
+            # The output now has a hole, so the attempt fails even if the handler continues.
+            self.output.close(error)
+            if self._handling is not None and not self._handling.cancelling():
+                self._rejected = self._handling.cancel(str(error))
+                self._connection.loop.call_later(_UNWIND, self._hold.cancel_waiters)
+            return error
+
+    async def _handle(self, handler: CallHandler) -> pb.TaskOperation:
+        handling.set(self._connection)
+        _hold.current.set(self._hold)
+        try:
+            await self._invoke(handler)
+            self.output.close()  # Before the pump wakes, so that a short answer ends in one frame.
+            outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
+        except BaseException as error:
+            if self._connection.is_interruption(error):
+                raise
+            raised = leaves(error)
+            if self.call.cancelled:
+                return _failure(check.describe(error))
+            if not all(isinstance(leaf, NeedsInput) for leaf in raised):
+                return _settled(settlement_of(error, self.call.attempt, self.call))
+            if self._replay is not None:
+                return _failure(InvalidArgument(USE_ASK))
+            spec = pb.WaitSpec(reason=pb.WAIT_REASON_INPUT)
+            outcome = wait_for(spec, check.diagnostic(raised[0]))
+        try:
+            self.output.handler.require_whole_characters()
+        except InvalidArgument as error:
+            return _failure(error)
+        return outcome
+
+    async def _invoke(self, handler: CallHandler) -> None:
+        completing = False
+        try:
+            trace.enter(self.call.traceparent)
+            if self._replay is not None and self._has_journal:
+                self._children.relayed = await self._replay.restore()
+            await self.call._fetch()
+            with Containment():
+                result = await handler(self.call)
+            if not isinstance(result, NeedsInput):
+                await self._children.finish_relays()
+            await self._write_result(result)
+            completing = True
+        finally:
+            if self._replay is not None and not self._hold.lost:
+                await self._replay.close(completing=completing)
+
+    async def _write_result(self, result: object) -> None:
+        if isinstance(result, NeedsInput):
+            raise result
+        if isinstance(result, str):
+            await self.call.write(result)
+        elif isinstance(result, dict | list | bytes):
+            await self.call.write_data(result)
+        elif result is not None:
+            raise InvalidArgument(
+                f"a handler returns a str, dict, list, bytes or None, not {type(result).__name__}"
+            )
+
+    async def _finish(self, outcome: pb.TaskOperation, rest: list[pb.StoredEvent]) -> None:
+        outcome.events.extend(rest)
+        outcome.offset = self.output.offset
+        try:
+            await self._operate(outcome)
+        except AetherError as error:
+            await self._operate(_failure(error, outcome))
+
+    async def _operate(self, operation: pb.TaskOperation) -> bool:
+        """Returns False if the turn has ended."""
+        operation.task_id, operation.turn = self.call.id, self.number
+        try:
+            await operate(self._connection, operation, patient=True)
+        except (TurnEnded, NotFound):
+            return False
+        return True
+
+
+def _rejection() -> pb.TaskOperation:
+    return _Operation(op=_Operation.OP_TYPE_REJECT)
+
+
+def _failure(reason: object, replaced: pb.TaskOperation | None = None) -> pb.TaskOperation:
+    """Fails the attempt. What the handler chose for the next attempt in `replaced` still holds."""
+    failure = _Operation(op=_Operation.OP_TYPE_FAIL, reason=check.diagnostic(reason))
+    if replaced is not None:
+        failure.final, failure.retry_after_ms = replaced.final, replaced.retry_after_ms
+    return failure
+
+
+def _settled(settlement: Settlement) -> pb.TaskOperation:
+    failure = _failure(settlement.reason)
+    failure.final = settlement.verdict is Verdict.DROPPED
+    failure.retry_after_ms = math.ceil(settlement.delay * 1000)
+    return failure

@@ -1,0 +1,57 @@
+"""The SDK's private folders import each other in one direction."""
+
+import ast
+from collections.abc import Iterator
+from importlib.util import resolve_name
+from pathlib import Path
+
+import aether
+
+ROOT = Path(aether.__file__).parent
+
+# Each layer may import only the layers before it.
+LAYERS = [
+    {"proto", "_version"},
+    {"errors"},
+    {"_base", "notices"},
+    {"_connection"},
+    {"_messages"},
+    {"_calls", "_services"},
+    {"_journal"},
+    {"_worker"},
+    {"_tasks", "_shutdown", "_views"},
+    {"_client"},
+    {"_adapter", "blocking"},
+    {"langgraph", "pydantic_ai"},
+    {"__init__"},
+]
+RANKS = {name: rank for rank, layer in enumerate(LAYERS) for name in layer}
+
+
+def imported(node: ast.AST, package: str) -> Iterator[str]:
+    """Yields the full names that a module imports when it runs."""
+    if isinstance(node, ast.If) and ast.unparse(node.test).endswith("TYPE_CHECKING"):
+        return
+    if isinstance(node, ast.Import):
+        yield from (alias.name for alias in node.names)
+    if isinstance(node, ast.ImportFrom):
+        module = resolve_name("." * node.level + (node.module or ""), package)
+        yield from (f"{module}.{alias.name}" for alias in node.names)
+    for child in ast.iter_child_nodes(node):
+        yield from imported(child, package)
+
+
+def test_a_folder_imports_only_the_layers_before_it() -> None:
+    wrong = []
+    for path in ROOT.rglob("*.py"):
+        parts = path.relative_to(ROOT).with_suffix("").parts
+        own = parts[0]
+        assert own in RANKS, f"move {path} into a folder, or give it a layer"
+        package = ".".join(["aether", *parts[:-1]])
+        for name in imported(ast.parse(path.read_text()), package):
+            if not name.startswith("aether."):
+                continue
+            other = name.split(".")[1]
+            if other != own and RANKS.get(other, len(LAYERS)) >= RANKS[own]:
+                wrong.append(f"{path.relative_to(ROOT)} imports {name}")
+    assert not wrong
