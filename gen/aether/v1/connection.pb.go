@@ -26,6 +26,62 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
+// Liveness selects what the gateway concludes from a worker's silence. HTTP/2 pings cannot show that
+// a worker runs, because a proxy or a thread of gRPC answers them.
+type Liveness int32
+
+const (
+	// The client may be silent for any time.
+	Liveness_LIVENESS_UNSPECIFIED Liveness = 0
+	// The client sends a frame, such as a Heartbeat, in every ConnectionAck.heartbeat_interval_ms. The
+	// gateway's metrics count it as unresponsive while it does not.
+	Liveness_LIVENESS_MONITORED Liveness = 1
+	// As MONITORED. The gateway also ends the session as lost after four or more intervals with
+	// neither a frame nor a Pulse.
+	Liveness_LIVENESS_ENFORCED Liveness = 2
+)
+
+// Enum value maps for Liveness.
+var (
+	Liveness_name = map[int32]string{
+		0: "LIVENESS_UNSPECIFIED",
+		1: "LIVENESS_MONITORED",
+		2: "LIVENESS_ENFORCED",
+	}
+	Liveness_value = map[string]int32{
+		"LIVENESS_UNSPECIFIED": 0,
+		"LIVENESS_MONITORED":   1,
+		"LIVENESS_ENFORCED":    2,
+	}
+)
+
+func (x Liveness) Enum() *Liveness {
+	p := new(Liveness)
+	*p = x
+	return p
+}
+
+func (x Liveness) String() string {
+	return protoimpl.X.EnumStringOf(x.Descriptor(), protoreflect.EnumNumber(x))
+}
+
+func (Liveness) Descriptor() protoreflect.EnumDescriptor {
+	return file_aether_v1_connection_proto_enumTypes[0].Descriptor()
+}
+
+func (Liveness) Type() protoreflect.EnumType {
+	return &file_aether_v1_connection_proto_enumTypes[0]
+}
+
+func (x Liveness) Number() protoreflect.EnumNumber {
+	return protoreflect.EnumNumber(x)
+}
+
+// Deprecated: Use Liveness.Descriptor instead.
+func (Liveness) EnumDescriptor() ([]byte, []int) {
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{0}
+}
+
 // AckMode selects how deliveries are acknowledged.
 type AckMode int32
 
@@ -64,11 +120,11 @@ func (x AckMode) String() string {
 }
 
 func (AckMode) Descriptor() protoreflect.EnumDescriptor {
-	return file_aether_v1_connection_proto_enumTypes[0].Descriptor()
+	return file_aether_v1_connection_proto_enumTypes[1].Descriptor()
 }
 
 func (AckMode) Type() protoreflect.EnumType {
-	return &file_aether_v1_connection_proto_enumTypes[0]
+	return &file_aether_v1_connection_proto_enumTypes[1]
 }
 
 func (x AckMode) Number() protoreflect.EnumNumber {
@@ -77,7 +133,7 @@ func (x AckMode) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use AckMode.Descriptor instead.
 func (AckMode) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{0}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{1}
 }
 
 // SignalType is the requested action.
@@ -116,11 +172,11 @@ func (x Signal_SignalType) String() string {
 }
 
 func (Signal_SignalType) Descriptor() protoreflect.EnumDescriptor {
-	return file_aether_v1_connection_proto_enumTypes[1].Descriptor()
+	return file_aether_v1_connection_proto_enumTypes[2].Descriptor()
 }
 
 func (Signal_SignalType) Type() protoreflect.EnumType {
-	return &file_aether_v1_connection_proto_enumTypes[1]
+	return &file_aether_v1_connection_proto_enumTypes[2]
 }
 
 func (x Signal_SignalType) Number() protoreflect.EnumNumber {
@@ -129,7 +185,7 @@ func (x Signal_SignalType) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Signal_SignalType.Descriptor instead.
 func (Signal_SignalType) EnumDescriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{17, 0}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{19, 0}
 }
 
 // InitConnection is the first frame of a stream and claims an identity.
@@ -177,7 +233,9 @@ type InitConnection struct {
 	RunningTasks bool `protobuf:"varint,105,opt,name=running_tasks,json=runningTasks,proto3" json:"running_tasks,omitempty"`
 	// The card of an agent or a task. The gateway stores it before it confirms the connection, and
 	// keeps it when the session ends. Without a card, a stored one stays as it is.
-	Card          *AgentCard `protobuf:"bytes,110,opt,name=card,proto3" json:"card,omitempty"`
+	Card *AgentCard `protobuf:"bytes,110,opt,name=card,proto3" json:"card,omitempty"`
+	// A worker's offer to show that it runs. ConnectionAck.pulse_ticket accepts it.
+	Liveness      Liveness `protobuf:"varint,160,opt,name=liveness,proto3,enum=aether.v1.Liveness" json:"liveness,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -382,6 +440,13 @@ func (x *InitConnection) GetCard() *AgentCard {
 	return nil
 }
 
+func (x *InitConnection) GetLiveness() Liveness {
+	if x != nil {
+		return x.Liveness
+	}
+	return Liveness_LIVENESS_UNSPECIFIED
+}
+
 type isInitConnection_Identity interface {
 	isInitConnection_Identity()
 }
@@ -434,6 +499,89 @@ func (*InitConnection_Bridge) isInitConnection_Identity() {}
 
 func (*InitConnection_Service) isInitConnection_Identity() {}
 
+// PulseRequest is a proof of life for one session.
+type PulseRequest struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// ConnectionAck.pulse_ticket.
+	Ticket        string `protobuf:"bytes,1,opt,name=ticket,proto3" json:"ticket,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PulseRequest) Reset() {
+	*x = PulseRequest{}
+	mi := &file_aether_v1_connection_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PulseRequest) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PulseRequest) ProtoMessage() {}
+
+func (x *PulseRequest) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_connection_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PulseRequest.ProtoReflect.Descriptor instead.
+func (*PulseRequest) Descriptor() ([]byte, []int) {
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *PulseRequest) GetTicket() string {
+	if x != nil {
+		return x.Ticket
+	}
+	return ""
+}
+
+// PulseResponse confirms that the session's gateway has the proof.
+type PulseResponse struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PulseResponse) Reset() {
+	*x = PulseResponse{}
+	mi := &file_aether_v1_connection_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PulseResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PulseResponse) ProtoMessage() {}
+
+func (x *PulseResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_v1_connection_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PulseResponse.ProtoReflect.Descriptor instead.
+func (*PulseResponse) Descriptor() ([]byte, []int) {
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{2}
+}
+
 // AgentIdentity is an agent: a specifier of an implementation in a workspace.
 type AgentIdentity struct {
 	state          protoimpl.MessageState `protogen:"open.v1"`
@@ -446,7 +594,7 @@ type AgentIdentity struct {
 
 func (x *AgentIdentity) Reset() {
 	*x = AgentIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[1]
+	mi := &file_aether_v1_connection_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -458,7 +606,7 @@ func (x *AgentIdentity) String() string {
 func (*AgentIdentity) ProtoMessage() {}
 
 func (x *AgentIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[1]
+	mi := &file_aether_v1_connection_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -471,7 +619,7 @@ func (x *AgentIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AgentIdentity.ProtoReflect.Descriptor instead.
 func (*AgentIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{1}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *AgentIdentity) GetWorkspace() string {
@@ -510,7 +658,7 @@ type TaskIdentity struct {
 
 func (x *TaskIdentity) Reset() {
 	*x = TaskIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[2]
+	mi := &file_aether_v1_connection_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -522,7 +670,7 @@ func (x *TaskIdentity) String() string {
 func (*TaskIdentity) ProtoMessage() {}
 
 func (x *TaskIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[2]
+	mi := &file_aether_v1_connection_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -535,7 +683,7 @@ func (x *TaskIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TaskIdentity.ProtoReflect.Descriptor instead.
 func (*TaskIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{2}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *TaskIdentity) GetWorkspace() string {
@@ -570,7 +718,7 @@ type UserIdentity struct {
 
 func (x *UserIdentity) Reset() {
 	*x = UserIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[3]
+	mi := &file_aether_v1_connection_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -582,7 +730,7 @@ func (x *UserIdentity) String() string {
 func (*UserIdentity) ProtoMessage() {}
 
 func (x *UserIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[3]
+	mi := &file_aether_v1_connection_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -595,7 +743,7 @@ func (x *UserIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UserIdentity.ProtoReflect.Descriptor instead.
 func (*UserIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{3}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *UserIdentity) GetUserId() string {
@@ -625,7 +773,7 @@ type OrchestratorIdentity struct {
 
 func (x *OrchestratorIdentity) Reset() {
 	*x = OrchestratorIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[4]
+	mi := &file_aether_v1_connection_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -637,7 +785,7 @@ func (x *OrchestratorIdentity) String() string {
 func (*OrchestratorIdentity) ProtoMessage() {}
 
 func (x *OrchestratorIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[4]
+	mi := &file_aether_v1_connection_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -650,7 +798,7 @@ func (x *OrchestratorIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OrchestratorIdentity.ProtoReflect.Descriptor instead.
 func (*OrchestratorIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{4}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *OrchestratorIdentity) GetImplementation() string {
@@ -684,7 +832,7 @@ type WorkflowEngineIdentity struct {
 
 func (x *WorkflowEngineIdentity) Reset() {
 	*x = WorkflowEngineIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[5]
+	mi := &file_aether_v1_connection_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -696,7 +844,7 @@ func (x *WorkflowEngineIdentity) String() string {
 func (*WorkflowEngineIdentity) ProtoMessage() {}
 
 func (x *WorkflowEngineIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[5]
+	mi := &file_aether_v1_connection_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -709,7 +857,7 @@ func (x *WorkflowEngineIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkflowEngineIdentity.ProtoReflect.Descriptor instead.
 func (*WorkflowEngineIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{5}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *WorkflowEngineIdentity) GetInstanceId() string {
@@ -729,7 +877,7 @@ type MetricsBridgeIdentity struct {
 
 func (x *MetricsBridgeIdentity) Reset() {
 	*x = MetricsBridgeIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[6]
+	mi := &file_aether_v1_connection_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -741,7 +889,7 @@ func (x *MetricsBridgeIdentity) String() string {
 func (*MetricsBridgeIdentity) ProtoMessage() {}
 
 func (x *MetricsBridgeIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[6]
+	mi := &file_aether_v1_connection_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -754,7 +902,7 @@ func (x *MetricsBridgeIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MetricsBridgeIdentity.ProtoReflect.Descriptor instead.
 func (*MetricsBridgeIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{6}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *MetricsBridgeIdentity) GetInstanceId() string {
@@ -775,7 +923,7 @@ type BridgeIdentity struct {
 
 func (x *BridgeIdentity) Reset() {
 	*x = BridgeIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[7]
+	mi := &file_aether_v1_connection_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -787,7 +935,7 @@ func (x *BridgeIdentity) String() string {
 func (*BridgeIdentity) ProtoMessage() {}
 
 func (x *BridgeIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[7]
+	mi := &file_aether_v1_connection_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -800,7 +948,7 @@ func (x *BridgeIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BridgeIdentity.ProtoReflect.Descriptor instead.
 func (*BridgeIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{7}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *BridgeIdentity) GetImplementation() string {
@@ -833,7 +981,7 @@ type ServiceIdentity struct {
 
 func (x *ServiceIdentity) Reset() {
 	*x = ServiceIdentity{}
-	mi := &file_aether_v1_connection_proto_msgTypes[8]
+	mi := &file_aether_v1_connection_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -845,7 +993,7 @@ func (x *ServiceIdentity) String() string {
 func (*ServiceIdentity) ProtoMessage() {}
 
 func (x *ServiceIdentity) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[8]
+	mi := &file_aether_v1_connection_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -858,7 +1006,7 @@ func (x *ServiceIdentity) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ServiceIdentity.ProtoReflect.Descriptor instead.
 func (*ServiceIdentity) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{8}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *ServiceIdentity) GetImplementation() string {
@@ -902,7 +1050,7 @@ type BuildInfo struct {
 
 func (x *BuildInfo) Reset() {
 	*x = BuildInfo{}
-	mi := &file_aether_v1_connection_proto_msgTypes[9]
+	mi := &file_aether_v1_connection_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -914,7 +1062,7 @@ func (x *BuildInfo) String() string {
 func (*BuildInfo) ProtoMessage() {}
 
 func (x *BuildInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[9]
+	mi := &file_aether_v1_connection_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -927,7 +1075,7 @@ func (x *BuildInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BuildInfo.ProtoReflect.Descriptor instead.
 func (*BuildInfo) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{9}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *BuildInfo) GetCommit() string {
@@ -984,7 +1132,7 @@ type ExtensionDeclaration struct {
 
 func (x *ExtensionDeclaration) Reset() {
 	*x = ExtensionDeclaration{}
-	mi := &file_aether_v1_connection_proto_msgTypes[10]
+	mi := &file_aether_v1_connection_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -996,7 +1144,7 @@ func (x *ExtensionDeclaration) String() string {
 func (*ExtensionDeclaration) ProtoMessage() {}
 
 func (x *ExtensionDeclaration) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[10]
+	mi := &file_aether_v1_connection_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1009,7 +1157,7 @@ func (x *ExtensionDeclaration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ExtensionDeclaration.ProtoReflect.Descriptor instead.
 func (*ExtensionDeclaration) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{10}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ExtensionDeclaration) GetUri() string {
@@ -1053,7 +1201,7 @@ type NegotiatedExtension struct {
 
 func (x *NegotiatedExtension) Reset() {
 	*x = NegotiatedExtension{}
-	mi := &file_aether_v1_connection_proto_msgTypes[11]
+	mi := &file_aether_v1_connection_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1065,7 +1213,7 @@ func (x *NegotiatedExtension) String() string {
 func (*NegotiatedExtension) ProtoMessage() {}
 
 func (x *NegotiatedExtension) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[11]
+	mi := &file_aether_v1_connection_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1078,7 +1226,7 @@ func (x *NegotiatedExtension) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NegotiatedExtension.ProtoReflect.Descriptor instead.
 func (*NegotiatedExtension) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{11}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *NegotiatedExtension) GetUri() string {
@@ -1133,7 +1281,7 @@ type DeliveryOptions struct {
 
 func (x *DeliveryOptions) Reset() {
 	*x = DeliveryOptions{}
-	mi := &file_aether_v1_connection_proto_msgTypes[12]
+	mi := &file_aether_v1_connection_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1145,7 +1293,7 @@ func (x *DeliveryOptions) String() string {
 func (*DeliveryOptions) ProtoMessage() {}
 
 func (x *DeliveryOptions) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[12]
+	mi := &file_aether_v1_connection_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1158,7 +1306,7 @@ func (x *DeliveryOptions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeliveryOptions.ProtoReflect.Descriptor instead.
 func (*DeliveryOptions) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{12}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *DeliveryOptions) GetAckMode() AckMode {
@@ -1227,7 +1375,7 @@ type Prefetch struct {
 
 func (x *Prefetch) Reset() {
 	*x = Prefetch{}
-	mi := &file_aether_v1_connection_proto_msgTypes[13]
+	mi := &file_aether_v1_connection_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1239,7 +1387,7 @@ func (x *Prefetch) String() string {
 func (*Prefetch) ProtoMessage() {}
 
 func (x *Prefetch) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[13]
+	mi := &file_aether_v1_connection_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1252,7 +1400,7 @@ func (x *Prefetch) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Prefetch.ProtoReflect.Descriptor instead.
 func (*Prefetch) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{13}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Prefetch) GetJobs() uint32 {
@@ -1284,7 +1432,7 @@ type TopicFilter struct {
 
 func (x *TopicFilter) Reset() {
 	*x = TopicFilter{}
-	mi := &file_aether_v1_connection_proto_msgTypes[14]
+	mi := &file_aether_v1_connection_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1296,7 +1444,7 @@ func (x *TopicFilter) String() string {
 func (*TopicFilter) ProtoMessage() {}
 
 func (x *TopicFilter) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[14]
+	mi := &file_aether_v1_connection_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1309,7 +1457,7 @@ func (x *TopicFilter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TopicFilter.ProtoReflect.Descriptor instead.
 func (*TopicFilter) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{14}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *TopicFilter) GetTopicPrefix() string {
@@ -1349,7 +1497,8 @@ type ConnectionAck struct {
 	ReconnectionCount         int32                  `protobuf:"varint,61,opt,name=reconnection_count,json=reconnectionCount,proto3" json:"reconnection_count,omitempty"`
 	// The largest payload that a send may carry.
 	MaxPayloadBytes uint64 `protobuf:"varint,100,opt,name=max_payload_bytes,json=maxPayloadBytes,proto3" json:"max_payload_bytes,omitempty"`
-	// The longest silence to expect from the gateway, for clients that get heartbeats.
+	// The longest silence to expect from the gateway, for clients that get heartbeats. A worker's is
+	// short enough to leave a frozen gateway after three intervals, and to keep its tasks.
 	HeartbeatIntervalMs int64 `protobuf:"varint,101,opt,name=heartbeat_interval_ms,json=heartbeatIntervalMs,proto3" json:"heartbeat_interval_ms,omitempty"`
 	// Unix milliseconds; 0 if the credential does not expire.
 	CredentialExpiresAtMs int64 `protobuf:"varint,102,opt,name=credential_expires_at_ms,json=credentialExpiresAtMs,proto3" json:"credential_expires_at_ms,omitempty"`
@@ -1365,14 +1514,17 @@ type ConnectionAck struct {
 	PublicUrl string `protobuf:"bytes,110,opt,name=public_url,json=publicUrl,proto3" json:"public_url,omitempty"`
 	// The gateway adds the trailer aether-gateway to each error status. A status without that
 	// trailer comes from a proxy, and a client that reconnects retries it.
-	MarksErrors   bool `protobuf:"varint,130,opt,name=marks_errors,json=marksErrors,proto3" json:"marks_errors,omitempty"`
+	MarksErrors bool `protobuf:"varint,130,opt,name=marks_errors,json=marksErrors,proto3" json:"marks_errors,omitempty"`
+	// Set if the gateway accepts InitConnection.liveness. It authorises Pulse for this session.
+	// Never logged.
+	PulseTicket   string `protobuf:"bytes,160,opt,name=pulse_ticket,json=pulseTicket,proto3" json:"pulse_ticket,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ConnectionAck) Reset() {
 	*x = ConnectionAck{}
-	mi := &file_aether_v1_connection_proto_msgTypes[15]
+	mi := &file_aether_v1_connection_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1384,7 +1536,7 @@ func (x *ConnectionAck) String() string {
 func (*ConnectionAck) ProtoMessage() {}
 
 func (x *ConnectionAck) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[15]
+	mi := &file_aether_v1_connection_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1397,7 +1549,7 @@ func (x *ConnectionAck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionAck.ProtoReflect.Descriptor instead.
 func (*ConnectionAck) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{15}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *ConnectionAck) GetSessionId() string {
@@ -1519,6 +1671,13 @@ func (x *ConnectionAck) GetMarksErrors() bool {
 	return false
 }
 
+func (x *ConnectionAck) GetPulseTicket() string {
+	if x != nil {
+		return x.PulseTicket
+	}
+	return ""
+}
+
 // ConfigSnapshot is the second frame for agents and tasks. Fields 1 and 4 hold the
 // same workspace keys, 2 and 5 the same global ones: clients read either pair.
 type ConfigSnapshot struct {
@@ -1540,7 +1699,7 @@ type ConfigSnapshot struct {
 
 func (x *ConfigSnapshot) Reset() {
 	*x = ConfigSnapshot{}
-	mi := &file_aether_v1_connection_proto_msgTypes[16]
+	mi := &file_aether_v1_connection_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1552,7 +1711,7 @@ func (x *ConfigSnapshot) String() string {
 func (*ConfigSnapshot) ProtoMessage() {}
 
 func (x *ConfigSnapshot) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[16]
+	mi := &file_aether_v1_connection_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1565,7 +1724,7 @@ func (x *ConfigSnapshot) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigSnapshot.ProtoReflect.Descriptor instead.
 func (*ConfigSnapshot) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{16}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{18}
 }
 
 // Deprecated: Marked as deprecated in aether/v1/connection.proto.
@@ -1627,7 +1786,7 @@ type Signal struct {
 
 func (x *Signal) Reset() {
 	*x = Signal{}
-	mi := &file_aether_v1_connection_proto_msgTypes[17]
+	mi := &file_aether_v1_connection_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1639,7 +1798,7 @@ func (x *Signal) String() string {
 func (*Signal) ProtoMessage() {}
 
 func (x *Signal) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[17]
+	mi := &file_aether_v1_connection_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1652,7 +1811,7 @@ func (x *Signal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Signal.ProtoReflect.Descriptor instead.
 func (*Signal) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{17}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *Signal) GetType() Signal_SignalType {
@@ -1701,7 +1860,7 @@ type ErrorResponse struct {
 
 func (x *ErrorResponse) Reset() {
 	*x = ErrorResponse{}
-	mi := &file_aether_v1_connection_proto_msgTypes[18]
+	mi := &file_aether_v1_connection_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1713,7 +1872,7 @@ func (x *ErrorResponse) String() string {
 func (*ErrorResponse) ProtoMessage() {}
 
 func (x *ErrorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[18]
+	mi := &file_aether_v1_connection_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1726,7 +1885,7 @@ func (x *ErrorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ErrorResponse.ProtoReflect.Descriptor instead.
 func (*ErrorResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{18}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ErrorResponse) GetCode() string {
@@ -1781,7 +1940,7 @@ type SwitchWorkspace struct {
 
 func (x *SwitchWorkspace) Reset() {
 	*x = SwitchWorkspace{}
-	mi := &file_aether_v1_connection_proto_msgTypes[19]
+	mi := &file_aether_v1_connection_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1793,7 +1952,7 @@ func (x *SwitchWorkspace) String() string {
 func (*SwitchWorkspace) ProtoMessage() {}
 
 func (x *SwitchWorkspace) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[19]
+	mi := &file_aether_v1_connection_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1806,7 +1965,7 @@ func (x *SwitchWorkspace) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SwitchWorkspace.ProtoReflect.Descriptor instead.
 func (*SwitchWorkspace) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{19}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *SwitchWorkspace) GetNewWorkspaceId() string {
@@ -1826,7 +1985,7 @@ type WorkspaceSwitched struct {
 
 func (x *WorkspaceSwitched) Reset() {
 	*x = WorkspaceSwitched{}
-	mi := &file_aether_v1_connection_proto_msgTypes[20]
+	mi := &file_aether_v1_connection_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1838,7 +1997,7 @@ func (x *WorkspaceSwitched) String() string {
 func (*WorkspaceSwitched) ProtoMessage() {}
 
 func (x *WorkspaceSwitched) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[20]
+	mi := &file_aether_v1_connection_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1851,7 +2010,7 @@ func (x *WorkspaceSwitched) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WorkspaceSwitched.ProtoReflect.Descriptor instead.
 func (*WorkspaceSwitched) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{20}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *WorkspaceSwitched) GetWorkspace() string {
@@ -1872,7 +2031,7 @@ type Heartbeat struct {
 
 func (x *Heartbeat) Reset() {
 	*x = Heartbeat{}
-	mi := &file_aether_v1_connection_proto_msgTypes[21]
+	mi := &file_aether_v1_connection_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1884,7 +2043,7 @@ func (x *Heartbeat) String() string {
 func (*Heartbeat) ProtoMessage() {}
 
 func (x *Heartbeat) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[21]
+	mi := &file_aether_v1_connection_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1897,7 +2056,7 @@ func (x *Heartbeat) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Heartbeat.ProtoReflect.Descriptor instead.
 func (*Heartbeat) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{21}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Heartbeat) GetSentAtMs() int64 {
@@ -1918,7 +2077,7 @@ type Reauthenticate struct {
 
 func (x *Reauthenticate) Reset() {
 	*x = Reauthenticate{}
-	mi := &file_aether_v1_connection_proto_msgTypes[22]
+	mi := &file_aether_v1_connection_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1930,7 +2089,7 @@ func (x *Reauthenticate) String() string {
 func (*Reauthenticate) ProtoMessage() {}
 
 func (x *Reauthenticate) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[22]
+	mi := &file_aether_v1_connection_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1943,7 +2102,7 @@ func (x *Reauthenticate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reauthenticate.ProtoReflect.Descriptor instead.
 func (*Reauthenticate) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{22}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Reauthenticate) GetCredentials() map[string]string {
@@ -1964,7 +2123,7 @@ type Reauthenticated struct {
 
 func (x *Reauthenticated) Reset() {
 	*x = Reauthenticated{}
-	mi := &file_aether_v1_connection_proto_msgTypes[23]
+	mi := &file_aether_v1_connection_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1976,7 +2135,7 @@ func (x *Reauthenticated) String() string {
 func (*Reauthenticated) ProtoMessage() {}
 
 func (x *Reauthenticated) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[23]
+	mi := &file_aether_v1_connection_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1989,7 +2148,7 @@ func (x *Reauthenticated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reauthenticated.ProtoReflect.Descriptor instead.
 func (*Reauthenticated) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{23}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *Reauthenticated) GetExpiresAtMs() int64 {
@@ -2009,7 +2168,7 @@ type CredentialExpiring struct {
 
 func (x *CredentialExpiring) Reset() {
 	*x = CredentialExpiring{}
-	mi := &file_aether_v1_connection_proto_msgTypes[24]
+	mi := &file_aether_v1_connection_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2021,7 +2180,7 @@ func (x *CredentialExpiring) String() string {
 func (*CredentialExpiring) ProtoMessage() {}
 
 func (x *CredentialExpiring) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[24]
+	mi := &file_aether_v1_connection_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2034,7 +2193,7 @@ func (x *CredentialExpiring) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CredentialExpiring.ProtoReflect.Descriptor instead.
 func (*CredentialExpiring) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{24}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *CredentialExpiring) GetExpiresAtMs() int64 {
@@ -2055,7 +2214,7 @@ type ConnectionStatusRequest struct {
 
 func (x *ConnectionStatusRequest) Reset() {
 	*x = ConnectionStatusRequest{}
-	mi := &file_aether_v1_connection_proto_msgTypes[25]
+	mi := &file_aether_v1_connection_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2067,7 +2226,7 @@ func (x *ConnectionStatusRequest) String() string {
 func (*ConnectionStatusRequest) ProtoMessage() {}
 
 func (x *ConnectionStatusRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[25]
+	mi := &file_aether_v1_connection_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2080,7 +2239,7 @@ func (x *ConnectionStatusRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionStatusRequest.ProtoReflect.Descriptor instead.
 func (*ConnectionStatusRequest) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{25}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ConnectionStatusRequest) GetRequestId() string {
@@ -2112,7 +2271,7 @@ type ConnectionStatusResponse struct {
 
 func (x *ConnectionStatusResponse) Reset() {
 	*x = ConnectionStatusResponse{}
-	mi := &file_aether_v1_connection_proto_msgTypes[26]
+	mi := &file_aether_v1_connection_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2124,7 +2283,7 @@ func (x *ConnectionStatusResponse) String() string {
 func (*ConnectionStatusResponse) ProtoMessage() {}
 
 func (x *ConnectionStatusResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_v1_connection_proto_msgTypes[26]
+	mi := &file_aether_v1_connection_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2137,7 +2296,7 @@ func (x *ConnectionStatusResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConnectionStatusResponse.ProtoReflect.Descriptor instead.
 func (*ConnectionStatusResponse) Descriptor() ([]byte, []int) {
-	return file_aether_v1_connection_proto_rawDescGZIP(), []int{26}
+	return file_aether_v1_connection_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *ConnectionStatusResponse) GetRequestId() string {
@@ -2179,7 +2338,7 @@ var File_aether_v1_connection_proto protoreflect.FileDescriptor
 
 const file_aether_v1_connection_proto_rawDesc = "" +
 	"\n" +
-	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/card.proto\"\x8c\t\n" +
+	"\x1aaether/v1/connection.proto\x12\taether.v1\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/card.proto\"\xbe\t\n" +
 	"\x0eInitConnection\x120\n" +
 	"\x05agent\x18\x01 \x01(\v2\x18.aether.v1.AgentIdentityH\x00R\x05agent\x12-\n" +
 	"\x04task\x18\x02 \x01(\v2\x17.aether.v1.TaskIdentityH\x00R\x04task\x12-\n" +
@@ -2205,12 +2364,16 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\rresume_secret\x18g \x01(\tR\fresumeSecret\x12\x1b\n" +
 	"\tmax_tasks\x18h \x01(\rR\bmaxTasks\x12#\n" +
 	"\rrunning_tasks\x18i \x01(\bR\frunningTasks\x12(\n" +
-	"\x04card\x18n \x01(\v2\x14.aether.v1.AgentCardR\x04card\x1a>\n" +
+	"\x04card\x18n \x01(\v2\x14.aether.v1.AgentCardR\x04card\x120\n" +
+	"\bliveness\x18\xa0\x01 \x01(\x0e2\x13.aether.v1.LivenessR\bliveness\x1a>\n" +
 	"\x10CredentialsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01B\n" +
 	"\n" +
-	"\bidentity\"s\n" +
+	"\bidentity\"&\n" +
+	"\fPulseRequest\x12\x16\n" +
+	"\x06ticket\x18\x01 \x01(\tR\x06ticket\"\x0f\n" +
+	"\rPulseResponse\"s\n" +
 	"\rAgentIdentity\x12\x1c\n" +
 	"\tworkspace\x18\x01 \x01(\tR\tworkspace\x12&\n" +
 	"\x0eimplementation\x18\x02 \x01(\tR\x0eimplementation\x12\x1c\n" +
@@ -2271,7 +2434,7 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\vTopicFilter\x12!\n" +
 	"\ftopic_prefix\x18\x01 \x01(\tR\vtopicPrefix\x12\x1a\n" +
 	"\bsubjects\x18\x02 \x03(\tR\bsubjects\x12\x12\n" +
-	"\x04fair\x18\x03 \x01(\bR\x04fair\"\x86\x06\n" +
+	"\x04fair\x18\x03 \x01(\bR\x04fair\"\xaa\x06\n" +
 	"\rConnectionAck\x12\x1d\n" +
 	"\n" +
 	"session_id\x18\x01 \x01(\tR\tsessionId\x12\x18\n" +
@@ -2292,7 +2455,8 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\rresume_secret\x18j \x01(\tR\fresumeSecret\x12\x1d\n" +
 	"\n" +
 	"public_url\x18n \x01(\tR\tpublicUrl\x12\"\n" +
-	"\fmarks_errors\x18\x82\x01 \x01(\bR\vmarksErrorsJ\x04\bh\x10i\"\x8e\x06\n" +
+	"\fmarks_errors\x18\x82\x01 \x01(\bR\vmarksErrors\x12\"\n" +
+	"\fpulse_ticket\x18\xa0\x01 \x01(\tR\vpulseTicketJ\x04\bh\x10i\"\x8e\x06\n" +
 	"\x0eConfigSnapshot\x125\n" +
 	"\x02kv\x18\x01 \x03(\v2!.aether.v1.ConfigSnapshot.KvEntryB\x02\x18\x01R\x02kv\x12H\n" +
 	"\tglobal_kv\x18\x02 \x03(\v2'.aether.v1.ConfigSnapshot.GlobalKvEntryB\x02\x18\x01R\bglobalKv\x12M\n" +
@@ -2362,11 +2526,17 @@ const file_aether_v1_connection_proto_rawDesc = "" +
 	"\x05error\x18\x03 \x01(\tR\x05error\x12\x1c\n" +
 	"\tconnected\x18\x04 \x01(\bR\tconnected\x12 \n" +
 	"\flast_seen_at\x18\x05 \x01(\x03R\n" +
-	"lastSeenAt*K\n" +
+	"lastSeenAt*S\n" +
+	"\bLiveness\x12\x18\n" +
+	"\x14LIVENESS_UNSPECIFIED\x10\x00\x12\x16\n" +
+	"\x12LIVENESS_MONITORED\x10\x01\x12\x15\n" +
+	"\x11LIVENESS_ENFORCED\x10\x02*K\n" +
 	"\aAckMode\x12\x18\n" +
 	"\x14ACK_MODE_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rACK_MODE_AUTO\x10\x01\x12\x13\n" +
-	"\x0fACK_MODE_CLIENT\x10\x02B:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
+	"\x0fACK_MODE_CLIENT\x10\x022L\n" +
+	"\x0eAetherLiveness\x12:\n" +
+	"\x05Pulse\x12\x17.aether.v1.PulseRequest\x1a\x18.aether.v1.PulseResponseB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
 
 var (
 	file_aether_v1_connection_proto_rawDescOnce sync.Once
@@ -2380,82 +2550,88 @@ func file_aether_v1_connection_proto_rawDescGZIP() []byte {
 	return file_aether_v1_connection_proto_rawDescData
 }
 
-var file_aether_v1_connection_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_aether_v1_connection_proto_msgTypes = make([]protoimpl.MessageInfo, 35)
+var file_aether_v1_connection_proto_enumTypes = make([]protoimpl.EnumInfo, 3)
+var file_aether_v1_connection_proto_msgTypes = make([]protoimpl.MessageInfo, 37)
 var file_aether_v1_connection_proto_goTypes = []any{
-	(AckMode)(0),                     // 0: aether.v1.AckMode
-	(Signal_SignalType)(0),           // 1: aether.v1.Signal.SignalType
-	(*InitConnection)(nil),           // 2: aether.v1.InitConnection
-	(*AgentIdentity)(nil),            // 3: aether.v1.AgentIdentity
-	(*TaskIdentity)(nil),             // 4: aether.v1.TaskIdentity
-	(*UserIdentity)(nil),             // 5: aether.v1.UserIdentity
-	(*OrchestratorIdentity)(nil),     // 6: aether.v1.OrchestratorIdentity
-	(*WorkflowEngineIdentity)(nil),   // 7: aether.v1.WorkflowEngineIdentity
-	(*MetricsBridgeIdentity)(nil),    // 8: aether.v1.MetricsBridgeIdentity
-	(*BridgeIdentity)(nil),           // 9: aether.v1.BridgeIdentity
-	(*ServiceIdentity)(nil),          // 10: aether.v1.ServiceIdentity
-	(*BuildInfo)(nil),                // 11: aether.v1.BuildInfo
-	(*ExtensionDeclaration)(nil),     // 12: aether.v1.ExtensionDeclaration
-	(*NegotiatedExtension)(nil),      // 13: aether.v1.NegotiatedExtension
-	(*DeliveryOptions)(nil),          // 14: aether.v1.DeliveryOptions
-	(*Prefetch)(nil),                 // 15: aether.v1.Prefetch
-	(*TopicFilter)(nil),              // 16: aether.v1.TopicFilter
-	(*ConnectionAck)(nil),            // 17: aether.v1.ConnectionAck
-	(*ConfigSnapshot)(nil),           // 18: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                   // 19: aether.v1.Signal
-	(*ErrorResponse)(nil),            // 20: aether.v1.ErrorResponse
-	(*SwitchWorkspace)(nil),          // 21: aether.v1.SwitchWorkspace
-	(*WorkspaceSwitched)(nil),        // 22: aether.v1.WorkspaceSwitched
-	(*Heartbeat)(nil),                // 23: aether.v1.Heartbeat
-	(*Reauthenticate)(nil),           // 24: aether.v1.Reauthenticate
-	(*Reauthenticated)(nil),          // 25: aether.v1.Reauthenticated
-	(*CredentialExpiring)(nil),       // 26: aether.v1.CredentialExpiring
-	(*ConnectionStatusRequest)(nil),  // 27: aether.v1.ConnectionStatusRequest
-	(*ConnectionStatusResponse)(nil), // 28: aether.v1.ConnectionStatusResponse
-	nil,                              // 29: aether.v1.InitConnection.CredentialsEntry
-	nil,                              // 30: aether.v1.ConfigSnapshot.KvEntry
-	nil,                              // 31: aether.v1.ConfigSnapshot.GlobalKvEntry
-	nil,                              // 32: aether.v1.ConfigSnapshot.TaskContextEntry
-	nil,                              // 33: aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
-	nil,                              // 34: aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
-	nil,                              // 35: aether.v1.ErrorResponse.DetailsEntry
-	nil,                              // 36: aether.v1.Reauthenticate.CredentialsEntry
-	(*AgentCard)(nil),                // 37: aether.v1.AgentCard
-	(*PrincipalRef)(nil),             // 38: aether.v1.PrincipalRef
+	(Liveness)(0),                    // 0: aether.v1.Liveness
+	(AckMode)(0),                     // 1: aether.v1.AckMode
+	(Signal_SignalType)(0),           // 2: aether.v1.Signal.SignalType
+	(*InitConnection)(nil),           // 3: aether.v1.InitConnection
+	(*PulseRequest)(nil),             // 4: aether.v1.PulseRequest
+	(*PulseResponse)(nil),            // 5: aether.v1.PulseResponse
+	(*AgentIdentity)(nil),            // 6: aether.v1.AgentIdentity
+	(*TaskIdentity)(nil),             // 7: aether.v1.TaskIdentity
+	(*UserIdentity)(nil),             // 8: aether.v1.UserIdentity
+	(*OrchestratorIdentity)(nil),     // 9: aether.v1.OrchestratorIdentity
+	(*WorkflowEngineIdentity)(nil),   // 10: aether.v1.WorkflowEngineIdentity
+	(*MetricsBridgeIdentity)(nil),    // 11: aether.v1.MetricsBridgeIdentity
+	(*BridgeIdentity)(nil),           // 12: aether.v1.BridgeIdentity
+	(*ServiceIdentity)(nil),          // 13: aether.v1.ServiceIdentity
+	(*BuildInfo)(nil),                // 14: aether.v1.BuildInfo
+	(*ExtensionDeclaration)(nil),     // 15: aether.v1.ExtensionDeclaration
+	(*NegotiatedExtension)(nil),      // 16: aether.v1.NegotiatedExtension
+	(*DeliveryOptions)(nil),          // 17: aether.v1.DeliveryOptions
+	(*Prefetch)(nil),                 // 18: aether.v1.Prefetch
+	(*TopicFilter)(nil),              // 19: aether.v1.TopicFilter
+	(*ConnectionAck)(nil),            // 20: aether.v1.ConnectionAck
+	(*ConfigSnapshot)(nil),           // 21: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                   // 22: aether.v1.Signal
+	(*ErrorResponse)(nil),            // 23: aether.v1.ErrorResponse
+	(*SwitchWorkspace)(nil),          // 24: aether.v1.SwitchWorkspace
+	(*WorkspaceSwitched)(nil),        // 25: aether.v1.WorkspaceSwitched
+	(*Heartbeat)(nil),                // 26: aether.v1.Heartbeat
+	(*Reauthenticate)(nil),           // 27: aether.v1.Reauthenticate
+	(*Reauthenticated)(nil),          // 28: aether.v1.Reauthenticated
+	(*CredentialExpiring)(nil),       // 29: aether.v1.CredentialExpiring
+	(*ConnectionStatusRequest)(nil),  // 30: aether.v1.ConnectionStatusRequest
+	(*ConnectionStatusResponse)(nil), // 31: aether.v1.ConnectionStatusResponse
+	nil,                              // 32: aether.v1.InitConnection.CredentialsEntry
+	nil,                              // 33: aether.v1.ConfigSnapshot.KvEntry
+	nil,                              // 34: aether.v1.ConfigSnapshot.GlobalKvEntry
+	nil,                              // 35: aether.v1.ConfigSnapshot.TaskContextEntry
+	nil,                              // 36: aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
+	nil,                              // 37: aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
+	nil,                              // 38: aether.v1.ErrorResponse.DetailsEntry
+	nil,                              // 39: aether.v1.Reauthenticate.CredentialsEntry
+	(*AgentCard)(nil),                // 40: aether.v1.AgentCard
+	(*PrincipalRef)(nil),             // 41: aether.v1.PrincipalRef
 }
 var file_aether_v1_connection_proto_depIdxs = []int32{
-	3,  // 0: aether.v1.InitConnection.agent:type_name -> aether.v1.AgentIdentity
-	4,  // 1: aether.v1.InitConnection.task:type_name -> aether.v1.TaskIdentity
-	5,  // 2: aether.v1.InitConnection.user:type_name -> aether.v1.UserIdentity
-	6,  // 3: aether.v1.InitConnection.orchestrator:type_name -> aether.v1.OrchestratorIdentity
-	7,  // 4: aether.v1.InitConnection.workflow_engine:type_name -> aether.v1.WorkflowEngineIdentity
-	8,  // 5: aether.v1.InitConnection.metrics_bridge:type_name -> aether.v1.MetricsBridgeIdentity
-	9,  // 6: aether.v1.InitConnection.bridge:type_name -> aether.v1.BridgeIdentity
-	10, // 7: aether.v1.InitConnection.service:type_name -> aether.v1.ServiceIdentity
-	29, // 8: aether.v1.InitConnection.credentials:type_name -> aether.v1.InitConnection.CredentialsEntry
-	12, // 9: aether.v1.InitConnection.extensions:type_name -> aether.v1.ExtensionDeclaration
-	11, // 10: aether.v1.InitConnection.client_build_info:type_name -> aether.v1.BuildInfo
-	14, // 11: aether.v1.InitConnection.delivery:type_name -> aether.v1.DeliveryOptions
-	37, // 12: aether.v1.InitConnection.card:type_name -> aether.v1.AgentCard
-	0,  // 13: aether.v1.DeliveryOptions.ack_mode:type_name -> aether.v1.AckMode
-	16, // 14: aether.v1.DeliveryOptions.filters:type_name -> aether.v1.TopicFilter
-	15, // 15: aether.v1.DeliveryOptions.prefetch:type_name -> aether.v1.Prefetch
-	13, // 16: aether.v1.ConnectionAck.negotiated_extensions:type_name -> aether.v1.NegotiatedExtension
-	11, // 17: aether.v1.ConnectionAck.server_build_info:type_name -> aether.v1.BuildInfo
-	30, // 18: aether.v1.ConfigSnapshot.kv:type_name -> aether.v1.ConfigSnapshot.KvEntry
-	31, // 19: aether.v1.ConfigSnapshot.global_kv:type_name -> aether.v1.ConfigSnapshot.GlobalKvEntry
-	32, // 20: aether.v1.ConfigSnapshot.task_context:type_name -> aether.v1.ConfigSnapshot.TaskContextEntry
-	33, // 21: aether.v1.ConfigSnapshot.workspace_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
-	34, // 22: aether.v1.ConfigSnapshot.global_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
-	1,  // 23: aether.v1.Signal.type:type_name -> aether.v1.Signal.SignalType
-	35, // 24: aether.v1.ErrorResponse.details:type_name -> aether.v1.ErrorResponse.DetailsEntry
-	36, // 25: aether.v1.Reauthenticate.credentials:type_name -> aether.v1.Reauthenticate.CredentialsEntry
-	38, // 26: aether.v1.ConnectionStatusRequest.principal:type_name -> aether.v1.PrincipalRef
-	27, // [27:27] is the sub-list for method output_type
-	27, // [27:27] is the sub-list for method input_type
-	27, // [27:27] is the sub-list for extension type_name
-	27, // [27:27] is the sub-list for extension extendee
-	0,  // [0:27] is the sub-list for field type_name
+	6,  // 0: aether.v1.InitConnection.agent:type_name -> aether.v1.AgentIdentity
+	7,  // 1: aether.v1.InitConnection.task:type_name -> aether.v1.TaskIdentity
+	8,  // 2: aether.v1.InitConnection.user:type_name -> aether.v1.UserIdentity
+	9,  // 3: aether.v1.InitConnection.orchestrator:type_name -> aether.v1.OrchestratorIdentity
+	10, // 4: aether.v1.InitConnection.workflow_engine:type_name -> aether.v1.WorkflowEngineIdentity
+	11, // 5: aether.v1.InitConnection.metrics_bridge:type_name -> aether.v1.MetricsBridgeIdentity
+	12, // 6: aether.v1.InitConnection.bridge:type_name -> aether.v1.BridgeIdentity
+	13, // 7: aether.v1.InitConnection.service:type_name -> aether.v1.ServiceIdentity
+	32, // 8: aether.v1.InitConnection.credentials:type_name -> aether.v1.InitConnection.CredentialsEntry
+	15, // 9: aether.v1.InitConnection.extensions:type_name -> aether.v1.ExtensionDeclaration
+	14, // 10: aether.v1.InitConnection.client_build_info:type_name -> aether.v1.BuildInfo
+	17, // 11: aether.v1.InitConnection.delivery:type_name -> aether.v1.DeliveryOptions
+	40, // 12: aether.v1.InitConnection.card:type_name -> aether.v1.AgentCard
+	0,  // 13: aether.v1.InitConnection.liveness:type_name -> aether.v1.Liveness
+	1,  // 14: aether.v1.DeliveryOptions.ack_mode:type_name -> aether.v1.AckMode
+	19, // 15: aether.v1.DeliveryOptions.filters:type_name -> aether.v1.TopicFilter
+	18, // 16: aether.v1.DeliveryOptions.prefetch:type_name -> aether.v1.Prefetch
+	16, // 17: aether.v1.ConnectionAck.negotiated_extensions:type_name -> aether.v1.NegotiatedExtension
+	14, // 18: aether.v1.ConnectionAck.server_build_info:type_name -> aether.v1.BuildInfo
+	33, // 19: aether.v1.ConfigSnapshot.kv:type_name -> aether.v1.ConfigSnapshot.KvEntry
+	34, // 20: aether.v1.ConfigSnapshot.global_kv:type_name -> aether.v1.ConfigSnapshot.GlobalKvEntry
+	35, // 21: aether.v1.ConfigSnapshot.task_context:type_name -> aether.v1.ConfigSnapshot.TaskContextEntry
+	36, // 22: aether.v1.ConfigSnapshot.workspace_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.WorkspaceExclusiveKvEntry
+	37, // 23: aether.v1.ConfigSnapshot.global_exclusive_kv:type_name -> aether.v1.ConfigSnapshot.GlobalExclusiveKvEntry
+	2,  // 24: aether.v1.Signal.type:type_name -> aether.v1.Signal.SignalType
+	38, // 25: aether.v1.ErrorResponse.details:type_name -> aether.v1.ErrorResponse.DetailsEntry
+	39, // 26: aether.v1.Reauthenticate.credentials:type_name -> aether.v1.Reauthenticate.CredentialsEntry
+	41, // 27: aether.v1.ConnectionStatusRequest.principal:type_name -> aether.v1.PrincipalRef
+	4,  // 28: aether.v1.AetherLiveness.Pulse:input_type -> aether.v1.PulseRequest
+	5,  // 29: aether.v1.AetherLiveness.Pulse:output_type -> aether.v1.PulseResponse
+	29, // [29:30] is the sub-list for method output_type
+	28, // [28:29] is the sub-list for method input_type
+	28, // [28:28] is the sub-list for extension type_name
+	28, // [28:28] is the sub-list for extension extendee
+	0,  // [0:28] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_connection_proto_init() }
@@ -2480,10 +2656,10 @@ func file_aether_v1_connection_proto_init() {
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_connection_proto_rawDesc), len(file_aether_v1_connection_proto_rawDesc)),
-			NumEnums:      2,
-			NumMessages:   35,
+			NumEnums:      3,
+			NumMessages:   37,
 			NumExtensions: 0,
-			NumServices:   0,
+			NumServices:   1,
 		},
 		GoTypes:           file_aether_v1_connection_proto_goTypes,
 		DependencyIndexes: file_aether_v1_connection_proto_depIdxs,

@@ -10,6 +10,9 @@ ACK_MODE_AUTO: AckMode
 ACK_MODE_CLIENT: AckMode
 ACK_MODE_UNSPECIFIED: AckMode
 DESCRIPTOR: _descriptor.FileDescriptor
+LIVENESS_ENFORCED: Liveness
+LIVENESS_MONITORED: Liveness
+LIVENESS_UNSPECIFIED: Liveness
 
 class AgentIdentity(_message.Message):
     __slots__ = ["implementation", "specifier", "workspace"]
@@ -93,7 +96,7 @@ class ConfigSnapshot(_message.Message):
     def __init__(self, kv: _Optional[_Mapping[str, bytes]] = ..., global_kv: _Optional[_Mapping[str, bytes]] = ..., task_context: _Optional[_Mapping[str, str]] = ..., workspace_exclusive_kv: _Optional[_Mapping[str, bytes]] = ..., global_exclusive_kv: _Optional[_Mapping[str, bytes]] = ..., truncated: bool = ...) -> None: ...
 
 class ConnectionAck(_message.Message):
-    __slots__ = ["assigned_id", "batch", "credential_expires_at_ms", "epoch", "heartbeat_interval_ms", "initial_connection_unix_ms", "marks_errors", "max_payload_bytes", "negotiated_extensions", "public_url", "reconnection_count", "resume_secret", "resumed", "server_build_info", "server_supported_extensions", "server_version", "session_id"]
+    __slots__ = ["assigned_id", "batch", "credential_expires_at_ms", "epoch", "heartbeat_interval_ms", "initial_connection_unix_ms", "marks_errors", "max_payload_bytes", "negotiated_extensions", "public_url", "pulse_ticket", "reconnection_count", "resume_secret", "resumed", "server_build_info", "server_supported_extensions", "server_version", "session_id"]
     ASSIGNED_ID_FIELD_NUMBER: _ClassVar[int]
     BATCH_FIELD_NUMBER: _ClassVar[int]
     CREDENTIAL_EXPIRES_AT_MS_FIELD_NUMBER: _ClassVar[int]
@@ -104,6 +107,7 @@ class ConnectionAck(_message.Message):
     MAX_PAYLOAD_BYTES_FIELD_NUMBER: _ClassVar[int]
     NEGOTIATED_EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
     PUBLIC_URL_FIELD_NUMBER: _ClassVar[int]
+    PULSE_TICKET_FIELD_NUMBER: _ClassVar[int]
     RECONNECTION_COUNT_FIELD_NUMBER: _ClassVar[int]
     RESUMED_FIELD_NUMBER: _ClassVar[int]
     RESUME_SECRET_FIELD_NUMBER: _ClassVar[int]
@@ -121,6 +125,7 @@ class ConnectionAck(_message.Message):
     max_payload_bytes: int
     negotiated_extensions: _containers.RepeatedCompositeFieldContainer[NegotiatedExtension]
     public_url: str
+    pulse_ticket: str
     reconnection_count: int
     resume_secret: str
     resumed: bool
@@ -128,7 +133,7 @@ class ConnectionAck(_message.Message):
     server_supported_extensions: _containers.RepeatedScalarFieldContainer[str]
     server_version: str
     session_id: str
-    def __init__(self, session_id: _Optional[str] = ..., resumed: bool = ..., assigned_id: _Optional[str] = ..., negotiated_extensions: _Optional[_Iterable[_Union[NegotiatedExtension, _Mapping]]] = ..., server_supported_extensions: _Optional[_Iterable[str]] = ..., server_version: _Optional[str] = ..., server_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., initial_connection_unix_ms: _Optional[int] = ..., reconnection_count: _Optional[int] = ..., max_payload_bytes: _Optional[int] = ..., heartbeat_interval_ms: _Optional[int] = ..., credential_expires_at_ms: _Optional[int] = ..., epoch: _Optional[int] = ..., batch: bool = ..., resume_secret: _Optional[str] = ..., public_url: _Optional[str] = ..., marks_errors: bool = ...) -> None: ...
+    def __init__(self, session_id: _Optional[str] = ..., resumed: bool = ..., assigned_id: _Optional[str] = ..., negotiated_extensions: _Optional[_Iterable[_Union[NegotiatedExtension, _Mapping]]] = ..., server_supported_extensions: _Optional[_Iterable[str]] = ..., server_version: _Optional[str] = ..., server_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., initial_connection_unix_ms: _Optional[int] = ..., reconnection_count: _Optional[int] = ..., max_payload_bytes: _Optional[int] = ..., heartbeat_interval_ms: _Optional[int] = ..., credential_expires_at_ms: _Optional[int] = ..., epoch: _Optional[int] = ..., batch: bool = ..., resume_secret: _Optional[str] = ..., public_url: _Optional[str] = ..., marks_errors: bool = ..., pulse_ticket: _Optional[str] = ...) -> None: ...
 
 class ConnectionStatusRequest(_message.Message):
     __slots__ = ["principal", "request_id"]
@@ -218,7 +223,7 @@ class Heartbeat(_message.Message):
     def __init__(self, sent_at_ms: _Optional[int] = ...) -> None: ...
 
 class InitConnection(_message.Message):
-    __slots__ = ["agent", "bridge", "card", "client_build_info", "client_instance", "client_sdk", "client_version", "credentials", "delivery", "extensions", "max_tasks", "metrics_bridge", "orchestrator", "resume_secret", "resume_session_id", "running_tasks", "service", "task", "user", "workflow_engine", "workspace"]
+    __slots__ = ["agent", "bridge", "card", "client_build_info", "client_instance", "client_sdk", "client_version", "credentials", "delivery", "extensions", "liveness", "max_tasks", "metrics_bridge", "orchestrator", "resume_secret", "resume_session_id", "running_tasks", "service", "task", "user", "workflow_engine", "workspace"]
     class CredentialsEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -236,6 +241,7 @@ class InitConnection(_message.Message):
     CREDENTIALS_FIELD_NUMBER: _ClassVar[int]
     DELIVERY_FIELD_NUMBER: _ClassVar[int]
     EXTENSIONS_FIELD_NUMBER: _ClassVar[int]
+    LIVENESS_FIELD_NUMBER: _ClassVar[int]
     MAX_TASKS_FIELD_NUMBER: _ClassVar[int]
     METRICS_BRIDGE_FIELD_NUMBER: _ClassVar[int]
     ORCHESTRATOR_FIELD_NUMBER: _ClassVar[int]
@@ -257,6 +263,7 @@ class InitConnection(_message.Message):
     credentials: _containers.ScalarMap[str, str]
     delivery: DeliveryOptions
     extensions: _containers.RepeatedCompositeFieldContainer[ExtensionDeclaration]
+    liveness: Liveness
     max_tasks: int
     metrics_bridge: MetricsBridgeIdentity
     orchestrator: OrchestratorIdentity
@@ -268,7 +275,7 @@ class InitConnection(_message.Message):
     user: UserIdentity
     workflow_engine: WorkflowEngineIdentity
     workspace: str
-    def __init__(self, agent: _Optional[_Union[AgentIdentity, _Mapping]] = ..., task: _Optional[_Union[TaskIdentity, _Mapping]] = ..., user: _Optional[_Union[UserIdentity, _Mapping]] = ..., orchestrator: _Optional[_Union[OrchestratorIdentity, _Mapping]] = ..., workflow_engine: _Optional[_Union[WorkflowEngineIdentity, _Mapping]] = ..., metrics_bridge: _Optional[_Union[MetricsBridgeIdentity, _Mapping]] = ..., bridge: _Optional[_Union[BridgeIdentity, _Mapping]] = ..., service: _Optional[_Union[ServiceIdentity, _Mapping]] = ..., credentials: _Optional[_Mapping[str, str]] = ..., resume_session_id: _Optional[str] = ..., extensions: _Optional[_Iterable[_Union[ExtensionDeclaration, _Mapping]]] = ..., client_version: _Optional[str] = ..., client_sdk: _Optional[str] = ..., client_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., delivery: _Optional[_Union[DeliveryOptions, _Mapping]] = ..., workspace: _Optional[str] = ..., client_instance: _Optional[str] = ..., resume_secret: _Optional[str] = ..., max_tasks: _Optional[int] = ..., running_tasks: bool = ..., card: _Optional[_Union[_card_pb2.AgentCard, _Mapping]] = ...) -> None: ...
+    def __init__(self, agent: _Optional[_Union[AgentIdentity, _Mapping]] = ..., task: _Optional[_Union[TaskIdentity, _Mapping]] = ..., user: _Optional[_Union[UserIdentity, _Mapping]] = ..., orchestrator: _Optional[_Union[OrchestratorIdentity, _Mapping]] = ..., workflow_engine: _Optional[_Union[WorkflowEngineIdentity, _Mapping]] = ..., metrics_bridge: _Optional[_Union[MetricsBridgeIdentity, _Mapping]] = ..., bridge: _Optional[_Union[BridgeIdentity, _Mapping]] = ..., service: _Optional[_Union[ServiceIdentity, _Mapping]] = ..., credentials: _Optional[_Mapping[str, str]] = ..., resume_session_id: _Optional[str] = ..., extensions: _Optional[_Iterable[_Union[ExtensionDeclaration, _Mapping]]] = ..., client_version: _Optional[str] = ..., client_sdk: _Optional[str] = ..., client_build_info: _Optional[_Union[BuildInfo, _Mapping]] = ..., delivery: _Optional[_Union[DeliveryOptions, _Mapping]] = ..., workspace: _Optional[str] = ..., client_instance: _Optional[str] = ..., resume_secret: _Optional[str] = ..., max_tasks: _Optional[int] = ..., running_tasks: bool = ..., card: _Optional[_Union[_card_pb2.AgentCard, _Mapping]] = ..., liveness: _Optional[_Union[Liveness, str]] = ...) -> None: ...
 
 class MetricsBridgeIdentity(_message.Message):
     __slots__ = ["instance_id"]
@@ -305,6 +312,16 @@ class Prefetch(_message.Message):
     jobs: int
     one_per_sender: bool
     def __init__(self, jobs: _Optional[int] = ..., one_per_sender: bool = ...) -> None: ...
+
+class PulseRequest(_message.Message):
+    __slots__ = ["ticket"]
+    TICKET_FIELD_NUMBER: _ClassVar[int]
+    ticket: str
+    def __init__(self, ticket: _Optional[str] = ...) -> None: ...
+
+class PulseResponse(_message.Message):
+    __slots__ = []
+    def __init__(self) -> None: ...
 
 class Reauthenticate(_message.Message):
     __slots__ = ["credentials"]
@@ -398,6 +415,9 @@ class WorkspaceSwitched(_message.Message):
     WORKSPACE_FIELD_NUMBER: _ClassVar[int]
     workspace: str
     def __init__(self, workspace: _Optional[str] = ...) -> None: ...
+
+class Liveness(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
+    __slots__ = []
 
 class AckMode(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
     __slots__ = []

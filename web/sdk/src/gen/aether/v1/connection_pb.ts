@@ -7,8 +7,8 @@
 // Field numbers from 100 on are extensions; a client that ignores them still has the full base
 // protocol.
 
-import type { GenEnum, GenFile, GenMessage } from "@bufbuild/protobuf/codegenv2";
-import { enumDesc, fileDesc, messageDesc } from "@bufbuild/protobuf/codegenv2";
+import type { GenEnum, GenFile, GenMessage, GenService } from "@bufbuild/protobuf/codegenv2";
+import { enumDesc, fileDesc, messageDesc, serviceDesc } from "@bufbuild/protobuf/codegenv2";
 import type { PrincipalRef } from "./authority_pb.js";
 import { file_aether_v1_authority } from "./authority_pb.js";
 import type { AgentCard } from "./card_pb.js";
@@ -19,7 +19,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/connection.proto.
  */
 export const file_aether_v1_connection: GenFile = /*@__PURE__*/
-  fileDesc("ChphZXRoZXIvdjEvY29ubmVjdGlvbi5wcm90bxIJYWV0aGVyLnYxIokHCg5Jbml0Q29ubmVjdGlvbhIpCgVhZ2VudBgBIAEoCzIYLmFldGhlci52MS5BZ2VudElkZW50aXR5SAASJwoEdGFzaxgCIAEoCzIXLmFldGhlci52MS5UYXNrSWRlbnRpdHlIABInCgR1c2VyGAMgASgLMhcuYWV0aGVyLnYxLlVzZXJJZGVudGl0eUgAEjcKDG9yY2hlc3RyYXRvchgEIAEoCzIfLmFldGhlci52MS5PcmNoZXN0cmF0b3JJZGVudGl0eUgAEjwKD3dvcmtmbG93X2VuZ2luZRgFIAEoCzIhLmFldGhlci52MS5Xb3JrZmxvd0VuZ2luZUlkZW50aXR5SAASOgoObWV0cmljc19icmlkZ2UYBiABKAsyIC5hZXRoZXIudjEuTWV0cmljc0JyaWRnZUlkZW50aXR5SAASKwoGYnJpZGdlGAcgASgLMhkuYWV0aGVyLnYxLkJyaWRnZUlkZW50aXR5SAASLQoHc2VydmljZRgIIAEoCzIaLmFldGhlci52MS5TZXJ2aWNlSWRlbnRpdHlIABI/CgtjcmVkZW50aWFscxgKIAMoCzIqLmFldGhlci52MS5Jbml0Q29ubmVjdGlvbi5DcmVkZW50aWFsc0VudHJ5EhkKEXJlc3VtZV9zZXNzaW9uX2lkGAsgASgJEjMKCmV4dGVuc2lvbnMYDCADKAsyHy5hZXRoZXIudjEuRXh0ZW5zaW9uRGVjbGFyYXRpb24SFgoOY2xpZW50X3ZlcnNpb24YMiABKAkSEgoKY2xpZW50X3NkaxgzIAEoCRIvChFjbGllbnRfYnVpbGRfaW5mbxg0IAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SLAoIZGVsaXZlcnkYZCABKAsyGi5hZXRoZXIudjEuRGVsaXZlcnlPcHRpb25zEhEKCXdvcmtzcGFjZRhlIAEoCRIXCg9jbGllbnRfaW5zdGFuY2UYZiABKAkSFQoNcmVzdW1lX3NlY3JldBhnIAEoCRIRCgltYXhfdGFza3MYaCABKA0SFQoNcnVubmluZ190YXNrcxhpIAEoCBIiCgRjYXJkGG4gASgLMhQuYWV0aGVyLnYxLkFnZW50Q2FyZBoyChBDcmVkZW50aWFsc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAFCCgoIaWRlbnRpdHkiTQoNQWdlbnRJZGVudGl0eRIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSEQoJc3BlY2lmaWVyGAMgASgJIlMKDFRhc2tJZGVudGl0eRIRCgl3b3Jrc3BhY2UYASABKAkSFgoOaW1wbGVtZW50YXRpb24YAiABKAkSGAoQdW5pcXVlX3NwZWNpZmllchgDIAEoCSIyCgxVc2VySWRlbnRpdHkSDwoHdXNlcl9pZBgBIAEoCRIRCgl3aW5kb3dfaWQYAiABKAkiXQoUT3JjaGVzdHJhdG9ySWRlbnRpdHkSFgoOaW1wbGVtZW50YXRpb24YASABKAkSEQoJc3BlY2lmaWVyGAIgASgJEhoKEnN1cHBvcnRlZF9wcm9maWxlcxgDIAMoCSItChZXb3JrZmxvd0VuZ2luZUlkZW50aXR5EhMKC2luc3RhbmNlX2lkGAEgASgJIiwKFU1ldHJpY3NCcmlkZ2VJZGVudGl0eRITCgtpbnN0YW5jZV9pZBgBIAEoCSI7Cg5CcmlkZ2VJZGVudGl0eRIWCg5pbXBsZW1lbnRhdGlvbhgBIAEoCRIRCglzcGVjaWZpZXIYAiABKAkiaAoPU2VydmljZUlkZW50aXR5EhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXNwZWNpZmllchgCIAEoCRIYChBub19wb29sX2NvbnN1bWVyGAMgASgIEhAKB3JlcGxpY2EYjAEgASgIIkoKCUJ1aWxkSW5mbxIOCgZjb21taXQYASABKAkSEAoIYnVpbHRfYXQYAiABKAkSDwoHcnVudGltZRgDIAEoCRIKCgJvcxgEIAEoCSJbChRFeHRlbnNpb25EZWNsYXJhdGlvbhILCgN1cmkYASABKAkSDwoHdmVyc2lvbhgCIAEoCRIQCghyZXF1aXJlZBgDIAEoCBITCgtqc29uX3NjaGVtYRgEIAEoCSJgChNOZWdvdGlhdGVkRXh0ZW5zaW9uEgsKA3VyaRgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEhEKCXN1cHBvcnRlZBgDIAEoCBIYChByZWplY3Rpb25fcmVhc29uGAQgASgJIsoBCg9EZWxpdmVyeU9wdGlvbnMSJAoIYWNrX21vZGUYASABKA4yEi5hZXRoZXIudjEuQWNrTW9kZRITCgttYXhfdW5hY2tlZBgCIAEoDRInCgdmaWx0ZXJzGAMgAygLMhYuYWV0aGVyLnYxLlRvcGljRmlsdGVyEgwKBGVjaG8YBCABKAgSDQoFYmF0Y2gYBSABKAgSJQoIcHJlZmV0Y2gYBiABKAsyEy5hZXRoZXIudjEuUHJlZmV0Y2gSDwoHZHVyYWJsZRgHIAEoCCIwCghQcmVmZXRjaBIMCgRqb2JzGAEgASgNEhYKDm9uZV9wZXJfc2VuZGVyGAIgASgIIkMKC1RvcGljRmlsdGVyEhQKDHRvcGljX3ByZWZpeBgBIAEoCRIQCghzdWJqZWN0cxgCIAMoCRIMCgRmYWlyGAMgASgIIvgDCg1Db25uZWN0aW9uQWNrEhIKCnNlc3Npb25faWQYASABKAkSDwoHcmVzdW1lZBgCIAEoCBITCgthc3NpZ25lZF9pZBgDIAEoCRI9ChVuZWdvdGlhdGVkX2V4dGVuc2lvbnMYBCADKAsyHi5hZXRoZXIudjEuTmVnb3RpYXRlZEV4dGVuc2lvbhIjChtzZXJ2ZXJfc3VwcG9ydGVkX2V4dGVuc2lvbnMYBSADKAkSFgoOc2VydmVyX3ZlcnNpb24YMiABKAkSLwoRc2VydmVyX2J1aWxkX2luZm8YMyABKAsyFC5hZXRoZXIudjEuQnVpbGRJbmZvEiIKGmluaXRpYWxfY29ubmVjdGlvbl91bml4X21zGDwgASgDEhoKEnJlY29ubmVjdGlvbl9jb3VudBg9IAEoBRIZChFtYXhfcGF5bG9hZF9ieXRlcxhkIAEoBBIdChVoZWFydGJlYXRfaW50ZXJ2YWxfbXMYZSABKAMSIAoYY3JlZGVudGlhbF9leHBpcmVzX2F0X21zGGYgASgDEg0KBWVwb2NoGGcgASgEEg0KBWJhdGNoGGkgASgIEhUKDXJlc3VtZV9zZWNyZXQYaiABKAkSEgoKcHVibGljX3VybBhuIAEoCRIVCgxtYXJrc19lcnJvcnMYggEgASgISgQIaBBpIoMFCg5Db25maWdTbmFwc2hvdBIxCgJrdhgBIAMoCzIhLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5LdkVudHJ5QgIYARI+CglnbG9iYWxfa3YYAiADKAsyJy5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuR2xvYmFsS3ZFbnRyeUICGAESQAoMdGFza19jb250ZXh0GAMgAygLMiouYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90LlRhc2tDb250ZXh0RW50cnkSUwoWd29ya3NwYWNlX2V4Y2x1c2l2ZV9rdhgEIAMoCzIzLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5Xb3Jrc3BhY2VFeGNsdXNpdmVLdkVudHJ5Ek0KE2dsb2JhbF9leGNsdXNpdmVfa3YYBSADKAsyMC5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuR2xvYmFsRXhjbHVzaXZlS3ZFbnRyeRIRCgl0cnVuY2F0ZWQYZCABKAgaKQoHS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBGi8KDUdsb2JhbEt2RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMOgI4ARoyChBUYXNrQ29udGV4dEVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEaOwoZV29ya3NwYWNlRXhjbHVzaXZlS3ZFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAw6AjgBGjgKFkdsb2JhbEV4Y2x1c2l2ZUt2RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMOgI4ASLDAQoGU2lnbmFsEioKBHR5cGUYASABKA4yHC5hZXRoZXIudjEuU2lnbmFsLlNpZ25hbFR5cGUSDgoGcmVhc29uGAIgASgJEhoKEnJlY29ubmVjdF9hZnRlcl9tcxhkIAEoAxIMCgRjb2RlGGUgASgJIlMKClNpZ25hbFR5cGUSIAocU0lHTkFMX1RZUEVfRk9SQ0VfRElTQ09OTkVDVBAAEiMKH1NJR05BTF9UWVBFX0dSQUNFRlVMX0RJU0NPTk5FQ1QQASLVAQoNRXJyb3JSZXNwb25zZRIMCgRjb2RlGAEgASgJEg8KB21lc3NhZ2UYAiABKAkSEQoJcmV0cnlhYmxlGAMgASgIEhYKDnJldHJ5X2FmdGVyX21zGAQgASgDEhIKCnJlcXVlc3RfaWQYBSABKAkSNgoHZGV0YWlscxhkIAMoCzIlLmFldGhlci52MS5FcnJvclJlc3BvbnNlLkRldGFpbHNFbnRyeRouCgxEZXRhaWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASIrCg9Td2l0Y2hXb3Jrc3BhY2USGAoQbmV3X3dvcmtzcGFjZV9pZBgBIAEoCSImChFXb3Jrc3BhY2VTd2l0Y2hlZBIRCgl3b3Jrc3BhY2UYASABKAkiHwoJSGVhcnRiZWF0EhIKCnNlbnRfYXRfbXMYASABKAMihQEKDlJlYXV0aGVudGljYXRlEj8KC2NyZWRlbnRpYWxzGAEgAygLMiouYWV0aGVyLnYxLlJlYXV0aGVudGljYXRlLkNyZWRlbnRpYWxzRW50cnkaMgoQQ3JlZGVudGlhbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBIigKD1JlYXV0aGVudGljYXRlZBIVCg1leHBpcmVzX2F0X21zGAEgASgDIisKEkNyZWRlbnRpYWxFeHBpcmluZxIVCg1leHBpcmVzX2F0X21zGAEgASgDIlkKF0Nvbm5lY3Rpb25TdGF0dXNSZXF1ZXN0EhIKCnJlcXVlc3RfaWQYASABKAkSKgoJcHJpbmNpcGFsGAIgASgLMhcuYWV0aGVyLnYxLlByaW5jaXBhbFJlZiJyChhDb25uZWN0aW9uU3RhdHVzUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRIKCgJvaxgCIAEoCBINCgVlcnJvchgDIAEoCRIRCgljb25uZWN0ZWQYBCABKAgSFAoMbGFzdF9zZWVuX2F0GAUgASgDKksKB0Fja01vZGUSGAoUQUNLX01PREVfVU5TUEVDSUZJRUQQABIRCg1BQ0tfTU9ERV9BVVRPEAESEwoPQUNLX01PREVfQ0xJRU5UEAJCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_authority, file_aether_v1_card]);
+  fileDesc("ChphZXRoZXIvdjEvY29ubmVjdGlvbi5wcm90bxIJYWV0aGVyLnYxIrEHCg5Jbml0Q29ubmVjdGlvbhIpCgVhZ2VudBgBIAEoCzIYLmFldGhlci52MS5BZ2VudElkZW50aXR5SAASJwoEdGFzaxgCIAEoCzIXLmFldGhlci52MS5UYXNrSWRlbnRpdHlIABInCgR1c2VyGAMgASgLMhcuYWV0aGVyLnYxLlVzZXJJZGVudGl0eUgAEjcKDG9yY2hlc3RyYXRvchgEIAEoCzIfLmFldGhlci52MS5PcmNoZXN0cmF0b3JJZGVudGl0eUgAEjwKD3dvcmtmbG93X2VuZ2luZRgFIAEoCzIhLmFldGhlci52MS5Xb3JrZmxvd0VuZ2luZUlkZW50aXR5SAASOgoObWV0cmljc19icmlkZ2UYBiABKAsyIC5hZXRoZXIudjEuTWV0cmljc0JyaWRnZUlkZW50aXR5SAASKwoGYnJpZGdlGAcgASgLMhkuYWV0aGVyLnYxLkJyaWRnZUlkZW50aXR5SAASLQoHc2VydmljZRgIIAEoCzIaLmFldGhlci52MS5TZXJ2aWNlSWRlbnRpdHlIABI/CgtjcmVkZW50aWFscxgKIAMoCzIqLmFldGhlci52MS5Jbml0Q29ubmVjdGlvbi5DcmVkZW50aWFsc0VudHJ5EhkKEXJlc3VtZV9zZXNzaW9uX2lkGAsgASgJEjMKCmV4dGVuc2lvbnMYDCADKAsyHy5hZXRoZXIudjEuRXh0ZW5zaW9uRGVjbGFyYXRpb24SFgoOY2xpZW50X3ZlcnNpb24YMiABKAkSEgoKY2xpZW50X3NkaxgzIAEoCRIvChFjbGllbnRfYnVpbGRfaW5mbxg0IAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SLAoIZGVsaXZlcnkYZCABKAsyGi5hZXRoZXIudjEuRGVsaXZlcnlPcHRpb25zEhEKCXdvcmtzcGFjZRhlIAEoCRIXCg9jbGllbnRfaW5zdGFuY2UYZiABKAkSFQoNcmVzdW1lX3NlY3JldBhnIAEoCRIRCgltYXhfdGFza3MYaCABKA0SFQoNcnVubmluZ190YXNrcxhpIAEoCBIiCgRjYXJkGG4gASgLMhQuYWV0aGVyLnYxLkFnZW50Q2FyZBImCghsaXZlbmVzcxigASABKA4yEy5hZXRoZXIudjEuTGl2ZW5lc3MaMgoQQ3JlZGVudGlhbHNFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBQgoKCGlkZW50aXR5Ih4KDFB1bHNlUmVxdWVzdBIOCgZ0aWNrZXQYASABKAkiDwoNUHVsc2VSZXNwb25zZSJNCg1BZ2VudElkZW50aXR5EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIRCglzcGVjaWZpZXIYAyABKAkiUwoMVGFza0lkZW50aXR5EhEKCXdvcmtzcGFjZRgBIAEoCRIWCg5pbXBsZW1lbnRhdGlvbhgCIAEoCRIYChB1bmlxdWVfc3BlY2lmaWVyGAMgASgJIjIKDFVzZXJJZGVudGl0eRIPCgd1c2VyX2lkGAEgASgJEhEKCXdpbmRvd19pZBgCIAEoCSJdChRPcmNoZXN0cmF0b3JJZGVudGl0eRIWCg5pbXBsZW1lbnRhdGlvbhgBIAEoCRIRCglzcGVjaWZpZXIYAiABKAkSGgoSc3VwcG9ydGVkX3Byb2ZpbGVzGAMgAygJIi0KFldvcmtmbG93RW5naW5lSWRlbnRpdHkSEwoLaW5zdGFuY2VfaWQYASABKAkiLAoVTWV0cmljc0JyaWRnZUlkZW50aXR5EhMKC2luc3RhbmNlX2lkGAEgASgJIjsKDkJyaWRnZUlkZW50aXR5EhYKDmltcGxlbWVudGF0aW9uGAEgASgJEhEKCXNwZWNpZmllchgCIAEoCSJoCg9TZXJ2aWNlSWRlbnRpdHkSFgoOaW1wbGVtZW50YXRpb24YASABKAkSEQoJc3BlY2lmaWVyGAIgASgJEhgKEG5vX3Bvb2xfY29uc3VtZXIYAyABKAgSEAoHcmVwbGljYRiMASABKAgiSgoJQnVpbGRJbmZvEg4KBmNvbW1pdBgBIAEoCRIQCghidWlsdF9hdBgCIAEoCRIPCgdydW50aW1lGAMgASgJEgoKAm9zGAQgASgJIlsKFEV4dGVuc2lvbkRlY2xhcmF0aW9uEgsKA3VyaRgBIAEoCRIPCgd2ZXJzaW9uGAIgASgJEhAKCHJlcXVpcmVkGAMgASgIEhMKC2pzb25fc2NoZW1hGAQgASgJImAKE05lZ290aWF0ZWRFeHRlbnNpb24SCwoDdXJpGAEgASgJEg8KB3ZlcnNpb24YAiABKAkSEQoJc3VwcG9ydGVkGAMgASgIEhgKEHJlamVjdGlvbl9yZWFzb24YBCABKAkiygEKD0RlbGl2ZXJ5T3B0aW9ucxIkCghhY2tfbW9kZRgBIAEoDjISLmFldGhlci52MS5BY2tNb2RlEhMKC21heF91bmFja2VkGAIgASgNEicKB2ZpbHRlcnMYAyADKAsyFi5hZXRoZXIudjEuVG9waWNGaWx0ZXISDAoEZWNobxgEIAEoCBINCgViYXRjaBgFIAEoCBIlCghwcmVmZXRjaBgGIAEoCzITLmFldGhlci52MS5QcmVmZXRjaBIPCgdkdXJhYmxlGAcgASgIIjAKCFByZWZldGNoEgwKBGpvYnMYASABKA0SFgoOb25lX3Blcl9zZW5kZXIYAiABKAgiQwoLVG9waWNGaWx0ZXISFAoMdG9waWNfcHJlZml4GAEgASgJEhAKCHN1YmplY3RzGAIgAygJEgwKBGZhaXIYAyABKAgijwQKDUNvbm5lY3Rpb25BY2sSEgoKc2Vzc2lvbl9pZBgBIAEoCRIPCgdyZXN1bWVkGAIgASgIEhMKC2Fzc2lnbmVkX2lkGAMgASgJEj0KFW5lZ290aWF0ZWRfZXh0ZW5zaW9ucxgEIAMoCzIeLmFldGhlci52MS5OZWdvdGlhdGVkRXh0ZW5zaW9uEiMKG3NlcnZlcl9zdXBwb3J0ZWRfZXh0ZW5zaW9ucxgFIAMoCRIWCg5zZXJ2ZXJfdmVyc2lvbhgyIAEoCRIvChFzZXJ2ZXJfYnVpbGRfaW5mbxgzIAEoCzIULmFldGhlci52MS5CdWlsZEluZm8SIgoaaW5pdGlhbF9jb25uZWN0aW9uX3VuaXhfbXMYPCABKAMSGgoScmVjb25uZWN0aW9uX2NvdW50GD0gASgFEhkKEW1heF9wYXlsb2FkX2J5dGVzGGQgASgEEh0KFWhlYXJ0YmVhdF9pbnRlcnZhbF9tcxhlIAEoAxIgChhjcmVkZW50aWFsX2V4cGlyZXNfYXRfbXMYZiABKAMSDQoFZXBvY2gYZyABKAQSDQoFYmF0Y2gYaSABKAgSFQoNcmVzdW1lX3NlY3JldBhqIAEoCRISCgpwdWJsaWNfdXJsGG4gASgJEhUKDG1hcmtzX2Vycm9ycxiCASABKAgSFQoMcHVsc2VfdGlja2V0GKABIAEoCUoECGgQaSKDBQoOQ29uZmlnU25hcHNob3QSMQoCa3YYASADKAsyIS5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuS3ZFbnRyeUICGAESPgoJZ2xvYmFsX2t2GAIgAygLMicuYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90Lkdsb2JhbEt2RW50cnlCAhgBEkAKDHRhc2tfY29udGV4dBgDIAMoCzIqLmFldGhlci52MS5Db25maWdTbmFwc2hvdC5UYXNrQ29udGV4dEVudHJ5ElMKFndvcmtzcGFjZV9leGNsdXNpdmVfa3YYBCADKAsyMy5hZXRoZXIudjEuQ29uZmlnU25hcHNob3QuV29ya3NwYWNlRXhjbHVzaXZlS3ZFbnRyeRJNChNnbG9iYWxfZXhjbHVzaXZlX2t2GAUgAygLMjAuYWV0aGVyLnYxLkNvbmZpZ1NuYXBzaG90Lkdsb2JhbEV4Y2x1c2l2ZUt2RW50cnkSEQoJdHJ1bmNhdGVkGGQgASgIGikKB0t2RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMOgI4ARovCg1HbG9iYWxLdkVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDDoCOAEaMgoQVGFza0NvbnRleHRFbnRyeRILCgNrZXkYASABKAkSDQoFdmFsdWUYAiABKAk6AjgBGjsKGVdvcmtzcGFjZUV4Y2x1c2l2ZUt2RW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgMOgI4ARo4ChZHbG9iYWxFeGNsdXNpdmVLdkVudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoDDoCOAEiwwEKBlNpZ25hbBIqCgR0eXBlGAEgASgOMhwuYWV0aGVyLnYxLlNpZ25hbC5TaWduYWxUeXBlEg4KBnJlYXNvbhgCIAEoCRIaChJyZWNvbm5lY3RfYWZ0ZXJfbXMYZCABKAMSDAoEY29kZRhlIAEoCSJTCgpTaWduYWxUeXBlEiAKHFNJR05BTF9UWVBFX0ZPUkNFX0RJU0NPTk5FQ1QQABIjCh9TSUdOQUxfVFlQRV9HUkFDRUZVTF9ESVNDT05ORUNUEAEi1QEKDUVycm9yUmVzcG9uc2USDAoEY29kZRgBIAEoCRIPCgdtZXNzYWdlGAIgASgJEhEKCXJldHJ5YWJsZRgDIAEoCBIWCg5yZXRyeV9hZnRlcl9tcxgEIAEoAxISCgpyZXF1ZXN0X2lkGAUgASgJEjYKB2RldGFpbHMYZCADKAsyJS5hZXRoZXIudjEuRXJyb3JSZXNwb25zZS5EZXRhaWxzRW50cnkaLgoMRGV0YWlsc0VudHJ5EgsKA2tleRgBIAEoCRINCgV2YWx1ZRgCIAEoCToCOAEiKwoPU3dpdGNoV29ya3NwYWNlEhgKEG5ld193b3Jrc3BhY2VfaWQYASABKAkiJgoRV29ya3NwYWNlU3dpdGNoZWQSEQoJd29ya3NwYWNlGAEgASgJIh8KCUhlYXJ0YmVhdBISCgpzZW50X2F0X21zGAEgASgDIoUBCg5SZWF1dGhlbnRpY2F0ZRI/CgtjcmVkZW50aWFscxgBIAMoCzIqLmFldGhlci52MS5SZWF1dGhlbnRpY2F0ZS5DcmVkZW50aWFsc0VudHJ5GjIKEENyZWRlbnRpYWxzRW50cnkSCwoDa2V5GAEgASgJEg0KBXZhbHVlGAIgASgJOgI4ASIoCg9SZWF1dGhlbnRpY2F0ZWQSFQoNZXhwaXJlc19hdF9tcxgBIAEoAyIrChJDcmVkZW50aWFsRXhwaXJpbmcSFQoNZXhwaXJlc19hdF9tcxgBIAEoAyJZChdDb25uZWN0aW9uU3RhdHVzUmVxdWVzdBISCgpyZXF1ZXN0X2lkGAEgASgJEioKCXByaW5jaXBhbBgCIAEoCzIXLmFldGhlci52MS5QcmluY2lwYWxSZWYicgoYQ29ubmVjdGlvblN0YXR1c1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkSCgoCb2sYAiABKAgSDQoFZXJyb3IYAyABKAkSEQoJY29ubmVjdGVkGAQgASgIEhQKDGxhc3Rfc2Vlbl9hdBgFIAEoAypTCghMaXZlbmVzcxIYChRMSVZFTkVTU19VTlNQRUNJRklFRBAAEhYKEkxJVkVORVNTX01PTklUT1JFRBABEhUKEUxJVkVORVNTX0VORk9SQ0VEEAIqSwoHQWNrTW9kZRIYChRBQ0tfTU9ERV9VTlNQRUNJRklFRBAAEhEKDUFDS19NT0RFX0FVVE8QARITCg9BQ0tfTU9ERV9DTElFTlQQAjJMCg5BZXRoZXJMaXZlbmVzcxI6CgVQdWxzZRIXLmFldGhlci52MS5QdWxzZVJlcXVlc3QaGC5hZXRoZXIudjEuUHVsc2VSZXNwb25zZUI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_authority, file_aether_v1_card]);
 
 /**
  * InitConnection is the first frame of a stream and claims an identity.
@@ -172,6 +172,13 @@ export type InitConnection = Message<"aether.v1.InitConnection"> & {
    * @generated from field: aether.v1.AgentCard card = 110;
    */
   card?: AgentCard | undefined;
+
+  /**
+   * A worker's offer to show that it runs. ConnectionAck.pulse_ticket accepts it.
+   *
+   * @generated from field: aether.v1.Liveness liveness = 160;
+   */
+  liveness: Liveness;
 };
 
 /**
@@ -180,6 +187,42 @@ export type InitConnection = Message<"aether.v1.InitConnection"> & {
  */
 export const InitConnectionSchema: GenMessage<InitConnection> = /*@__PURE__*/
   messageDesc(file_aether_v1_connection, 0);
+
+/**
+ * PulseRequest is a proof of life for one session.
+ *
+ * @generated from message aether.v1.PulseRequest
+ */
+export type PulseRequest = Message<"aether.v1.PulseRequest"> & {
+  /**
+   * ConnectionAck.pulse_ticket.
+   *
+   * @generated from field: string ticket = 1;
+   */
+  ticket: string;
+};
+
+/**
+ * Describes the message aether.v1.PulseRequest.
+ * Use `create(PulseRequestSchema)` to create a new message.
+ */
+export const PulseRequestSchema: GenMessage<PulseRequest> = /*@__PURE__*/
+  messageDesc(file_aether_v1_connection, 1);
+
+/**
+ * PulseResponse confirms that the session's gateway has the proof.
+ *
+ * @generated from message aether.v1.PulseResponse
+ */
+export type PulseResponse = Message<"aether.v1.PulseResponse"> & {
+};
+
+/**
+ * Describes the message aether.v1.PulseResponse.
+ * Use `create(PulseResponseSchema)` to create a new message.
+ */
+export const PulseResponseSchema: GenMessage<PulseResponse> = /*@__PURE__*/
+  messageDesc(file_aether_v1_connection, 2);
 
 /**
  * AgentIdentity is an agent: a specifier of an implementation in a workspace.
@@ -208,7 +251,7 @@ export type AgentIdentity = Message<"aether.v1.AgentIdentity"> & {
  * Use `create(AgentIdentitySchema)` to create a new message.
  */
 export const AgentIdentitySchema: GenMessage<AgentIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 1);
+  messageDesc(file_aether_v1_connection, 3);
 
 /**
  * TaskIdentity is a task.
@@ -241,7 +284,7 @@ export type TaskIdentity = Message<"aether.v1.TaskIdentity"> & {
  * Use `create(TaskIdentitySchema)` to create a new message.
  */
 export const TaskIdentitySchema: GenMessage<TaskIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 2);
+  messageDesc(file_aether_v1_connection, 4);
 
 /**
  * UserIdentity is one window of a user.
@@ -265,7 +308,7 @@ export type UserIdentity = Message<"aether.v1.UserIdentity"> & {
  * Use `create(UserIdentitySchema)` to create a new message.
  */
 export const UserIdentitySchema: GenMessage<UserIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 3);
+  messageDesc(file_aether_v1_connection, 5);
 
 /**
  * OrchestratorIdentity is a client that launches workers on demand.
@@ -296,7 +339,7 @@ export type OrchestratorIdentity = Message<"aether.v1.OrchestratorIdentity"> & {
  * Use `create(OrchestratorIdentitySchema)` to create a new message.
  */
 export const OrchestratorIdentitySchema: GenMessage<OrchestratorIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 4);
+  messageDesc(file_aether_v1_connection, 6);
 
 /**
  * WorkflowEngineIdentity is the subscriber of events.
@@ -315,7 +358,7 @@ export type WorkflowEngineIdentity = Message<"aether.v1.WorkflowEngineIdentity">
  * Use `create(WorkflowEngineIdentitySchema)` to create a new message.
  */
 export const WorkflowEngineIdentitySchema: GenMessage<WorkflowEngineIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 5);
+  messageDesc(file_aether_v1_connection, 7);
 
 /**
  * MetricsBridgeIdentity is the subscriber of metrics.
@@ -334,7 +377,7 @@ export type MetricsBridgeIdentity = Message<"aether.v1.MetricsBridgeIdentity"> &
  * Use `create(MetricsBridgeIdentitySchema)` to create a new message.
  */
 export const MetricsBridgeIdentitySchema: GenMessage<MetricsBridgeIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 6);
+  messageDesc(file_aether_v1_connection, 8);
 
 /**
  * BridgeIdentity is a link to another system; it belongs to no workspace.
@@ -358,7 +401,7 @@ export type BridgeIdentity = Message<"aether.v1.BridgeIdentity"> & {
  * Use `create(BridgeIdentitySchema)` to create a new message.
  */
 export const BridgeIdentitySchema: GenMessage<BridgeIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 7);
+  messageDesc(file_aether_v1_connection, 9);
 
 /**
  * ServiceIdentity is a service; it belongs to no workspace.
@@ -396,7 +439,7 @@ export type ServiceIdentity = Message<"aether.v1.ServiceIdentity"> & {
  * Use `create(ServiceIdentitySchema)` to create a new message.
  */
 export const ServiceIdentitySchema: GenMessage<ServiceIdentity> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 8);
+  messageDesc(file_aether_v1_connection, 10);
 
 /**
  * BuildInfo describes a binary, for display only.
@@ -430,7 +473,7 @@ export type BuildInfo = Message<"aether.v1.BuildInfo"> & {
  * Use `create(BuildInfoSchema)` to create a new message.
  */
 export const BuildInfoSchema: GenMessage<BuildInfo> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 9);
+  messageDesc(file_aether_v1_connection, 11);
 
 /**
  * ExtensionDeclaration offers a named extension. The gateway supports:
@@ -478,7 +521,7 @@ export type ExtensionDeclaration = Message<"aether.v1.ExtensionDeclaration"> & {
  * Use `create(ExtensionDeclarationSchema)` to create a new message.
  */
 export const ExtensionDeclarationSchema: GenMessage<ExtensionDeclaration> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 10);
+  messageDesc(file_aether_v1_connection, 12);
 
 /**
  * NegotiatedExtension is the answer to an ExtensionDeclaration.
@@ -512,7 +555,7 @@ export type NegotiatedExtension = Message<"aether.v1.NegotiatedExtension"> & {
  * Use `create(NegotiatedExtensionSchema)` to create a new message.
  */
 export const NegotiatedExtensionSchema: GenMessage<NegotiatedExtension> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 11);
+  messageDesc(file_aether_v1_connection, 13);
 
 /**
  * DeliveryOptions configures a session's deliveries. In update_filters the gateway reads only the
@@ -575,7 +618,7 @@ export type DeliveryOptions = Message<"aether.v1.DeliveryOptions"> & {
  * Use `create(DeliveryOptionsSchema)` to create a new message.
  */
 export const DeliveryOptionsSchema: GenMessage<DeliveryOptions> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 12);
+  messageDesc(file_aether_v1_connection, 14);
 
 /**
  * Prefetch limits the pool jobs that the gateway assigns to a worker. max_unacked
@@ -607,7 +650,7 @@ export type Prefetch = Message<"aether.v1.Prefetch"> & {
  * Use `create(PrefetchSchema)` to create a new message.
  */
 export const PrefetchSchema: GenMessage<Prefetch> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 13);
+  messageDesc(file_aether_v1_connection, 15);
 
 /**
  * TopicFilter narrows one of the session's shared subscriptions.
@@ -642,7 +685,7 @@ export type TopicFilter = Message<"aether.v1.TopicFilter"> & {
  * Use `create(TopicFilterSchema)` to create a new message.
  */
 export const TopicFilterSchema: GenMessage<TopicFilter> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 14);
+  messageDesc(file_aether_v1_connection, 16);
 
 /**
  * ConnectionAck is the first frame that the gateway sends.
@@ -707,7 +750,8 @@ export type ConnectionAck = Message<"aether.v1.ConnectionAck"> & {
   maxPayloadBytes: bigint;
 
   /**
-   * The longest silence to expect from the gateway, for clients that get heartbeats.
+   * The longest silence to expect from the gateway, for clients that get heartbeats. A worker's is
+   * short enough to leave a frozen gateway after three intervals, and to keep its tasks.
    *
    * @generated from field: int64 heartbeat_interval_ms = 101;
    */
@@ -757,6 +801,14 @@ export type ConnectionAck = Message<"aether.v1.ConnectionAck"> & {
    * @generated from field: bool marks_errors = 130;
    */
   marksErrors: boolean;
+
+  /**
+   * Set if the gateway accepts InitConnection.liveness. It authorises Pulse for this session.
+   * Never logged.
+   *
+   * @generated from field: string pulse_ticket = 160;
+   */
+  pulseTicket: string;
 };
 
 /**
@@ -764,7 +816,7 @@ export type ConnectionAck = Message<"aether.v1.ConnectionAck"> & {
  * Use `create(ConnectionAckSchema)` to create a new message.
  */
 export const ConnectionAckSchema: GenMessage<ConnectionAck> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 15);
+  messageDesc(file_aether_v1_connection, 17);
 
 /**
  * ConfigSnapshot is the second frame for agents and tasks. Fields 1 and 4 hold the
@@ -816,7 +868,7 @@ export type ConfigSnapshot = Message<"aether.v1.ConfigSnapshot"> & {
  * Use `create(ConfigSnapshotSchema)` to create a new message.
  */
 export const ConfigSnapshotSchema: GenMessage<ConfigSnapshot> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 16);
+  messageDesc(file_aether_v1_connection, 18);
 
 /**
  * Signal tells a client what to do with its connection.
@@ -854,7 +906,7 @@ export type Signal = Message<"aether.v1.Signal"> & {
  * Use `create(SignalSchema)` to create a new message.
  */
 export const SignalSchema: GenMessage<Signal> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 17);
+  messageDesc(file_aether_v1_connection, 19);
 
 /**
  * SignalType is the requested action.
@@ -884,7 +936,7 @@ export enum Signal_SignalType {
  * Describes the enum aether.v1.Signal.SignalType.
  */
 export const Signal_SignalTypeSchema: GenEnum<Signal_SignalType> = /*@__PURE__*/
-  enumDesc(file_aether_v1_connection, 17, 0);
+  enumDesc(file_aether_v1_connection, 19, 0);
 
 /**
  * ErrorResponse rejects one frame. The stream stays open.
@@ -934,7 +986,7 @@ export type ErrorResponse = Message<"aether.v1.ErrorResponse"> & {
  * Use `create(ErrorResponseSchema)` to create a new message.
  */
 export const ErrorResponseSchema: GenMessage<ErrorResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 18);
+  messageDesc(file_aether_v1_connection, 20);
 
 /**
  * SwitchWorkspace moves a user to another workspace.
@@ -953,7 +1005,7 @@ export type SwitchWorkspace = Message<"aether.v1.SwitchWorkspace"> & {
  * Use `create(SwitchWorkspaceSchema)` to create a new message.
  */
 export const SwitchWorkspaceSchema: GenMessage<SwitchWorkspace> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 19);
+  messageDesc(file_aether_v1_connection, 21);
 
 /**
  * WorkspaceSwitched confirms a SwitchWorkspace.
@@ -972,7 +1024,7 @@ export type WorkspaceSwitched = Message<"aether.v1.WorkspaceSwitched"> & {
  * Use `create(WorkspaceSwitchedSchema)` to create a new message.
  */
 export const WorkspaceSwitchedSchema: GenMessage<WorkspaceSwitched> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 20);
+  messageDesc(file_aether_v1_connection, 22);
 
 /**
  * Heartbeat shows that its sender is alive. Either side may send one, and the gateway responds to a
@@ -992,7 +1044,7 @@ export type Heartbeat = Message<"aether.v1.Heartbeat"> & {
  * Use `create(HeartbeatSchema)` to create a new message.
  */
 export const HeartbeatSchema: GenMessage<Heartbeat> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 21);
+  messageDesc(file_aether_v1_connection, 23);
 
 /**
  * Reauthenticate presents a new credential for the same identity.
@@ -1013,7 +1065,7 @@ export type Reauthenticate = Message<"aether.v1.Reauthenticate"> & {
  * Use `create(ReauthenticateSchema)` to create a new message.
  */
 export const ReauthenticateSchema: GenMessage<Reauthenticate> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 22);
+  messageDesc(file_aether_v1_connection, 24);
 
 /**
  * Reauthenticated confirms a Reauthenticate.
@@ -1034,7 +1086,7 @@ export type Reauthenticated = Message<"aether.v1.Reauthenticated"> & {
  * Use `create(ReauthenticatedSchema)` to create a new message.
  */
 export const ReauthenticatedSchema: GenMessage<Reauthenticated> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 23);
+  messageDesc(file_aether_v1_connection, 25);
 
 /**
  * CredentialExpiring warns that the session will end when its credential expires.
@@ -1053,7 +1105,7 @@ export type CredentialExpiring = Message<"aether.v1.CredentialExpiring"> & {
  * Use `create(CredentialExpiringSchema)` to create a new message.
  */
 export const CredentialExpiringSchema: GenMessage<CredentialExpiring> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 24);
+  messageDesc(file_aether_v1_connection, 26);
 
 /**
  * ConnectionStatusRequest asks whether a principal is connected.
@@ -1077,7 +1129,7 @@ export type ConnectionStatusRequest = Message<"aether.v1.ConnectionStatusRequest
  * Use `create(ConnectionStatusRequestSchema)` to create a new message.
  */
 export const ConnectionStatusRequestSchema: GenMessage<ConnectionStatusRequest> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 25);
+  messageDesc(file_aether_v1_connection, 27);
 
 /**
  * ConnectionStatusResponse answers a ConnectionStatusRequest.
@@ -1118,7 +1170,44 @@ export type ConnectionStatusResponse = Message<"aether.v1.ConnectionStatusRespon
  * Use `create(ConnectionStatusResponseSchema)` to create a new message.
  */
 export const ConnectionStatusResponseSchema: GenMessage<ConnectionStatusResponse> = /*@__PURE__*/
-  messageDesc(file_aether_v1_connection, 26);
+  messageDesc(file_aether_v1_connection, 28);
+
+/**
+ * Liveness selects what the gateway concludes from a worker's silence. HTTP/2 pings cannot show that
+ * a worker runs, because a proxy or a thread of gRPC answers them.
+ *
+ * @generated from enum aether.v1.Liveness
+ */
+export enum Liveness {
+  /**
+   * The client may be silent for any time.
+   *
+   * @generated from enum value: LIVENESS_UNSPECIFIED = 0;
+   */
+  UNSPECIFIED = 0,
+
+  /**
+   * The client sends a frame, such as a Heartbeat, in every ConnectionAck.heartbeat_interval_ms. The
+   * gateway's metrics count it as unresponsive while it does not.
+   *
+   * @generated from enum value: LIVENESS_MONITORED = 1;
+   */
+  MONITORED = 1,
+
+  /**
+   * As MONITORED. The gateway also ends the session as lost after four or more intervals with
+   * neither a frame nor a Pulse.
+   *
+   * @generated from enum value: LIVENESS_ENFORCED = 2;
+   */
+  ENFORCED = 2,
+}
+
+/**
+ * Describes the enum aether.v1.Liveness.
+ */
+export const LivenessSchema: GenEnum<Liveness> = /*@__PURE__*/
+  enumDesc(file_aether_v1_connection, 0);
 
 /**
  * AckMode selects how deliveries are acknowledged.
@@ -1153,5 +1242,27 @@ export enum AckMode {
  * Describes the enum aether.v1.AckMode.
  */
 export const AckModeSchema: GenEnum<AckMode> = /*@__PURE__*/
-  enumDesc(file_aether_v1_connection, 0);
+  enumDesc(file_aether_v1_connection, 1);
+
+/**
+ * AetherLiveness takes proofs of life from workers that cannot write to their streams.
+ *
+ * buf:lint:ignore SERVICE_SUFFIX
+ *
+ * @generated from service aether.v1.AetherLiveness
+ */
+export const AetherLiveness: GenService<{
+  /**
+   * Pulse shows that a worker's process runs, although its event loop is blocked. Any gateway takes
+   * it. UNAUTHENTICATED means that the ticket is wrong, or that its session has ended.
+   *
+   * @generated from rpc aether.v1.AetherLiveness.Pulse
+   */
+  pulse: {
+    methodKind: "unary";
+    input: typeof PulseRequestSchema;
+    output: typeof PulseResponseSchema;
+  },
+}> = /*@__PURE__*/
+  serviceDesc(file_aether_v1_connection, 0);
 
