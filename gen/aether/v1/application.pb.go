@@ -598,8 +598,11 @@ type VoidOutput struct {
 	TaskId    string                 `protobuf:"bytes,2,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
 	Turn      uint64                 `protobuf:"varint,3,opt,name=turn,proto3" json:"turn,omitempty"`
 	// Set one of these.
-	Step          string `protobuf:"bytes,4,opt,name=step,proto3" json:"step,omitempty"`
-	ChildId       string `protobuf:"bytes,5,opt,name=child_id,json=childId,proto3" json:"child_id,omitempty"`
+	Step    string `protobuf:"bytes,4,opt,name=step,proto3" json:"step,omitempty"`
+	ChildId string `protobuf:"bytes,5,opt,name=child_id,json=childId,proto3" json:"child_id,omitempty"`
+	// Withdraws only the main text of these steps, also if they have results; at most 1,000 names.
+	// Release 0.3.0 rejects it with ERR_INVALID_ARGUMENT.
+	TextOfSteps   []string `protobuf:"bytes,20,rep,name=text_of_steps,json=textOfSteps,proto3" json:"text_of_steps,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -667,6 +670,13 @@ func (x *VoidOutput) GetChildId() string {
 		return x.ChildId
 	}
 	return ""
+}
+
+func (x *VoidOutput) GetTextOfSteps() []string {
+	if x != nil {
+		return x.TextOfSteps
+	}
+	return nil
 }
 
 // CallDone confirms a request that returns nothing.
@@ -1563,7 +1573,7 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x03 \x01(\x04R\x04turn\x12'\n" +
-	"\x04step\x18\x04 \x01(\v2\x13.aether.v1.CallStepR\x04step\"\x87\x01\n" +
+	"\x04step\x18\x04 \x01(\v2\x13.aether.v1.CallStepR\x04step\"\xab\x01\n" +
 	"\n" +
 	"VoidOutput\x12\x1d\n" +
 	"\n" +
@@ -1571,7 +1581,8 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x03 \x01(\x04R\x04turn\x12\x12\n" +
 	"\x04step\x18\x04 \x01(\tR\x04step\x12\x19\n" +
-	"\bchild_id\x18\x05 \x01(\tR\achildId\")\n" +
+	"\bchild_id\x18\x05 \x01(\tR\achildId\x12\"\n" +
+	"\rtext_of_steps\x18\x14 \x03(\tR\vtextOfSteps\")\n" +
 	"\bCallDone\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\":\n" +

@@ -1159,12 +1159,18 @@ type Question struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// As StoredEvent.media_type; required with data.
 	MediaType string `protobuf:"bytes,1,opt,name=media_type,json=mediaType,proto3" json:"media_type,omitempty"`
-	// At most 64 KiB.
+	// At most 256 KiB.
 	Data []byte `protobuf:"bytes,2,opt,name=data,proto3" json:"data,omitempty"`
-	// If set, a reply must be plain text that equals one of these; at most 64, of 256 bytes each.
+	// If set, a reply must select one of these; at most 64, of 256 bytes each. The reply is the choice
+	// as plain text, the JSON object {"choice": ..., "note": ...}, or one of the decisions. The
+	// gateway stores each form as plain text that equals the choice.
 	Choices []string `protobuf:"bytes,3,rep,name=choices,proto3" json:"choices,omitempty"`
 	// If set, only these users may reply; at most 64 user ids.
-	Approvers     []string `protobuf:"bytes,4,rep,name=approvers,proto3" json:"approvers,omitempty"`
+	Approvers []string `protobuf:"bytes,4,rep,name=approvers,proto3" json:"approvers,omitempty"`
+	// The JSON decisions of an agent framework that the question also takes; at most 64. A key is the
+	// member "type" of such a reply, or else its member "kind". The value is the matching choice.
+	// WaitSpec.key must depend on them, so that a worker that cannot read a decision asks again.
+	Decisions     map[string]string `protobuf:"bytes,20,rep,name=decisions,proto3" json:"decisions,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1227,6 +1233,13 @@ func (x *Question) GetApprovers() []string {
 	return nil
 }
 
+func (x *Question) GetDecisions() map[string]string {
+	if x != nil {
+		return x.Decisions
+	}
+	return nil
+}
+
 // CallAssignment is what a worker needs to know about a call, beside its payload.
 type CallAssignment struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1258,7 +1271,10 @@ type CallAssignment struct {
 	// replicas of a service, an end user, or a handler and the caller at its root. It is opaque.
 	ConversationScope string `protobuf:"bytes,160,opt,name=conversation_scope,json=conversationScope,proto3" json:"conversation_scope,omitempty"`
 	// CallRequest.files.
-	Files         []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
+	Files []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
+	// The KVOperation.user_id for keys about the caller at the root of the tree: a user's id, or an
+	// opaque name for an end user or another principal. A person's erasure and export cover them.
+	KeyOwner      string `protobuf:"bytes,190,opt,name=key_owner,json=keyOwner,proto3" json:"key_owner,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1391,6 +1407,13 @@ func (x *CallAssignment) GetFiles() []*FileRef {
 	return nil
 }
 
+func (x *CallAssignment) GetKeyOwner() string {
+	if x != nil {
+		return x.KeyOwner
+	}
+	return ""
+}
+
 // StoredEvent is an event in the stored history of a task. Every task has such a history. A client
 // that writes an event sets only kind, name, media_type and data.
 type StoredEvent struct {
@@ -1427,7 +1450,11 @@ type StoredEvent struct {
 	// one, and the gateway sets its media_type and data to a text placeholder.
 	Files []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
 	// Set in a live subscription; see SubscribeTaskEvents.live.
-	Position      *LivePosition `protobuf:"bytes,170,opt,name=position,proto3" json:"position,omitempty"`
+	Position *LivePosition `protobuf:"bytes,170,opt,name=position,proto3" json:"position,omitempty"`
+	// Of an INPUT event that selects a choice: the comment that came with it. It changes no action.
+	Note string `protobuf:"bytes,190,opt,name=note,proto3" json:"note,omitempty"`
+	// Of an INPUT event: the JSON reply, if it was one of Question.decisions.
+	Decision      string `protobuf:"bytes,191,opt,name=decision,proto3" json:"decision,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1579,6 +1606,20 @@ func (x *StoredEvent) GetPosition() *LivePosition {
 		return x.Position
 	}
 	return nil
+}
+
+func (x *StoredEvent) GetNote() string {
+	if x != nil {
+		return x.Note
+	}
+	return ""
+}
+
+func (x *StoredEvent) GetDecision() string {
+	if x != nil {
+		return x.Decision
+	}
+	return ""
 }
 
 // CreateTaskResponse answers a CreateTaskRequest.
@@ -4219,13 +4260,17 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x10LINK_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
 	"LINK_CHILD\x10\x01\x12\x11\n" +
-	"\rLINK_DETACHED\x10\x02\"u\n" +
+	"\rLINK_DETACHED\x10\x02\"\xf5\x01\n" +
 	"\bQuestion\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x01 \x01(\tR\tmediaType\x12\x12\n" +
 	"\x04data\x18\x02 \x01(\fR\x04data\x12\x18\n" +
 	"\achoices\x18\x03 \x03(\tR\achoices\x12\x1c\n" +
-	"\tapprovers\x18\x04 \x03(\tR\tapprovers\"\xdd\x03\n" +
+	"\tapprovers\x18\x04 \x03(\tR\tapprovers\x12@\n" +
+	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x1a<\n" +
+	"\x0eDecisionsEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xfb\x03\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4242,7 +4287,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\bborrowed\x18\x92\x01 \x01(\bR\bborrowed\x12\x1c\n" +
 	"\tparent_id\x18\x93\x01 \x01(\tR\bparentId\x12.\n" +
 	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x12)\n" +
-	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"\x8c\x05\n" +
+	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x12\x1c\n" +
+	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\"\xbe\x05\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4263,7 +4309,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\bchild_id\x18\x8f\x01 \x01(\tR\achildId\x12\x1c\n" +
 	"\tchild_seq\x18\x90\x01 \x01(\x04R\bchildSeq\x12)\n" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x124\n" +
-	"\bposition\x18\xaa\x01 \x01(\v2\x17.aether.v1.LivePositionR\bposition\"k\n" +
+	"\bposition\x18\xaa\x01 \x01(\v2\x17.aether.v1.LivePositionR\bposition\x12\x13\n" +
+	"\x04note\x18\xbe\x01 \x01(\tR\x04note\x12\x1b\n" +
+	"\bdecision\x18\xbf\x01 \x01(\tR\bdecision\"k\n" +
 	"\x04Kind\x12\x14\n" +
 	"\x10KIND_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vKIND_STATUS\x10\x01\x12\r\n" +
@@ -4637,7 +4685,7 @@ func file_aether_v1_task_proto_rawDescGZIP() []byte {
 }
 
 var file_aether_v1_task_proto_enumTypes = make([]protoimpl.EnumInfo, 12)
-var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 38)
+var file_aether_v1_task_proto_msgTypes = make([]protoimpl.MessageInfo, 39)
 var file_aether_v1_task_proto_goTypes = []any{
 	(TaskAssignmentMode)(0),                   // 0: aether.v1.TaskAssignmentMode
 	(TaskClass)(0),                            // 1: aether.v1.TaskClass
@@ -4683,23 +4731,24 @@ var file_aether_v1_task_proto_goTypes = []any{
 	(*CallSubscription)(nil),                  // 41: aether.v1.CallSubscription
 	nil,                                       // 42: aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
 	nil,                                       // 43: aether.v1.CreateTaskRequest.MetadataEntry
-	nil,                                       // 44: aether.v1.TaskAssignment.MetadataEntry
-	nil,                                       // 45: aether.v1.TaskAssignment.LaunchParamsEntry
-	nil,                                       // 46: aether.v1.TaskInfo.MetadataEntry
-	nil,                                       // 47: aether.v1.WaitSpec.InputMatchEntry
-	nil,                                       // 48: aether.v1.TaskProgressEvent.MetadataEntry
-	nil,                                       // 49: aether.v1.RunningTasks.TurnsEntry
-	(*AuthorizationContext)(nil),              // 50: aether.v1.AuthorizationContext
-	(*FileRef)(nil),                           // 51: aether.v1.FileRef
-	(*LivePosition)(nil),                      // 52: aether.v1.LivePosition
-	(*PrincipalRef)(nil),                      // 53: aether.v1.PrincipalRef
-	(*AuthorityRequestEvent)(nil),             // 54: aether.v1.AuthorityRequestEvent
+	nil,                                       // 44: aether.v1.Question.DecisionsEntry
+	nil,                                       // 45: aether.v1.TaskAssignment.MetadataEntry
+	nil,                                       // 46: aether.v1.TaskAssignment.LaunchParamsEntry
+	nil,                                       // 47: aether.v1.TaskInfo.MetadataEntry
+	nil,                                       // 48: aether.v1.WaitSpec.InputMatchEntry
+	nil,                                       // 49: aether.v1.TaskProgressEvent.MetadataEntry
+	nil,                                       // 50: aether.v1.RunningTasks.TurnsEntry
+	(*AuthorizationContext)(nil),              // 51: aether.v1.AuthorizationContext
+	(*FileRef)(nil),                           // 52: aether.v1.FileRef
+	(*LivePosition)(nil),                      // 53: aether.v1.LivePosition
+	(*PrincipalRef)(nil),                      // 54: aether.v1.PrincipalRef
+	(*AuthorityRequestEvent)(nil),             // 55: aether.v1.AuthorityRequestEvent
 }
 var file_aether_v1_task_proto_depIdxs = []int32{
 	0,  // 0: aether.v1.CreateTaskRequest.assignment_mode:type_name -> aether.v1.TaskAssignmentMode
 	42, // 1: aether.v1.CreateTaskRequest.launch_param_overrides:type_name -> aether.v1.CreateTaskRequest.LaunchParamOverridesEntry
 	43, // 2: aether.v1.CreateTaskRequest.metadata:type_name -> aether.v1.CreateTaskRequest.MetadataEntry
-	50, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	51, // 3: aether.v1.CreateTaskRequest.authorization:type_name -> aether.v1.AuthorizationContext
 	1,  // 4: aether.v1.CreateTaskRequest.task_class:type_name -> aether.v1.TaskClass
 	19, // 5: aether.v1.CreateTaskRequest.retry_policy:type_name -> aether.v1.RetryPolicy
 	2,  // 6: aether.v1.CreateTaskRequest.priority:type_name -> aether.v1.TaskPriority
@@ -4707,66 +4756,67 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	13, // 8: aether.v1.CreateTaskRequest.call:type_name -> aether.v1.CallRequest
 	14, // 9: aether.v1.CallRequest.parent:type_name -> aether.v1.CallParent
 	6,  // 10: aether.v1.CallRequest.when_busy:type_name -> aether.v1.WhenBusy
-	51, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
+	52, // 11: aether.v1.CallRequest.files:type_name -> aether.v1.FileRef
 	41, // 12: aether.v1.CallRequest.subscribe:type_name -> aether.v1.CallSubscription
 	7,  // 13: aether.v1.CallParent.link:type_name -> aether.v1.CallParent.Link
-	17, // 14: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
-	51, // 15: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
-	8,  // 16: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
-	3,  // 17: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
-	15, // 18: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
-	51, // 19: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
-	52, // 20: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
-	4,  // 21: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
-	3,  // 22: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
-	44, // 23: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
-	45, // 24: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
-	1,  // 25: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
-	3,  // 26: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
-	16, // 27: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
-	9,  // 28: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
-	23, // 29: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
-	3,  // 30: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
-	3,  // 31: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
-	1,  // 32: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
-	1,  // 33: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
-	3,  // 34: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	53, // 35: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
-	2,  // 36: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
-	2,  // 37: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
-	27, // 38: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
-	27, // 39: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
-	10, // 40: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
-	28, // 41: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
-	17, // 42: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
-	27, // 43: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
-	3,  // 44: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	46, // 45: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
-	1,  // 46: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
-	28, // 47: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
-	2,  // 48: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
-	20, // 49: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	5,  // 50: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	47, // 51: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	29, // 52: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
-	15, // 53: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
-	29, // 54: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	11, // 55: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	34, // 56: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	35, // 57: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	36, // 58: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	37, // 59: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 60: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 61: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	48, // 62: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 63: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	54, // 64: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	49, // 65: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	66, // [66:66] is the sub-list for method output_type
-	66, // [66:66] is the sub-list for method input_type
-	66, // [66:66] is the sub-list for extension type_name
-	66, // [66:66] is the sub-list for extension extendee
-	0,  // [0:66] is the sub-list for field type_name
+	44, // 14: aether.v1.Question.decisions:type_name -> aether.v1.Question.DecisionsEntry
+	17, // 15: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
+	52, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
+	8,  // 17: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
+	3,  // 18: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
+	15, // 19: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
+	52, // 20: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
+	53, // 21: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
+	4,  // 22: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
+	3,  // 23: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
+	45, // 24: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
+	46, // 25: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
+	1,  // 26: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
+	3,  // 27: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
+	16, // 28: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
+	9,  // 29: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
+	23, // 30: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
+	3,  // 31: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
+	3,  // 32: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
+	1,  // 33: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
+	1,  // 34: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
+	3,  // 35: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
+	54, // 36: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	2,  // 37: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
+	2,  // 38: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
+	27, // 39: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
+	27, // 40: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
+	10, // 41: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
+	28, // 42: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
+	17, // 43: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
+	27, // 44: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
+	3,  // 45: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
+	47, // 46: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	1,  // 47: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
+	28, // 48: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
+	2,  // 49: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
+	20, // 50: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	5,  // 51: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
+	48, // 52: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	29, // 53: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	15, // 54: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
+	29, // 55: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 56: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	34, // 57: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	35, // 58: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	36, // 59: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	37, // 60: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 61: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 62: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	49, // 63: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 64: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	55, // 65: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	50, // 66: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	67, // [67:67] is the sub-list for method output_type
+	67, // [67:67] is the sub-list for method input_type
+	67, // [67:67] is the sub-list for extension type_name
+	67, // [67:67] is the sub-list for extension extendee
+	0,  // [0:67] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }
@@ -4789,7 +4839,7 @@ func file_aether_v1_task_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_v1_task_proto_rawDesc), len(file_aether_v1_task_proto_rawDesc)),
 			NumEnums:      12,
-			NumMessages:   38,
+			NumMessages:   39,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -233,18 +233,20 @@ class SaveStep(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., step: _Optional[_Union[CallStep, _Mapping]] = ...) -> None: ...
 
 class VoidOutput(_message.Message):
-    __slots__ = ["child_id", "request_id", "step", "task_id", "turn"]
+    __slots__ = ["child_id", "request_id", "step", "task_id", "text_of_steps", "turn"]
     CHILD_ID_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     STEP_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
+    TEXT_OF_STEPS_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
     child_id: str
     request_id: str
     step: str
     task_id: str
+    text_of_steps: _containers.RepeatedScalarFieldContainer[str]
     turn: int
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., text_of_steps: _Optional[_Iterable[str]] = ...) -> None: ...
 
 class WrittenOutput(_message.Message):
     __slots__ = ["name", "parts", "text_bytes"]
