@@ -522,11 +522,14 @@ func (x *WrittenOutput) GetParts() uint64 {
 //
 // The errors are those of AppendTaskEvents, and ERR_CALL_LIMIT beyond 1,000 steps.
 type SaveStep struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	RequestId     string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
-	TaskId        string                 `protobuf:"bytes,2,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
-	Turn          uint64                 `protobuf:"varint,3,opt,name=turn,proto3" json:"turn,omitempty"`
-	Step          *CallStep              `protobuf:"bytes,4,opt,name=step,proto3" json:"step,omitempty"`
+	state     protoimpl.MessageState `protogen:"open.v1"`
+	RequestId string                 `protobuf:"bytes,1,opt,name=request_id,json=requestId,proto3" json:"request_id,omitempty"`
+	TaskId    string                 `protobuf:"bytes,2,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
+	Turn      uint64                 `protobuf:"varint,3,opt,name=turn,proto3" json:"turn,omitempty"`
+	Step      *CallStep              `protobuf:"bytes,4,opt,name=step,proto3" json:"step,omitempty"`
+	// The number of the turn's events that the gateway has confirmed, or 0. If the database has lost some of
+	// them, the step is not stored and the turn ends.
+	Offset        uint64 `protobuf:"varint,200,opt,name=offset,proto3" json:"offset,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -587,6 +590,13 @@ func (x *SaveStep) GetStep() *CallStep {
 		return x.Step
 	}
 	return nil
+}
+
+func (x *SaveStep) GetOffset() uint64 {
+	if x != nil {
+		return x.Offset
+	}
+	return 0
 }
 
 // VoidOutput withdraws the stored output of a step without a result, or that which was relayed
@@ -1567,13 +1577,14 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
 	"\n" +
 	"text_bytes\x18\x02 \x01(\x04R\ttextBytes\x12\x14\n" +
-	"\x05parts\x18\x03 \x01(\x04R\x05parts\"\x7f\n" +
+	"\x05parts\x18\x03 \x01(\x04R\x05parts\"\x98\x01\n" +
 	"\bSaveStep\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x03 \x01(\x04R\x04turn\x12'\n" +
-	"\x04step\x18\x04 \x01(\v2\x13.aether.v1.CallStepR\x04step\"\xab\x01\n" +
+	"\x04step\x18\x04 \x01(\v2\x13.aether.v1.CallStepR\x04step\x12\x17\n" +
+	"\x06offset\x18\xc8\x01 \x01(\x04R\x06offset\"\xab\x01\n" +
 	"\n" +
 	"VoidOutput\x12\x1d\n" +
 	"\n" +

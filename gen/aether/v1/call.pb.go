@@ -24,7 +24,7 @@
 //     again with a new subscription_id and the last seq that it received.
 //  3. Discards earlier output at a RESET event.
 //  4. Answers a question (END_WAITING) with TaskOperation RESUME, one INPUT event and the
-//     question's id, and subscribes again. It stops a call with TaskOperation CANCEL.
+//     question's id and token, and subscribes again. It stops a call with TaskOperation CANCEL.
 //
 // The worker:
 //
@@ -567,7 +567,12 @@ type SubscribeTaskEvents struct {
 	// and the valid output again, all with seq 0. It has no effect with skip_output.
 	Live bool `protobuf:"varint,170,opt,name=live,proto3" json:"live,omitempty"`
 	// With live: the position of the last event that the subscriber has read. It replaces after_seq.
-	Position      *LivePosition `protobuf:"bytes,171,opt,name=position,proto3" json:"position,omitempty"`
+	Position *LivePosition `protobuf:"bytes,171,opt,name=position,proto3" json:"position,omitempty"`
+	// The at_ms of the event after_seq, or 0. If the database has lost that event of a call, the subscriber
+	// gets a RESET and the valid output, all with a seq above after_seq.
+	AfterAtMs int64 `protobuf:"varint,200,opt,name=after_at_ms,json=afterAtMs,proto3" json:"after_at_ms,omitempty"`
+	// The subscriber also gets batches that have only a queue_reason.
+	ExplainQueue  bool `protobuf:"varint,201,opt,name=explain_queue,json=explainQueue,proto3" json:"explain_queue,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -677,6 +682,20 @@ func (x *SubscribeTaskEvents) GetPosition() *LivePosition {
 		return x.Position
 	}
 	return nil
+}
+
+func (x *SubscribeTaskEvents) GetAfterAtMs() int64 {
+	if x != nil {
+		return x.AfterAtMs
+	}
+	return 0
+}
+
+func (x *SubscribeTaskEvents) GetExplainQueue() bool {
+	if x != nil {
+		return x.ExplainQueue
+	}
+	return false
 }
 
 // SubscribeTaskEventsResponse confirms a subscription.
@@ -800,9 +819,14 @@ type TaskEventBatch struct {
 	// if the subscriber already has that event.
 	Status *StoredEvent `protobuf:"bytes,5,opt,name=status,proto3" json:"status,omitempty"`
 	// With END_ERROR: ERR_NOT_FOUND if the task has expired or the subscriber may no longer see it;
-	// ERR_OUT_OF_RANGE if a restore of the database has removed the last event that it got.
-	ErrorCode     string `protobuf:"bytes,6,opt,name=error_code,json=errorCode,proto3" json:"error_code,omitempty"`
-	ErrorMessage  string `protobuf:"bytes,7,opt,name=error_message,json=errorMessage,proto3" json:"error_message,omitempty"`
+	// ERR_OUT_OF_RANGE if a restore of the database has removed the last event that it got,
+	// and no RESET can replace it.
+	ErrorCode    string `protobuf:"bytes,6,opt,name=error_code,json=errorCode,proto3" json:"error_code,omitempty"`
+	ErrorMessage string `protobuf:"bytes,7,opt,name=error_message,json=errorMessage,proto3" json:"error_message,omitempty"`
+	// With explain_queue: TaskInfo.queue_reason, when a call has been queued for a few seconds and whenever the
+	// reason changes. target_unknown means that the target is not registered and has never connected.
+	QueueReason   string `protobuf:"bytes,8,opt,name=queue_reason,json=queueReason,proto3" json:"queue_reason,omitempty"`
+	TargetUnknown bool   `protobuf:"varint,9,opt,name=target_unknown,json=targetUnknown,proto3" json:"target_unknown,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -884,6 +908,20 @@ func (x *TaskEventBatch) GetErrorMessage() string {
 		return x.ErrorMessage
 	}
 	return ""
+}
+
+func (x *TaskEventBatch) GetQueueReason() string {
+	if x != nil {
+		return x.QueueReason
+	}
+	return ""
+}
+
+func (x *TaskEventBatch) GetTargetUnknown() bool {
+	if x != nil {
+		return x.TargetUnknown
+	}
+	return false
 }
 
 // ConversationQuery lists a conversation, newest call first. A conversation is the calls with one
@@ -1164,7 +1202,7 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x19\n" +
 	"\blast_seq\x18\x02 \x01(\x04R\alastSeq\x120\n" +
-	"\baudience\x18\xaa\x01 \x01(\x0e2\x13.aether.v1.AudienceR\baudience\"\xd6\x03\n" +
+	"\baudience\x18\xaa\x01 \x01(\x0e2\x13.aether.v1.AudienceR\baudience\"\x9d\x04\n" +
 	"\x13SubscribeTaskEvents\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12'\n" +
@@ -1178,7 +1216,9 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\tomit_task\x18\b \x01(\bR\bomitTask\x12\x1a\n" +
 	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\x12\x13\n" +
 	"\x04live\x18\xaa\x01 \x01(\bR\x04live\x124\n" +
-	"\bposition\x18\xab\x01 \x01(\v2\x17.aether.v1.LivePositionR\bposition\"C\n" +
+	"\bposition\x18\xab\x01 \x01(\v2\x17.aether.v1.LivePositionR\bposition\x12\x1f\n" +
+	"\vafter_at_ms\x18\xc8\x01 \x01(\x03R\tafterAtMs\x12$\n" +
+	"\rexplain_queue\x18\xc9\x01 \x01(\bR\fexplainQueue\"C\n" +
 	"\x05Until\x12\x15\n" +
 	"\x11UNTIL_UNSPECIFIED\x10\x00\x12\x11\n" +
 	"\rUNTIL_WAITING\x10\x01\x12\x10\n" +
@@ -1189,7 +1229,7 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\x04task\x18\x02 \x01(\v2\x13.aether.v1.TaskInfoR\x04task\x12\x19\n" +
 	"\blast_seq\x18\x03 \x01(\x04R\alastSeq\"@\n" +
 	"\x15UnsubscribeTaskEvents\x12'\n" +
-	"\x0fsubscription_id\x18\x01 \x01(\tR\x0esubscriptionId\"\x94\x03\n" +
+	"\x0fsubscription_id\x18\x01 \x01(\tR\x0esubscriptionId\"\xde\x03\n" +
 	"\x0eTaskEventBatch\x12'\n" +
 	"\x0fsubscription_id\x18\x01 \x01(\tR\x0esubscriptionId\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12.\n" +
@@ -1198,7 +1238,9 @@ const file_aether_v1_call_proto_rawDesc = "" +
 	"\x06status\x18\x05 \x01(\v2\x16.aether.v1.StoredEventR\x06status\x12\x1d\n" +
 	"\n" +
 	"error_code\x18\x06 \x01(\tR\terrorCode\x12#\n" +
-	"\rerror_message\x18\a \x01(\tR\ferrorMessage\"k\n" +
+	"\rerror_message\x18\a \x01(\tR\ferrorMessage\x12!\n" +
+	"\fqueue_reason\x18\b \x01(\tR\vqueueReason\x12%\n" +
+	"\x0etarget_unknown\x18\t \x01(\bR\rtargetUnknown\"k\n" +
 	"\x03End\x12\x13\n" +
 	"\x0fEND_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fEND_TERMINAL\x10\x01\x12\x0f\n" +

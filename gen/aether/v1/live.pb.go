@@ -286,7 +286,9 @@ type LivePosition struct {
 	ShownSum  uint32 `protobuf:"fixed32,6,opt,name=shown_sum,json=shownSum,proto3" json:"shown_sum,omitempty"`
 	StoredSum uint32 `protobuf:"fixed32,7,opt,name=stored_sum,json=storedSum,proto3" json:"stored_sum,omitempty"`
 	// After a RESET without a seq: the reader gets the output up to this seq again.
-	RepeatUntil   uint64 `protobuf:"varint,8,opt,name=repeat_until,json=repeatUntil,proto3" json:"repeat_until,omitempty"`
+	RepeatUntil uint64 `protobuf:"varint,8,opt,name=repeat_until,json=repeatUntil,proto3" json:"repeat_until,omitempty"`
+	// The at_ms of the event seq, or 0; see SubscribeTaskEvents.after_at_ms.
+	AtMs          int64 `protobuf:"varint,9,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -377,6 +379,13 @@ func (x *LivePosition) GetRepeatUntil() uint64 {
 	return 0
 }
 
+func (x *LivePosition) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
+}
+
 var File_aether_v1_live_proto protoreflect.FileDescriptor
 
 const file_aether_v1_live_proto_rawDesc = "" +
@@ -394,7 +403,7 @@ const file_aether_v1_live_proto_rawDesc = "" +
 	"\x04name\x18\x06 \x01(\tR\x04name\x12\x12\n" +
 	"\x04text\x18\a \x01(\fR\x04text\"'\n" +
 	"\fReaderJoined\x12\x17\n" +
-	"\atask_id\x18\x01 \x01(\tR\x06taskId\"\xde\x01\n" +
+	"\atask_id\x18\x01 \x01(\tR\x06taskId\"\xf3\x01\n" +
 	"\fLivePosition\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x1b\n" +
 	"\treset_seq\x18\x02 \x01(\x04R\bresetSeq\x12\x12\n" +
@@ -404,7 +413,8 @@ const file_aether_v1_live_proto_rawDesc = "" +
 	"\tshown_sum\x18\x06 \x01(\aR\bshownSum\x12\x1d\n" +
 	"\n" +
 	"stored_sum\x18\a \x01(\aR\tstoredSum\x12!\n" +
-	"\frepeat_until\x18\b \x01(\x04R\vrepeatUntil*L\n" +
+	"\frepeat_until\x18\b \x01(\x04R\vrepeatUntil\x12\x13\n" +
+	"\x05at_ms\x18\t \x01(\x03R\x04atMs*L\n" +
 	"\bAudience\x12\x18\n" +
 	"\x14AUDIENCE_UNSPECIFIED\x10\x00\x12\x13\n" +
 	"\x0fAUDIENCE_STORED\x10\x01\x12\x11\n" +

@@ -1439,6 +1439,9 @@ type StoredEvent struct {
 	OriginSeq uint64 `protobuf:"varint,10,opt,name=origin_seq,json=originSeq,proto3" json:"origin_seq,omitempty"`
 	// Of a STATUS event with WAITING_INPUT, if the question has more than a text.
 	Question *Question `protobuf:"bytes,140,opt,name=question,proto3" json:"question,omitempty"`
+	// Of a STATUS event with which a call asks: a random text for TaskOperation.question_token. It is empty
+	// if a gateway of release 0.3.0 or earlier stored the question.
+	QuestionToken string `protobuf:"bytes,200,opt,name=question_token,json=questionToken,proto3" json:"question_token,omitempty"`
 	// Of an INPUT event: the user id of the user who replied, or the identity of another principal.
 	By string `protobuf:"bytes,141,opt,name=by,proto3" json:"by,omitempty"`
 	// Set by a worker on output that is written in a step, or relayed from the event child_seq of a
@@ -1564,6 +1567,13 @@ func (x *StoredEvent) GetQuestion() *Question {
 		return x.Question
 	}
 	return nil
+}
+
+func (x *StoredEvent) GetQuestionToken() string {
+	if x != nil {
+		return x.QuestionToken
+	}
+	return ""
 }
 
 func (x *StoredEvent) GetBy() string {
@@ -2557,6 +2567,9 @@ type TaskOperation struct {
 	// The gateway rejects it with ERR_STALE_QUESTION if another question is open, and with
 	// ERR_INVALID_ARGUMENT if none is.
 	Question uint64 `protobuf:"varint,115,opt,name=question,proto3" json:"question,omitempty"`
+	// The StoredEvent.question_token of that question, or empty. The errors are those of question. A database
+	// that has lost commits can give the id of a lost question to another one, but never its token.
+	QuestionToken string `protobuf:"bytes,200,opt,name=question_token,json=questionToken,proto3" json:"question_token,omitempty"`
 	// As CallRequest.end_user. If set, a call of another end user is ERR_NOT_FOUND.
 	EndUser       string `protobuf:"bytes,140,opt,name=end_user,json=endUser,proto3" json:"end_user,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -2696,6 +2709,13 @@ func (x *TaskOperation) GetQuestion() uint64 {
 		return x.Question
 	}
 	return 0
+}
+
+func (x *TaskOperation) GetQuestionToken() string {
+	if x != nil {
+		return x.QuestionToken
+	}
+	return ""
 }
 
 func (x *TaskOperation) GetEndUser() string {
@@ -4145,6 +4165,7 @@ type CallSubscription struct {
 	SubscriptionId string                 `protobuf:"bytes,1,opt,name=subscription_id,json=subscriptionId,proto3" json:"subscription_id,omitempty"`
 	MaxBytes       uint64                 `protobuf:"varint,2,opt,name=max_bytes,json=maxBytes,proto3" json:"max_bytes,omitempty"`
 	Live           bool                   `protobuf:"varint,3,opt,name=live,proto3" json:"live,omitempty"`
+	ExplainQueue   bool                   `protobuf:"varint,4,opt,name=explain_queue,json=explainQueue,proto3" json:"explain_queue,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -4196,6 +4217,13 @@ func (x *CallSubscription) GetMaxBytes() uint64 {
 func (x *CallSubscription) GetLive() bool {
 	if x != nil {
 		return x.Live
+	}
+	return false
+}
+
+func (x *CallSubscription) GetExplainQueue() bool {
+	if x != nil {
+		return x.ExplainQueue
 	}
 	return false
 }
@@ -4288,7 +4316,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tparent_id\x18\x93\x01 \x01(\tR\bparentId\x12.\n" +
 	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x12)\n" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x12\x1c\n" +
-	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\"\xbe\x05\n" +
+	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\"\xe6\x05\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4303,7 +4331,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\n" +
 	"origin_seq\x18\n" +
 	" \x01(\x04R\toriginSeq\x120\n" +
-	"\bquestion\x18\x8c\x01 \x01(\v2\x13.aether.v1.QuestionR\bquestion\x12\x0f\n" +
+	"\bquestion\x18\x8c\x01 \x01(\v2\x13.aether.v1.QuestionR\bquestion\x12&\n" +
+	"\x0equestion_token\x18\xc8\x01 \x01(\tR\rquestionToken\x12\x0f\n" +
 	"\x02by\x18\x8d\x01 \x01(\tR\x02by\x12\x13\n" +
 	"\x04step\x18\x8e\x01 \x01(\tR\x04step\x12\x1a\n" +
 	"\bchild_id\x18\x8f\x01 \x01(\tR\achildId\x12\x1c\n" +
@@ -4436,7 +4465,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"totalCount\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x06 \x01(\tR\trequestId\x12&\n" +
-	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xc9\x05\n" +
+	"\x0fnext_page_token\x18\a \x01(\tR\rnextPageToken\"\xf1\x05\n" +
 	"\rTaskOperation\x12/\n" +
 	"\x02op\x18\x01 \x01(\x0e2\x1f.aether.v1.TaskOperation.OpTypeR\x02op\x12\x17\n" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x16\n" +
@@ -4453,7 +4482,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05final\x18x \x01(\bR\x05final\x12%\n" +
 	"\x0eretry_after_ms\x18\x82\x01 \x01(\x03R\fretryAfterMs\x12\x1b\n" +
 	"\tomit_task\x18r \x01(\bR\bomitTask\x12\x1a\n" +
-	"\bquestion\x18s \x01(\x04R\bquestion\x12\x1a\n" +
+	"\bquestion\x18s \x01(\x04R\bquestion\x12&\n" +
+	"\x0equestion_token\x18\xc8\x01 \x01(\tR\rquestionToken\x12\x1a\n" +
 	"\bend_user\x18\x8c\x01 \x01(\tR\aendUser\"\xbb\x01\n" +
 	"\x06OpType\x12\x11\n" +
 	"\rOP_TYPE_RETRY\x10\x00\x12\x12\n" +
@@ -4617,11 +4647,12 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\asuccess\x18\x01 \x01(\bR\asuccess\x12\x14\n" +
 	"\x05error\x18\x02 \x01(\tR\x05error\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x06 \x01(\tR\trequestId\"l\n" +
+	"request_id\x18\x06 \x01(\tR\trequestId\"\x91\x01\n" +
 	"\x10CallSubscription\x12'\n" +
 	"\x0fsubscription_id\x18\x01 \x01(\tR\x0esubscriptionId\x12\x1b\n" +
 	"\tmax_bytes\x18\x02 \x01(\x04R\bmaxBytes\x12\x12\n" +
-	"\x04live\x18\x03 \x01(\bR\x04live*|\n" +
+	"\x04live\x18\x03 \x01(\bR\x04live\x12#\n" +
+	"\rexplain_queue\x18\x04 \x01(\bR\fexplainQueue*|\n" +
 	"\x12TaskAssignmentMode\x12$\n" +
 	" TASK_ASSIGNMENT_MODE_SELF_ASSIGN\x10\x00\x12!\n" +
 	"\x1dTASK_ASSIGNMENT_MODE_TARGETED\x10\x01\x12\x1d\n" +

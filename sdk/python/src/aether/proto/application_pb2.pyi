@@ -221,16 +221,18 @@ class ReleaseCall(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ...) -> None: ...
 
 class SaveStep(_message.Message):
-    __slots__ = ["request_id", "step", "task_id", "turn"]
+    __slots__ = ["offset", "request_id", "step", "task_id", "turn"]
+    OFFSET_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     STEP_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
+    offset: int
     request_id: str
     step: CallStep
     task_id: str
     turn: int
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., step: _Optional[_Union[CallStep, _Mapping]] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., step: _Optional[_Union[CallStep, _Mapping]] = ..., offset: _Optional[int] = ...) -> None: ...
 
 class VoidOutput(_message.Message):
     __slots__ = ["child_id", "request_id", "step", "task_id", "text_of_steps", "turn"]

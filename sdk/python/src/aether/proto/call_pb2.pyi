@@ -97,11 +97,13 @@ class ServeCallsResponse(_message.Message):
     def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class SubscribeTaskEvents(_message.Message):
-    __slots__ = ["after_seq", "end_user", "live", "max_bytes", "omit_task", "position", "request_id", "skip_output", "subscription_id", "task_id", "until"]
+    __slots__ = ["after_at_ms", "after_seq", "end_user", "explain_queue", "live", "max_bytes", "omit_task", "position", "request_id", "skip_output", "subscription_id", "task_id", "until"]
     class Until(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
+    AFTER_AT_MS_FIELD_NUMBER: _ClassVar[int]
     AFTER_SEQ_FIELD_NUMBER: _ClassVar[int]
     END_USER_FIELD_NUMBER: _ClassVar[int]
+    EXPLAIN_QUEUE_FIELD_NUMBER: _ClassVar[int]
     LIVE_FIELD_NUMBER: _ClassVar[int]
     MAX_BYTES_FIELD_NUMBER: _ClassVar[int]
     OMIT_TASK_FIELD_NUMBER: _ClassVar[int]
@@ -114,8 +116,10 @@ class SubscribeTaskEvents(_message.Message):
     UNTIL_STORED: SubscribeTaskEvents.Until
     UNTIL_UNSPECIFIED: SubscribeTaskEvents.Until
     UNTIL_WAITING: SubscribeTaskEvents.Until
+    after_at_ms: int
     after_seq: int
     end_user: str
+    explain_queue: bool
     live: bool
     max_bytes: int
     omit_task: bool
@@ -125,7 +129,7 @@ class SubscribeTaskEvents(_message.Message):
     subscription_id: str
     task_id: str
     until: SubscribeTaskEvents.Until
-    def __init__(self, request_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., until: _Optional[_Union[SubscribeTaskEvents.Until, str]] = ..., max_bytes: _Optional[int] = ..., skip_output: bool = ..., omit_task: bool = ..., end_user: _Optional[str] = ..., live: bool = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., after_seq: _Optional[int] = ..., until: _Optional[_Union[SubscribeTaskEvents.Until, str]] = ..., max_bytes: _Optional[int] = ..., skip_output: bool = ..., omit_task: bool = ..., end_user: _Optional[str] = ..., live: bool = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ..., after_at_ms: _Optional[int] = ..., explain_queue: bool = ...) -> None: ...
 
 class SubscribeTaskEventsResponse(_message.Message):
     __slots__ = ["last_seq", "request_id", "task"]
@@ -138,7 +142,7 @@ class SubscribeTaskEventsResponse(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., task: _Optional[_Union[_task_pb2.TaskInfo, _Mapping]] = ..., last_seq: _Optional[int] = ...) -> None: ...
 
 class TaskEventBatch(_message.Message):
-    __slots__ = ["end", "error_code", "error_message", "events", "status", "subscription_id", "task_id"]
+    __slots__ = ["end", "error_code", "error_message", "events", "queue_reason", "status", "subscription_id", "target_unknown", "task_id"]
     class End(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     END_ERROR: TaskEventBatch.End
@@ -151,17 +155,21 @@ class TaskEventBatch(_message.Message):
     ERROR_CODE_FIELD_NUMBER: _ClassVar[int]
     ERROR_MESSAGE_FIELD_NUMBER: _ClassVar[int]
     EVENTS_FIELD_NUMBER: _ClassVar[int]
+    QUEUE_REASON_FIELD_NUMBER: _ClassVar[int]
     STATUS_FIELD_NUMBER: _ClassVar[int]
     SUBSCRIPTION_ID_FIELD_NUMBER: _ClassVar[int]
+    TARGET_UNKNOWN_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     end: TaskEventBatch.End
     error_code: str
     error_message: str
     events: _containers.RepeatedCompositeFieldContainer[_task_pb2.StoredEvent]
+    queue_reason: str
     status: _task_pb2.StoredEvent
     subscription_id: str
+    target_unknown: bool
     task_id: str
-    def __init__(self, subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ..., end: _Optional[_Union[TaskEventBatch.End, str]] = ..., status: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., error_code: _Optional[str] = ..., error_message: _Optional[str] = ...) -> None: ...
+    def __init__(self, subscription_id: _Optional[str] = ..., task_id: _Optional[str] = ..., events: _Optional[_Iterable[_Union[_task_pb2.StoredEvent, _Mapping]]] = ..., end: _Optional[_Union[TaskEventBatch.End, str]] = ..., status: _Optional[_Union[_task_pb2.StoredEvent, _Mapping]] = ..., error_code: _Optional[str] = ..., error_message: _Optional[str] = ..., queue_reason: _Optional[str] = ..., target_unknown: bool = ...) -> None: ...
 
 class TurnEnded(_message.Message):
     __slots__ = ["task_id", "turn"]

@@ -13,7 +13,7 @@ _sym_db = _symbol_database.Default()
 
 
 
-DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x14\x61\x65ther/v1/live.proto\x12\taether.v1\"2\n\nLiveOutput\x12$\n\x06pieces\x18\x01 \x03(\x0b\x32\x14.aether.v1.LivePiece\"}\n\tLivePiece\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12\x0c\n\x04turn\x18\x02 \x01(\x04\x12\r\n\x05\x65vent\x18\x03 \x01(\x04\x12\x0e\n\x06offset\x18\x04 \x01(\x04\x12\x16\n\x0eprevious_bytes\x18\x05 \x01(\x04\x12\x0c\n\x04name\x18\x06 \x01(\t\x12\x0c\n\x04text\x18\x07 \x01(\x0c\"\x1f\n\x0cReaderJoined\x12\x0f\n\x07task_id\x18\x01 \x01(\t\"\x98\x01\n\x0cLivePosition\x12\x0b\n\x03seq\x18\x01 \x01(\x04\x12\x11\n\treset_seq\x18\x02 \x01(\x04\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\r\n\x05\x65vent\x18\x04 \x01(\x04\x12\x0e\n\x06offset\x18\x05 \x01(\x04\x12\x11\n\tshown_sum\x18\x06 \x01(\x07\x12\x12\n\nstored_sum\x18\x07 \x01(\x07\x12\x14\n\x0crepeat_until\x18\x08 \x01(\x04*L\n\x08\x41udience\x12\x18\n\x14\x41UDIENCE_UNSPECIFIED\x10\x00\x12\x13\n\x0f\x41UDIENCE_STORED\x10\x01\x12\x11\n\rAUDIENCE_LIVE\x10\x02\x42:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
+DESCRIPTOR = _descriptor_pool.Default().AddSerializedFile(b'\n\x14\x61\x65ther/v1/live.proto\x12\taether.v1\"2\n\nLiveOutput\x12$\n\x06pieces\x18\x01 \x03(\x0b\x32\x14.aether.v1.LivePiece\"}\n\tLivePiece\x12\x0f\n\x07task_id\x18\x01 \x01(\t\x12\x0c\n\x04turn\x18\x02 \x01(\x04\x12\r\n\x05\x65vent\x18\x03 \x01(\x04\x12\x0e\n\x06offset\x18\x04 \x01(\x04\x12\x16\n\x0eprevious_bytes\x18\x05 \x01(\x04\x12\x0c\n\x04name\x18\x06 \x01(\t\x12\x0c\n\x04text\x18\x07 \x01(\x0c\"\x1f\n\x0cReaderJoined\x12\x0f\n\x07task_id\x18\x01 \x01(\t\"\xa7\x01\n\x0cLivePosition\x12\x0b\n\x03seq\x18\x01 \x01(\x04\x12\x11\n\treset_seq\x18\x02 \x01(\x04\x12\x0c\n\x04turn\x18\x03 \x01(\x04\x12\r\n\x05\x65vent\x18\x04 \x01(\x04\x12\x0e\n\x06offset\x18\x05 \x01(\x04\x12\x11\n\tshown_sum\x18\x06 \x01(\x07\x12\x12\n\nstored_sum\x18\x07 \x01(\x07\x12\x14\n\x0crepeat_until\x18\x08 \x01(\x04\x12\r\n\x05\x61t_ms\x18\t \x01(\x03*L\n\x08\x41udience\x12\x18\n\x14\x41UDIENCE_UNSPECIFIED\x10\x00\x12\x13\n\x0f\x41UDIENCE_STORED\x10\x01\x12\x11\n\rAUDIENCE_LIVE\x10\x02\x42:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3')
 
 _builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())
 _builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, 'aether.proto.live_pb2', globals())
@@ -21,8 +21,8 @@ if _descriptor._USE_C_DESCRIPTORS == False:
 
   DESCRIPTOR._options = None
   DESCRIPTOR._serialized_options = b'Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1'
-  _AUDIENCE._serialized_start=402
-  _AUDIENCE._serialized_end=478
+  _AUDIENCE._serialized_start=417
+  _AUDIENCE._serialized_end=493
   _LIVEOUTPUT._serialized_start=35
   _LIVEOUTPUT._serialized_end=85
   _LIVEPIECE._serialized_start=87
@@ -30,5 +30,5 @@ if _descriptor._USE_C_DESCRIPTORS == False:
   _READERJOINED._serialized_start=214
   _READERJOINED._serialized_end=245
   _LIVEPOSITION._serialized_start=248
-  _LIVEPOSITION._serialized_end=400
+  _LIVEPOSITION._serialized_end=415
 # @@protoc_insertion_point(module_scope)

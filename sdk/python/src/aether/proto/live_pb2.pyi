@@ -34,7 +34,8 @@ class LivePiece(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ..., event: _Optional[int] = ..., offset: _Optional[int] = ..., previous_bytes: _Optional[int] = ..., name: _Optional[str] = ..., text: _Optional[bytes] = ...) -> None: ...
 
 class LivePosition(_message.Message):
-    __slots__ = ["event", "offset", "repeat_until", "reset_seq", "seq", "shown_sum", "stored_sum", "turn"]
+    __slots__ = ["at_ms", "event", "offset", "repeat_until", "reset_seq", "seq", "shown_sum", "stored_sum", "turn"]
+    AT_MS_FIELD_NUMBER: _ClassVar[int]
     EVENT_FIELD_NUMBER: _ClassVar[int]
     OFFSET_FIELD_NUMBER: _ClassVar[int]
     REPEAT_UNTIL_FIELD_NUMBER: _ClassVar[int]
@@ -43,6 +44,7 @@ class LivePosition(_message.Message):
     SHOWN_SUM_FIELD_NUMBER: _ClassVar[int]
     STORED_SUM_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
+    at_ms: int
     event: int
     offset: int
     repeat_until: int
@@ -51,7 +53,7 @@ class LivePosition(_message.Message):
     shown_sum: int
     stored_sum: int
     turn: int
-    def __init__(self, seq: _Optional[int] = ..., reset_seq: _Optional[int] = ..., turn: _Optional[int] = ..., event: _Optional[int] = ..., offset: _Optional[int] = ..., shown_sum: _Optional[int] = ..., stored_sum: _Optional[int] = ..., repeat_until: _Optional[int] = ...) -> None: ...
+    def __init__(self, seq: _Optional[int] = ..., reset_seq: _Optional[int] = ..., turn: _Optional[int] = ..., event: _Optional[int] = ..., offset: _Optional[int] = ..., shown_sum: _Optional[int] = ..., stored_sum: _Optional[int] = ..., repeat_until: _Optional[int] = ..., at_ms: _Optional[int] = ...) -> None: ...
 
 class ReaderJoined(_message.Message):
     __slots__ = ["task_id"]

@@ -121,14 +121,16 @@ class CallRequest(_message.Message):
     def __init__(self, media_type: _Optional[str] = ..., parent: _Optional[_Union[CallParent, _Mapping]] = ..., deadline_ms: _Optional[int] = ..., when_busy: _Optional[_Union[WhenBusy, str]] = ..., replaces: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., subscribe: _Optional[_Union[CallSubscription, _Mapping]] = ...) -> None: ...
 
 class CallSubscription(_message.Message):
-    __slots__ = ["live", "max_bytes", "subscription_id"]
+    __slots__ = ["explain_queue", "live", "max_bytes", "subscription_id"]
+    EXPLAIN_QUEUE_FIELD_NUMBER: _ClassVar[int]
     LIVE_FIELD_NUMBER: _ClassVar[int]
     MAX_BYTES_FIELD_NUMBER: _ClassVar[int]
     SUBSCRIPTION_ID_FIELD_NUMBER: _ClassVar[int]
+    explain_queue: bool
     live: bool
     max_bytes: int
     subscription_id: str
-    def __init__(self, subscription_id: _Optional[str] = ..., max_bytes: _Optional[int] = ..., live: bool = ...) -> None: ...
+    def __init__(self, subscription_id: _Optional[str] = ..., max_bytes: _Optional[int] = ..., live: bool = ..., explain_queue: bool = ...) -> None: ...
 
 class CreateTaskRequest(_message.Message):
     __slots__ = ["assignment_mode", "authorization", "call", "completion_event", "context_id", "correlation_id", "idempotency_key", "launch_param_overrides", "metadata", "payload", "priority", "request_id", "retry_policy", "root_task_id", "separate_launch", "target_agent_id", "target_identity", "target_implementation", "task_class", "task_type", "workspace"]
@@ -281,7 +283,7 @@ class RunningTasks(_message.Message):
     def __init__(self, turns: _Optional[_Mapping[str, int]] = ...) -> None: ...
 
 class StoredEvent(_message.Message):
-    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "decision", "files", "kind", "media_type", "name", "note", "origin_seq", "paused", "position", "question", "seq", "status", "step"]
+    __slots__ = ["at_ms", "attempt", "by", "child_id", "child_seq", "data", "decision", "files", "kind", "media_type", "name", "note", "origin_seq", "paused", "position", "question", "question_token", "seq", "status", "step"]
     class Kind(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
@@ -306,6 +308,7 @@ class StoredEvent(_message.Message):
     PAUSED_FIELD_NUMBER: _ClassVar[int]
     POSITION_FIELD_NUMBER: _ClassVar[int]
     QUESTION_FIELD_NUMBER: _ClassVar[int]
+    QUESTION_TOKEN_FIELD_NUMBER: _ClassVar[int]
     SEQ_FIELD_NUMBER: _ClassVar[int]
     STATUS_FIELD_NUMBER: _ClassVar[int]
     STEP_FIELD_NUMBER: _ClassVar[int]
@@ -325,10 +328,11 @@ class StoredEvent(_message.Message):
     paused: bool
     position: _live_pb2.LivePosition
     question: Question
+    question_token: str
     seq: int
     status: TaskStatus
     step: str
-    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ..., note: _Optional[str] = ..., decision: _Optional[str] = ...) -> None: ...
+    def __init__(self, seq: _Optional[int] = ..., attempt: _Optional[int] = ..., kind: _Optional[_Union[StoredEvent.Kind, str]] = ..., name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., at_ms: _Optional[int] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., paused: bool = ..., origin_seq: _Optional[int] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., question_token: _Optional[str] = ..., by: _Optional[str] = ..., step: _Optional[str] = ..., child_id: _Optional[str] = ..., child_seq: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., position: _Optional[_Union[_live_pb2.LivePosition, _Mapping]] = ..., note: _Optional[str] = ..., decision: _Optional[str] = ...) -> None: ...
 
 class TaskAssignment(_message.Message):
     __slots__ = ["assigned_at", "assigned_to", "attempt", "call", "checkpoint_key", "inherited", "launch_params", "metadata", "payload", "profile", "resume_session_id", "specifier", "status", "target_implementation", "task_class", "task_id", "task_type", "turn", "workspace"]
@@ -590,7 +594,7 @@ class TaskInfo(_message.Message):
     def __init__(self, task_id: _Optional[str] = ..., task_type: _Optional[str] = ..., status: _Optional[_Union[TaskStatus, str]] = ..., workspace: _Optional[str] = ..., target_topic: _Optional[str] = ..., assigned_to: _Optional[str] = ..., created_at: _Optional[int] = ..., started_at: _Optional[int] = ..., completed_at: _Optional[int] = ..., attempt: _Optional[int] = ..., max_attempts: _Optional[int] = ..., error: _Optional[str] = ..., metadata: _Optional[_Mapping[str, str]] = ..., authority_mode: _Optional[str] = ..., subject_type: _Optional[str] = ..., subject_id: _Optional[str] = ..., root_subject_type: _Optional[str] = ..., root_subject_id: _Optional[str] = ..., authority_grant_id: _Optional[str] = ..., root_authority_grant_id: _Optional[str] = ..., parent_authority_grant_id: _Optional[str] = ..., creator_actor_id: _Optional[str] = ..., parent_task_id: _Optional[str] = ..., task_class: _Optional[_Union[TaskClass, str]] = ..., disconnected_at: _Optional[int] = ..., grace_window_ms: _Optional[int] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., depends_on: _Optional[_Iterable[str]] = ..., context_id: _Optional[str] = ..., paused_at: _Optional[int] = ..., priority: _Optional[_Union[TaskPriority, str]] = ..., correlation_id: _Optional[str] = ..., root_task_id: _Optional[str] = ..., completion_event: _Optional[_Union[TaskCompletionEvent, _Mapping]] = ..., turn: _Optional[int] = ..., call: bool = ..., queue_reason: _Optional[str] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., conversation_scope: _Optional[str] = ...) -> None: ...
 
 class TaskOperation(_message.Message):
-    __slots__ = ["attempt", "end_user", "events", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]
+    __slots__ = ["attempt", "end_user", "events", "final", "interject", "offset", "omit_task", "op", "operation_id", "question", "question_token", "reason", "request_id", "retry_after_ms", "task_id", "turn", "wait_spec"]
     class OpType(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     ATTEMPT_FIELD_NUMBER: _ClassVar[int]
@@ -612,6 +616,7 @@ class TaskOperation(_message.Message):
     OP_TYPE_RETRY: TaskOperation.OpType
     OP_TYPE_WAIT_FOR: TaskOperation.OpType
     QUESTION_FIELD_NUMBER: _ClassVar[int]
+    QUESTION_TOKEN_FIELD_NUMBER: _ClassVar[int]
     REASON_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     RETRY_AFTER_MS_FIELD_NUMBER: _ClassVar[int]
@@ -628,13 +633,14 @@ class TaskOperation(_message.Message):
     op: TaskOperation.OpType
     operation_id: str
     question: int
+    question_token: str
     reason: str
     request_id: str
     retry_after_ms: int
     task_id: str
     turn: int
     wait_spec: WaitSpec
-    def __init__(self, op: _Optional[_Union[TaskOperation.OpType, str]] = ..., task_id: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., operation_id: _Optional[str] = ..., attempt: _Optional[int] = ..., turn: _Optional[int] = ..., events: _Optional[_Iterable[_Union[StoredEvent, _Mapping]]] = ..., offset: _Optional[int] = ..., interject: bool = ..., final: bool = ..., retry_after_ms: _Optional[int] = ..., omit_task: bool = ..., question: _Optional[int] = ..., end_user: _Optional[str] = ...) -> None: ...
+    def __init__(self, op: _Optional[_Union[TaskOperation.OpType, str]] = ..., task_id: _Optional[str] = ..., reason: _Optional[str] = ..., request_id: _Optional[str] = ..., wait_spec: _Optional[_Union[WaitSpec, _Mapping]] = ..., operation_id: _Optional[str] = ..., attempt: _Optional[int] = ..., turn: _Optional[int] = ..., events: _Optional[_Iterable[_Union[StoredEvent, _Mapping]]] = ..., offset: _Optional[int] = ..., interject: bool = ..., final: bool = ..., retry_after_ms: _Optional[int] = ..., omit_task: bool = ..., question: _Optional[int] = ..., question_token: _Optional[str] = ..., end_user: _Optional[str] = ...) -> None: ...
 
 class TaskOperationResponse(_message.Message):
     __slots__ = ["error", "message", "request_id", "success", "task"]

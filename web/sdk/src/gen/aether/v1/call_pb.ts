@@ -22,7 +22,7 @@
 //     again with a new subscription_id and the last seq that it received.
 //  3. Discards earlier output at a RESET event.
 //  4. Answers a question (END_WAITING) with TaskOperation RESUME, one INPUT event and the
-//     question's id, and subscribes again. It stops a call with TaskOperation CANCEL.
+//     question's id and token, and subscribes again. It stops a call with TaskOperation CANCEL.
 //
 // The worker:
 //
@@ -59,7 +59,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/call.proto.
  */
 export const file_aether_v1_call: GenFile = /*@__PURE__*/
-  fileDesc("ChRhZXRoZXIvdjEvY2FsbC5wcm90bxIJYWV0aGVyLnYxIpsBCgpTZXJ2ZUNhbGxzEhIKCnJlcXVlc3RfaWQYASABKAkSEwoLY29uY3VycmVuY3kYAiABKA0SFAoMbWF4X2F0dGVtcHRzGAMgASgNEhEKCWxpbmdlcmluZxgEIAEoDRISCglyZXN1bWFibGUYjAEgASgIEicKCXdoZW5fYnVzeRiNASABKA4yEy5hZXRoZXIudjEuV2hlbkJ1c3kiKAoSU2VydmVDYWxsc1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkiKgoJVHVybkVuZGVkEg8KB3Rhc2tfaWQYASABKAkSDAoEdHVybhgCIAEoBCJ9ChBBcHBlbmRUYXNrRXZlbnRzEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEg4KBm9mZnNldBgEIAEoBBImCgZldmVudHMYBSADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQiaAoYQXBwZW5kVGFza0V2ZW50c1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkSEAoIbGFzdF9zZXEYAiABKAQSJgoIYXVkaWVuY2UYqgEgASgOMhMuYWV0aGVyLnYxLkF1ZGllbmNlIukCChNTdWJzY3JpYmVUYXNrRXZlbnRzEhIKCnJlcXVlc3RfaWQYASABKAkSFwoPc3Vic2NyaXB0aW9uX2lkGAIgASgJEg8KB3Rhc2tfaWQYAyABKAkSEQoJYWZ0ZXJfc2VxGAQgASgEEjMKBXVudGlsGAUgASgOMiQuYWV0aGVyLnYxLlN1YnNjcmliZVRhc2tFdmVudHMuVW50aWwSEQoJbWF4X2J5dGVzGAYgASgEEhMKC3NraXBfb3V0cHV0GAcgASgIEhEKCW9taXRfdGFzaxgIIAEoCBIRCghlbmRfdXNlchiMASABKAkSDQoEbGl2ZRiqASABKAgSKgoIcG9zaXRpb24YqwEgASgLMhcuYWV0aGVyLnYxLkxpdmVQb3NpdGlvbiJDCgVVbnRpbBIVChFVTlRJTF9VTlNQRUNJRklFRBAAEhEKDVVOVElMX1dBSVRJTkcQARIQCgxVTlRJTF9TVE9SRUQQAiJmChtTdWJzY3JpYmVUYXNrRXZlbnRzUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRIhCgR0YXNrGAIgASgLMhMuYWV0aGVyLnYxLlRhc2tJbmZvEhAKCGxhc3Rfc2VxGAMgASgEIjAKFVVuc3Vic2NyaWJlVGFza0V2ZW50cxIXCg9zdWJzY3JpcHRpb25faWQYASABKAkizgIKDlRhc2tFdmVudEJhdGNoEhcKD3N1YnNjcmlwdGlvbl9pZBgBIAEoCRIPCgd0YXNrX2lkGAIgASgJEiYKBmV2ZW50cxgDIAMoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIqCgNlbmQYBCABKA4yHS5hZXRoZXIudjEuVGFza0V2ZW50QmF0Y2guRW5kEiYKBnN0YXR1cxgFIAEoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBISCgplcnJvcl9jb2RlGAYgASgJEhUKDWVycm9yX21lc3NhZ2UYByABKAkiawoDRW5kEhMKD0VORF9VTlNQRUNJRklFRBAAEhAKDEVORF9URVJNSU5BTBABEg8KC0VORF9XQUlUSU5HEAISDgoKRU5EX1NUT1JFRBADEg0KCUVORF9MSU1JVBAEEg0KCUVORF9FUlJPUhAFIpUBChFDb252ZXJzYXRpb25RdWVyeRISCgpyZXF1ZXN0X2lkGAEgASgJEhIKCmNvbnRleHRfaWQYAiABKAkSEQoJd29ya3NwYWNlGAMgASgJEg8KB3Rhc2tfaWQYBCABKAkSDQoFbGltaXQYBSABKA0SEgoKcGFnZV90b2tlbhgGIAEoCRIRCghlbmRfdXNlchiMASABKAkicgoUQ29udmVyc2F0aW9uUmVzcG9uc2USEgoKcmVxdWVzdF9pZBgBIAEoCRItCgdlbnRyaWVzGAIgAygLMhwuYWV0aGVyLnYxLkNvbnZlcnNhdGlvbkVudHJ5EhcKD25leHRfcGFnZV90b2tlbhgDIAEoCSKsAQoRQ29udmVyc2F0aW9uRW50cnkSIQoEdGFzaxgBIAEoCzITLmFldGhlci52MS5UYXNrSW5mbxInCgdyZXF1ZXN0GAIgASgLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EiYKBmV2ZW50cxgDIAMoCzIWLmFldGhlci52MS5TdG9yZWRFdmVudBIQCghsYXN0X3NlcRgEIAEoBBIRCgl0cnVuY2F0ZWQYBSABKAhCOlo4Z2l0aHViLmNvbS9hZXRoZXItZ2F0ZXdheS9nYXRld2F5L2dlbi9hZXRoZXIvdjE7YWV0aGVydjFiBnByb3RvMw", [file_aether_v1_live, file_aether_v1_task]);
+  fileDesc("ChRhZXRoZXIvdjEvY2FsbC5wcm90bxIJYWV0aGVyLnYxIpsBCgpTZXJ2ZUNhbGxzEhIKCnJlcXVlc3RfaWQYASABKAkSEwoLY29uY3VycmVuY3kYAiABKA0SFAoMbWF4X2F0dGVtcHRzGAMgASgNEhEKCWxpbmdlcmluZxgEIAEoDRISCglyZXN1bWFibGUYjAEgASgIEicKCXdoZW5fYnVzeRiNASABKA4yEy5hZXRoZXIudjEuV2hlbkJ1c3kiKAoSU2VydmVDYWxsc1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkiKgoJVHVybkVuZGVkEg8KB3Rhc2tfaWQYASABKAkSDAoEdHVybhgCIAEoBCJ9ChBBcHBlbmRUYXNrRXZlbnRzEhIKCnJlcXVlc3RfaWQYASABKAkSDwoHdGFza19pZBgCIAEoCRIMCgR0dXJuGAMgASgEEg4KBm9mZnNldBgEIAEoBBImCgZldmVudHMYBSADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQiaAoYQXBwZW5kVGFza0V2ZW50c1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkSEAoIbGFzdF9zZXEYAiABKAQSJgoIYXVkaWVuY2UYqgEgASgOMhMuYWV0aGVyLnYxLkF1ZGllbmNlIpcDChNTdWJzY3JpYmVUYXNrRXZlbnRzEhIKCnJlcXVlc3RfaWQYASABKAkSFwoPc3Vic2NyaXB0aW9uX2lkGAIgASgJEg8KB3Rhc2tfaWQYAyABKAkSEQoJYWZ0ZXJfc2VxGAQgASgEEjMKBXVudGlsGAUgASgOMiQuYWV0aGVyLnYxLlN1YnNjcmliZVRhc2tFdmVudHMuVW50aWwSEQoJbWF4X2J5dGVzGAYgASgEEhMKC3NraXBfb3V0cHV0GAcgASgIEhEKCW9taXRfdGFzaxgIIAEoCBIRCghlbmRfdXNlchiMASABKAkSDQoEbGl2ZRiqASABKAgSKgoIcG9zaXRpb24YqwEgASgLMhcuYWV0aGVyLnYxLkxpdmVQb3NpdGlvbhIUCgthZnRlcl9hdF9tcxjIASABKAMSFgoNZXhwbGFpbl9xdWV1ZRjJASABKAgiQwoFVW50aWwSFQoRVU5USUxfVU5TUEVDSUZJRUQQABIRCg1VTlRJTF9XQUlUSU5HEAESEAoMVU5USUxfU1RPUkVEEAIiZgobU3Vic2NyaWJlVGFza0V2ZW50c1Jlc3BvbnNlEhIKCnJlcXVlc3RfaWQYASABKAkSIQoEdGFzaxgCIAEoCzITLmFldGhlci52MS5UYXNrSW5mbxIQCghsYXN0X3NlcRgDIAEoBCIwChVVbnN1YnNjcmliZVRhc2tFdmVudHMSFwoPc3Vic2NyaXB0aW9uX2lkGAEgASgJIvwCCg5UYXNrRXZlbnRCYXRjaBIXCg9zdWJzY3JpcHRpb25faWQYASABKAkSDwoHdGFza19pZBgCIAEoCRImCgZldmVudHMYAyADKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSKgoDZW5kGAQgASgOMh0uYWV0aGVyLnYxLlRhc2tFdmVudEJhdGNoLkVuZBImCgZzdGF0dXMYBSABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSEgoKZXJyb3JfY29kZRgGIAEoCRIVCg1lcnJvcl9tZXNzYWdlGAcgASgJEhQKDHF1ZXVlX3JlYXNvbhgIIAEoCRIWCg50YXJnZXRfdW5rbm93bhgJIAEoCCJrCgNFbmQSEwoPRU5EX1VOU1BFQ0lGSUVEEAASEAoMRU5EX1RFUk1JTkFMEAESDwoLRU5EX1dBSVRJTkcQAhIOCgpFTkRfU1RPUkVEEAMSDQoJRU5EX0xJTUlUEAQSDQoJRU5EX0VSUk9SEAUilQEKEUNvbnZlcnNhdGlvblF1ZXJ5EhIKCnJlcXVlc3RfaWQYASABKAkSEgoKY29udGV4dF9pZBgCIAEoCRIRCgl3b3Jrc3BhY2UYAyABKAkSDwoHdGFza19pZBgEIAEoCRINCgVsaW1pdBgFIAEoDRISCgpwYWdlX3Rva2VuGAYgASgJEhEKCGVuZF91c2VyGIwBIAEoCSJyChRDb252ZXJzYXRpb25SZXNwb25zZRISCgpyZXF1ZXN0X2lkGAEgASgJEi0KB2VudHJpZXMYAiADKAsyHC5hZXRoZXIudjEuQ29udmVyc2F0aW9uRW50cnkSFwoPbmV4dF9wYWdlX3Rva2VuGAMgASgJIqwBChFDb252ZXJzYXRpb25FbnRyeRIhCgR0YXNrGAEgASgLMhMuYWV0aGVyLnYxLlRhc2tJbmZvEicKB3JlcXVlc3QYAiABKAsyFi5hZXRoZXIudjEuU3RvcmVkRXZlbnQSJgoGZXZlbnRzGAMgAygLMhYuYWV0aGVyLnYxLlN0b3JlZEV2ZW50EhAKCGxhc3Rfc2VxGAQgASgEEhEKCXRydW5jYXRlZBgFIAEoCEI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z", [file_aether_v1_live, file_aether_v1_task]);
 
 /**
  * ServeCalls sets how many calls the gateway assigns to this session at once. The gateway assigns
@@ -343,6 +343,21 @@ export type SubscribeTaskEvents = Message<"aether.v1.SubscribeTaskEvents"> & {
    * @generated from field: aether.v1.LivePosition position = 171;
    */
   position?: LivePosition | undefined;
+
+  /**
+   * The at_ms of the event after_seq, or 0. If the database has lost that event of a call, the subscriber
+   * gets a RESET and the valid output, all with a seq above after_seq.
+   *
+   * @generated from field: int64 after_at_ms = 200;
+   */
+  afterAtMs: bigint;
+
+  /**
+   * The subscriber also gets batches that have only a queue_reason.
+   *
+   * @generated from field: bool explain_queue = 201;
+   */
+  explainQueue: boolean;
 };
 
 /**
@@ -477,7 +492,8 @@ export type TaskEventBatch = Message<"aether.v1.TaskEventBatch"> & {
 
   /**
    * With END_ERROR: ERR_NOT_FOUND if the task has expired or the subscriber may no longer see it;
-   * ERR_OUT_OF_RANGE if a restore of the database has removed the last event that it got.
+   * ERR_OUT_OF_RANGE if a restore of the database has removed the last event that it got,
+   * and no RESET can replace it.
    *
    * @generated from field: string error_code = 6;
    */
@@ -487,6 +503,19 @@ export type TaskEventBatch = Message<"aether.v1.TaskEventBatch"> & {
    * @generated from field: string error_message = 7;
    */
   errorMessage: string;
+
+  /**
+   * With explain_queue: TaskInfo.queue_reason, when a call has been queued for a few seconds and whenever the
+   * reason changes. target_unknown means that the target is not registered and has never connected.
+   *
+   * @generated from field: string queue_reason = 8;
+   */
+  queueReason: string;
+
+  /**
+   * @generated from field: bool target_unknown = 9;
+   */
+  targetUnknown: boolean;
 };
 
 /**

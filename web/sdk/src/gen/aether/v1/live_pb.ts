@@ -16,7 +16,7 @@ import type { Message } from "@bufbuild/protobuf";
  * Describes the file aether/v1/live.proto.
  */
 export const file_aether_v1_live: GenFile = /*@__PURE__*/
-  fileDesc("ChRhZXRoZXIvdjEvbGl2ZS5wcm90bxIJYWV0aGVyLnYxIjIKCkxpdmVPdXRwdXQSJAoGcGllY2VzGAEgAygLMhQuYWV0aGVyLnYxLkxpdmVQaWVjZSJ9CglMaXZlUGllY2USDwoHdGFza19pZBgBIAEoCRIMCgR0dXJuGAIgASgEEg0KBWV2ZW50GAMgASgEEg4KBm9mZnNldBgEIAEoBBIWCg5wcmV2aW91c19ieXRlcxgFIAEoBBIMCgRuYW1lGAYgASgJEgwKBHRleHQYByABKAwiHwoMUmVhZGVySm9pbmVkEg8KB3Rhc2tfaWQYASABKAkimAEKDExpdmVQb3NpdGlvbhILCgNzZXEYASABKAQSEQoJcmVzZXRfc2VxGAIgASgEEgwKBHR1cm4YAyABKAQSDQoFZXZlbnQYBCABKAQSDgoGb2Zmc2V0GAUgASgEEhEKCXNob3duX3N1bRgGIAEoBxISCgpzdG9yZWRfc3VtGAcgASgHEhQKDHJlcGVhdF91bnRpbBgIIAEoBCpMCghBdWRpZW5jZRIYChRBVURJRU5DRV9VTlNQRUNJRklFRBAAEhMKD0FVRElFTkNFX1NUT1JFRBABEhEKDUFVRElFTkNFX0xJVkUQAkI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z");
+  fileDesc("ChRhZXRoZXIvdjEvbGl2ZS5wcm90bxIJYWV0aGVyLnYxIjIKCkxpdmVPdXRwdXQSJAoGcGllY2VzGAEgAygLMhQuYWV0aGVyLnYxLkxpdmVQaWVjZSJ9CglMaXZlUGllY2USDwoHdGFza19pZBgBIAEoCRIMCgR0dXJuGAIgASgEEg0KBWV2ZW50GAMgASgEEg4KBm9mZnNldBgEIAEoBBIWCg5wcmV2aW91c19ieXRlcxgFIAEoBBIMCgRuYW1lGAYgASgJEgwKBHRleHQYByABKAwiHwoMUmVhZGVySm9pbmVkEg8KB3Rhc2tfaWQYASABKAkipwEKDExpdmVQb3NpdGlvbhILCgNzZXEYASABKAQSEQoJcmVzZXRfc2VxGAIgASgEEgwKBHR1cm4YAyABKAQSDQoFZXZlbnQYBCABKAQSDgoGb2Zmc2V0GAUgASgEEhEKCXNob3duX3N1bRgGIAEoBxISCgpzdG9yZWRfc3VtGAcgASgHEhQKDHJlcGVhdF91bnRpbBgIIAEoBBINCgVhdF9tcxgJIAEoAypMCghBdWRpZW5jZRIYChRBVURJRU5DRV9VTlNQRUNJRklFRBAAEhMKD0FVRElFTkNFX1NUT1JFRBABEhEKDUFVRElFTkNFX0xJVkUQAkI6WjhnaXRodWIuY29tL2FldGhlci1nYXRld2F5L2dhdGV3YXkvZ2VuL2FldGhlci92MTthZXRoZXJ2MWIGcHJvdG8z");
 
 /**
  * LiveOutput carries pieces of any turns that the sender holds. It has no response.
@@ -170,6 +170,13 @@ export type LivePosition = Message<"aether.v1.LivePosition"> & {
    * @generated from field: uint64 repeat_until = 8;
    */
   repeatUntil: bigint;
+
+  /**
+   * The at_ms of the event seq, or 0; see SubscribeTaskEvents.after_at_ms.
+   *
+   * @generated from field: int64 at_ms = 9;
+   */
+  atMs: bigint;
 };
 
 /**
