@@ -77,7 +77,7 @@ func (o *opened) expectAnswers(t *testing.T) {
 				break
 			}
 		}
-		equal(t, "events of the call "+name, known(got), o.shifted(stored))
+		equal(t, "events of the call "+name, o.known(got), o.shifted(stored))
 	}
 	for name, want := range map[string]outcome{
 		"completed":       {Text: "Grüße, 世界\r\n"},
@@ -99,13 +99,16 @@ func (o *opened) expectAnswers(t *testing.T) {
 	equal(t, "code for another user", client.CodeOf(err), client.CodeNotFound)
 }
 
-// known returns events with only the fields that the manifests have.
-func known(events []client.AnswerEvent) []client.AnswerEvent {
+// known returns events with only the fields that the release has.
+func (o *opened) known(events []client.AnswerEvent) []client.AnswerEvent {
 	events = slices.Clone(events)
 	for i, e := range events {
 		events[i] = client.AnswerEvent{
 			Seq: e.Seq, Attempt: e.Attempt, Kind: e.Kind, Text: e.Text, Name: e.Name, MediaType: e.MediaType,
 			Data: e.Data, Status: e.Status, Reason: e.Reason, Time: e.Time,
+		}
+		if o.release.has(applications) {
+			events[i].Question, events[i].OriginSeq, events[i].Choices, events[i].By = e.Question, e.OriginSeq, e.Choices, e.By
 		}
 	}
 	return events
@@ -119,7 +122,11 @@ func (o *opened) expectConversation(t *testing.T) {
 	var got, want []client.ChatMessage
 	for _, r := range slices.Backward(records) {
 		for _, m := range r.Messages {
-			got = append(got, client.ChatMessage{CallID: m.CallID, Role: m.Role, Text: m.Text, Question: m.Question, Parts: known(m.Parts)})
+			known := client.ChatMessage{CallID: m.CallID, Role: m.Role, Text: m.Text, Question: m.Question, Parts: o.known(m.Parts)}
+			if o.release.has(applications) {
+				known.QuestionID, known.Status = m.QuestionID, m.Status
+			}
+			got = append(got, known)
 		}
 	}
 	for _, m := range o.Conversation {

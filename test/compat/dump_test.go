@@ -44,7 +44,7 @@ func saveDirectory(t *testing.T, path, dir string) {
 	check(t, file.Close())
 }
 
-func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir string) {
+func unzip(t *testing.T, path string) (dir string) {
 	t.Helper()
 	archive := try(zip.OpenReader(path)).or(t)
 	defer archive.Close()
@@ -53,6 +53,12 @@ func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir stri
 	for _, file := range archive.File {
 		check(t, os.Chmod(filepath.Join(dir, file.Name), file.Mode().Perm()))
 	}
+	return dir
+}
+
+func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir string) {
+	t.Helper()
+	dir = unzip(t, path)
 	db := try(sql.Open("sqlite", filepath.Join(dir, "aether.db")+"?_pragma=synchronous(off)")).or(t)
 	defer db.Close()
 	by.tables(t, db, `select t.name, c.name from sqlite_schema t, pragma_table_info(t.name) c
@@ -65,6 +71,10 @@ func restoreDirectory(t *testing.T, r *release, path string, by shift) (dir stri
 	}
 	if r.has(storedPools) {
 		by.index(t, db)
+	}
+	if r.has(applications) {
+		by.waits(t, db)
+		by.openings(t, db)
 	}
 	return dir
 }
@@ -94,10 +104,16 @@ func (s *servers) restorePostgres(t *testing.T, r *release, dump string, by shif
 	db := try(sql.Open("pgx", s.postgres)).or(t)
 	defer db.Close()
 	try(db.Exec(dump + "RESET search_path;")).or(t)
-	by.tables(t, db, `select table_name, column_name from information_schema.columns
-		where table_schema = 'public' and data_type = 'bigint'`)
+	// An update of a table also changes the tables that inherit from it.
+	by.tables(t, db, `select table_name, column_name from information_schema.columns natural join information_schema.tables
+		where table_schema = 'public' and table_type = 'BASE TABLE' and data_type = 'bigint'
+		and table_name::text not in (select inhrelid::regclass::text from pg_inherits)`)
 	if r.has(storedPools) {
 		by.index(t, db)
+	}
+	if r.has(applications) {
+		by.waits(t, db)
+		by.openings(t, db)
 	}
 }
 

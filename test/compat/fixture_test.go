@@ -2,7 +2,7 @@ package compat
 
 import (
 	"fmt"
-	"os"
+	"path/filepath"
 	"reflect"
 	"regexp"
 	"slices"
@@ -11,19 +11,12 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
-	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
 
 func TestReleasedDevDirectoryOpensWhole(t *testing.T) {
 	slow(t)
-	program := testservices.Gateway(t)
 	eachRelease(t, 0, func(t *testing.T, r *release) {
-		if *update && r == newest() && !t.Run("record", func(t *testing.T) { recordDev(t, r) }) {
-			return
-		}
-		m := readJSON[manifest](t, r.file("dev/manifest.json"))
-		by := newShift(m.Written)
-		o := &opened{startDev(t, program, restoreDirectory(t, r, r.file("dev/data.zip"), by)), r, m, by}
+		o := openFixture(t, r, devFixture, r.file("dev"))
 		o.expectWhole(t)
 		t.Run("pools", func(t *testing.T) {
 			if r.has(storedPools) {
@@ -41,18 +34,8 @@ func TestReleasedDevDirectoryOpensWhole(t *testing.T) {
 
 func TestReleasedDeploymentOpensWhole(t *testing.T) {
 	slow(t)
-	program := testservices.Gateway(t)
 	eachRelease(t, 0, func(t *testing.T, r *release) {
-		if *update && r == newest() && !t.Run("record", func(t *testing.T) { recordServe(t, r) }) {
-			return
-		}
-		s := newServers(t)
-		m := readJSON[manifest](t, r.file("serve/manifest.json"))
-		by := newShift(m.Written)
-		s.restoreStreams(t, readJSON[map[string][][]byte](t, r.file("serve/streams.json")), by)
-		s.restorePostgres(t, r, string(try(os.ReadFile(r.file("serve/postgres.sql"))).or(t)), by)
-		s.restoreRedis(t, string(try(os.ReadFile(r.file("serve/redis.txt"))).or(t)), by)
-		o := &opened{s.serve(t, program), r, m, by}
+		o := openFixture(t, r, serveFixture, r.file("serve"))
 		o.expectWhole(t)
 		t.Run("pools", o.expectPools)
 		o.terminate(t)
@@ -66,6 +49,14 @@ type opened struct {
 	release *release
 	manifest
 	by shift
+}
+
+func openFixture(t *testing.T, r *release, mode fixtureMode, fixture string) *opened {
+	t.Helper()
+	mode.update(t, r, fixture, populate)
+	m := readJSON[manifest](t, filepath.Join(fixture, "manifest.json"))
+	by := newShift(m.Written, time.Minute)
+	return &opened{mode.open(t, r, fixture, by), r, m, by}
 }
 
 func (o *opened) expectWhole(t *testing.T) {

@@ -37,6 +37,7 @@ func TestReleasedNamesRemain(t *testing.T) {
 		needs    feature
 		invented []string
 	}{
+		"adapters":   {adapterNames, applications, []string{"aether.langgraph.run keyword vanished"}},
 		"commands":   {commands, 0, []string{"tasks vanish", "vanish", "send --vanished=", "send -z", "version <1>", "dev --demo="}},
 		"config":     {configKeys, 0, []string{"streams.vanished"}},
 		"metrics":    {metrics, 0, []string{"aether_ready counter", `aether_sends_total{outcome="vanished"}`}},

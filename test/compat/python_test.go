@@ -15,7 +15,12 @@ const (
 
 func pythonEnv(t *testing.T, v version) []string {
 	t.Helper()
-	return []string{"PYTHONDONTWRITEBYTECODE=1", "PYTHONPATH=" + try(filepath.Abs(filepath.Join(try(v.tree()).or(t), pythonSource))).or(t)}
+	return []string{"PYTHONDONTWRITEBYTECODE=1", pythonPath(t, v)}
+}
+
+func pythonPath(t *testing.T, v version) string {
+	t.Helper()
+	return "PYTHONPATH=" + try(filepath.Abs(filepath.Join(try(v.tree()).or(t), pythonSource))).or(t)
 }
 
 // runPython runs a program in testdata with a version's SDK. Its arguments are the tokens of the
@@ -45,6 +50,13 @@ func TestPythonSDKWorksWithTheReleasedGateway(t *testing.T) {
 func pythonNames(t *testing.T, v version, wanted []string) []string {
 	cmd := exec.CommandContext(t.Context(), python, "testdata/python_names.py")
 	cmd.Env, cmd.Stdin = pythonEnv(t, v), strings.NewReader(strings.Join(wanted, "\n"))
+	return lines(try(run(cmd)).or(t))
+}
+
+// adapterNames is pythonNames for the adapters, which import their frameworks.
+func adapterNames(t *testing.T, v version, wanted []string) []string {
+	cmd := exec.CommandContext(t.Context(), try(frameworkPython()).or(t), "testdata/python_names.py", "aether.langgraph", "aether.pydantic_ai")
+	cmd.Env, cmd.Stdin = []string{pythonPath(t, v)}, strings.NewReader(strings.Join(wanted, "\n"))
 	return lines(try(run(cmd)).or(t))
 }
 

@@ -1,8 +1,6 @@
 package compat
 
 import (
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -33,11 +31,9 @@ var listings = []string{
 	"mail peek ag::acme::newcomer::1", "mail peek ag::acme::reader::1", "mail peek us::alice::main", "agents list",
 }
 
-// fewAttempts are the defaults of 0.1.0, with which a message is dead-lettered within seconds.
-var fewAttempts = []string{"AETHER_RETRY_MAX_ATTEMPTS=5", "AETHER_RUNTIME_GROUP_MAX_ATTEMPTS=3"}
-
-// populate fills a gateway of the release. Its clients stay connected until the test ends.
-func populate(t *testing.T, r *release, g *gateway) manifest {
+// populate fills a gateway of the release, and returns its [manifest]. Its clients stay connected
+// until the test ends.
+func populate(t *testing.T, r *release, g *gateway) any {
 	t.Helper()
 	for _, line := range []string{
 		"workspace create acme",
@@ -68,30 +64,4 @@ func populate(t *testing.T, r *release, g *gateway) manifest {
 	m.recordDocuments(t, g)
 	m.Written = time.Now().UTC().Truncate(time.Second)
 	return m
-}
-
-// recordDev writes the fixture of a `dev` directory after SIGTERM.
-func recordDev(t *testing.T, r *release) {
-	t.Helper()
-	dir, fixture := t.TempDir(), r.file("dev")
-	g := startDev(t, try(r.gateway()).or(t), dir, fewAttempts...)
-	m := populate(t, r, g)
-	g.terminate(t)
-	check(t, os.MkdirAll(fixture, 0o755))
-	writeJSON(t, filepath.Join(fixture, "manifest.json"), m)
-	saveDirectory(t, filepath.Join(fixture, "data.zip"), dir)
-}
-
-// recordServe writes the fixture of a `serve` deployment after SIGKILL.
-func recordServe(t *testing.T, r *release) {
-	t.Helper()
-	s, fixture := newServers(t), r.file("serve")
-	g := s.serve(t, try(r.gateway()).or(t), fewAttempts...)
-	m := populate(t, r, g)
-	g.kill()
-	check(t, os.MkdirAll(fixture, 0o755))
-	writeJSON(t, filepath.Join(fixture, "manifest.json"), m)
-	check(t, os.WriteFile(filepath.Join(fixture, "redis.txt"), []byte(s.dumpRedis(t)), 0o644))
-	check(t, os.WriteFile(filepath.Join(fixture, "postgres.sql"), []byte(s.dumpPostgres(t)), 0o644))
-	writeJSON(t, filepath.Join(fixture, "streams.json"), s.dumpStreams(t))
 }

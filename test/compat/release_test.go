@@ -20,12 +20,15 @@ const (
 	// calls: calls, cards, A2A, MCP, the HTTP proxy and `gateway join`.
 	calls
 	pythonSDK
+	// applications: resumable handlers, children, the state of conversations, the adapters and files.
+	applications
 )
 
 // releases lists every release, oldest first.
 var releases = []*release{
 	newRelease("0.1.0", "3a30d863f73b7a0d89fbf1764e8cb13aa6f04b3d", 0),
 	newRelease("0.2.0", "c7019b13bb2a80251cd54798af2eb3a1c8a937d7", storedPools|calls|pythonSDK),
+	newRelease("0.3.0", "6a4096a426398583c88555a564ecf794d47af9cb", storedPools|calls|pythonSDK|applications),
 }
 
 // newest is the release whose files -update records. Those of the others never change.
@@ -39,9 +42,15 @@ const releaseVariable = "COMPAT_RELEASE_DIR"
 // source and of its gateway.
 type version struct {
 	tree, gateway func() (string, error)
+	// shop builds testdata/shop with its SDKs.
+	shop func() (shopCommands, error)
 }
 
-var current = version{func() (string, error) { return root, nil }, testservices.BuildGateway}
+var current = version{
+	tree:    func() (string, error) { return root, nil },
+	gateway: testservices.BuildGateway,
+	shop:    sync.OnceValues(func() (shopCommands, error) { return buildShop(root, "./test/compat/testdata/shop", "current") }),
+}
 
 type release struct {
 	version
@@ -67,6 +76,7 @@ func newRelease(name, commit string, features feature) *release {
 	}
 	r.gateway = inTree(func(tree string) (string, error) { return build(tree, "./cmd/gateway", "gateway-"+name) })
 	r.client = inTree(r.buildClient)
+	r.shop = sync.OnceValues(r.buildShop)
 	r.goAPI = inTree(func(tree string) (string, error) { return exportGoAPI(tree, filepath.Join(scratch, "public-"+name)) })
 	return r
 }
@@ -127,6 +137,17 @@ func (r *release) buildClient(tree string) (string, error) {
 		tags += "calls,"
 	}
 	return build(tree, "./oldclient", "client-"+r.name, "-tags="+tags)
+}
+
+func (r *release) buildShop() (shopCommands, error) {
+	tree, err := r.tree()
+	if err != nil {
+		return nil, err
+	}
+	if err := copyPaths(tree, "testdata", "shop"); err != nil {
+		return nil, err
+	}
+	return buildShop(tree, "./shop", r.name)
 }
 
 func TestMissingHistoryIsExplained(t *testing.T) {

@@ -43,6 +43,9 @@ func releasedRoutes(t *testing.T, g *gateway, v version) []string {
 		"ops GET /healthz", "ops GET /readyz", "ops GET /metrics",
 		"ops GET /debug/goroutines", "ops GET /debug/cpu?seconds=1", "ops GET /debug/heap",
 		"http GET /.well-known/oauth-protected-resource", "http GET /.well-known/oauth-protected-resource" + workspaceURL,
+		"http GET /console/signin", "http POST /console/signin", "http GET /console/agents/acme",
+		"http GET /demand/acme/carded", "ops GET /demand/acme/carded",
+		"http PUT /files/ws/acme/name", "http POST /files/ws/acme/name",
 	}
 	for _, url := range []string{poolURL, "/a2a/ag/acme/carded/1/", "/a2a/tu/acme/carded/1/"} {
 		names = append(names, "http REST "+url+" GET", "http REST "+url+".well-known/agent-card.json GET", "http A2A-1.0 "+url+" GetTask")
@@ -67,6 +70,9 @@ func releasedRoutes(t *testing.T, g *gateway, v version) []string {
 	check(t, proto.Unmarshal(try(os.ReadFile(filepath.Join(try(v.tree()).or(t), "proto/baseline.binpb"))).or(t), &set))
 	for _, file := range set.GetFile() {
 		for _, service := range file.GetService() {
+			if service.GetName() == "AetherFiles" {
+				continue // The HTTP port has /files/ in its place.
+			}
 			for _, method := range service.GetMethod() {
 				if !method.GetClientStreaming() {
 					names = append(names, fmt.Sprintf("http RPC /%s.%s/%s", file.GetPackage(), service.GetName(), method.GetName()))

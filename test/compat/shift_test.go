@@ -5,6 +5,8 @@ import (
 	"encoding/binary"
 	"fmt"
 	"hash/crc32"
+	"regexp"
+	"strconv"
 	"testing"
 	"time"
 
@@ -12,7 +14,7 @@ import (
 )
 
 // shift moves the timestamps of a fixture, as if the release had stopped
-// a minute ago. Retention, expiry and deadlines then act the same on any date.
+// a fixed time ago. Retention, expiry and deadlines then act the same on any date.
 //
 // A release stores all times as Unix milliseconds. A number counts as one if it
 // lies in the year that begins a day before the fixture was written. Lease epochs
@@ -23,10 +25,10 @@ type shift struct {
 	checksums map[int64]int64
 }
 
-func newShift(written time.Time) shift {
+func newShift(written time.Time, ago time.Duration) shift {
 	return shift{
 		from: written.AddDate(0, 0, -1).UnixMilli(), to: written.AddDate(1, 0, -1).UnixMilli(),
-		by: (time.Since(written) - time.Minute).Truncate(time.Second).Milliseconds(), checksums: map[int64]int64{},
+		by: (time.Since(written) - ago).Truncate(time.Second).Milliseconds(), checksums: map[int64]int64{},
 	}
 }
 
@@ -50,6 +52,30 @@ func (s shift) tables(t *testing.T, db *sql.DB, columns string) {
 	}
 	check(t, rows.Err())
 	try(db.Exec(updates)).or(t)
+}
+
+var jsonTime = regexp.MustCompile(`":\d{13}\b`)
+
+// waits shifts the ends of sleeps and questions, which a release stores in JSON.
+func (s shift) waits(t *testing.T, db *sql.DB) {
+	t.Helper()
+	for id, wait := range pairs[string, string](t, db, "select id, wait from tasks where wait <> ''") {
+		shifted := jsonTime.ReplaceAllStringFunc(wait, func(match string) string {
+			return fmt.Sprint(`":`, s.number(try(strconv.ParseInt(match[len(`":`):], 10, 64)).or(t)))
+		})
+		try(db.Exec("update tasks set wait = $1 where id = $2", shifted, id)).or(t)
+	}
+}
+
+// openings shifts the two times with which the packed output of a call begins.
+func (s shift) openings(t *testing.T, db *sql.DB) {
+	t.Helper()
+	for id, data := range pairs[string, []byte](t, db, "select task_id, data from task_events where kind = 'opening'") {
+		for _, at := range [][]byte{data[:8], data[8:16]} {
+			binary.BigEndian.PutUint64(at, uint64(s.number(int64(binary.BigEndian.Uint64(at)))))
+		}
+		try(db.Exec("update task_events set data = $1 where task_id = $2 and kind = 'opening'", data, id)).or(t)
+	}
 }
 
 // entry shifts the envelopes of a log entry in place. It reads the releases'

@@ -1,6 +1,8 @@
 package compat
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -25,6 +27,15 @@ func (s *servers) expectMigrationRefused(t *testing.T, r *release) {
 	equal(t, "database after the refusals", state(), before)
 }
 
+// needsMigration reports whether the working tree has a migration that the release lacks.
+func (r *release) needsMigration(t *testing.T) bool {
+	t.Helper()
+	count := func(v version) int {
+		return len(try(os.ReadDir(filepath.Join(try(v.tree()).or(t), "migrations/postgres"))).or(t))
+	}
+	return count(current) > count(r.version)
+}
+
 func TestUpgradeKeepsPendingJobs(t *testing.T) {
 	slow(t)
 	eachRelease(t, 0, upgradeWithPendingJobs)
@@ -41,8 +52,12 @@ func upgradeWithPendingJobs(t *testing.T, r *release) {
 	drained.terminate(t)
 	worker.kill()
 
-	// The remaining gateway blocks the migration and keeps serving.
-	s.expectMigrationRefused(t, r)
+	// The remaining gateway blocks a migration, and keeps serving. Without one, both versions run together.
+	if r.needsMigration(t) {
+		s.expectMigrationRefused(t, r)
+	} else {
+		s.serve(t, program).terminate(t)
+	}
 	worker = killed.startOldClient(t, r, &ofKilled, "pool", "killed")
 	killed.kill()
 	worker.kill()
@@ -52,8 +67,11 @@ func upgradeWithPendingJobs(t *testing.T, r *release) {
 		return err == nil
 	})
 	// A supervisor may restart a gateway of the release. It must not serve.
-	if ready, err := command(t, old, append(s.env(), settings...), append([]string{"serve"}, anyPorts...)...); err == nil || ready != "" {
-		t.Fatalf("the release on the migrated database printed %q and returned %v, want a refusal", ready, err)
+	if r.needsMigration(t) {
+		ready, err := command(t, old, append(s.env(), settings...), append([]string{"serve"}, anyPorts...)...)
+		if err == nil || ready != "" {
+			t.Fatalf("the release on the migrated database printed %q and returned %v, want a refusal", ready, err)
+		}
 	}
 
 	g := s.serve(t, program)

@@ -1,5 +1,7 @@
 """Prints facts about the public interface of the package `aether`, one a line.
 
+With the names of modules as arguments, it describes only those.
+
     NAME                      a module's export, or a member of an exported class
     NAME extends BASE         an exported or built-in base class
     NAME value 'V'            a value of a Literal
@@ -12,6 +14,7 @@ An addition removes no fact. A function needs only more than it requires, too, s
 prints each `needs only` line of its standard input that holds.
 """
 
+import importlib
 import inspect
 import re
 import sys
@@ -19,6 +22,7 @@ import typing
 from collections.abc import Callable, Iterator
 from dataclasses import is_dataclass
 from inspect import Parameter
+from types import ModuleType
 
 import aether
 import aether.proto
@@ -90,10 +94,10 @@ def routine(name: str, value: Callable[..., object], skip: int = 0) -> Iterator[
     yield from function(name, value, skip)
 
 
-def facts() -> Iterator[str]:
+def facts(*modules: ModuleType) -> Iterator[str]:
     names = {
         f"{module.__name__}.{name}": value
-        for module in (aether.errors, aether.notices, aether.blocking, aether)
+        for module in modules
         for name, value in exports(module).items()
     }
     public = {value: name for name, value in names.items() if inspect.isclass(value)}
@@ -105,13 +109,20 @@ def facts() -> Iterator[str]:
             yield from routine(name, value)
         elif typing.get_origin(value) is typing.Literal:
             yield from (f"{name} value {literal!r}" for literal in typing.get_args(value))
+
+
+def generated_names() -> Iterator[str]:
     # buf guards the members of generated classes.
     for name, value in inspect.getmembers(aether.proto):
         if hasattr(value, "DESCRIPTOR") and not inspect.ismodule(value):
             yield f"aether.proto.{name}"
 
 
-print("\n".join(facts()))
+if sys.argv[1:]:
+    print("\n".join(facts(*map(importlib.import_module, sys.argv[1:]))))
+else:
+    print("\n".join(facts(aether.errors, aether.notices, aether.blocking, aether)))
+    print("\n".join(generated_names()))
 for line in sys.stdin.read().splitlines():
     if match := re.fullmatch(r"(\S+) needs only \((.*)\)", line):
         needs = required.get(match[1])

@@ -1,0 +1,82 @@
+package compat
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+)
+
+// A filler writes data to a gateway of a release, and returns the manifest of the fixture.
+type filler func(t *testing.T, r *release, g *gateway) any
+
+// fixtureMode saves and restores the data of `dev` or `serve`. fixture is a directory in testdata.
+type fixtureMode struct {
+	record func(t *testing.T, r *release, fixture string, fill filler)
+	// open starts the current gateway on a copy.
+	open func(t *testing.T, r *release, fixture string, by shift) *gateway
+}
+
+var (
+	devFixture   = fixtureMode{recordDev, openDev}
+	serveFixture = fixtureMode{recordServe, openServe}
+)
+
+// update records a fixture of the newest release if the flag -update is set.
+func (m fixtureMode) update(t *testing.T, r *release, fixture string, fill filler) {
+	t.Helper()
+	if !*update || r != newest() {
+		return
+	}
+	check(t, os.MkdirAll(fixture, 0o755))
+	recorded := t.Run("record", func(t *testing.T) { m.record(t, r, fixture, fill) })
+	if !recorded {
+		t.FailNow()
+	}
+}
+
+// fewAttempts are the defaults of 0.1.0, with which a message is dead-lettered within seconds.
+var fewAttempts = []string{"AETHER_RETRY_MAX_ATTEMPTS=5", "AETHER_RUNTIME_GROUP_MAX_ATTEMPTS=3"}
+
+// recordDev saves a `dev` directory after SIGTERM.
+func recordDev(t *testing.T, r *release, fixture string, fill filler) {
+	t.Helper()
+	dir := t.TempDir()
+	g := startDev(t, try(r.gateway()).or(t), dir, fewAttempts...)
+	writeJSON(t, filepath.Join(fixture, "manifest.json"), fill(t, r, g))
+	g.terminate(t)
+	saveDirectory(t, filepath.Join(fixture, "data.zip"), dir)
+}
+
+func openDev(t *testing.T, r *release, fixture string, by shift) *gateway {
+	t.Helper()
+	return startDev(t, testservices.Gateway(t), restoreDirectory(t, r, filepath.Join(fixture, "data.zip"), by))
+}
+
+// recordServe saves a `serve` deployment after SIGKILL.
+func recordServe(t *testing.T, r *release, fixture string, fill filler) {
+	t.Helper()
+	s, files := newServers(t), t.TempDir()
+	g := s.serve(t, try(r.gateway()).or(t), append([]string{"AETHER_FILES_URL=" + files}, fewAttempts...)...)
+	writeJSON(t, filepath.Join(fixture, "manifest.json"), fill(t, r, g))
+	g.kill()
+	check(t, os.WriteFile(filepath.Join(fixture, "redis.txt"), []byte(s.dumpRedis(t)), 0o644))
+	check(t, os.WriteFile(filepath.Join(fixture, "postgres.sql"), []byte(s.dumpPostgres(t)), 0o644))
+	writeJSON(t, filepath.Join(fixture, "streams.json"), s.dumpStreams(t))
+	saveDirectory(t, filepath.Join(fixture, "files.zip"), files)
+}
+
+func openServe(t *testing.T, r *release, fixture string, by shift) *gateway {
+	t.Helper()
+	s := newServers(t)
+	s.restoreStreams(t, readJSON[map[string][][]byte](t, filepath.Join(fixture, "streams.json")), by)
+	s.restorePostgres(t, r, string(try(os.ReadFile(filepath.Join(fixture, "postgres.sql"))).or(t)), by)
+	s.restoreRedis(t, string(try(os.ReadFile(filepath.Join(fixture, "redis.txt"))).or(t)), by)
+	var env []string
+	files := filepath.Join(fixture, "files.zip")
+	if _, err := os.Stat(files); err == nil {
+		env = append(env, "AETHER_FILES_URL="+unzip(t, files))
+	}
+	return s.serve(t, testservices.Gateway(t), env...)
+}
