@@ -51,7 +51,7 @@ type poolMembers struct{ g *Gateway }
 
 func (m poolMembers) ServesCalls(pool string) bool {
 	a, err := address.Parse(pool)
-	return err == nil && m.g.Tasks.ServesCalls(store.Pool{Workspace: a.Workspace(), Implementation: a.Implementation()})
+	return err == nil && m.g.Tasks.Dispatcher().ServesCalls(store.Pool{Workspace: a.Workspace(), Implementation: a.Implementation()})
 }
 
 func (m poolMembers) describe(_ context.Context, pool []byte) []byte {

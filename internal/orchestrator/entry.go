@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
 
@@ -72,8 +72,8 @@ func checkParamName(name string) error {
 	switch {
 	case name == "" || len(name) > maxParamName || !utf8.ValidString(name) || strings.ContainsFunc(name, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }):
 		return fmt.Errorf("%w: the name of a launch parameter needs 1 to %d bytes of printable text without white space", ErrEntry, maxParamName)
-	case strings.EqualFold(name, task.TokenParam):
-		return fmt.Errorf("%w: launch parameter %s is reserved for the worker's credential", ErrEntry, task.TokenParam)
+	case strings.EqualFold(name, dispatch.TokenParam):
+		return fmt.Errorf("%w: launch parameter %s is reserved for the worker's credential", ErrEntry, dispatch.TokenParam)
 	}
 	return nil
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 )
 
 func TestCheckEntry(t *testing.T) {
@@ -31,10 +31,10 @@ func TestCheckEntry(t *testing.T) {
 		"a name of two segments":   {func(i *store.Implementation) { i.Name = "a::b" }, false},
 		"a reserved workspace":     {func(i *store.Implementation) { i.Workspace = "receiver0" }, false},
 		"no profile":               {func(i *store.Implementation) { i.Profile = "" }, false},
-		"every profile":            {func(i *store.Implementation) { i.Profile = task.AnyProfile }, false},
-		"the token":                {func(i *store.Implementation) { i.Params = map[string]string{task.TokenParam: "x"} }, false},
+		"every profile":            {func(i *store.Implementation) { i.Profile = dispatch.AnyProfile }, false},
+		"the token":                {func(i *store.Implementation) { i.Params = map[string]string{dispatch.TokenParam: "x"} }, false},
 		"the token, upper case":    {func(i *store.Implementation) { i.Params = map[string]string{"AUTH_TOKEN": "x"} }, false},
-		"the token is overridable": {func(i *store.Implementation) { i.Overridable = []string{task.TokenParam} }, false},
+		"the token is overridable": {func(i *store.Implementation) { i.Overridable = []string{dispatch.TokenParam} }, false},
 		"a parameter without name": {func(i *store.Implementation) { i.Params = map[string]string{"": "x"} }, false},
 		"a name with a space":      {func(i *store.Implementation) { i.Params = map[string]string{"a b": "x"} }, false},
 		"a value not UTF-8":        {func(i *store.Implementation) { i.Params = map[string]string{"a": "\xff"} }, false},
@@ -57,7 +57,7 @@ func TestCheckEntry(t *testing.T) {
 
 func TestCheckOverrides(t *testing.T) {
 	i := &store.Implementation{Name: "echo", Params: map[string]string{"model": "a", "size": "1"}, Overridable: []string{"model"}}
-	for name, ok := range map[string]bool{"model": true, "size": false, "other": false, task.TokenParam: false} {
+	for name, ok := range map[string]bool{"model": true, "size": false, "other": false, dispatch.TokenParam: false} {
 		if err := CheckOverrides(i, map[string]string{name: "x"}); (err == nil) != ok || err != nil && !errors.Is(err, ErrEntry) {
 			t.Errorf("%s: %v", name, err)
 		}

@@ -74,7 +74,7 @@ func (s *Service) checkBudgets(ctx context.Context, a address.Address, creator s
 }
 
 // LaunchFor creates a separate launch for the target of a queued task. It implements
-// [task.Launcher]. The task service calls it again in each sweep while the task is queued.
+// [dispatch.Launcher]. The task service calls it again in each sweep while the task is queued.
 //
 // LaunchFor creates nothing if the task has never started and the last cooldownLaunches launches
 // within cooldownPeriod were all for its current attempt.
@@ -112,13 +112,13 @@ func (s *Service) LaunchFor(ctx context.Context, t store.Task) error {
 	return err
 }
 
-// Implementation implements [task.Launcher].
+// Implementation implements [dispatch.Launcher].
 func (s *Service) Implementation(workspace, name string) *store.Implementation {
 	i, _ := s.o.Registry.Find(name, workspace)
 	return i
 }
 
-// Implementations implements [task.Launcher].
+// Implementations implements [dispatch.Launcher].
 func (s *Service) Implementations() []store.Implementation {
 	if t := s.o.Registry.current.Load(); t != nil {
 		return t.list
@@ -126,7 +126,7 @@ func (s *Service) Implementations() []store.Implementation {
 	return nil
 }
 
-// CheckOverrides implements [task.Launcher].
+// CheckOverrides implements [dispatch.Launcher].
 func (s *Service) CheckOverrides(workspace, implementation string, overrides map[string]string) error {
 	i, ok := s.o.Registry.Find(implementation, workspace)
 	if !ok {

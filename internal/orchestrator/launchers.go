@@ -111,7 +111,7 @@ func (s *Service) Launchers(address string) (list []Launcher) {
 	return list
 }
 
-// Supervised implements [task.Launcher].
+// Supervised implements [dispatch.Launcher].
 func (s *Service) Supervised(address string) (failure string, ok bool) {
 	for _, l := range s.Launchers(address) {
 		failure, ok = cmp.Or(failure, l.Failure), true

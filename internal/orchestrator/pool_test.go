@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 )
@@ -33,7 +34,7 @@ func TestDurablePoolLaunchesOneWorker(t *testing.T) {
 		if !strings.HasPrefix(got.GetAssignedTo(), "ta::w::echo::") || got.GetSpecifier() != "" || got.GetTargetImplementation() != "echo" {
 			t.Fatalf("assigned to %s with specifier %q", got.GetAssignedTo(), got.GetSpecifier())
 		}
-		hash, _ := auth.TaskTokenHash(got.GetLaunchParams()[task.TokenParam])
+		hash, _ := auth.TaskTokenHash(got.GetLaunchParams()[dispatch.TokenParam])
 		run, claims, err := a.Find(context.Background(), hash)
 		if err != nil || claims.Kind != auth.KindTask || claims.Spec != "" || "ta::w::echo::"+run.Specifier != got.GetAssignedTo() {
 			t.Fatalf("the token is for %+v, %+v: %v", run, claims, err)

@@ -125,14 +125,14 @@ func (s *Service) applyExits(ctx context.Context, c *task.Caller, a address.Addr
 		case exit < 0:
 			own = append(own, *t)
 		default:
-			err = s.o.Tasks.EndReplica(ctx, t, diagnostic.Clean(r.GetExits()[exit].GetFailure(), maxFailure))
+			err = s.o.Tasks.Dispatcher().EndReplica(ctx, t, diagnostic.Clean(r.GetExits()[exit].GetFailure(), maxFailure))
 		}
 	}
 	return own, err
 }
 
 func (s *Service) describeReplicas(ctx context.Context, ids []string, own []store.Task) (list []*aetherv1.LauncherStatus_Replica) {
-	activities := s.o.Tasks.Activities(ctx, own)
+	activities := s.o.Tasks.Dispatcher().Activities(ctx, own)
 	for _, id := range ids {
 		replica := &aetherv1.LauncherStatus_Replica{Id: id, Ended: true, Failure: "the gateway has no record of the replica"}
 		if i := slices.IndexFunc(own, func(t store.Task) bool { return t.ID == id }); i >= 0 {
@@ -154,7 +154,7 @@ func (s *Service) reviewLaunches(ctx context.Context, c *task.Caller, a address.
 		case t.State == store.TaskQueued:
 			_, err = s.o.Tasks.Change(ctx, t.ID, machine.YieldLaunch{})
 		case t.Creator == c.Identity && machine.IsReplica(t) && !slices.Contains(r.GetRunning(), t.ID):
-			err = s.o.Tasks.EndReplica(ctx, t, "") // the response with its token was lost, or the launcher has restarted
+			err = s.o.Tasks.Dispatcher().EndReplica(ctx, t, "") // the response with its token was lost, or the launcher has restarted
 		default:
 			active++
 			if t.Creator != c.Identity && machine.Launching(t) && s.o.Now().Sub(t.ChangedAt) < headStart {

@@ -124,7 +124,7 @@ func New(o Options) *Service {
 	s.wg.Go(s.runChecks)
 	s.sweepIn(sweepRetry)
 	o.Maintenance.Add(maintenance.Job{Name: "scan backlogs for launches", Every: time.Second, Wake: s.sweeps.wake, Run: s.sweepIfDue})
-	o.Tasks.SetLauncher(s)
+	o.Tasks.Dispatcher().SetLauncher(s)
 	return s
 }
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 )
 
@@ -141,7 +141,7 @@ func TestLaunchSurvivesAStoreOutage(t *testing.T) {
 		s.Trigger(echo, "us::u::1")
 		orc.WantNone(10 * time.Second)
 		w.StoreDown.Store(false)
-		hash, _ := auth.TaskTokenHash(orc.Next().GetLaunchParams()[task.TokenParam])
+		hash, _ := auth.TaskTokenHash(orc.Next().GetLaunchParams()[dispatch.TokenParam])
 		w.StoreDown.Store(true)
 		if _, _, err := s.Find(t.Context(), hash); !errors.Is(err, auth.ErrKeysUnavailable) {
 			t.Errorf("while the store is down: %v", err)

@@ -42,7 +42,7 @@ func (s *Service) Trigger(to, sender string) {
 	s.checks.add(to, sender, s.o.Now(), time.Time{})
 }
 
-// CheckBacklog implements [task.Launcher]. Messages may have been stored while the identity still
+// CheckBacklog implements [dispatch.Launcher]. Messages may have been stored while the identity still
 // counted as online (delivery rule L6). It therefore checks twice: at once for this gateway's
 // messages, and after settleDelay for those of other gateways.
 func (s *Service) CheckBacklog(identity string) {

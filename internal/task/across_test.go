@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 )
 
@@ -59,7 +60,7 @@ type tappedTasks = store.Tasks
 // tap counts a gateway's uses of the store for single tasks, and the notices that it gets.
 type tap struct {
 	tappedTasks
-	task.Presence
+	dispatch.Presence
 	queries, notices *traffic
 }
 

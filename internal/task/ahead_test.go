@@ -3,6 +3,7 @@ package task
 import (
 	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -14,7 +15,6 @@ import (
 func promptAgent(t *testing.T) *session {
 	t.Helper()
 	x := servingAgent(t, 4)
-	x.s.o.ClaimWait = time.Hour
 	first := ask(t, x.s, "first", "key")
 	x.wantAssigned(t, first, "first")
 	x.complete(t, first)
@@ -45,61 +45,72 @@ func (x *session) operate(kind aetherv1.TaskOperation_OpType, id string) *aether
 
 func TestPromptClaimIsStoredWithItsCall(t *testing.T) {
 	t.Parallel()
-	x := promptAgent(t)
-	id, created := x.askAhead(t, "", "")
-	wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_CLAIM, id), "")
-	if got := wantState(t, x.s, id, store.TaskRunning, 1); got.Rev != 1 || got.StartedAt.IsZero() || <-created != id {
-		t.Errorf("the call is %+v", got)
-	}
-	wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_CLAIM, id), wireerr.InvalidArgument)
-	wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_COMPLETE, id), "")
-	for range 2 { // from memory, then from the store
-		subscribe(t, x.s, &sink{}, &aetherv1.SubscribeTaskEvents{TaskId: id}).want(t, aetherv1.TaskEventBatch_END_TERMINAL, "QUEUED", "RUNNING", "COMPLETED")
-	}
+	synctest.Test(t, func(t *testing.T) {
+		x := promptAgent(t)
+		id, created := x.askAhead(t, "", "")
+		wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_CLAIM, id), "")
+		if got := wantState(t, x.s, id, store.TaskRunning, 1); got.Rev != 1 || got.StartedAt.IsZero() || <-created != id {
+			t.Errorf("the call is %+v", got)
+		}
+		wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_CLAIM, id), wireerr.InvalidArgument)
+		wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_COMPLETE, id), "")
+		for range 2 { // from memory, then from the store
+			subscribe(t, x.s, &sink{}, &aetherv1.SubscribeTaskEvents{TaskId: id}).want(t, aetherv1.TaskEventBatch_END_TERMINAL, "QUEUED", "RUNNING", "COMPLETED")
+		}
+	})
 }
 
 func TestClaimOfARepeatedCallFails(t *testing.T) {
 	t.Parallel()
-	x := promptAgent(t)
-	id, created := x.askAhead(t, "first", "key")
-	wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_CLAIM, id), wireerr.NotFound)
-	wantState(t, x.s, <-created, store.TaskCompleted, 1)
-	if used := x.Worker.lanes[laneCalls].used; used != 0 {
-		t.Errorf("the worker has %d slots in use", used)
-	}
+	synctest.Test(t, func(t *testing.T) {
+		x := promptAgent(t)
+		id, created := x.askAhead(t, "first", "key")
+		wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_CLAIM, id), wireerr.NotFound)
+		wantState(t, x.s, <-created, store.TaskCompleted, 1)
+		for range 4 { // all slots are free
+			x.wantAssigned(t, ask(t, x.s, "", ""), "")
+		}
+	})
 }
 
 func TestCallThatIsReturnedBeforeItsWriteCostsNoAttempt(t *testing.T) {
 	t.Parallel()
-	x := promptAgent(t)
-	id, created := x.askAhead(t, "", "")
-	if err := x.s.ServeCalls(&x.Caller, &aetherv1.ServeCalls{}); err != nil {
-		t.Fatal(err)
-	}
-	wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_REJECT, id), "")
-	wantState(t, x.s, <-created, store.TaskQueued, 1)
+	synctest.Test(t, func(t *testing.T) {
+		x := promptAgent(t)
+		id, created := x.askAhead(t, "", "")
+		if err := x.s.ServeCalls(&x.Caller, &aetherv1.ServeCalls{}); err != nil {
+			t.Fatal(err)
+		}
+		wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_REJECT, id), "")
+		wantState(t, x.s, <-created, store.TaskQueued, 1)
+	})
 }
 
 func TestCallOfAWorkerThatLeavesBeforeItsWriteIsQueued(t *testing.T) {
 	t.Parallel()
-	x := promptAgent(t)
-	x.s.o.ClaimWait = time.Millisecond
-	x.Worker.Deliver = func(*aetherv1.DownstreamMessage) bool {
-		x.end(true)
-		return true
-	}
-	wantState(t, x.s, ask(t, x.s, "", ""), store.TaskQueued, 1)
+	synctest.Test(t, func(t *testing.T) {
+		x := promptAgent(t)
+		x.Worker.Deliver = func(*aetherv1.DownstreamMessage) bool {
+			x.end(true)
+			return true
+		}
+		wantState(t, x.s, ask(t, x.s, "", ""), store.TaskQueued, 1)
+	})
 }
 
 func TestSilentWorkerDelaysOneCall(t *testing.T) {
 	t.Parallel()
-	x := promptAgent(t)
-	x.s.o.ClaimWait = time.Millisecond
-	late := ask(t, x.s, "late", "")
-	x.wantAssigned(t, late, "late")
-	wantState(t, x.s, late, store.TaskAssigned, 1)
+	synctest.Test(t, func(t *testing.T) {
+		x := promptAgent(t)
+		late := ask(t, x.s, "late", "")
+		x.wantAssigned(t, late, "late")
+		wantState(t, x.s, late, store.TaskAssigned, 1)
 
-	x.s.o.ClaimWait = time.Hour
-	x.wantAssigned(t, ask(t, x.s, "next", ""), "next")
-	x.complete(t, late)
+		began := time.Now()
+		x.wantAssigned(t, ask(t, x.s, "next", ""), "next")
+		if waited := time.Since(began); waited > 0 {
+			t.Errorf("the next call waited for %v", waited)
+		}
+		x.complete(t, late)
+	})
 }

@@ -33,7 +33,7 @@ func servingAgent(t *testing.T, concurrency uint32) *session {
 // wantAssigned takes the only assignment that the session has received.
 func (x *session) wantAssigned(t *testing.T, id, text string) {
 	t.Helper()
-	x.s.chores.wg.Wait()
+	x.s.chores.Wait()
 	if n := len(x.got); n != 1 {
 		t.Fatalf("%d assignments, want that of %q", n, text)
 	}
@@ -84,14 +84,14 @@ func TestNewCallDoesNotOvertakeQueuedCalls(t *testing.T) {
 	running := ask(t, x.s, "running", "")
 	x.wantAssigned(t, running, "running")
 	queued := ask(t, x.s, "queued", "")
-	x.s.chores.wg.Wait()
+	x.s.chores.Wait()
 
 	// The slot becomes free, and a call arrives before the queue is served.
-	x.s.workers.mu.Lock()
-	x.Worker.lanes[laneCalls].declined = false
-	x.s.workers.mu.Unlock()
-	x.complete(t, running)
+	resume := holdChores(x.s)
+	wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_CLAIM, running), "")
+	wantOp(t, x.operate(aetherv1.TaskOperation_OP_TYPE_COMPLETE, running), "")
 	late := ask(t, x.s, "late", "")
+	resume()
 	x.wantAssigned(t, queued, "queued")
 	x.complete(t, queued)
 	x.wantAssigned(t, late, "late")

@@ -6,6 +6,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -18,7 +19,7 @@ type Caller struct {
 	// Implementation is the principal's implementation, or empty.
 	Implementation string
 	// Worker is nil if the session cannot hold tasks.
-	Worker *Worker
+	Worker *dispatch.Worker
 	// Apps, Replica and EndUser are those of [machine.Actor].
 	Apps, Replica bool
 	EndUser       string
@@ -38,15 +39,6 @@ func (s *Service) actor(c *Caller) machine.Actor {
 
 // roles returns the caller's roles in a task. A task is invisible to a caller without a role.
 func (s *Service) roles(c *Caller, t *store.Task) machine.Role { return s.machine.Roles(s.actor(c), t) }
-
-// poolAddress returns the address of a task's pool, or "" if it is invalid.
-func poolAddress(t *store.Task) string {
-	a, err := address.TaskBroadcast(t.Workspace, t.Implementation)
-	if err != nil {
-		return ""
-	}
-	return a.String()
-}
 
 func addressOf(text string) (address.Address, bool) {
 	a, err := address.Parse(text)

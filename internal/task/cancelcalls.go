@@ -58,7 +58,7 @@ func (s *Service) cancelAll(ctx context.Context, calls []store.Task, states []st
 			t, err := s.update(ctx, calls[i].ID, update{input: input, cached: &calls[i]})
 			if t.State == store.TaskCancelled {
 				cancelled.Add(1)
-			} else if !lostRace(err) {
+			} else if !machine.LostRace(err) {
 				return err
 			}
 			return nil

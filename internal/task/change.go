@@ -37,7 +37,7 @@ func always(in machine.Input) func(*store.Task) (machine.Input, error) {
 // Change applies an input to a stored task, runs the effects, and returns the task. An input without
 // an effect succeeds. A missing task is [store.ErrNotFound].
 func (s *Service) Change(ctx context.Context, id string, in machine.Input) (store.Task, error) {
-	return s.update(ctx, id, update{input: always(in), cached: s.workers.cachedCall(id)})
+	return s.update(ctx, id, update{input: always(in), cached: s.cachedCall(id)})
 }
 
 // update applies an input to a stored task, and decides again after a revision conflict. Every
@@ -110,23 +110,11 @@ func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machi
 	return c, events, err
 }
 
-// step applies an input to a task that is not stored yet.
-func (s *Service) step(t *store.Task, in machine.Input) error {
-	c, err := s.machine.Step(t, in, s.o.Now())
-	if err != nil {
-		return err
-	}
-	if c.Rejection == nil {
-		*t = c.Task
-	}
-	return c.Rejection
-}
-
 // runEffects follows the write of a change. It blocks only for the transfer of a grant.
 func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	before, after, effects := c.Before, &w.Task, c.Effects()
 	s.stats.count(before, after)
-	s.workers.observe(after)
+	s.dispatcher.Observe(after)
 	s.transferGrant(before, after)
 	if effects.Has(machine.NotifyCreator) {
 		s.notifyCreator(before, after)
@@ -139,7 +127,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 		s.watchDeadline(after.DeadlineAt) // a retry restarts the time
 	}
 	if effects.Has(machine.CheckDependencies) {
-		s.chores.add(chore{kind: choreCheck, id: after.ID})
+		s.later.checkWait(after.ID)
 	}
 	if effects.Has(machine.Ended) {
 		s.recordEnd(before, after)
@@ -150,24 +138,10 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	if effects.Has(machine.WakeDependents) {
 		s.noteEnded(after)
 	}
-	if effects.Has(machine.LaunchFailed) {
-		s.o.Logger.Warn("launch failed", "task", after.ID, "identity", before.Launch, "attempts", after.Attempt, "reason", machine.LoggedReason(after))
-	}
-	if effects.Has(machine.CheckBacklog) {
-		s.launcher().CheckBacklog(before.Launch)
-	}
-	if effects.Has(machine.FailQueued) {
-		s.chores.add(chore{kind: choreFailQueued, id: after.Target, why: after.Reason})
-	}
-	if effects.Has(machine.ServeTarget) {
-		s.chores.addForBothQueues(chore{kind: choreTarget, id: after.Target})
-	}
 	if after.InConversation() {
 		s.noteConversation(before, after, effects)
 	}
-	if effects.Has(machine.Dispatch) {
-		s.dispatch(after)
-	}
+	s.dispatcher.RunEffects(before, after, effects)
 }
 
 // recordEnd records a task's end in the audit log.
@@ -184,12 +158,7 @@ func (s *Service) recordEnd(before, after *store.Task) {
 // logFailure logs an error of background work that a sweep will repeat. It ignores nil, lost
 // races and errors during shutdown.
 func (s *Service) logFailure(what string, err error) {
-	if err != nil && !lostRace(err) && !errors.Is(err, context.Canceled) && s.ctx.Err() == nil {
+	if err != nil && !machine.LostRace(err) && !errors.Is(err, context.Canceled) && s.ctx.Err() == nil {
 		s.o.Logger.Warn(what, "error", err)
 	}
-}
-
-// lostRace reports whether a change failed because another one came first.
-func lostRace(err error) bool {
-	return errors.Is(err, machine.ErrInvalidTransition) || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrActive)
 }

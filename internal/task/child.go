@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -64,7 +65,7 @@ func (s *Service) childKey(ctx context.Context, r *aetherv1.CallRequest, parent,
 	}
 	h := sha256.New()
 	fmt.Fprintf(h, "%s %d %d %q %q %q ", parent.ID, replySeq, r.GetParent().GetOrdinal(), t.Target, t.Implementation, r.GetMediaType())
-	h.Write([]byte(file.Fingerprint(filesOf(t))))
+	h.Write([]byte(file.Fingerprint(machine.FilesOf(t))))
 	h.Write(t.Payload)
 	return "child " + base64.RawURLEncoding.EncodeToString(h.Sum(nil)), nil
 }
@@ -83,7 +84,7 @@ func (s *Service) admitChild(ctx context.Context, t *store.Task) (done func(), r
 		weight int64
 		adds   int
 	}{{1, pending}, {math.MaxInt64, 1}} {
-		resume := yield(ctx)
+		resume := permit.Yield(ctx)
 		err := tree.creations.Acquire(ctx, try.weight)
 		resume()
 		if err != nil {

@@ -131,6 +131,6 @@ func (s *Service) entry(ctx context.Context, reader *contents, calls []store.Tas
 func requestOf(t *store.Task, payload []byte) *aetherv1.StoredEvent {
 	return &aetherv1.StoredEvent{
 		Kind: aetherv1.StoredEvent_KIND_INPUT, Attempt: 1, MediaType: machine.SpecOf(t).MediaType, Data: payload, AtMs: t.CreatedAt.UnixMilli(),
-		Files: file.Decode(filesOf(t), t.ID),
+		Files: file.Decode(machine.FilesOf(t), t.ID),
 	}
 }

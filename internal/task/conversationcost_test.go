@@ -39,7 +39,7 @@ func (c *callCosts) useConversation() float64 {
 		if _, err := s.CreateFor(ctx, boss, r); err != nil {
 			c.t.Fatal(err)
 		}
-		s.chores.wg.Wait()
+		s.chores.Wait()
 	}
 	if err := errors.Join(s.sweepThreads(ctx), s.expireTasks(ctx)); err != nil {
 		c.t.Fatal(err)

@@ -99,7 +99,7 @@ func (s *Service) newestVisible(ctx context.Context, c *Caller, f store.TaskFilt
 }
 
 // targetOf returns the address to which a call went.
-func targetOf(t *store.Task) string { return cmp.Or(t.Target, poolAddress(t)) }
+func targetOf(t *store.Task) string { return machine.QueueAddress(t) }
 
 // ChangeConversation renames or deletes one of the caller's conversations.
 func (s *Service) ChangeConversation(ctx context.Context, c *Caller, r *aetherv1.ConversationOperation) *wireerr.Error {

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -118,9 +119,16 @@ func (m *meter) workload(t *testing.T) int {
 	net := rpc.NewPeers(leases, nil)
 	defer net.Close()
 	rows := tables.New(m, tables.Options{Now: time.Now, Lateral: m.lateral})
-	s := New(Options{Store: rows, Router: &fakeRouter{}, Peers: net, Presence: leases})
+	var started atomic.Bool
+	now := func() time.Time { // some sweeps wait until the gateway has run for a while
+		if started.Load() {
+			return time.Now()
+		}
+		return time.Now().Add(-time.Hour)
+	}
+	s := New(Options{Now: now, Store: rows, Router: &fakeRouter{}, Peers: net, Presence: leases})
 	defer s.Close()
-	s.uptime.since = time.Time{}
+	started.Store(true)
 	m.statements = 0
 	a, _ := address.Parse(costCreator)
 	c := &Caller{Identity: costCreator, Session: "s", Principal: acl.Principal{Kind: acl.UniqueTask, Address: a, Workspace: "w"}}
@@ -128,12 +136,12 @@ func (m *meter) workload(t *testing.T) int {
 		if _, err := s.CreateFor(ctx, c, &aetherv1.CreateTaskRequest{AssignmentMode: mode, TargetImplementation: "worker", TargetAgentId: costTarget}); err != nil {
 			t.Fatal(err)
 		}
-		s.chores.wg.Wait()
+		s.chores.Wait()
 	}
-	if err := errors.Join(s.sweepDue(ctx, 0), s.repairCluster(ctx), s.sweepDeadlines(ctx), s.sweepParents(ctx), s.cancelChildren(ctx, "parent"), s.eraseChildren(ctx, []string{"parent"})); err != nil {
+	if err := errors.Join(s.renotifyAll(ctx), s.sweepDeadlines(ctx), s.sweepParents(ctx), s.cancelChildren(ctx, "parent"), s.eraseChildren(ctx, []string{"parent"})); err != nil {
 		t.Fatal(err)
 	}
-	s.reconcile(ctx)
+	runJobs(t, s, deadlinesJob, dispatchJob, reconcileJob)
 	for _, err := range []error{
 		errorOf(rows.CountChildren(ctx, "root", 1000)),
 		errorOf(rows.QueuedPools(ctx, store.Pool{}, sweepPage)),

@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -80,10 +81,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 		s.events.Expect(c.Session, t.ID)
 	}
 	firstID := t.ID
-	stored, created, tried, storeErr := s.createAtTarget(ctx, c, r, t)
-	if !tried {
-		stored, created, storeErr = s.Create(ctx, *t)
-	}
+	stored, created, assigned, storeErr := s.startOrQueue(ctx, c, r, t)
 	if storeErr == nil && !created && t.Launch != "" && !sameRequest(&stored, t) || errors.Is(storeErr, store.ErrActive) {
 		// The identity already has a launch, so the task waits in its queue.
 		t.Launch = ""
@@ -103,11 +101,36 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	if created || stored.ID == firstID { // the response to a delegation may be lost
 		s.recordStart(c, &stored, to)
 	}
-	if created && !tried && !stored.Blocked() {
-		s.dispatchNew(ctx, c, r, &stored, response)
+	switch {
+	case !created || assigned || stored.Blocked():
+	case r.GetTargetIdentity() != "":
+		s.issueToken(ctx, c, &stored, response)
+	default:
+		s.dispatcher.DispatchNew(ctx, &stored)
 	}
 	describe(&stored, response)
 	return nil
+}
+
+// startOrQueue is [Service.Create] for a client's task. If a worker has room, the task is stored as
+// assigned to it. Otherwise the caller must dispatch it.
+func (s *Service) startOrQueue(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, assigned bool, err error) {
+	var started *dispatch.Started
+	if r.GetTargetIdentity() == "" { // otherwise the creator starts the worker itself
+		started, err = s.dispatcher.Start(ctx, c.Session, t)
+		if err != nil {
+			return store.Task{}, false, false, err
+		}
+	}
+	if started == nil {
+		stored, created, err = s.Create(ctx, *t)
+		return stored, created, false, err
+	}
+	if started.Elsewhere {
+		s.open.add(t.Workspace)
+		s.events.Created(&started.Task)
+	}
+	return started.Task, started.Created, true, nil
 }
 
 // describe puts a stored task into the response to its creation.
@@ -153,41 +176,11 @@ func (s *Service) place(c *Caller, t *store.Task) error {
 	case err != nil:
 		return err
 	case t.Mode == store.TaskSelf:
-		return s.step(t, machine.AssignWorker{To: s.actor(c).Holder})
-	case t.Mode == store.TaskTargeted && s.launchable(t.Workspace, t.Implementation) && s.presenceOf(t.Target) == machine.Offline && !launchesSeparately(t):
-		return s.step(t, machine.BecomeLaunch{})
+		return s.machine.StepUnstored(t, machine.AssignWorker{To: s.actor(c).Holder}, s.o.Now())
+	case s.dispatcher.BeginsAsLaunch(t):
+		return s.machine.StepUnstored(t, machine.BecomeLaunch{}, s.o.Now())
 	}
 	return nil
-}
-
-// dispatchNew issues the token of a new task, or else starts its launch or assignment.
-func (s *Service) dispatchNew(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task, response *aetherv1.CreateTaskResponse) {
-	if r.GetTargetIdentity() != "" {
-		s.issueToken(ctx, c, t, response)
-		return
-	}
-	switch {
-	case t.Launch != "":
-		s.dispatch(t)
-	case t.Mode == store.TaskTargeted:
-		if t.Payload == nil {
-			t.Payload = []byte{} // deliver would read it from the store
-		}
-		first := offerOf(t)
-		first.New = true
-		switch assigned, held := s.assignTarget(ctx, t.Target, first); {
-		case assigned && t.IsCall(): // the response needs no more than this
-			t.State, t.AssignedTo = store.TaskAssigned, t.Target
-		case assigned:
-			if now, ok, err := s.o.Store.Task(ctx, t.ID); err == nil && ok {
-				*t = now
-			}
-		case !held && launchesSeparately(t):
-			s.dispatch(t)
-		}
-	case t.Mode == store.TaskPool:
-		s.dispatch(t)
-	}
 }
 
 // issueToken issues the token for a task whose creator starts the worker itself. The creator

@@ -38,7 +38,7 @@ func (s *Service) watchDeadline(at time.Time) {
 	}
 	a.at, a.timer = at, time.AfterFunc(at.Sub(s.o.Now()), func() {
 		a.stop()
-		s.chores.add(chore{kind: choreDeadlines})
+		s.later.sweepDeadlines()
 	})
 }
 
@@ -66,7 +66,7 @@ func (s *Service) sweepDeadlines(ctx context.Context) error {
 		return err
 	}
 	if len(calls) == sweepPage {
-		s.chores.add(chore{kind: choreDeadlines})
+		s.later.sweepDeadlines()
 	}
 	return nil
 }

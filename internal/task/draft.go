@@ -6,6 +6,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -49,8 +50,8 @@ func (s *Service) draft(c *Caller, r *aetherv1.CreateTaskRequest) (*store.Task, 
 	if err := machine.CheckMap("launch_param_overrides", r.GetLaunchParamOverrides()); err != nil {
 		return nil, address.Address{}, err
 	}
-	if _, reserved := r.GetLaunchParamOverrides()[TokenParam]; reserved {
-		return bad("launch_param_overrides: %s is reserved for the gateway", TokenParam)
+	if _, reserved := r.GetLaunchParamOverrides()[dispatch.TokenParam]; reserved {
+		return bad("launch_param_overrides: %s is reserved for the gateway", dispatch.TokenParam)
 	}
 	if r.GetTaskType() == TypeStart {
 		return bad("task_type %s is reserved for the gateway", TypeStart)
@@ -214,7 +215,7 @@ func (s *Service) checkOverrides(t *store.Task, overrides map[string]string) *wi
 	if t.Mode != store.TaskTargeted {
 		return wireerr.New(wireerr.InvalidArgument, "launch_param_overrides: this task launches no worker")
 	}
-	if err := s.launcher().CheckOverrides(t.Workspace, t.Implementation, overrides); err != nil {
+	if err := s.dispatcher.Launcher().CheckOverrides(t.Workspace, t.Implementation, overrides); err != nil {
 		if rejected, ok := errors.AsType[*wireerr.Error](err); ok {
 			return rejected
 		}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/chore"
 )
 
 const (
@@ -19,8 +20,8 @@ const (
 // dependents, so one statement covers many.
 type ended struct {
 	mu      sync.Mutex
-	ids     []string         // at most maxChores; further ones are dropped and left to the recheck of the waiting task
-	threads map[string]chore // for those of ids that [endedWithoutGate]
+	ids     []string                // at most chore.MaxQueued; further ones are dropped and left to the recheck of the waiting task
+	threads map[string]store.Thread // for those of ids that [endedWithoutGate]
 
 	unpacked unpacked
 }
@@ -31,18 +32,18 @@ func (s *Service) noteEnded(t *store.Task) {
 	e.unpacked.add(id)
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if len(e.ids) >= maxChores {
+	if len(e.ids) >= chore.MaxQueued {
 		s.stats.Dropped.Add(1)
 		return
 	}
 	e.ids = append(e.ids, id)
 	if endedWithoutGate(t) {
 		if e.threads == nil {
-			e.threads = map[string]chore{}
+			e.threads = map[string]store.Thread{}
 		}
-		e.threads[id] = threadChore(choreArrange, t)
+		e.threads[id] = t.Thread()
 	}
-	s.chores.add(chore{kind: choreEnded})
+	s.later.findAwaited()
 }
 
 func (s *Service) findAwaited(ctx context.Context) {
@@ -51,23 +52,23 @@ func (s *Service) findAwaited(ctx context.Context) {
 	n := min(len(e.ids), maxEnded)
 	ids := e.ids[:n:n]
 	e.ids = e.ids[n:]
-	threads := map[string]chore{}
+	threads := map[string]store.Thread{}
 	for _, id := range ids {
-		if arrange, ok := e.threads[id]; ok {
-			threads[id] = arrange
+		if thread, ok := e.threads[id]; ok {
+			threads[id] = thread
 			delete(e.threads, id)
 		}
 	}
 	if len(e.ids) > 0 {
-		s.chores.add(chore{kind: choreEnded})
+		s.later.findAwaited()
 	}
 	e.mu.Unlock()
 	awaited, err := s.o.Store.AwaitedTasks(ctx, ids)
 	s.logFailure("reading the dependents of ended tasks failed", err)
 	for _, id := range awaited {
-		s.chores.add(chore{kind: choreWake, id: id})
-		if arrange, ok := threads[id]; ok {
-			s.chores.add(arrange)
+		s.later.followEnd(id)
+		if thread, ok := threads[id]; ok {
+			s.later.arrange(thread)
 		}
 	}
 	if n > 1 && n < maxEnded {
@@ -76,4 +77,10 @@ func (s *Service) findAwaited(ctx context.Context) {
 		case <-ctx.Done():
 		}
 	}
+}
+
+// followEnd cancels the children of an ended task, and checks the tasks that wait for it.
+func (s *Service) followEnd(ctx context.Context, id string) {
+	s.logFailure("cancelling the children of a call failed", s.cancelChildren(ctx, id))
+	s.wakeWaiters(ctx, id)
 }

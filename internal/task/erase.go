@@ -45,7 +45,7 @@ func (s *Service) EraseReplicaOutput(ctx context.Context) error {
 	return s.EachPage(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskStart}, Type: machine.TypeReplica}, func(replicas []store.Task) error {
 		for i := range replicas {
 			if t := &replicas[i]; t.Reason != machine.PublicReason(t) {
-				if _, err := s.Change(ctx, t.ID, machine.ForgetOutput{}); err != nil && !lostRace(err) {
+				if _, err := s.Change(ctx, t.ID, machine.ForgetOutput{}); err != nil && !machine.LostRace(err) {
 					return err
 				}
 			}

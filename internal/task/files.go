@@ -8,11 +8,11 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
-	"github.com/aether-gateway/gateway/internal/wire/transcript"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -35,7 +35,7 @@ func (s *Service) File(ctx context.Context, c *Caller, r *aetherv1.FileRequest) 
 	case op == aetherv1.FileRequest_OP_TYPE_DOWNLOAD:
 		response, err = s.linkFile(ctx, s.actor(c), ref)
 	case op == aetherv1.FileRequest_OP_TYPE_DISCARD:
-		defer yield(ctx)() // the file store may be slow
+		defer permit.Yield(ctx)() // the file store may be slow
 		err = s.o.Files.Discard(ctx, ref.GetId(), uploader(s.actor(c)))
 	default:
 		err = wireerr.New(wireerr.InvalidArgument, "op %d of a file is unknown", op)
@@ -227,17 +227,9 @@ func (s *Service) draftFiles(ctx context.Context, c *Caller, r *aetherv1.CallReq
 	return nil
 }
 
-// filesOf returns the encoded files of a call's request. It decodes no spec that has none.
-func filesOf(t *store.Task) string {
-	if !strings.Contains(t.Spec, `"files":`) {
-		return ""
-	}
-	return machine.SpecOf(t).Files
-}
-
 // saveNew stores a new task, after it has attached the files of the request.
 func (s *Service) saveNew(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
-	files := filesOf(&t)
+	files := machine.FilesOf(&t)
 	if files == "" {
 		return s.save(ctx, t, true)
 	}
@@ -308,46 +300,4 @@ func showFiles(c *Caller, entry *aetherv1.ConversationEntry, via string) {
 			e.Data = append(slices.Clip(e.GetData()), file.Placeholder(ref)...)
 		}
 	}
-}
-
-// needsFiles reports whether the handler of an assignment works on files that its content does not embed.
-func needsFiles(a *aetherv1.TaskAssignment) bool {
-	mediaType, data, refs := a.GetCall().GetMediaType(), a.GetPayload(), a.GetCall().GetFiles()
-	if reply := a.GetCall().GetInput(); reply != nil {
-		mediaType, data, refs = reply.GetMediaType(), reply.GetData(), reply.GetFiles()
-	}
-	return slices.ContainsFunc(refs, func(ref *aetherv1.FileRef) bool { return !transcript.Embeds(mediaType, data, ref) })
-}
-
-// candidatesForFiles narrows the candidates for a queued call with files to the workers that can fetch them.
-// The call waits while those are full. If the pool has none, it goes to another worker and fails there.
-func (s *Service) candidatesForFiles(ctx context.Context, t *store.Task, need candidateRequest, all []candidate) []candidate {
-	if !t.IsCall() || !slices.ContainsFunc(all, func(c candidate) bool { return c.NoFiles }) || t.Turn == 0 && filesOf(t) == "" {
-		return all
-	}
-	next := *t
-	next.Turn++
-	a, err := s.assignmentOf(ctx, &next)
-	if s.logFailure("reading the input of a task failed", err); err == nil && !needsFiles(a) {
-		return all
-	}
-	need.Files = true
-	if able, absent := s.candidates(ctx, need); !absent {
-		return able
-	}
-	return all
-}
-
-// refuseFiles fails the attempt of a call whose worker cannot fetch its files, and reports whether it could.
-func (s *Service) refuseFiles(ctx context.Context, t *store.Task, w *Worker) bool {
-	reason := wireerr.New(wireerr.NotImplemented, "the call %s has files, which the SDK of %s cannot fetch; upgrade that SDK", t.ID, w.Identity)
-	_, err := s.Change(ctx, t.ID, &machine.Operation{
-		By:      machine.Actor{Holder: w.holder(), Principal: &w.Principal, Implementation: w.Implementation},
-		Request: &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Turn: uint64(t.Turn), Reason: reason.Error()},
-	})
-	s.logFailure("failing a call with files failed", err)
-	if err == nil && w.Notify != nil {
-		w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_Error{Error: &aetherv1.ErrorResponse{Code: string(reason.Code), Message: reason.Message}}})
-	}
-	return err == nil
 }

@@ -27,10 +27,3 @@ func (s *Service) hibernation(ctx context.Context, t *store.Task) (*machine.Wait
 	e, err := s.events.At(ctx, t.ID, last[store.TaskHibernated])
 	return machine.DecodeWait(e.Detail.Wait), err
 }
-
-// wokeWithCheckpoint reports whether a self-assigned task needs an assignment, which it otherwise
-// never gets. It does if the store fails, because the assignment then fails and is repeated.
-func (s *Service) wokeWithCheckpoint(ctx context.Context, t *store.Task) bool {
-	w, err := s.hibernation(ctx, t)
-	return err != nil || w.HasCheckpoint()
-}

@@ -4,11 +4,13 @@ import (
 	"context"
 	"strings"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
 )
@@ -26,23 +28,23 @@ type session struct {
 func join(s *Service, id, instance string) *session {
 	x := &session{s: s, got: make(chan *aetherv1.TaskAssignment, 16)}
 	x.Caller = Caller{Identity: agent, Session: id, Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
-	x.Worker = &Worker{Identity: agent, Session: id, Instance: instance, Principal: x.Principal, Deliver: func(m *aetherv1.DownstreamMessage) bool {
+	x.Worker = &dispatch.Worker{Identity: agent, Session: id, Instance: instance, Principal: x.Principal, Deliver: func(m *aetherv1.DownstreamMessage) bool {
 		x.got <- m.GetTaskAssignment()
 		return true
 	}}
-	s.Join(x.Worker)
-	s.chores.wg.Wait()
+	s.dispatcher.Join(x.Worker)
+	s.chores.Wait()
 	return x
 }
 
 func (x *session) end(clean bool) {
 	x.Worker.Leave()
 	x.Worker.Release(clean)
-	x.s.chores.wg.Wait()
+	x.s.chores.Wait()
 }
 
 func (x *session) do(op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse {
-	defer x.s.chores.wg.Wait()
+	defer x.s.chores.Wait()
 	return x.s.Operate(context.Background(), &x.Caller, op)
 }
 
@@ -59,7 +61,7 @@ func queueFor(t *testing.T, s *Service, attempts int32, spec machine.Spec) strin
 // cancelElsewhere cancels a task as another gateway does whose notice is lost.
 func cancelElsewhere(t *testing.T, s *Service, task store.Task) {
 	t.Helper()
-	if err := s.step(&task, machine.Command{Event: machine.Cancel}); err != nil {
+	if err := s.machine.StepUnstored(&task, machine.Command{Event: machine.Cancel}, s.o.Now()); err != nil {
 		t.Fatal(err)
 	}
 	if _, done, err := s.o.Store.UpdateTask(t.Context(), task); !done || err != nil {
@@ -161,7 +163,7 @@ func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
 			}
 			task := wantState(t, s, id, store.TaskRunning, 1)
 			for _, e := range c.events {
-				if err := s.step(&task, machine.Command{Event: e}); err != nil {
+				if err := s.machine.StepUnstored(&task, machine.Command{Event: e}, s.o.Now()); err != nil {
 					t.Fatal(err)
 				}
 			}
@@ -184,26 +186,29 @@ func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
 
 func TestUnstartedTaskWaitsOnlyForAnExpectedReconnect(t *testing.T) {
 	t.Parallel()
-	s, _ := newService(t)
-	id := queueFor(t, s, 1, machine.Spec{})
-	join(s, "s1", "").end(false)
-	wantState(t, s, id, store.TaskQueued, 1)
-	join(s, "s2", "process").end(true)
-	wantState(t, s, id, store.TaskQueued, 1)
-	join(s, "s3", "process").end(false)
-	held := wantState(t, s, id, store.TaskAssigned, 1)
-	if held.DueAt.Sub(held.DisconnectedAt) != machine.ReconnectHold {
-		t.Errorf("held from %v until %v", held.DisconnectedAt, held.DueAt)
-	}
-	s.due(context.Background(), &held, time.Time{})
-	wantState(t, s, id, store.TaskQueued, 1)
+	synctest.Test(t, func(t *testing.T) {
+		s, _ := newService(t)
+		id := queueFor(t, s, 1, machine.Spec{})
+		join(s, "s1", "").end(false)
+		wantState(t, s, id, store.TaskQueued, 1)
+		join(s, "s2", "process").end(true)
+		wantState(t, s, id, store.TaskQueued, 1)
+		join(s, "s3", "process").end(false)
+		held := wantState(t, s, id, store.TaskAssigned, 1)
+		if held.DueAt.Sub(held.DisconnectedAt) != machine.ReconnectHold {
+			t.Errorf("held from %v until %v", held.DisconnectedAt, held.DueAt)
+		}
+		time.Sleep(machine.ReconnectHold)
+		runJobs(t, s, deadlinesJob)
+		wantState(t, s, id, store.TaskQueued, 1)
+	})
 }
 
 // A task without an idempotency key must not be mistaken for its identity's active launch.
 func TestTasksWithoutAKeyAreDistinctDuringALaunch(t *testing.T) {
 	t.Parallel()
 	s, _ := newService(t)
-	s.SetLauncher(idleLauncher{})
+	s.dispatcher.SetLauncher(idleLauncher{s.dispatcher.Launcher()})
 	c := &Caller{Identity: "ag::w::boss::1", Principal: acl.Principal{Kind: acl.Agent, Workspace: "w"}}
 	ids := map[string]bool{}
 	for range 3 {
@@ -221,7 +226,7 @@ func TestTasksWithoutAKeyAreDistinctDuringALaunch(t *testing.T) {
 }
 
 // idleLauncher accepts every launch and has no orchestrator.
-type idleLauncher struct{ Launcher }
+type idleLauncher struct{ dispatch.Launcher }
 
 func (idleLauncher) Implementation(_, _ string) *store.Implementation { return &store.Implementation{} }
 

@@ -1,10 +1,12 @@
 package task
 
 import (
+	"context"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
@@ -49,11 +51,11 @@ func (s *Service) Info(t *store.Task) *aetherv1.TaskInfo {
 		CreatorActorId: t.Creator, ParentTaskId: t.ParentID, TaskClass: aetherv1.TaskClass(t.Class),
 		DisconnectedAt: seconds(t.DisconnectedAt), GraceWindowMs: s.o.Grace.Milliseconds(), ContextId: t.ContextID,
 		PausedAt: seconds(t.PausedAt), Priority: aetherv1.TaskPriority(t.Priority), CorrelationId: t.CorrelationID, RootTaskId: t.RootID,
-		Turn: uint64(t.Turn), Call: t.IsCall(), QueueReason: s.queueReason(t), DeadlineAtMs: unixMilli(t.DeadlineAt),
+		Turn: uint64(t.Turn), Call: t.IsCall(), QueueReason: s.dispatcher.Reason(t), DeadlineAtMs: unixMilli(t.DeadlineAt),
 	}
 	info.ConversationScope = machine.ConversationScope(t)
 	if t.Mode == store.TaskPool {
-		info.TargetTopic = poolAddress(t)
+		info.TargetTopic = machine.QueueAddress(t)
 	}
 	if spec, err := machine.DecodeSpec(t.Spec); err == nil {
 		info.Metadata, info.User, info.EndUser = spec.Metadata, spec.User, spec.EndUser
@@ -74,4 +76,18 @@ func seconds(at time.Time) int64 {
 		return 0
 	}
 	return at.Unix()
+}
+
+// Explain is [Service.Info] with a queue reason from the store and the other gateways.
+func (s *Service) Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo {
+	return s.explain(ctx, s.dispatcher.Explainer(false), t)
+}
+
+func (s *Service) explain(ctx context.Context, explainer *dispatch.Explainer, t *store.Task) *aetherv1.TaskInfo {
+	info := s.Info(t)
+	info.QueueReason = explainer.Reason(ctx, t)
+	if explainer.Operator {
+		info.Error = t.Reason
+	}
+	return info
 }

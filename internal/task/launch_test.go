@@ -13,6 +13,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 )
@@ -21,7 +22,7 @@ const echo = "ag::w::echo::1"
 
 // registry is a launcher that knows implementations, and creates no launch itself.
 type registry struct {
-	task.Launcher
+	dispatch.Launcher
 	entries atomic.Pointer[[]store.Implementation]
 	checks  atomic.Int32 // of the backlog of echo
 }
@@ -62,8 +63,8 @@ func withLaunches(t *testing.T, test func(*testing.T, *launches)) {
 		l := &launches{Cluster: tasktest.NewCluster(t), t: t}
 		l.registry.set(echoEntry)
 		l.a, l.b = l.Start("a", 0), l.Start("b", 0)
-		l.a.Tasks.SetLauncher(&l.registry)
-		l.b.Tasks.SetLauncher(&l.registry)
+		l.a.Tasks.Dispatcher().SetLauncher(&l.registry)
+		l.b.Tasks.Dispatcher().SetLauncher(&l.registry)
 		time.Sleep(time.Second)
 		test(t, l)
 	})
@@ -190,7 +191,7 @@ func TestLaunchMovesToAnotherOrchestrator(t *testing.T) {
 		l.b.Connect("orc::test::other", "other")
 		first.End(false)
 		back := l.b.Orchestrator("1")
-		second := l.a.Connect("orc::test::2", task.AnyProfile)
+		second := l.a.Connect("orc::test::2", dispatch.AnyProfile)
 		second.WantNone(10 * time.Second)
 		if x := l.AwaitLaunch(echo, store.TaskAssigned, 1); x.HolderSession != back.Session || !x.DueAt.Equal(due) || len(back.Assignments) > 0 {
 			t.Errorf("after the resume: %+v", x)
@@ -229,7 +230,7 @@ func TestIdleOrchestratorsExhaustTheAttempts(t *testing.T) {
 			t.Fatal(err)
 		}
 		two := second.Next()
-		if took := time.Since(began); took < time.Minute || took > 64*time.Second || one.GetLaunchParams()[task.TokenParam] == two.GetLaunchParams()[task.TokenParam] {
+		if took := time.Since(began); took < time.Minute || took > 64*time.Second || one.GetLaunchParams()[dispatch.TokenParam] == two.GetLaunchParams()[dispatch.TokenParam] {
 			t.Errorf("the second attempt began after %v, or has the first token", took)
 		}
 		first.Next()

@@ -17,10 +17,7 @@ import (
 )
 
 const (
-	// maxAncestors bounds [machine.Spec.Ancestors], because plain links have no limit of depth. The
-	// farthest ancestor is dropped.
-	maxAncestors = 64
-	maxDeadline  = 365 * 24 * time.Hour
+	maxDeadline = 365 * 24 * time.Hour
 )
 
 var links = map[aetherv1.CallParent_Link]store.TaskLink{
@@ -79,7 +76,7 @@ func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t
 	}
 	spec, from := machine.SpecOf(t), machine.SpecOf(parent)
 	spec.User, spec.EndUser, spec.Traceparent = from.User, cmp.Or(spec.EndUser, from.EndUser), cmp.Or(spec.Traceparent, from.Traceparent)
-	spec.Ancestors = append(from.Ancestors[max(len(from.Ancestors)+1-maxAncestors, 0):], parent.ID)
+	spec.Ancestors = append(from.Ancestors[max(len(from.Ancestors)+1-machine.MaxAncestors, 0):], parent.ID)
 	t.Link, t.ParentID, t.RootID, t.RootCaller = link, parent.ID, parent.RootID, parent.RootCaller
 	if t.IsChild() {
 		spec.Depth = from.Depth + 1

@@ -13,7 +13,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/orchestrator"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
@@ -193,7 +193,7 @@ func (m *model) connect(identity, instance, token string) {
 		s.Worker.MaxTasks = pick(m, 1, 3, 16)
 	}
 	if identity == modelOrc {
-		s.Worker.Profiles, s.Assignments = []string{task.AnyProfile}, m.launches
+		s.Worker.Profiles, s.Assignments = []string{dispatch.AnyProfile}, m.launches
 	}
 	if s.Begin(token) == nil {
 		m.sessions[identity], m.last[identity] = s, s
@@ -224,7 +224,7 @@ func (m *model) orchestrate() {
 	default:
 		for range len(m.launches) {
 			a := <-m.launches
-			m.connect(a.GetAssignedTo(), pick(m, "", m.name()), a.GetLaunchParams()[task.TokenParam])
+			m.connect(a.GetAssignedTo(), pick(m, "", m.name()), a.GetLaunchParams()[dispatch.TokenParam])
 		}
 	}
 }

@@ -76,12 +76,13 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		return nil, err
 	}
 	in := &machine.Operation{By: s.actor(c), Request: op}
-	if claimed := s.awaitStored(ctx, c, in); claimed != nil {
+	claimed := c.Worker.AwaitStored(ctx, in)
+	if claimed != nil {
 		return claimed, nil
 	}
 	if c.Worker != nil && op.GetTurn() != 0 && op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
-		s.workers.setEndingTurn(c.Worker, op.GetTaskId(), true)
-		defer s.workers.setEndingTurn(c.Worker, op.GetTaskId(), false)
+		done := c.Worker.EndingTurn(op.GetTaskId())
+		defer done()
 	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR {
 		// prepareWait writes, so a retry must not reach it.
@@ -96,17 +97,17 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		return s.reply(ctx, in)
 	}
 	return s.request(ctx, op.GetTaskId(), update{
-		cached: s.workers.cachedTask(op),
+		cached: s.cachedTask(op),
 		input:  func(t *store.Task) (machine.Input, error) { return in, s.readQuestions(ctx, t, in) },
 		events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, in, t) },
 	})
 }
 
-// cachedTask is [workers.cachedCall] for the first claim or the completion of another task. The cache may
+// cachedTask is [Service.cachedCall] for the first claim or the completion of another task. The cache may
 // lack a confirmed notice, which these two changes replace with a new one. An operation without an id reads
 // first: a stalled store could commit its write late, and its retry would then be rejected.
-func (ws *workers) cachedTask(op *aetherv1.TaskOperation) *store.Task {
-	switch _, t := ws.holderOf(op.GetTaskId()); {
+func (s *Service) cachedTask(op *aetherv1.TaskOperation) *store.Task {
+	switch t := s.dispatcher.Held(op.GetTaskId()); {
 	case t == nil || t.IsCall() || op.GetOperationId() == "":
 	case op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE, op.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM && t.State == store.TaskAssigned:
 		return t
@@ -116,7 +117,7 @@ func (ws *workers) cachedTask(op *aetherv1.TaskOperation) *store.Task {
 
 // request makes the change that a client or an operator asks for.
 func (s *Service) request(ctx context.Context, id string, u update) (*store.Task, *wireerr.Error) {
-	u.cached = cmp.Or(u.cached, s.workers.cachedCall(id))
+	u.cached = cmp.Or(u.cached, s.cachedCall(id))
 	t, err := s.update(ctx, id, u)
 	switch {
 	case errors.Is(err, machine.ErrFinal):

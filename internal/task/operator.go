@@ -18,7 +18,7 @@ func (s *Service) Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wir
 	if err != nil {
 		return nil, s.rejection(err)
 	}
-	return s.explainer(true).info(ctx, &t), nil
+	return s.explain(ctx, s.dispatcher.Explainer(true), &t), nil
 }
 
 // Command applies an operator's command to any task.

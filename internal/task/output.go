@@ -31,7 +31,7 @@ func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskE
 	w := taskevent.Write{Turn: r.GetTurn(), Offset: r.GetOffset(), Events: r.GetEvents()}
 	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error { return s.machine.MayWrite(s.actor(c), t, r.GetTurn()) })
 	if err == nil && w.Offset == 0 && len(w.Events) > 0 {
-		s.noteFirstOutput(s.workers.cachedCall(r.GetTaskId()))
+		s.noteFirstOutput(s.cachedCall(r.GetTaskId()))
 	}
 	return uint64(last), s.rejection(err)
 }
@@ -124,7 +124,10 @@ func (s *Service) readableBy(c *Caller) func(*store.Task) bool {
 }
 
 func (s *Service) subscribed(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {
-	s.noteWait(c, r, t)
+	if t.Link != "" && c.Worker != nil && r.GetUntil() != aetherv1.SubscribeTaskEvents_UNTIL_STORED {
+		s.events.Await(c.Session, r.GetSubscriptionId(), t.ParentID)
+		c.Worker.BeginWait(t)
+	}
 	response := &aetherv1.SubscribeTaskEventsResponse{RequestId: r.GetRequestId(), LastSeq: uint64(last)}
 	if !r.GetOmitTask() {
 		response.Task = s.Info(t)

@@ -34,7 +34,7 @@ func (x *session) serve(t *testing.T, concurrency uint32) {
 	if err := x.s.ServeCalls(&x.Caller, &aetherv1.ServeCalls{Concurrency: concurrency}); err != nil {
 		t.Fatal(err)
 	}
-	x.s.chores.wg.Wait()
+	x.s.chores.Wait()
 }
 
 // runningCall returns a call in its first turn, and its worker.
@@ -150,7 +150,7 @@ func TestOnlyTheHolderOfTheTurnWrites(t *testing.T) {
 	wantError(t, "a waiting call", write(s, &x.Caller, id, 1, 2, textEvents("x")), wireerr.TurnEnded)
 	resume.Events = eventsOfKind(aetherv1.StoredEvent_KIND_INPUT, "this")
 	wantOp(t, s.Operate(context.Background(), boss, resume), "")
-	s.chores.wg.Wait()
+	s.chores.Wait()
 	wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id, Turn: 2}), "")
 	wantError(t, "the earlier turn", write(s, &x.Caller, id, 1, 2, textEvents("x")), wireerr.TurnEnded)
 	wantError(t, "a check of the earlier turn", write(s, &x.Caller, id, 1, 2, nil), wireerr.TurnEnded)

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/base64"
 	"encoding/binary"
+	"encoding/json"
 	"errors"
 	"strings"
 	"time"
@@ -14,6 +15,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -75,7 +77,7 @@ func (s *Service) list(ctx context.Context, c *Caller, p *aetherv1.TaskFilter, r
 			return nil
 		}
 	}
-	page, err := s.page(ctx, s.explainer(false), f, p.GetPageToken(), int(p.GetOffset()), int(p.GetLimit()))
+	page, err := s.page(ctx, s.dispatcher.Explainer(false), f, p.GetPageToken(), int(p.GetOffset()), int(p.GetLimit()))
 	if err != nil {
 		return err
 	}
@@ -96,10 +98,10 @@ type Page struct {
 
 // Page reads a page of the tasks that match a filter, for an operator. A limit of 0 means [DefaultPage].
 func (s *Service) Page(ctx context.Context, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
-	return s.page(ctx, s.explainer(true), f, token, offset, limit)
+	return s.page(ctx, s.dispatcher.Explainer(true), f, token, offset, limit)
 }
 
-func (s *Service) page(ctx context.Context, explainer *explainer, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
+func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f store.TaskFilter, token string, offset, limit int) (*Page, *wireerr.Error) {
 	switch {
 	case limit < 0 || offset < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "limit and offset must not be negative")
@@ -127,7 +129,7 @@ func (s *Service) page(ctx context.Context, explainer *explainer, f store.TaskFi
 	page := &Page{Total: int32(total)}
 	size := 0
 	for i := range all {
-		info := explainer.info(ctx, &all[i])
+		info := s.explain(ctx, explainer, &all[i])
 		if size += proto.Size(info); i == limit || i > 0 && size > maxPageBytes {
 			last := &all[i-1]
 			page.Next = encodePage(store.TaskPage{CreatedAt: last.CreatedAt, ID: last.ID}, key)
@@ -258,4 +260,13 @@ func (s *Service) readable(ctx context.Context, c *Caller, id string) (*store.Ta
 		return &call, nil
 	}
 	return nil, rejected
+}
+
+// encode returns the JSON of a value whose type always has one.
+func encode(v any) []byte {
+	b, err := json.Marshal(v)
+	if err != nil {
+		panic("task: a request cannot be encoded: " + err.Error())
+	}
+	return b
 }

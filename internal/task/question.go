@@ -11,6 +11,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/acl/audit"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -135,6 +136,6 @@ func (s *Service) keptTurns(ctx context.Context, c *machine.Change, events []sto
 		output, err := s.keptOutput(ctx, c, events)
 		return &taskevent.Turns{Output: output}, err
 	}
-	defer yield(ctx)() // Turns bounds its own reads
+	defer permit.Yield(ctx)() // Turns bounds its own reads
 	return s.events.Turns(ctx, c.Before.ID)
 }

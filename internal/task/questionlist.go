@@ -72,7 +72,7 @@ func (s *Service) questionFor(ctx context.Context, a machine.Actor, t *store.Tas
 	if q.Restricted() && !s.machine.Approves(a, t, q) || !q.Restricted() && !own {
 		return nil, nil
 	}
-	open := &aetherv1.OpenQuestion{TaskId: t.ID, Event: taskevent.Wire(&event), Target: cmp.Or(t.Target, poolAddress(t)), Workspace: t.Workspace}
+	open := &aetherv1.OpenQuestion{TaskId: t.ID, Event: taskevent.Wire(&event), Target: machine.QueueAddress(t), Workspace: t.Workspace}
 	if own {
 		open.ContextId = t.ContextID
 	} else if t.RootCaller == a.Owner() {

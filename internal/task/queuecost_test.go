@@ -23,6 +23,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
@@ -53,17 +54,17 @@ func (c *callCosts) createAndAssign() float64 {
 		if _, err := s.CreateFor(ctx, boss, r); err != nil {
 			c.t.Fatal(err)
 		}
-		s.chores.wg.Wait()
-		w := &Worker{
+		s.chores.Wait()
+		w := &dispatch.Worker{
 			Identity: []string{costTarget, "tu::w::worker::2"}[i], Session: fmt.Sprint(i), Implementation: r.GetTargetImplementation(),
 			Principal: acl.Principal{Kind: acl.UniqueTask, Workspace: "w"}, Deliver: func(*aetherv1.DownstreamMessage) bool { return true },
 		}
-		s.Join(w)
-		s.chores.wg.Wait()
+		s.dispatcher.Join(w)
+		s.chores.Wait()
 		if err := s.ServeCalls(&Caller{Principal: w.Principal, Worker: w}, &aetherv1.ServeCalls{Concurrency: 1}); err != nil {
 			c.t.Fatal(err)
 		}
-		s.chores.wg.Wait()
+		s.chores.Wait()
 	}
 	if n := s.stats.Assigned.Load(); n != 2 {
 		c.t.Errorf("%d calls were assigned", n)

@@ -59,8 +59,8 @@ func TestReasonOfACallIncludesThatOfItsLaunch(t *testing.T) {
 	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
 		launcher := &registry{}
 		launcher.set(echoEntry)
-		d.a.Tasks.SetLauncher(launcher)
-		d.b.Tasks.SetLauncher(launcher)
+		d.a.Tasks.Dispatcher().SetLauncher(launcher)
+		d.b.Tasks.Dispatcher().SetLauncher(launcher)
 		ann := d.caller(d.b, "ann")
 		id := ann.call(to, "")
 		ann.wantReason(id, "its launch has not begun")

@@ -35,8 +35,8 @@ func TestRemovedTaskIsNotTakenForAnEmptyOne(t *testing.T) {
 		synctest.Wait()
 		x.s.o.Store = removedTasks{x.s.o.Store}
 
-		if x.s.deliver(ctx, &row, x.Worker, nil) {
-			t.Errorf("the worker got %v", <-x.got)
+		if a, err := x.s.assignmentOf(ctx, &row); err == nil {
+			t.Errorf("the worker would get %v", a)
 		}
 		if next, err := x.s.createSuccessor(ctx, id); err == nil || err.Code != machine.NoTask().Code {
 			t.Errorf("the successor is %+v, error %v", next, err)

@@ -16,24 +16,6 @@ func (s *Service) Transcript(ctx context.Context, t *store.Task) (*aetherv1.Task
 	return entry.GetTask(), append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...), err
 }
 
-// Replicas counts the workers of an implementation, and the calls that they take at once.
-type Replicas struct{ Workers, Slots int64 }
-
-// Replicas returns the workers of this gateway. It omits services, which have no workspace.
-func (s *Service) Replicas() map[store.Pool]Replicas {
-	s.workers.mu.Lock()
-	defer s.workers.mu.Unlock()
-	all := map[store.Pool]Replicas{}
-	for implementation, pool := range s.workers.pools {
-		for w := range pool {
-			if key := (store.Pool{Workspace: w.Principal.Workspace, Implementation: implementation}); key.Workspace != "" {
-				all[key] = Replicas{all[key].Workers + 1, all[key].Slots + int64(w.lanes[laneCalls].limit)}
-			}
-		}
-	}
-	return all
-}
-
 // latencyBounds are the upper bounds of a histogram's buckets, in seconds.
 var latencyBounds = [...]float64{0.01, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60, 300}
 

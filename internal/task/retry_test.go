@@ -16,7 +16,7 @@ func TestWorkerNamesTheDelayOfARetry(t *testing.T) {
 	x.serve(t, 1)
 	fail := func(attempts int32, delayMS int64) string {
 		id := queueCall(t, s, attempts)
-		s.chores.wg.Wait()
+		s.chores.Wait()
 		wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: id}), "")
 		wantOp(t, x.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: id, RetryAfterMs: delayMS}), "")
 		return id

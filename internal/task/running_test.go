@@ -1,7 +1,6 @@
 package task
 
 import (
-	"context"
 	"maps"
 	"testing"
 
@@ -9,6 +8,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
+
+// quietRounds is the number of reconciliations in 30 s.
+const quietRounds = 10
 
 func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
 	t.Parallel()
@@ -28,7 +30,7 @@ func TestQuietRunningTasksAreListedOnlyToAWorkerThatAsks(t *testing.T) {
 	after := func(rounds, want int) {
 		t.Helper()
 		for range rounds {
-			s.reconcile(context.Background())
+			runJobs(t, s, reconcileJob)
 		}
 		if len(lists) != want {
 			t.Fatalf("got the lists %v, want %d", lists, want)
@@ -63,9 +65,9 @@ func TestAssignmentThatARestoreBringsBackIsRepeated(t *testing.T) {
 	<-worker.got
 	lost := wantState(t, s, id, store.TaskAssigned, 1)
 	lost.Rev++
-	s.workers.observe(&lost)
+	s.dispatcher.Observe(&lost)
 	for range quietRounds + 1 {
-		s.reconcile(context.Background())
+		runJobs(t, s, reconcileJob)
 	}
 	if n := len(worker.got); n != 1 {
 		t.Errorf("the worker got %d assignments", n)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -11,23 +12,6 @@ import (
 
 // gatherSaves is the group size beyond which a statement's fixed cost matters little.
 const gatherSaves = 16
-
-type yieldKey struct{}
-
-// WithYield returns a context for a request that holds a permit to use the store.
-// The service calls yield while the request waits for a shared statement or for a read
-// with a bound of its own, and resume before the request continues.
-func WithYield(ctx context.Context, yield func() (resume func())) context.Context {
-	return context.WithValue(ctx, yieldKey{}, yield)
-}
-
-// yield releases the permit of a context from [WithYield], if it has one.
-func yield(ctx context.Context) (resume func()) {
-	if release, ok := ctx.Value(yieldKey{}).(func() func()); ok {
-		return release()
-	}
-	return func() {}
-}
 
 // write stores a change, unless the task has a later revision.
 func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent, step *store.CallStep) (*store.TaskWrite, error) {
@@ -91,7 +75,7 @@ func sharedWrite(c *machine.Change, events []store.TaskEvent, step *store.CallSt
 }
 
 func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
-	defer yield(ctx)()
+	defer permit.Yield(ctx)()
 	q, size := &s.updates, int64(len(w.Task.Payload)+len(w.Task.Spec)+len(w.Task.Reason))
 	switch {
 	case w.Create:

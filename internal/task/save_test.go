@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -16,7 +17,7 @@ func TestRetryReadsTheHistoryWithoutItsPermit(t *testing.T) {
 	}), "")
 	wantOp(t, x.s.Operate(t.Context(), boss, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: id}), "")
 	var released, resumed int
-	ctx := WithYield(t.Context(), func() func() {
+	ctx := permit.WithYield(t.Context(), func() func() {
 		released++
 		return func() { resumed++ }
 	})

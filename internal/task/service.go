@@ -5,7 +5,6 @@ import (
 	"context"
 	"log/slog"
 	"math/rand/v2"
-	"sync/atomic"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -14,9 +13,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/workspace"
 	"github.com/aether-gateway/gateway/internal/base/batch"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
-	"github.com/aether-gateway/gateway/internal/cluster/presence"
-	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/chore"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -32,20 +31,6 @@ type Router interface {
 	// which may be nil, is called if and when the log confirms the update.
 	Notify(u *aetherv1.ProgressUpdate, stored func()) error
 	MaxPayload() int
-}
-
-// Peers makes RPCs to other gateways.
-type Peers interface {
-	Handle(kind string, f rpc.Handler)
-	HandleFrequent(kind string, f rpc.Handler)
-	Call(ctx context.Context, to, kind string, request []byte) ([]byte, error)
-	CallAll(ctx context.Context, kind string, request []byte) (responses []rpc.Response, certain bool)
-}
-
-// Presence locates identities and carries notices between gateways.
-type Presence interface {
-	presence.Directory
-	presence.Notices
 }
 
 // Grants manages the authority of tasks that run on behalf of another principal.
@@ -66,8 +51,8 @@ type Options struct {
 	Store    store.Tasks
 	Router   Router
 	Rules    acl.Rules // nil: no access rules
-	Peers    Peers
-	Presence Presence
+	Peers    dispatch.Peers
+	Presence dispatch.Presence
 	// Exists reports whether a workspace exists; nil: every workspace exists.
 	Exists func(workspace string) bool
 	// Creator returns the principal in whose name an operator retries a task, or why it may no
@@ -149,26 +134,21 @@ type Service struct {
 	cancel context.CancelFunc
 	stops  []func()
 
-	machine         machine.Machine
-	currentLauncher atomic.Pointer[Launcher]
-	// launchQueued is set from when this gateway queues a launch until it serves that queue.
-	launchQueued atomic.Bool
+	machine machine.Machine
 
 	events      *taskevent.Service
 	creates     batch.Queue[*store.TaskWrite]
 	updates     batch.Queue[*store.TaskWrite]
 	finishes    batch.Queue[*store.TaskWrite] // the updates with output
 	ended       ended
-	workers     workers
-	routes      routes
-	chores      chores
+	dispatcher  *dispatch.Dispatcher
+	chores      *chore.Queue
+	later       later
 	heartbeats  heartbeats
 	reports     reports
 	notified    notifiedRevs
 	open        openTasks
 	fullCallers openTasks // by workspace and root caller; see checkOpenLimit
-	uptime      uptime
-	unknown     map[store.TaskHold]bool // the last reconcile's holds without a session; only reconcile uses it
 
 	growing     growingTrees
 	alarm       alarm
@@ -186,33 +166,24 @@ func New(o Options) *Service {
 		Grace: s.o.Grace, StartDeadline: s.o.StartDeadline, Retention: s.o.Retention,
 		Rules: o.Rules, Decide: o.Router.Decide, Creator: o.Creator, Random: rand.Float64,
 	}
-	s.SetLauncher(noLauncher{})
-	s.uptime.since = s.o.Now()
 	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
 	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
 	s.finishes.Flush, s.finishes.Gather = s.flushSaves, gatherSaves
-	s.workers.init()
-	s.routes.init()
+	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: maxRunningChores, Timeout: storeTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
+	s.defineChores()
+	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
+		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
+		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.logFailure, Now: s.o.Now,
+		ClaimWait: s.o.ClaimWait, MaxHeld: s.openCeiling(),
+	})
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
-		OnRemote: s.workers.observeRemote, OnReader: s.workers.readerJoined,
+		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined,
 	})
-	s.chores.init(s)
-	s.o.Peers.HandleFrequent(kindCandidate, s.handleCandidate)
-	s.o.Peers.HandleFrequent(kindCreate, s.handleCreate)
-	s.o.Peers.Handle(kindAssign, s.handleAssign)
-	s.o.Peers.Handle(kindRecall, s.handleRecall)
-	s.o.Peers.Handle(kindLend, s.handleLend)
-	s.o.Peers.Handle(kindOccupancy, s.handleOccupancy)
-	s.o.Peers.Handle(kindAwaited, s.handleAwaited)
-	s.o.Peers.Handle(kindRelease, s.handleRelease)
-	s.o.Peers.Handle(kindActivity, s.handleActivity)
-	s.o.Peers.Handle(kindExited, s.handleExited)
+	s.dispatcher.Open(s.events)
 	s.o.Peers.Handle(kindFollow, s.handleFollow)
 	s.stops = []func(){
-		s.o.Presence.Listen(kindHosting, s.routes.onHosting),
 		s.o.Presence.Listen(kindReported, s.onReportNotice),
-		s.o.Presence.Listen(kindLaunchQueued, func(presence.Notice) { s.chores.add(chore{kind: choreLaunches}) }),
 	}
 	if o.Maintenance != nil {
 		o.Maintenance.Add(s.jobs()...)
@@ -220,19 +191,14 @@ func New(o Options) *Service {
 	return s
 }
 
-// SetLauncher enables on-demand launch. It is not in [Options], because a launcher needs the service for
-// its own construction.
-func (s *Service) SetLauncher(l Launcher) { s.currentLauncher.Store(&l) }
-
-func (s *Service) launcher() Launcher { return *s.currentLauncher.Load() }
-
 // Close stops the service and waits for its goroutines. All sessions must have ended.
 func (s *Service) Close() {
 	for _, stop := range s.stops {
 		stop()
 	}
 	s.cancel()
-	s.chores.close()
+	s.dispatcher.Close()
+	s.chores.Close()
 	s.alarm.stop()
 	s.events.Close()
 	s.creates.Wait()
@@ -285,16 +251,16 @@ func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, e
 	}
 	w, err := s.saveNew(ctx, t)
 	if err == nil && w.Done {
-		s.stats.Created.Add(1)
+		s.stats.countNew(&w.Task)
 		s.open.add(t.Workspace)
-		s.workers.observe(&w.Task)
+		s.dispatcher.Observe(&w.Task)
 		s.events.Publish(nil, w)
 		s.watchDeadline(w.Task.DeadlineAt)
 		if w.Task.IsChild() {
-			s.chores.add(chore{kind: choreParent, id: w.Task.ID})
+			s.later.checkParent(w.Task.ID)
 		}
 		if w.Task.Mode == store.TaskStart {
-			s.dispatch(&w.Task)
+			s.dispatcher.Dispatch(&w.Task)
 		}
 	}
 	return w.Task, w.Done, err

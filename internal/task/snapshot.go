@@ -83,7 +83,7 @@ func (s *Service) outline(t *store.Task) *Snapshot {
 	if t.State == store.TaskQueued && t.Mode == store.TaskTargeted {
 		held, certain := s.o.Presence.Held(t.Target)
 		x.Offline = certain && !held
-		x.Launchable = s.launchable(t.Workspace, t.Implementation) || s.supervised(t)
+		x.Launchable = s.dispatcher.CanLaunchFor(t)
 	}
 	return x
 }

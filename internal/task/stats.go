@@ -4,14 +4,13 @@ import (
 	"sync/atomic"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 )
 
 // Stats are the counters of a service since it started.
 type Stats struct {
 	Created, Assigned, Completed, Failed, Cancelled, Rejected, Retried atomic.Uint64
-	// Launches counts the assignments to local orchestrators, the workers that connected, and the
-	// attempts and launches that failed.
-	Launches struct{ Assigned, Arrived, Retried, Failed atomic.Uint64 }
+	Launches                                                           dispatch.LaunchStats
 	// Races counts the revision conflicts of changes.
 	Races atomic.Uint64
 	// Dropped counts the chores that overflowed their queue and were left to a sweep.
@@ -23,6 +22,13 @@ type Stats struct {
 
 // Stats returns the counters.
 func (s *Service) Stats() *Stats { return &s.stats }
+
+func (c *Stats) countNew(t *store.Task) {
+	c.Created.Add(1)
+	if (t.Mode == store.TaskPool || t.Mode == store.TaskTargeted) && t.State != store.TaskQueued {
+		c.Assigned.Add(1)
+	}
+}
 
 func (c *Stats) count(before, after *store.Task) {
 	if after.Attempt > before.Attempt {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -47,36 +48,18 @@ func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep)
 		return s.events.Void(j, func(d *store.EventDetail) bool { return d.Step == step.Name }), nil
 	})
 	if rejected == nil {
-		s.workers.noteStep(r.GetTaskId(), step.Name)
+		s.dispatcher.NoteStep(r.GetTaskId(), step.Name)
 	}
 	return rejected
 }
 
-// maxNotedSteps bounds the names of steps in a slot. Each further step costs a read.
-const maxNotedSteps = 64
-
 // storedStep returns a call's step of a name, if it has one. It needs no read if the slot knows all names.
 func (s *Service) storedStep(ctx context.Context, t *store.Task, name string) ([]store.CallStep, error) {
-	var known []string
-	s.workers.mu.Lock()
-	if w := s.workers.holders[t.ID]; w != nil {
-		known = w.slots[t.ID].steps
-	}
-	s.workers.mu.Unlock()
+	known := s.dispatcher.NotedSteps(t.ID)
 	if len(known) == int(t.Replay.Steps) && !slices.Contains(known, name) {
 		return nil, nil
 	}
 	return s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID, First: name, Last: name})
-}
-
-func (ws *workers) noteStep(id, name string) {
-	ws.mu.Lock()
-	defer ws.mu.Unlock()
-	if w := ws.holders[id]; w != nil {
-		if x := w.slots[id]; len(x.steps) < maxNotedSteps && !slices.Contains(x.steps, name) {
-			x.steps = append(x.steps, name)
-		}
-	}
 }
 
 // replays reports whether a call's current attempt uses a stored step. It runs a step again that failed
@@ -132,7 +115,7 @@ func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *st
 	if id == "" || len(id) > maxID {
 		return machine.NoTask()
 	}
-	resume := yield(ctx)
+	resume := permit.Yield(ctx)
 	unlock, err := s.events.Lock(ctx, id)
 	resume()
 	if err != nil {
@@ -157,6 +140,6 @@ func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *st
 }
 
 func (s *Service) journal(ctx context.Context, id string) (*taskevent.Journal, error) {
-	defer yield(ctx)() // Journal bounds its own reads
+	defer permit.Yield(ctx)() // Journal bounds its own reads
 	return s.events.Journal(ctx, id)
 }

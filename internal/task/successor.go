@@ -46,7 +46,7 @@ func (s *Service) createSuccessor(ctx context.Context, id string) (*store.Task, 
 		return nil, s.storeError(err)
 	}
 	if created {
-		s.dispatch(&next)
+		s.dispatcher.Dispatch(&next)
 	}
 	return &next, nil
 }

@@ -7,7 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
@@ -66,7 +66,7 @@ func TestNewProcessWithTheTokenInheritsAWaitingTask(t *testing.T) {
 		first.End(true)
 		second := l.b.NewSession(echo)
 		second.Worker.Instance = "second"
-		if err := second.Begin(launch.GetLaunchParams()[task.TokenParam]); err != nil || !second.Next().GetInherited() {
+		if err := second.Begin(launch.GetLaunchParams()[dispatch.TokenParam]); err != nil || !second.Next().GetInherited() {
 			t.Errorf("the task was not inherited: %v", err)
 		}
 	})

@@ -59,7 +59,7 @@ func (s *Service) endAll(ctx context.Context, calls []store.Task, in machine.Inp
 				if t.State.Over() {
 					ended[i] = t.ID
 				}
-				if lostRace(err) {
+				if machine.LostRace(err) {
 					return nil
 				}
 				return err

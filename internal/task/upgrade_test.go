@@ -58,7 +58,7 @@ func TestUpgradeRecoversStrandedTasksAndCountsOpenOnes(t *testing.T) {
 	defer net.Close()
 	s := New(Options{Store: db, Router: &fakeRouter{}, Peers: net, Presence: leases})
 	defer s.Close()
-	s.releaseOrphans(ctx)
+	runJobs(t, s, dispatchJob)
 	if found, err := machinetest.FindStranded(ctx, db, func(store.Task) bool { return false }); len(found) > 0 || err != nil {
 		t.Errorf("stranded: %v, %v", found, err)
 	}

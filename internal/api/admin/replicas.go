@@ -105,7 +105,7 @@ func (s *Service) addWorkers(ctx context.Context, rows replicaRows, workspace st
 func (s *Service) serveReplicas(_ context.Context, workspace []byte) []byte {
 	const framing = 8
 	part, size := &adminv1.ListReplicasResponse{}, 0
-	for pool, n := range s.o.Tasks.Replicas() {
+	for pool, n := range s.o.Tasks.Dispatcher().Replicas() {
 		if len(workspace) > 0 && pool.Workspace != string(workspace) {
 			continue
 		}

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -122,7 +122,7 @@ func (s *frameHandler) concurrently(size int, needsPermits bool, do func(context
 		p.of = append(p.of, s.m.jobPermits)
 		resume := func() { p.acquire(ctx) } // without a permit the request runs with an ended context
 		resume()
-		s.guard(func() { do(task.WithYield(ctx, func() func() { p.release(); return resume })) })
+		s.guard(func() { do(permit.WithYield(ctx, func() func() { p.release(); return resume })) })
 	})
 	return nil
 }

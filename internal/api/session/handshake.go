@@ -271,7 +271,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		return nil, s.why.err
 	}
 	if s.worker != nil {
-		m.o.Tasks.Join(s.worker)
+		m.o.Tasks.Dispatcher().Join(s.worker)
 	}
 	return s, nil
 }

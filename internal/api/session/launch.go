@@ -11,7 +11,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/auth"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
@@ -44,9 +44,9 @@ func checkProfiles(init *aetherv1.InitConnection) error {
 // subscribed, but has received nothing yet. The error is the status of the stream.
 func (s *Session) admitWorker(ctx context.Context, run auth.TaskRun) (err error) {
 	if s.worker != nil {
-		s.worker.Token, s.worker.Revoke = task.Token{Task: run.Task, Attempt: run.Attempt}, s.revokeTaskToken
+		s.worker.Token, s.worker.Revoke = dispatch.Token{Task: run.Task, Attempt: run.Attempt}, s.revokeTaskToken
 		s.worker.Traffic = s.traffic
-		s.launch.context, err = s.m.o.Tasks.Admit(ctx, s.worker)
+		s.launch.context, err = s.m.o.Tasks.Dispatcher().Admit(ctx, s.worker)
 	} else if run.Task != "" {
 		err = machine.ErrToken
 	}

@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -42,9 +43,9 @@ func (s *frameHandler) launcherReport(r *aetherv1.LauncherReport) {
 	}
 }
 
-// traffic implements [task.Worker.Traffic].
-func (s *Session) traffic() task.Activity {
+// traffic implements [dispatch.Worker.Traffic].
+func (s *Session) traffic() dispatch.Activity {
 	open, delivered := s.box.Activity()
 	calls, served := s.http.Activity()
-	return task.Activity{Load: open + calls, Total: delivered + served}
+	return dispatch.Activity{Load: open + calls, Total: delivered + served}
 }

@@ -296,7 +296,7 @@ const reconnectWithin = 2 * time.Second
 // manager rejects new sessions from now on.
 func (m *Manager) Drain(ctx context.Context) error {
 	if m.o.Tasks != nil {
-		m.o.Tasks.Drain()
+		m.o.Tasks.Dispatcher().Drain()
 	}
 	m.mu.Lock()
 	m.draining = true

@@ -24,7 +24,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
 
@@ -80,9 +80,9 @@ type Session struct {
 	reports reports
 	box     *delivery.Mailbox
 	sender  *router.Sender
-	account *limits.Account // nil: nothing is limited
-	memory  *budget.Claim   // charged for the requests that run beside the receive loop
-	worker  *task.Worker    // nil if the session cannot hold tasks
+	account *limits.Account  // nil: nothing is limited
+	memory  *budget.Claim    // charged for the requests that run beside the receive loop
+	worker  *dispatch.Worker // nil if the session cannot hold tasks
 	sub     *router.Subscription
 	http    *proxy.Port
 

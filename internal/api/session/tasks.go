@@ -11,6 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -18,8 +19,7 @@ import (
 // Tasks serves task requests and assigns tasks to sessions. It is a [task.Service], except in
 // tests.
 type Tasks interface {
-	Admit(ctx context.Context, w *task.Worker) (map[string]string, error)
-	Join(w *task.Worker)
+	Dispatcher() *dispatch.Dispatcher
 	CreateFor(ctx context.Context, c *task.Caller, r *aetherv1.CreateTaskRequest) (*aetherv1.CreateTaskResponse, *wireerr.Error)
 	Query(ctx context.Context, c *task.Caller, q *aetherv1.TaskQuery) *aetherv1.TaskQueryResponse
 	Operate(ctx context.Context, c *task.Caller, op *aetherv1.TaskOperation) *aetherv1.TaskOperationResponse
@@ -42,19 +42,18 @@ type Tasks interface {
 	File(ctx context.Context, c *task.Caller, r *aetherv1.FileRequest) (*aetherv1.FileResponse, *wireerr.Error)
 	Reported(p *aetherv1.ProgressReport, workspace string)
 	Forget(session string)
-	Drain()
 }
 
 var _ Tasks = (*task.Service)(nil)
 
 // newWorker describes the session to the task service. It returns nil if it cannot hold tasks.
-func (s *Session) newWorker(init *aetherv1.InitConnection) *task.Worker {
+func (s *Session) newWorker(init *aetherv1.InitConnection) *dispatch.Worker {
 	if s.m.o.Tasks == nil || s.kind == acl.MetricsBridge {
 		return nil
 	}
-	w := &task.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Instance: s.taskInstance(), Deliver: s.deliverTask, Notify: s.notify}
+	w := &dispatch.Worker{Identity: s.identity, Session: s.id, Principal: s.principal, Instance: s.taskInstance(), Deliver: s.deliverTask, Notify: s.notify}
 	if s.negotiated(extensionTasks) {
-		w.MaxTasks = int(min(cmp.Or(init.GetMaxTasks(), task.DefaultMaxTasks), task.MaxTasks))
+		w.MaxTasks = int(min(cmp.Or(init.GetMaxTasks(), dispatch.DefaultMaxTasks), dispatch.MaxTasks))
 		w.WantsRunning = init.GetRunningTasks()
 		w.Files = s.negotiated(extensionFiles)
 	}
@@ -75,7 +74,7 @@ func (s *Session) newWorker(init *aetherv1.InitConnection) *task.Worker {
 	return w
 }
 
-// taskInstance is the session's [task.Worker.Instance]. Each session of a client
+// taskInstance is the session's [dispatch.Worker.Instance]. Each session of a client
 // without an instance id counts as a new process.
 func (s *Session) taskInstance() string {
 	if !s.negotiated(extensionTasks) {

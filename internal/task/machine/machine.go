@@ -83,3 +83,20 @@ const (
 	Offline
 	Online
 )
+
+// StepUnstored applies an input to a task that is not stored yet, and modifies that task.
+func (m *Machine) StepUnstored(t *store.Task, in Input, now time.Time) error {
+	c, err := m.Step(t, in, now)
+	if err != nil {
+		return err
+	}
+	if c.Rejection == nil {
+		*t = c.Task
+	}
+	return c.Rejection
+}
+
+// LostRace reports whether a change failed because another one came first.
+func LostRace(err error) bool {
+	return errors.Is(err, ErrInvalidTransition) || errors.Is(err, store.ErrNotFound) || errors.Is(err, store.ErrActive)
+}

@@ -2,6 +2,7 @@ package machine
 
 import (
 	"encoding/json"
+	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -112,3 +113,15 @@ func CheckMap(name string, m map[string]string) *wireerr.Error {
 	}
 	return nil
 }
+
+// FilesOf returns the encoded files of a call's request. It decodes no spec that has none.
+func FilesOf(t *store.Task) string {
+	if !strings.Contains(t.Spec, `"files":`) {
+		return ""
+	}
+	return SpecOf(t).Files
+}
+
+// MaxAncestors bounds [Spec.Ancestors], because plain links have no limit of depth. The
+// farthest ancestor is dropped.
+const MaxAncestors = 64

@@ -137,10 +137,10 @@ func (n *Node) Notify(_ *aetherv1.ProgressUpdate, stored func()) error {
 	return nil
 }
 
-// Self implements [task.Presence].
+// Self implements [dispatch.Presence].
 func (n *Node) Self() presence.Instance { return presence.Instance{ID: n.id} }
 
-// Lookup implements [task.Presence].
+// Lookup implements [dispatch.Presence].
 func (n *Node) Lookup(name string) (presence.Entry, bool) {
 	n.c.mu.Lock()
 	defer n.c.mu.Unlock()
@@ -148,13 +148,13 @@ func (n *Node) Lookup(name string) (presence.Entry, bool) {
 	return e, ok
 }
 
-// Held implements [task.Presence].
+// Held implements [dispatch.Presence].
 func (n *Node) Held(name string) (held, certain bool) {
 	_, held = n.Lookup(name)
 	return held, !n.c.PresenceDown.Load()
 }
 
-// Instances implements [task.Presence].
+// Instances implements [dispatch.Presence].
 func (n *Node) Instances() (list []presence.Instance, certain bool) {
 	n.c.mu.Lock()
 	defer n.c.mu.Unlock()
@@ -164,12 +164,12 @@ func (n *Node) Instances() (list []presence.Instance, certain bool) {
 	return list, !n.c.PresenceDown.Load()
 }
 
-// Listen implements [task.Presence].
+// Listen implements [dispatch.Presence].
 func (n *Node) Listen(kind string, f func(presence.Notice)) (stop func()) {
 	return n.inbox.Listen(kind, f)
 }
 
-// Send implements [task.Presence].
+// Send implements [dispatch.Presence].
 func (n *Node) Send(to, kind string, payload []byte) error {
 	if n.dead.Load() || n.c.NoticesLost.Load() || n.c.PresenceDown.Load() {
 		return nil

@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -41,7 +42,7 @@ func (n *Node) NewSession(identity string) *Session {
 	if kind, ok := workerKinds[a.Prefix()]; ok {
 		s.Principal, s.Implementation = acl.Principal{Kind: kind, Address: a, Workspace: a.Workspace()}, a.Implementation()
 	}
-	s.Worker = &task.Worker{
+	s.Worker = &dispatch.Worker{
 		Identity: identity, Session: s.Session, Principal: s.Principal, Implementation: s.Implementation,
 		Covers: func(string) bool { return true }, Revoke: func(reason string) { s.Revoked <- reason },
 		Deliver: func(m *aetherv1.DownstreamMessage) bool {
@@ -65,16 +66,16 @@ func (s *Session) Begin(token string) error {
 		if !found {
 			return machine.ErrToken
 		}
-		s.Worker.Token = task.Token{Task: t.ID, Attempt: t.Attempt}
+		s.Worker.Token = dispatch.Token{Task: t.ID, Attempt: t.Attempt}
 	}
 	n.c.SetOnline(s.Identity, n)
 	var err error
-	s.Context, err = n.Tasks.Admit(context.Background(), s.Worker)
+	s.Context, err = n.Tasks.Dispatcher().Admit(context.Background(), s.Worker)
 	if err != nil {
 		s.End(false)
 		return err
 	}
-	n.Tasks.Join(s.Worker)
+	n.Tasks.Dispatcher().Join(s.Worker)
 	return nil
 }
 
@@ -100,7 +101,7 @@ func (n *Node) Orchestrator(name string) *Session { return n.Connect("orc::test:
 // Launch begins the session of the worker that an assignment asks for.
 func (n *Node) Launch(a *aetherv1.TaskAssignment) (*Session, error) {
 	s := n.NewSession(a.GetAssignedTo())
-	return s, s.Begin(a.GetLaunchParams()[task.TokenParam])
+	return s, s.Begin(a.GetLaunchParams()[dispatch.TokenParam])
 }
 
 // MustLaunch is Launch for a token that is valid.

@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"cmp"
@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -22,18 +21,10 @@ const (
 	maxExplained   = 32
 )
 
-// queueAddress returns the address to which a call went.
-func queueAddress(t *store.Task) string {
-	if t.Mode == store.TaskPool {
-		return poolAddress(t)
-	}
-	return t.Target
-}
-
-// queueReason returns why a call has not started, or "" if it is not a queued call. It does not block.
-func (s *Service) queueReason(t *store.Task) string {
+// Reason returns why a call has not started, or "" if it is not a queued call. It does not block.
+func (d *Dispatcher) Reason(t *store.Task) string {
 	switch {
-	case !t.IsCall() || Status(t.State) != aetherv1.TaskStatus_TASK_STATUS_QUEUED:
+	case !t.IsCall() || t.State != store.TaskQueued && t.State != store.TaskAssigned && t.State != store.TaskStarting:
 		return ""
 	case t.State != store.TaskQueued:
 		return "its worker has not begun it yet"
@@ -42,13 +33,13 @@ func (s *Service) queueReason(t *store.Task) string {
 	case !assignable(t):
 		return "it waits for its next attempt"
 	}
-	return cmp.Or(s.describeWorkers(t, s.localOccupancy(demandOf(t), false)), "it waits for a worker of "+queueAddress(t))
+	return cmp.Or(d.describeWorkers(t, d.localOccupancy(demandOf(t), false)), "it waits for a worker of "+machine.QueueAddress(t))
 }
 
 // describeWorkers returns the reason that the workers of a queued call give. It returns "" if one of them
 // has a free slot or may have one.
-func (s *Service) describeWorkers(t *store.Task, o occupancy) string {
-	switch to := queueAddress(t); {
+func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
+	switch to := machine.QueueAddress(t); {
 	case o.Free || o.partial:
 		return ""
 	case o.Fitting:
@@ -57,67 +48,60 @@ func (s *Service) describeWorkers(t *store.Task, o occupancy) string {
 		return "it needs a resumable handler, and " + to + " has none"
 	case o.Online:
 		return to + " is online, but serves no calls"
-	case s.launchable(t.Workspace, t.Implementation), s.supervised(t):
+	case d.launchable(t.Workspace, t.Implementation), d.supervised(t):
 		return to + " is launching"
 	default:
 		return to + " is offline"
 	}
 }
 
-// explainer looks up the reasons of the calls that one request reads.
-type explainer struct {
-	s       *Service
+// Explainer looks up the reasons of the calls that one request reads. It is not safe for concurrent use.
+type Explainer struct {
+	d       *Dispatcher
 	until   time.Time
 	reasons map[demand]string
-	// operator reports that the reader may see the output of a replica that has failed.
-	operator bool
+	// Operator reports that the reader may see the output of a replica that has failed.
+	Operator bool
 }
 
-func (s *Service) explainer(operator bool) *explainer { return &explainer{s: s, operator: operator} }
+// Explainer returns an explainer for one request.
+func (d *Dispatcher) Explainer(operator bool) *Explainer { return &Explainer{d: d, Operator: operator} }
 
-// Explain is [Service.Info] with a queue reason from the store and the other gateways.
-func (s *Service) Explain(ctx context.Context, t *store.Task) *aetherv1.TaskInfo {
-	return s.explainer(false).info(ctx, t)
-}
-
-func (e *explainer) info(ctx context.Context, t *store.Task) *aetherv1.TaskInfo {
-	info := e.s.Info(t)
-	if e.operator {
-		info.Error = t.Reason
-	}
+// Reason is [Dispatcher.Reason] with what the store and the other gateways know.
+func (e *Explainer) Reason(ctx context.Context, t *store.Task) string {
 	if !t.IsCall() || !assignable(t) {
-		return info
+		return e.d.Reason(t)
 	}
 	if e.reasons == nil {
 		e.reasons, e.until = map[demand]string{}, time.Now().Add(explainTimeout)
 	}
-	d := demandOf(t)
-	if _, known := e.reasons[d]; !known && len(e.reasons) < maxExplained {
+	need := demandOf(t)
+	if _, known := e.reasons[need]; !known && len(e.reasons) < maxExplained {
 		ctx, cancel := context.WithDeadline(ctx, e.until)
 		defer cancel()
-		e.reasons[d], _ = e.s.lookUpReason(ctx, t) // the read succeeds without it
+		e.reasons[need], _ = e.d.lookUpReason(ctx, t) // the read succeeds without it
 	}
-	info.QueueReason = cmp.Or(e.reasons[d], info.GetQueueReason())
-	if failure, _ := e.s.launcher().Supervised(queueAddress(t)); failure != "" {
-		if !e.operator {
+	reason := cmp.Or(e.reasons[need], e.d.Reason(t))
+	if failure, _ := e.d.Launcher().Supervised(machine.QueueAddress(t)); failure != "" {
+		if !e.Operator {
 			failure = machine.Cause(failure)
 		}
-		info.QueueReason += "; a replica failed: " + failure
+		reason += "; a replica failed: " + failure
 	}
-	return info
+	return reason
 }
 
 // lookUpReason returns the reason of an assignable call, or "" with an error.
-func (s *Service) lookUpReason(ctx context.Context, t *store.Task) (string, error) {
-	o, to := s.occupancyOf(ctx, demandOf(t)), queueAddress(t)
+func (d *Dispatcher) lookUpReason(ctx context.Context, t *store.Task) (string, error) {
+	o, to := d.occupancyOf(ctx, demandOf(t)), machine.QueueAddress(t)
 	switch {
 	case o.Fitting && !o.Working:
-		if stuck, _ := s.findDeadlock(ctx, t); stuck != nil {
+		if stuck, _ := d.findDeadlock(ctx, t); stuck != nil {
 			return fmt.Sprintf("%s is busy with calls that wait in a cycle: %s", to, strings.Join(cycleOf(stuck[0]), " -> ")), nil
 		}
-	case o.Online || o.partial, s.supervised(t):
-	case s.launchable(t.Workspace, t.Implementation):
-		launches, err := s.o.Store.Tasks(ctx, store.TaskFilter{Launch: to, Active: true}, store.TaskPage{}, 1)
+	case o.Online || o.partial, d.supervised(t):
+	case d.launchable(t.Workspace, t.Implementation):
+		launches, err := d.o.Store.Tasks(ctx, store.TaskFilter{Launch: to, Active: true}, store.TaskPage{}, 1)
 		switch {
 		case err != nil:
 			return "", err
@@ -127,13 +111,13 @@ func (s *Service) lookUpReason(ctx context.Context, t *store.Task) (string, erro
 			return to + " is launching: " + launches[0].Reason, nil
 		}
 	default:
-		if known, err := s.o.Store.KnownWorker(ctx, identitiesFor(t)); err != nil {
+		if known, err := d.o.Store.KnownWorker(ctx, identitiesFor(t)); err != nil {
 			return "", err
 		} else if !known {
 			return to + " is unknown: it is not registered, and no such worker has connected", nil
 		}
 	}
-	return s.describeWorkers(t, o), nil
+	return d.describeWorkers(t, o), nil
 }
 
 // identitiesFor returns the target of a call, or the prefixes of its pool's workers.

@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"github.com/aether-gateway/gateway/internal/store"
@@ -33,7 +33,7 @@ func (ws *workers) reserveNew(t *store.Task) (*Worker, *slot) {
 	case w == nil, !w.adopted, t.IsCall() && w.backlog, w.needsAdmission(t):
 		return nil, nil
 	case t.Mode == store.TaskPool && w.poolBacklog:
-		w.s.chores.add(chore{kind: chorePool, pool: t.Queue().Pool, calls: true}) // another gateway may have emptied the queue
+		w.d.later.servePool(poolQueue{pool: t.Queue().Pool, calls: true}) // another gateway may have emptied the queue
 		return nil, nil
 	}
 	return w, w.reserve(offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall()})
@@ -108,8 +108,9 @@ func (ws *workers) reservationUnused(w *Worker, x *slot) {
 	w.serveIfDeclined(x)
 }
 
-// observe updates the slots after a change of a task that this gateway stored.
-func (ws *workers) observe(t *store.Task) {
+// Observe updates the slots after a change of a task that this gateway stored.
+func (d *Dispatcher) Observe(t *store.Task) {
+	ws := &d.workers
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if w := ws.sessions[t.HolderSession]; w != nil && t.HolderGateway != "" && (t.Holder == t.AssignedTo || machine.WithOrchestrator(t)) {
@@ -131,8 +132,9 @@ func (ws *workers) addHeld(w *Worker, t *store.Task) {
 	}
 }
 
-// observeRemote updates the slots after a change that another gateway stored.
-func (ws *workers) observeRemote(c *taskevent.Transition) {
+// ObserveRemote updates the slots after a change that another gateway stored.
+func (d *Dispatcher) ObserveRemote(c *taskevent.Transition) {
+	ws := &d.workers
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	if c.To.Over() || c.To == store.TaskQueued {
@@ -226,13 +228,13 @@ func (w *Worker) serveIfDeclined(x *slot) {
 
 func (w *Worker) serveQueues(workspace string, l lane) {
 	if l == laneLaunches {
-		w.s.chores.add(chore{kind: choreLaunches})
+		w.d.later.serveLaunches()
 		return
 	}
 	calls := l == laneCalls
-	w.s.chores.add(chore{kind: choreTarget, id: w.Identity, calls: calls})
+	w.d.later.serveTarget(targetQueue{identity: w.Identity, calls: calls})
 	if w.Implementation != "" {
-		w.s.chores.add(chore{kind: chorePool, pool: store.Pool{Workspace: workspace, Implementation: w.Implementation}, calls: calls})
+		w.d.later.servePool(poolQueue{pool: store.Pool{Workspace: workspace, Implementation: w.Implementation}, calls: calls})
 	}
 }
 
@@ -265,7 +267,7 @@ func (ws *workers) compare(holds []store.TaskHold, asOf uint64) (adopt map[strin
 		if x := w.slots[id]; stored[id] != w.Session && x.stamp <= asOf {
 			ws.vacate(id, x.rev)
 			if x.lane == laneCalls {
-				w.s.chores.add(chore{kind: choreTurn, id: id, worker: w, turn: x.row.Turn})
+				w.d.later.checkTurn(heldTurn{id: id, worker: w, turn: x.row.Turn})
 			}
 		}
 	}

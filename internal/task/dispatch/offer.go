@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"context"
@@ -67,16 +67,8 @@ func newAssignRequest(o offer, identity string) assignRequest {
 	return q
 }
 
-func encode(v any) []byte {
-	b, err := json.Marshal(v)
-	if err != nil {
-		panic("task: a request cannot be encoded: " + err.Error())
-	}
-	return b
-}
-
 // handleAssign assigns a task to a local worker for another gateway.
-func (s *Service) handleAssign(ctx context.Context, request []byte) []byte {
+func (d *Dispatcher) handleAssign(ctx context.Context, request []byte) []byte {
 	var q assignRequest
 	if json.Unmarshal(request, &q) != nil {
 		return nil
@@ -84,52 +76,61 @@ func (s *Service) handleAssign(ctx context.Context, request []byte) []byte {
 	if q.Build == version.String() {
 		q.row = q.Row
 	}
-	if w := s.workers.find(q.Identity); w != nil && s.assignLocal(ctx, q.offer, w) {
+	if w := d.workers.find(q.Identity); w != nil && d.assignLocal(ctx, q.offer, w) {
 		return []byte("ok")
 	}
 	return nil
 }
 
 // handleRecall returns a task to its local worker for another gateway.
-func (s *Service) handleRecall(ctx context.Context, request []byte) []byte {
+func (d *Dispatcher) handleRecall(ctx context.Context, request []byte) []byte {
 	var q assignRequest
 	if json.Unmarshal(request, &q) != nil {
 		return nil
 	}
-	w := s.workers.find(q.Identity)
+	w := d.workers.find(q.Identity)
 	if w == nil {
 		return nil
 	}
-	s.adopt(ctx, q.ID, w)
+	d.adopt(ctx, q.ID, w)
 	return []byte("ok")
 }
 
 // assignTo assigns a task to a worker on any gateway.
-func (s *Service) assignTo(ctx context.Context, t offer, c candidate) bool {
-	if c.gateway == s.o.Presence.Self().ID {
-		w := s.workers.find(c.Identity)
-		return w != nil && s.assignLocal(ctx, t, w)
+func (d *Dispatcher) assignTo(ctx context.Context, t offer, c candidate) bool {
+	if c.gateway == d.o.Presence.Self().ID {
+		w := d.workers.find(c.Identity)
+		return w != nil && d.assignLocal(ctx, t, w)
 	}
-	response, err := s.o.Peers.Call(ctx, c.gateway, kindAssign, encode(newAssignRequest(t, c.Identity)))
+	response, err := d.o.Peers.Call(ctx, c.gateway, kindAssign, encode(newAssignRequest(t, c.Identity)))
 	assigned := err == nil && len(response) > 0
 	if assigned && t.Call {
-		s.workers.rotation.served(t.row, s.o.Now().UnixMilli())
+		d.workers.rotation.served(t.row, d.o.Now().UnixMilli())
 	}
 	return assigned
 }
 
 // assignTarget assigns a task to its target. held reports that the target is or may be online.
-func (s *Service) assignTarget(ctx context.Context, target string, t offer) (assigned, held bool) {
-	if w := s.workers.find(target); w != nil {
-		return s.assignLocal(ctx, t, w), true
+func (d *Dispatcher) assignTarget(ctx context.Context, target string, t offer) (assigned, held bool) {
+	if w := d.workers.find(target); w != nil {
+		return d.assignLocal(ctx, t, w), true
 	}
-	held, certain := s.o.Presence.Held(target)
+	held, certain := d.o.Presence.Held(target)
 	if !held {
 		return false, !certain
 	}
-	entry, ok := s.o.Presence.Lookup(target)
-	if !ok || entry.Instance == s.o.Presence.Self().ID {
+	entry, ok := d.o.Presence.Lookup(target)
+	if !ok || entry.Instance == d.o.Presence.Self().ID {
 		return false, true // it is just connecting, and adoptNew will serve its queue
 	}
-	return s.assignTo(ctx, t, candidate{Identity: target, gateway: entry.Instance}), true
+	return d.assignTo(ctx, t, candidate{Identity: target, gateway: entry.Instance}), true
+}
+
+// encode returns the JSON of a request or a response between gateways.
+func encode(v any) []byte {
+	b, err := json.Marshal(v)
+	if err != nil {
+		panic("dispatch: a request cannot be encoded: " + err.Error())
+	}
+	return b
 }

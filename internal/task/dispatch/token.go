@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"context"
@@ -18,48 +18,48 @@ type Token struct {
 
 // Admit registers a worker. If it has a [Worker.Token], Admit makes it the holder of that task and
 // returns ConfigSnapshot.task_context. The error is [machine.ErrToken] or a store error.
-// [Service.Join] follows if the session begins, and [Worker.Release] in any case.
-func (s *Service) Admit(ctx context.Context, w *Worker) (map[string]string, error) {
-	s.register(w)
+// [Dispatcher.Join] follows if the session begins, and [Worker.Release] in any case.
+func (d *Dispatcher) Admit(ctx context.Context, w *Worker) (map[string]string, error) {
+	d.register(w)
 	if w.Token.Task == "" {
 		return nil, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	t, err := s.arrive(ctx, w.Token.Task, w)
-	if lostRace(err) {
+	t, err := d.arrive(ctx, w.Token.Task, w)
+	if machine.LostRace(err) {
 		err = machine.ErrToken
 	}
 	if err != nil {
 		return nil, err
 	}
-	s.workers.mu.Lock()
-	s.workers.tokens[w] = struct{}{}
-	s.workers.mu.Unlock()
-	return s.taskContext(&t), nil
+	d.workers.mu.Lock()
+	d.workers.tokens[w] = struct{}{}
+	d.workers.mu.Unlock()
+	return d.taskContext(&t), nil
 }
 
 // arrive makes a worker the holder of its launch. If the launch carries work, the worker gets its
 // assignment.
-func (s *Service) arrive(ctx context.Context, id string, w *Worker) (store.Task, error) {
-	x, announced := s.workers.reclaim(w, id), false
+func (d *Dispatcher) arrive(ctx context.Context, id string, w *Worker) (store.Task, error) {
+	x, announced := d.workers.reclaim(w, id), false
 	if x == nil {
 		return store.Task{}, nil // the worker has left, or another goroutine gives it the task
 	}
-	defer func() { s.workers.endBusy(w, x, announced) }()
-	t, err := s.Change(ctx, id, machine.Arrived{Worker: w.holder(), TokenAttempt: w.Token.Attempt})
+	defer func() { d.workers.endBusy(w, x, announced) }()
+	t, err := d.tasks.Change(ctx, id, machine.Arrived{Worker: w.holder(), TokenAttempt: w.Token.Attempt})
 	if err == nil && t.HolderSession == w.Session {
-		s.stats.Launches.Arrived.Add(1)
-		announced = t.Mode == store.TaskStart || t.Launch != "" && s.deliver(ctx, &t, w, nil) // otherwise adopt decides
+		d.o.Launches.Arrived.Add(1)
+		announced = t.Mode == store.TaskStart || t.Launch != "" && d.deliver(ctx, &t, w, nil) // otherwise adopt decides
 	}
 	return t, err
 }
 
 // taskContext returns what a launched worker learns of its task when it connects.
-func (s *Service) taskContext(t *store.Task) map[string]string {
+func (d *Dispatcher) taskContext(t *store.Task) map[string]string {
 	c := map[string]string{}
 	maps.Copy(c, machine.SpecOf(t).Metadata)
-	for k, v := range s.launchParams(t) {
+	for k, v := range d.launchParams(t) {
 		c["lp."+k] = v
 	}
 	c["task_id"], c["workspace"], c["implementation"], c["profile"] = t.ID, t.Workspace, t.Implementation, t.Profile
@@ -81,8 +81,8 @@ func (s *Service) taskContext(t *store.Task) map[string]string {
 const tokenPage = 500
 
 // revokeTokens ends the sessions whose tokens are no longer valid.
-func (s *Service) revokeTokens(ctx context.Context) error {
-	ws := &s.workers
+func (d *Dispatcher) revokeTokens(ctx context.Context) error {
+	ws := &d.workers
 	ws.mu.Lock()
 	all := slices.Collect(maps.Keys(ws.tokens))
 	ws.mu.Unlock()
@@ -91,7 +91,7 @@ func (s *Service) revokeTokens(ctx context.Context) error {
 		for i, w := range page {
 			ids[i] = w.Token.Task
 		}
-		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
+		tasks, err := d.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
 		if err != nil {
 			return err
 		}

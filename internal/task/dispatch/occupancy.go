@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"cmp"
@@ -70,12 +70,12 @@ func (ws *workers) eachWorker(q store.CallQueue, f func(*Worker)) {
 }
 
 // occupancy describes the local workers of a demand. Without waits, it counts every handler as working.
-func (ws *workers) occupancy(d demand, waits bool) (o occupancy) {
+func (ws *workers) occupancy(need demand, waits bool) (o occupancy) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
-	ws.eachWorker(d.Queue, func(w *Worker) {
+	ws.eachWorker(need.Queue, func(w *Worker) {
 		o.Online, o.Serving = true, o.Serving || w.servesCalls()
-		if !w.servesCalls() || !w.fits(d.Resumable) {
+		if !w.servesCalls() || !w.fits(need.Resumable) {
 			return
 		}
 		c := &w.lanes[laneCalls]
@@ -83,7 +83,7 @@ func (ws *workers) occupancy(d demand, waits bool) (o occupancy) {
 		if o.Working = o.Working || o.Free || !waits || c.lingering > 0; o.Working {
 			return
 		}
-		awaited := w.s.events.Awaited(w.Session)
+		awaited := w.d.readers.Awaited(w.Session)
 		for _, id := range slices.Sorted(maps.Keys(w.slots)) {
 			switch x, children := w.slots[id], awaited[id]; {
 			case x.lane != laneCalls || x.borrower != nil:
@@ -100,26 +100,26 @@ func (ws *workers) occupancy(d demand, waits bool) (o occupancy) {
 	return o
 }
 
-// localOccupancy is [Service.occupancyOf] without the other gateways. It does not block.
-func (s *Service) localOccupancy(d demand, waits bool) occupancy {
-	o := s.workers.occupancy(d, waits)
-	if d.Queue.Target != "" {
-		o.partial = !o.Online && s.presenceOf(d.Queue.Target) != machine.Offline
+// localOccupancy is [Dispatcher.occupancyOf] without the other gateways. It does not block.
+func (d *Dispatcher) localOccupancy(need demand, waits bool) occupancy {
+	o := d.workers.occupancy(need, waits)
+	if need.Queue.Target != "" {
+		o.partial = !o.Online && d.presenceOf(need.Queue.Target) != machine.Offline
 	} else {
-		list, certain := s.o.Presence.Instances()
+		list, certain := d.o.Presence.Instances()
 		o.partial = len(list) > 1 || !certain
 	}
 	return o
 }
 
 // occupancyOf describes the workers of a demand on all gateways.
-func (s *Service) occupancyOf(ctx context.Context, d demand) occupancy {
-	o := s.localOccupancy(d, true)
+func (d *Dispatcher) occupancyOf(ctx context.Context, need demand) occupancy {
+	o := d.localOccupancy(need, true)
 	if !o.partial || o.Working {
 		o.partial = false // other workers cannot change the result
 		return o
 	}
-	responses, certain := s.o.Peers.CallAll(ctx, kindOccupancy, encode(d))
+	responses, certain := d.o.Peers.CallAll(ctx, kindOccupancy, encode(need))
 	o = occupancy{partial: !certain}
 	for _, r := range responses {
 		var other occupancy
@@ -135,30 +135,30 @@ func (s *Service) occupancyOf(ctx context.Context, d demand) occupancy {
 	return o
 }
 
-func (s *Service) handleOccupancy(_ context.Context, request []byte) []byte {
-	var d demand
-	if json.Unmarshal(request, &d) != nil {
+func (d *Dispatcher) handleOccupancy(_ context.Context, request []byte) []byte {
+	var need demand
+	if json.Unmarshal(request, &need) != nil {
 		return nil
 	}
-	return encode(s.workers.occupancy(d, true))
+	return encode(d.workers.occupancy(need, true))
 }
 
 // awaitedBy returns a sample of the calls that an open call waits for.
-func (s *Service) awaitedBy(ctx context.Context, t *store.Task) (ids []string) {
+func (d *Dispatcher) awaitedBy(ctx context.Context, t *store.Task) (ids []string) {
 	if t.State != store.TaskRunning || t.HolderGateway == "" {
 		ids = machine.Dependencies(t)
-	} else if response, err := s.o.Peers.Call(ctx, t.HolderGateway, kindAwaited, []byte(t.ID)); err != nil || json.Unmarshal(response, &ids) != nil {
+	} else if response, err := d.o.Peers.Call(ctx, t.HolderGateway, kindAwaited, []byte(t.ID)); err != nil || json.Unmarshal(response, &ids) != nil {
 		return nil
 	}
 	return ids[:min(len(ids), maxSample)]
 }
 
-func (s *Service) handleAwaited(_ context.Context, id []byte) []byte {
-	w, _ := s.workers.holderOf(string(id))
+func (d *Dispatcher) handleAwaited(_ context.Context, id []byte) []byte {
+	w, _ := d.workers.holderOf(string(id))
 	if w == nil {
 		return nil
 	}
-	children := s.events.Awaited(w.Session)[string(id)]
+	children := d.readers.Awaited(w.Session)[string(id)]
 	return encode(children[:min(len(children), maxSample)])
 }
 
@@ -168,25 +168,15 @@ type releaseRequest struct {
 	Child  string `json:"child"`
 }
 
-func (s *Service) handleRelease(_ context.Context, request []byte) []byte {
+func (d *Dispatcher) handleRelease(_ context.Context, request []byte) []byte {
 	var q releaseRequest
 	if json.Unmarshal(request, &q) != nil {
 		return nil
 	}
-	if w, t := s.workers.holderOf(q.Parent); t != nil && t.Replay.Resumable && w.Notify != nil && s.events.Awaits(w.Session, q.Child) {
+	if w, t := d.workers.holderOf(q.Parent); t != nil && t.Replay.Resumable && w.Notify != nil && d.readers.Awaits(w.Session, q.Child) {
 		w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ReleaseCall{
 			ReleaseCall: &aetherv1.ReleaseCall{TaskId: t.ID, Turn: uint64(t.Turn)},
 		}})
 	}
 	return nil
-}
-
-// holderOf returns the local worker of a task and the last revision that it saw, or nils.
-func (ws *workers) holderOf(id string) (*Worker, *store.Task) {
-	ws.mu.Lock()
-	defer ws.mu.Unlock()
-	if w := ws.holders[id]; w != nil {
-		return w, w.slots[id].row
-	}
-	return nil, nil
 }

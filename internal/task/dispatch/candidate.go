@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 )
 
@@ -65,31 +66,31 @@ func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present
 
 // handleCandidate returns this gateway's candidate. The response is empty if the pool has no
 // worker here.
-func (s *Service) handleCandidate(_ context.Context, request []byte) []byte {
+func (d *Dispatcher) handleCandidate(_ context.Context, request []byte) []byte {
 	var q candidateRequest
 	if json.Unmarshal(request, &q) != nil {
 		return nil
 	}
-	if best, present := s.workers.bestOfPool(q); present {
+	if best, present := d.workers.bestOfPool(q); present {
 		return encode(best)
 	}
 	return nil
 }
 
 // announceHosting notifies the other gateways of the first local worker of a pool.
-func (s *Service) announceHosting(w *Worker) {
+func (d *Dispatcher) announceHosting(w *Worker) {
 	pool := store.Pool{Workspace: w.Principal.Workspace, Implementation: w.Implementation}
 	if w.Principal.Kind == acl.Service {
 		pool.Workspace = ""
 	}
-	_ = s.o.Presence.Send("", kindHosting, encode(pool)) // vacancyTTL replaces a lost notice
+	_ = d.o.Presence.Send("", kindHosting, encode(pool)) // vacancyTTL replaces a lost notice
 }
 
 // otherGateways returns the sorted ids of the live gateways, without this one.
-func (s *Service) otherGateways() (ids []string, certain bool) {
-	list, certain := s.o.Presence.Instances()
+func (d *Dispatcher) otherGateways() (ids []string, certain bool) {
+	list, certain := d.o.Presence.Instances()
 	for _, g := range list {
-		if g.ID != s.o.Presence.Self().ID {
+		if g.ID != d.o.Presence.Self().ID {
 			ids = append(ids, g.ID)
 		}
 	}
@@ -107,12 +108,12 @@ type survey struct {
 }
 
 // beginSurvey plans a search, and adds this gateway's candidate.
-func (s *Service) beginSurvey(q candidateRequest) *survey {
-	best, present := s.workers.bestOfPool(q)
-	others, certain := s.otherGateways()
-	v := &survey{request: q, route: s.routes.of(q.Pool), present: present || !certain}
+func (d *Dispatcher) beginSurvey(q candidateRequest) *survey {
+	best, present := d.workers.bestOfPool(q)
+	others, certain := d.otherGateways()
+	v := &survey{request: q, route: d.routes.of(q.Pool), present: present || !certain}
 	if best.Identity != "" {
-		best.gateway = s.o.Presence.Self().ID
+		best.gateway = d.o.Presence.Self().ID
 		if v.found = append(v.found, best); best.Rank == 0 { // no other gateway can have a better one
 			return v
 		}
@@ -126,12 +127,12 @@ func (s *Service) beginSurvey(q candidateRequest) *survey {
 }
 
 // ask adds the candidates of some gateways to a survey.
-func (s *Service) ask(ctx context.Context, v *survey, gateways []string) {
+func (d *Dispatcher) ask(ctx context.Context, v *survey, gateways []string) {
 	var mu sync.Mutex
 	var calls sync.WaitGroup
 	for _, gateway := range gateways {
 		calls.Go(func() {
-			response, err := s.o.Peers.Call(ctx, gateway, kindCandidate, encode(v.request))
+			response, err := d.o.Peers.Call(ctx, gateway, kindCandidate, encode(v.request))
 			c, isHost := candidate{gateway: gateway}, err != nil || len(response) > 0
 			if !v.request.Files { // that request omits some workers
 				v.route.learn(&v.search, gateway, isHost)
@@ -149,16 +150,16 @@ func (s *Service) ask(ctx context.Context, v *survey, gateways []string) {
 
 // candidates returns the candidates of some gateways, best first. If there is none, a free slot or a timer
 // serves the pool again. absent reports that the pool certainly has no worker.
-func (s *Service) candidates(ctx context.Context, q candidateRequest) (all []candidate, absent bool) {
-	v := s.beginSurvey(q)
-	if s.ask(ctx, v, v.first); len(v.found) > 0 {
+func (d *Dispatcher) candidates(ctx context.Context, q candidateRequest) (all []candidate, absent bool) {
+	v := d.beginSurvey(q)
+	if d.ask(ctx, v, v.first); len(v.found) > 0 {
 		return v.found, false
 	}
 	limited := q.Calls && !q.Resumable && !q.Files && len(q.Missed) == 0 && len(v.rest) > maxCompared
-	if limited && v.route.postpone(func() { s.chores.add(chore{kind: chorePool, pool: q.Pool, calls: true}) }) {
+	if limited && v.route.postpone(func() { d.later.servePool(poolQueue{pool: q.Pool, calls: true}) }) {
 		return nil, false
 	}
-	if s.ask(ctx, v, v.rest); limited && len(v.found) == 0 {
+	if d.ask(ctx, v, v.rest); limited && len(v.found) == 0 {
 		v.route.backOff(&v.search)
 	}
 	return v.found, !v.present
@@ -166,21 +167,21 @@ func (s *Service) candidates(ctx context.Context, q candidateRequest) (all []can
 
 // placeInPool returns the gateway that should store a new call of a pool, or "" if the call must be queued.
 // The caller calls done when that gateway has responded.
-func (s *Service) placeInPool(ctx context.Context, pool store.Pool) (gateway string, done func()) {
-	r := s.routes.of(pool)
+func (d *Dispatcher) placeInPool(ctx context.Context, pool store.Pool) (gateway string, done func()) {
+	r := d.routes.of(pool)
 	if r.backlog.Load() {
 		return "", func() {}
 	}
 	return r.place(func() []candidate {
-		v := s.beginSurvey(candidateRequest{Pool: pool, Calls: true})
+		v := d.beginSurvey(candidateRequest{Pool: pool, Calls: true})
 		switch {
 		case len(v.first) == 1 && len(v.found) == 0: // there is no choice
 			return []candidate{{gateway: v.first[0]}}
 		case len(v.first) > 0:
-			defer yield(ctx)()
+			defer permit.Yield(ctx)()
 			ctx, cancel := context.WithTimeout(ctx, delegateTimeout)
 			defer cancel()
-			s.ask(ctx, v, v.first)
+			d.ask(ctx, v, v.first)
 		}
 		return v.found
 	})

@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"context"
@@ -15,7 +15,7 @@ import (
 // kindLend is the RPC that asks for the slot of a call.
 const kindLend = "task.lend"
 
-// maxAskers bounds [loan.askers]. [Service.sweepWaits] finds further ones.
+// maxAskers bounds [loan.askers]. [Dispatcher.sweepWaits] finds further ones.
 const maxAskers = 1024
 
 // loan is the part of a call's slot that concerns lending. Slots form chains: each lends to one other
@@ -58,30 +58,30 @@ const (
 )
 
 // askLender sends a request to the lender's gateway.
-func (s *Service) askLender(ctx context.Context, gateway string, q *loanRequest) loanAnswer {
-	if gateway == s.o.Presence.Self().ID {
-		return s.lend(ctx, q)
+func (d *Dispatcher) askLender(ctx context.Context, gateway string, q *loanRequest) loanAnswer {
+	if gateway == d.o.Presence.Self().ID {
+		return d.lend(ctx, q)
 	}
 	if gateway == "" {
 		return loanRuns
 	}
-	response, _ := s.o.Peers.Call(ctx, gateway, kindLend, encode(q))
+	response, _ := d.o.Peers.Call(ctx, gateway, kindLend, encode(q))
 	return loanAnswer(response)
 }
 
-func (s *Service) handleLend(ctx context.Context, request []byte) []byte {
+func (d *Dispatcher) handleLend(ctx context.Context, request []byte) []byte {
 	q := &loanRequest{}
 	if json.Unmarshal(request, q) != nil {
 		return nil
 	}
-	return []byte(s.lend(ctx, q))
+	return []byte(d.lend(ctx, q))
 }
 
 // lend assigns a call to the slot of a local one, if that waits.
-func (s *Service) lend(ctx context.Context, q *loanRequest) loanAnswer {
-	r, answer := s.workers.reserveLoan(q)
+func (d *Dispatcher) lend(ctx context.Context, q *loanRequest) loanAnswer {
+	r, answer := d.workers.reserveLoan(q)
 	if r.slot != nil {
-		s.assign(ctx, r)
+		d.assign(ctx, r)
 	}
 	return answer
 }
@@ -98,7 +98,7 @@ func (ws *workers) reserveLoan(q *loanRequest) (reservation, loanAnswer) {
 	switch {
 	case w.slots[q.Call.ID] != nil:
 		return reservation{}, loanMade
-	case !w.s.events.Awaits(w.Session, q.Child):
+	case !w.d.readers.Awaits(w.Session, q.Child):
 		answer = loanRuns
 	case !w.mayBorrow(q):
 		return reservation{}, loanWaits
@@ -165,7 +165,7 @@ func (w *Worker) leaveChain(x *slot) {
 			lender.returned, lender.returnedAt = x.id, time.Now()
 		}
 		if len(lender.askers) > 0 && !w.left {
-			w.s.chores.add(chore{kind: choreLend, id: lender.id, worker: w})
+			w.d.later.lendAgain(heldTurn{id: lender.id, worker: w})
 		}
 	}
 }
@@ -177,7 +177,7 @@ func (ws *workers) beginWait(w *Worker, parent, child string) {
 	if x := w.slots[parent]; x != nil {
 		x.askers = slices.DeleteFunc(x.askers, func(a asker) bool {
 			if a.child == child {
-				w.s.chores.add(chore{kind: choreBorrow, id: a.call})
+				w.d.later.findSlot(a.call)
 			}
 			return a.child == child
 		})
@@ -185,14 +185,14 @@ func (ws *workers) beginWait(w *Worker, parent, child string) {
 }
 
 // lendAgain makes the askers of a slot ask again, until one borrows it.
-func (s *Service) lendAgain(ctx context.Context, w *Worker, id string) {
+func (d *Dispatcher) lendAgain(ctx context.Context, w *Worker, id string) {
 	for asked := map[string]bool{}; ctx.Err() == nil; {
-		call := s.workers.nextAsker(w, id, asked)
+		call := d.workers.nextAsker(w, id, asked)
 		if call == "" {
 			return
 		}
 		asked[call] = true
-		s.logFailure("finding a slot for a call failed", s.findSlot(ctx, call))
+		d.o.LogFailure("finding a slot for a call failed", d.findSlot(ctx, call))
 	}
 }
 

@@ -1,10 +1,11 @@
-package task
+package dispatch
 
 import (
 	"context"
 	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // maxCycleSteps bounds the calls that one search examines. Beyond it, the search finds no deadlock.
@@ -16,7 +17,7 @@ const maxCycleSteps = 512
 //
 // It reads samples, and no consistent snapshot. Its remedies are therefore ones that lose no work.
 type cycleSearch struct {
-	s     *Service
+	d     *Dispatcher
 	steps int
 	stuck []*stuckQueue // in the order of their discovery
 	free  map[demand]bool
@@ -40,8 +41,8 @@ type blockedHolder struct {
 
 // findDeadlock returns the stuck queues that keep a queued call from a slot, beginning with its own. It
 // returns nil if that is not stuck.
-func (s *Service) findDeadlock(ctx context.Context, t *store.Task) ([]*stuckQueue, error) {
-	c := &cycleSearch{s: s, free: map[demand]bool{}}
+func (d *Dispatcher) findDeadlock(ctx context.Context, t *store.Task) ([]*stuckQueue, error) {
+	c := &cycleSearch{d: d, free: map[demand]bool{}}
 	if c.blockedInQueue(ctx, t) == nil {
 		return nil, c.err
 	}
@@ -55,7 +56,7 @@ func (c *cycleSearch) blockedInQueue(ctx context.Context, t *store.Task) *stuckQ
 	if q == nil {
 		return nil
 	}
-	if lent, err := c.s.borrow(ctx, t, true); lent || !c.succeeded(err) {
+	if lent, err := c.d.borrow(ctx, t, true); lent || !c.succeeded(err) {
 		c.stuck = c.stuck[:known]
 		return nil
 	}
@@ -65,14 +66,14 @@ func (c *cycleSearch) blockedInQueue(ctx context.Context, t *store.Task) *stuckQ
 
 // examine returns the queue of a call if it is stuck, and otherwise nil.
 func (c *cycleSearch) examine(ctx context.Context, t *store.Task) *stuckQueue {
-	d, known := demandOf(t), len(c.stuck)
-	if i := slices.IndexFunc(c.stuck, func(q *stuckQueue) bool { return q.demand == d }); i >= 0 {
+	need, known := demandOf(t), len(c.stuck)
+	if i := slices.IndexFunc(c.stuck, func(q *stuckQueue) bool { return q.demand == need }); i >= 0 {
 		return c.stuck[i]
 	}
-	if c.free[d] {
+	if c.free[need] {
 		return nil
 	}
-	o, q := c.s.occupancyOf(ctx, d), &stuckQueue{demand: d, address: queueAddress(t)}
+	o, q := c.d.occupancyOf(ctx, need), &stuckQueue{demand: need, address: machine.QueueAddress(t)}
 	stuck := len(o.Waiters) > 0 && !o.Working && !o.partial
 	c.stuck = append(c.stuck, q)
 	for i := 0; stuck && i < len(o.Waiters); i++ {
@@ -80,7 +81,7 @@ func (c *cycleSearch) examine(ctx context.Context, t *store.Task) *stuckQueue {
 		q.holders, stuck = append(q.holders, blockedHolder{o.Waiters[i], child, on}), on != nil
 	}
 	if !stuck {
-		c.stuck, c.free[d] = c.stuck[:known], true // the later ones may rest on the assumption
+		c.stuck, c.free[need] = c.stuck[:known], true // the later ones may rest on the assumption
 		return nil
 	}
 	return q
@@ -91,7 +92,7 @@ func (c *cycleSearch) firstBlocked(ctx context.Context, ids []string) (*store.Ta
 	if c.steps += len(ids); len(ids) == 0 || c.steps > maxCycleSteps {
 		return nil, nil
 	}
-	calls, err := c.s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
+	calls, err := c.d.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
 	for i := 0; i < len(calls) && c.succeeded(err); i++ {
 		var on *stuckQueue
 		switch t := &calls[i]; {
@@ -99,10 +100,10 @@ func (c *cycleSearch) firstBlocked(ctx context.Context, ids []string) (*store.Ta
 			on = c.blockedInQueue(ctx, t)
 		case t.Blocked():
 			var ahead []string
-			ahead, err = c.s.admittedBefore(ctx, t)
+			ahead, err = c.d.admittedBefore(ctx, t)
 			_, on = c.firstBlocked(ctx, ahead)
 		default:
-			_, on = c.firstBlocked(ctx, c.s.awaitedBy(ctx, t))
+			_, on = c.firstBlocked(ctx, c.d.awaitedBy(ctx, t))
 		}
 		if on != nil {
 			return &calls[i], on
@@ -132,15 +133,15 @@ func cycleOf(q *stuckQueue) (addresses []string) {
 // breakCycle ends a deadlock that keeps a queued call from a slot, as far as it can. It asks resumable
 // parents to release their workers. If there are none, a blocked call borrows the slot of a blocked
 // relative. The calls of different trees never share a slot.
-func (s *Service) breakCycle(ctx context.Context, t *store.Task) error {
-	stuck, err := s.findDeadlock(ctx, t)
+func (d *Dispatcher) breakCycle(ctx context.Context, t *store.Task) error {
+	stuck, err := d.findDeadlock(ctx, t)
 	var released bool
 	var loan *loanRequest
 	var gateway string
 	for _, q := range stuck {
 		for _, h := range q.holders {
 			if h.Resumable && h.child.IsChild() { // a handler cannot leave a plain call
-				_, _ = s.o.Peers.Call(ctx, h.Gateway, kindRelease, encode(releaseRequest{h.ID, h.child.ID})) // the sweep repeats it
+				_, _ = d.o.Peers.Call(ctx, h.Gateway, kindRelease, encode(releaseRequest{h.ID, h.child.ID})) // the sweep repeats it
 				released = true
 			}
 			for _, call := range q.queued {
@@ -152,7 +153,7 @@ func (s *Service) breakCycle(ctx context.Context, t *store.Task) error {
 		}
 	}
 	if !released && loan != nil {
-		s.askLender(ctx, gateway, loan)
+		d.askLender(ctx, gateway, loan)
 	}
 	return err
 }

@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"slices"
@@ -24,7 +24,7 @@ const (
 )
 
 // Worker is a session that can hold tasks. Its exported fields do not change
-// after [Service.Admit] or [Service.Join].
+// after [Dispatcher.Admit] or [Dispatcher.Join].
 type Worker struct {
 	Identity, Session string
 	Principal         acl.Principal
@@ -53,10 +53,10 @@ type Worker struct {
 	// must not block.
 	Token  Token
 	Revoke func(reason string)
-	// Traffic returns the session's messages and HTTP calls. It is called after [Service.Join], and may be nil.
+	// Traffic returns the session's messages and HTTP calls. It is called after [Dispatcher.Join], and may be nil.
 	Traffic func() Activity
 
-	s              *Service
+	d              *Dispatcher
 	callAttempts   atomic.Int32 // ServeCalls.max_attempts
 	resumable      atomic.Bool  // ServeCalls.resumable
 	whenBusy       callDefault
@@ -97,11 +97,11 @@ type capacity struct {
 }
 
 func (w *Worker) holder() machine.Holder {
-	return machine.Holder{Identity: w.Identity, Session: w.Session, Gateway: w.s.o.Presence.Self().ID, Instance: w.Instance}
+	return machine.Holder{Identity: w.Identity, Session: w.Session, Gateway: w.d.o.Presence.Self().ID, Instance: w.Instance}
 }
 
 // slot is a task that a worker holds or is about to hold. The store is the
-// authority; [Service.reconcile] repairs slots that differ from it.
+// authority; [Dispatcher.reconcile] repairs slots that differ from it.
 type slot struct {
 	id, workspace string
 	rev           int64       // the last revision seen; 0: reserved, not yet stored
@@ -114,7 +114,7 @@ type slot struct {
 	loan
 	lane          lane
 	endingTurn    bool // the worker is ending its turn, so the response replaces TurnEnded
-	knowsAudience bool // see [Service.Audience]
+	knowsAudience bool // see [Worker.WatchAudience]
 	counts        bool // the slot counts against the limit of its lane
 	busy          bool // a goroutine is assigning or adopting the task
 	announced     bool // the session got the assignment, or needs none
@@ -135,7 +135,7 @@ type workers struct {
 	orchestrators []*Worker
 	tokens        map[*Worker]struct{}
 	// failedReleases has the sessions that closed cleanly and whose release failed in the store, by
-	// session id. [Service.reconcile] repeats their release.
+	// session id. [Dispatcher.reconcile] repeats their release.
 	failedReleases fifo.Map[string, sessionEnd]
 	clock          uint64 // counts confirmations of slots; see compare
 	rotation       rotation
@@ -149,40 +149,40 @@ func (ws *workers) init() {
 }
 
 // register lets a worker hold tasks.
-func (s *Service) register(w *Worker) {
-	w.s, w.slots, w.whenBusy.storing = s, map[string]*slot{}, make(chan struct{}, 1)
+func (d *Dispatcher) register(w *Worker) {
+	w.d, w.slots, w.whenBusy.storing = d, map[string]*slot{}, make(chan struct{}, 1)
 	w.lanes[laneTasks].limit, w.lanes[laneLaunches].limit = w.MaxTasks, maxLaunches
-	s.workers.mu.Lock()
-	defer s.workers.mu.Unlock()
-	s.workers.sessions[w.Session] = w
+	d.workers.mu.Lock()
+	defer d.workers.mu.Unlock()
+	d.workers.sessions[w.Session] = w
 }
 
 // Join begins the assignment of tasks to a worker. Its session must be ready to take frames.
-func (s *Service) Join(w *Worker) {
-	if w.s == nil {
-		s.register(w)
+func (d *Dispatcher) Join(w *Worker) {
+	if w.d == nil {
+		d.register(w)
 	}
-	s.workers.mu.Lock()
-	s.workers.byIdentity[w.Identity] = w
+	d.workers.mu.Lock()
+	d.workers.byIdentity[w.Identity] = w
 	if len(w.Profiles) > 0 {
-		s.workers.orchestrators = append(s.workers.orchestrators, w)
-		s.chores.add(chore{kind: choreLaunches})
+		d.workers.orchestrators = append(d.workers.orchestrators, w)
+		d.later.serveLaunches()
 	}
-	first := w.Implementation != "" && !s.workers.hasSibling(w)
+	first := w.Implementation != "" && !d.workers.hasSibling(w)
 	if w.Implementation != "" {
-		pool := s.workers.pools[w.Implementation]
+		pool := d.workers.pools[w.Implementation]
 		if pool == nil {
 			pool = map[*Worker]struct{}{}
-			s.workers.pools[w.Implementation] = pool
+			d.workers.pools[w.Implementation] = pool
 		}
 		pool[w] = struct{}{}
 	}
-	s.workers.toAdopt = append(s.workers.toAdopt, w)
-	s.workers.mu.Unlock()
+	d.workers.toAdopt = append(d.workers.toAdopt, w)
+	d.workers.mu.Unlock()
 	if first {
-		s.announceHosting(w)
+		d.announceHosting(w)
 	}
-	s.chores.add(chore{kind: choreAdopt})
+	d.later.adoptNew()
 }
 
 // hasSibling reports whether a local worker is in every pool of w. The caller holds ws.mu.
@@ -201,10 +201,10 @@ func (ws *workers) hasSibling(w *Worker) bool {
 // Leave stops the assignment of tasks to the worker. It does not block.
 // [Worker.Release] must follow.
 func (w *Worker) Leave() {
-	if w == nil || w.s == nil {
+	if w == nil || w.d == nil {
 		return
 	}
-	ws := &w.s.workers
+	ws := &w.d.workers
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	w.left = true

@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"context"
@@ -17,7 +17,7 @@ const (
 	// resumeWait is how long an orchestrator may take to reconnect before its launches are
 	// reassigned.
 	resumeWait = time.Second
-	// maxFailedReleases bounds [workers.failedReleases]. The service treats an evicted session as
+	// maxFailedReleases bounds [workers.failedReleases]. The dispatcher treats an evicted session as
 	// lost, so its tasks get the grace window.
 	maxFailedReleases = 1 << 14
 )
@@ -35,37 +35,37 @@ type sessionEnd struct {
 
 // Release takes the tasks from a worker whose session has ended and whose lease is free. After a
 // clean close it waits for the store, so that the client's next step sees the result. If the store
-// fails, [Service.reconcile] releases the tasks later.
+// fails, [Dispatcher.reconcile] releases the tasks later.
 func (w *Worker) Release(clean bool) { w.release(clean, false) }
 
 // ReleaseCancelled is [Worker.Release] for a client that may have closed by cancelling its stream.
 func (w *Worker) ReleaseCancelled() { w.release(false, true) }
 
 func (w *Worker) release(clean, cancelled bool) {
-	if w == nil || w.s == nil {
+	if w == nil || w.d == nil {
 		return
 	}
-	s, end := w.s, sessionEnd{session: w.Session, token: w.Token, clean: clean}
-	defer s.launcher().CheckBacklog(w.Identity)
-	slots := s.workers.forget(w)
+	d, end := w.d, sessionEnd{session: w.Session, token: w.Token, clean: clean}
+	defer d.Launcher().CheckBacklog(w.Identity)
+	slots := d.workers.forget(w)
 	if !clean {
 		for _, x := range slots {
-			release := chore{kind: choreRelease, id: x.id, worker: w, cancelled: cancelled}
+			release := endedHold{x.id, sessionEnd{session: w.Session, cancelled: cancelled}}
 			if x.lane == laneLaunches {
-				time.AfterFunc(resumeWait, func() { s.chores.add(release) })
+				time.AfterFunc(resumeWait, func() { d.later.release(release) })
 			} else {
-				s.chores.add(release)
+				d.later.release(release)
 			}
 		}
 		return
 	}
-	ctx, cancel := context.WithTimeout(s.ctx, releaseTimeout)
+	ctx, cancel := context.WithTimeout(d.ctx, releaseTimeout)
 	defer cancel()
 	for _, x := range slots {
-		if !s.release(ctx, x.id, end) {
-			s.workers.mu.Lock()
-			s.workers.failedReleases.Put(w.Session, end)
-			s.workers.mu.Unlock()
+		if !d.release(ctx, x.id, end) {
+			d.workers.mu.Lock()
+			d.workers.failedReleases.Put(w.Session, end)
+			d.workers.mu.Unlock()
 			return
 		}
 	}
@@ -93,29 +93,29 @@ func (ws *workers) failedRelease(session string) (sessionEnd, bool) {
 }
 
 // release takes a task from a session that has ended. It returns false if the store failed.
-func (s *Service) release(ctx context.Context, id string, end sessionEnd) bool {
-	_, err := s.update(ctx, id, update{input: func(t *store.Task) (machine.Input, error) {
+func (d *Dispatcher) release(ctx context.Context, id string, end sessionEnd) bool {
+	_, err := d.tasks.Update(ctx, id, nil, func(t *store.Task) machine.Input {
 		in := machine.SessionEnded{
 			Session: end.session, Clean: end.clean, Cancelled: end.cancelled,
-			HadToken: end.token == Token{id, t.Attempt}, GatewayDown: t.HolderGateway != s.o.Presence.Self().ID,
+			HadToken: end.token == Token{id, t.Attempt}, GatewayDown: t.HolderGateway != d.o.Presence.Self().ID,
 		}
 		switch {
 		case !machine.Launching(t):
-		case s.interrupted(t.ChangedAt): // the orchestrator has not had the time to reconnect
+		case d.interrupted(t.ChangedAt): // the orchestrator has not had the time to reconnect
 		case !end.orphaned && !machine.WithOrchestrator(t): // a creator may leave to make room for its worker
 		case end.clean:
 			in.Holder = machine.Offline
 		default:
-			in.Holder = s.presenceOf(t.Holder)
+			in.Holder = d.presenceOf(t.Holder)
 		}
-		return in, nil
-	}})
-	s.logFailure("releasing a task of an ended session failed", err)
-	return err == nil || lostRace(err)
+		return in
+	})
+	d.o.LogFailure("releasing a task of an ended session failed", err)
+	return err == nil || machine.LostRace(err)
 }
 
-func (s *Service) presenceOf(identity string) machine.Presence {
-	switch held, certain := s.o.Presence.Held(identity); {
+func (d *Dispatcher) presenceOf(identity string) machine.Presence {
+	switch held, certain := d.o.Presence.Held(identity); {
 	case !certain:
 		return machine.Unknown
 	case held:
@@ -126,57 +126,57 @@ func (s *Service) presenceOf(identity string) machine.Presence {
 
 // reconcile compares this gateway's workers with the store. It repairs the effects of lost notices,
 // failed writes and writes with an unknown outcome.
-func (s *Service) reconcile(ctx context.Context) {
-	asOf := s.workers.readClock()
-	holds, err := s.o.Store.TaskHolds(ctx, s.o.Presence.Self().ID)
+func (d *Dispatcher) reconcile(ctx context.Context) {
+	asOf := d.workers.readClock()
+	holds, err := d.o.Store.TaskHolds(ctx, d.o.Presence.Self().ID)
 	if err != nil {
-		s.uptime.interrupt(s.o.Now())
-		s.logFailure("reading the tasks of this gateway failed", err)
+		d.uptime.interrupt(d.o.Now())
+		d.o.LogFailure("reading the tasks of this gateway failed", err)
 		return
 	}
-	adopt, unknown := s.workers.compare(holds, asOf)
-	s.workers.listRunning(holds)
+	adopt, unknown := d.workers.compare(holds, asOf)
+	d.workers.listRunning(holds)
 	for id, w := range adopt {
-		if !s.adopt(ctx, id, w) {
+		if !d.adopt(ctx, id, w) {
 			return
 		}
 	}
 	// A session may be about to join or to release its tasks, so it must be unknown twice.
-	before := s.unknown
-	s.unknown = make(map[store.TaskHold]bool, len(unknown))
+	before := d.unknown
+	d.unknown = make(map[store.TaskHold]bool, len(unknown))
 	for _, h := range unknown {
-		s.unknown[h] = true
+		d.unknown[h] = true
 		if ctx.Err() != nil {
 			continue
 		}
-		if end, ok := s.workers.failedRelease(h.Session); ok {
-			s.release(ctx, h.ID, end)
+		if end, ok := d.workers.failedRelease(h.Session); ok {
+			d.release(ctx, h.ID, end)
 		} else if before[h] {
-			s.release(ctx, h.ID, sessionEnd{session: h.Session, orphaned: true})
+			d.release(ctx, h.ID, sessionEnd{session: h.Session, orphaned: true})
 		}
 	}
 }
 
 // releaseOrphans releases the tasks that dead gateways held.
-func (s *Service) releaseOrphans(ctx context.Context) {
-	held, err := s.o.Store.TaskGateways(ctx)
-	s.logFailure("reading the gateways that hold tasks failed", err)
-	live, certain := s.o.Presence.Instances()
+func (d *Dispatcher) releaseOrphans(ctx context.Context) {
+	held, err := d.o.Store.TaskGateways(ctx)
+	d.o.LogFailure("reading the gateways that hold tasks failed", err)
+	live, certain := d.o.Presence.Instances()
 	for _, gateway := range held {
 		if certain && !slices.ContainsFunc(live, func(i presence.Instance) bool { return i.ID == gateway }) {
-			s.releaseOrphansOf(ctx, gateway)
+			d.releaseOrphansOf(ctx, gateway)
 		}
 	}
 }
 
-func (s *Service) releaseOrphansOf(ctx context.Context, gateway string) {
+func (d *Dispatcher) releaseOrphansOf(ctx context.Context, gateway string) {
 	for page := (store.TaskPage{}); ctx.Err() == nil; {
-		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{HolderGateway: gateway, Active: true}, page, sweepPage)
-		s.logFailure("reading the tasks of a dead gateway failed", err)
+		tasks, err := d.o.Store.Tasks(ctx, store.TaskFilter{HolderGateway: gateway, Active: true}, page, sweepPage)
+		d.o.LogFailure("reading the tasks of a dead gateway failed", err)
 		for i := range tasks {
 			t := &tasks[i]
 			page = store.TaskPage{CreatedAt: t.CreatedAt, ID: t.ID}
-			s.release(ctx, t.ID, sessionEnd{session: t.HolderSession, orphaned: true})
+			d.release(ctx, t.ID, sessionEnd{session: t.HolderSession, orphaned: true})
 		}
 		if len(tasks) < sweepPage {
 			return

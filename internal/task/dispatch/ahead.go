@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -27,78 +28,69 @@ type unstored struct {
 	running *store.Task
 }
 
-// createAssigned stores a new task and gives it to a worker of this gateway. If tried is false, it has stored
-// nothing, because [workers.reserveNew] has found no slot.
-func (s *Service) createAssigned(ctx context.Context, t *store.Task) (stored store.Task, created, tried bool, err error) {
-	w, x := s.workers.reserveNew(t)
+// createAssigned stores a new task and gives it to a worker of this gateway. It returns nil and stores
+// nothing if [workers.reserveNew] finds no slot.
+func (d *Dispatcher) createAssigned(ctx context.Context, t *store.Task) (*Started, error) {
+	w, x := d.workers.reserveNew(t)
 	if x == nil {
-		return stored, false, false, nil
+		return nil, nil
 	}
-	stored = *t
+	stored := *t
 	if stored.Payload == nil {
 		stored.Payload = []byte{} // deliver would read it from the store
 	}
-	var delivered bool
-	if err = s.initialise(&stored); err == nil {
-		err = s.step(&stored, w.assignInput())
-	}
+	var created, delivered bool
+	err := d.o.Machine.StepUnstored(&stored, w.assignInput(), d.o.Now())
 	if err == nil {
-		created, delivered, err = s.storeAssigned(ctx, &stored, w, x)
+		created, delivered, err = d.storeAssigned(ctx, &stored, w, x)
 	}
-	s.workers.endBusy(w, x, delivered)
-	if !created && (err == nil || errors.Is(err, errNeedsAdmission) || wireerr.From(err).Code == wireerr.QuotaExceeded) {
-		s.workers.reservationUnused(w, x)
+	d.workers.endBusy(w, x, delivered)
+	if !created && (err == nil || errors.Is(err, ErrNeedsAdmission) || wireerr.From(err).Code == wireerr.QuotaExceeded) {
+		d.workers.reservationUnused(w, x)
 	}
-	return stored, created, true, err
-}
-
-// startsQueued reports whether a new task cannot be stored as assigned. The followers of a parent get each
-// transition of its children that are not calls.
-func startsQueued(r *aetherv1.CreateTaskRequest, t *store.Task) bool {
-	if t.Grant.GrantID != "" || filesOf(t) != "" || t.Gate != "" {
-		return true
+	if err != nil {
+		return nil, err
 	}
-	return !t.IsCall() && (t.Mode != store.TaskTargeted || t.Launch != "" || t.ParentID != "" || r.GetTargetIdentity() != "")
+	return &Started{Task: stored, Created: created}, nil
 }
 
 // storeAssigned stores and delivers an assigned task, and replaces t with the stored task.
-func (s *Service) storeAssigned(ctx context.Context, t *store.Task, w *Worker, x *slot) (created, delivered bool, err error) {
+func (d *Dispatcher) storeAssigned(ctx context.Context, t *store.Task, w *Worker, x *slot) (created, delivered bool, err error) {
 	var u *unstored
 	if t.IsCall() && w.claimsPromptly.Load() {
 		u = &unstored{claims: make(chan *machine.Operation, 1), done: make(chan struct{})}
-		s.workers.setUnstored(x, u)
+		d.workers.setUnstored(x, u)
 		defer close(u.done)
-		defer s.workers.setUnstored(x, nil)
-		if delivered = s.deliver(ctx, t, w, nil); delivered {
-			s.awaitClaim(ctx, t, w, u)
+		defer d.workers.setUnstored(x, nil)
+		if delivered = d.deliver(ctx, t, w, nil); delivered {
+			d.awaitClaim(ctx, t, w, u)
 		}
 	}
-	*t, created, err = s.Create(ctx, *t)
+	*t, created, err = d.tasks.Create(ctx, *t)
 	if !created {
 		return false, false, err
 	}
-	s.stats.Assigned.Add(1)
 	if t.State == store.TaskRunning {
 		u.running = t
 	}
 	switch {
 	case !delivered:
-		delivered = s.deliverOrRequeue(ctx, t, w, "")
-	case s.workers.hasLeft(w): // the session may have released its tasks before this write
-		s.release(ctx, t.ID, sessionEnd{session: w.Session, clean: true})
+		delivered = d.deliverOrRequeue(ctx, t, w, "")
+	case d.workers.hasLeft(w): // the session may have released its tasks before this write
+		d.release(ctx, t.ID, sessionEnd{session: w.Session, clean: true})
 	}
 	return true, delivered, nil
 }
 
 // awaitClaim applies the worker's claim to t, if it arrives within ClaimWait.
-func (s *Service) awaitClaim(ctx context.Context, t *store.Task, w *Worker, u *unstored) {
-	defer yield(ctx)()
-	timeout := time.NewTimer(s.o.ClaimWait)
+func (d *Dispatcher) awaitClaim(ctx context.Context, t *store.Task, w *Worker, u *unstored) {
+	defer permit.Yield(ctx)()
+	timeout := time.NewTimer(d.o.ClaimWait)
 	defer timeout.Stop()
 	select {
 	case claim := <-u.claims:
 		if claim != nil {
-			_ = s.step(t, claim) // a rejected claim is decided again after the write
+			_ = d.o.Machine.StepUnstored(t, claim, d.o.Now()) // a rejected claim is decided again after the write
 		}
 	case <-timeout.C:
 		w.claimsPromptly.Store(false)
@@ -106,20 +98,20 @@ func (s *Service) awaitClaim(ctx context.Context, t *store.Task, w *Worker, u *u
 	}
 }
 
-// awaitStored waits for the first write of an operation's call, if the worker got the assignment
+// AwaitStored waits for the first write of an operation's call, if the worker got the assignment
 // ahead of that write. It passes a claim to the writing goroutine. It returns the stored call if
 // the write included that claim, and nil otherwise.
-func (s *Service) awaitStored(ctx context.Context, c *Caller, op *machine.Operation) *store.Task {
-	if c.Worker == nil {
+func (w *Worker) AwaitStored(ctx context.Context, op *machine.Operation) *store.Task {
+	if w == nil || w.d == nil {
 		return nil
 	}
 	var claim *machine.Operation
 	if op.Request.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM {
 		claim = new(*op) // the creator's goroutine may still read it after ctx has ended
 	}
-	u, sent := s.workers.sentCall(c.Worker, op.Request.GetTaskId())
+	u, sent := w.d.workers.sentCall(w, op.Request.GetTaskId())
 	if claim != nil && !sent.IsZero() {
-		c.Worker.claimsPromptly.Store(time.Since(sent) < s.o.ClaimWait)
+		w.claimsPromptly.Store(time.Since(sent) < w.d.o.ClaimWait)
 	}
 	if u == nil {
 		return nil
@@ -129,7 +121,7 @@ func (s *Service) awaitStored(ctx context.Context, c *Caller, op *machine.Operat
 	} else {
 		claim = nil
 	}
-	defer yield(ctx)()
+	defer permit.Yield(ctx)()
 	select {
 	case <-u.done:
 		if claim != nil {

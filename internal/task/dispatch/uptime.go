@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	"sync"
@@ -26,29 +26,29 @@ func (u *uptime) interrupt(now time.Time) {
 }
 
 // Drain records that the gateway accepts no more connections.
-func (s *Service) Drain() {
-	s.uptime.mu.Lock()
-	defer s.uptime.mu.Unlock()
-	s.uptime.draining = true
+func (d *Dispatcher) Drain() {
+	d.uptime.mu.Lock()
+	defer d.uptime.mu.Unlock()
+	d.uptime.draining = true
 }
 
 // accepting reports whether the gateway accepts connections, and since when.
-func (s *Service) accepting() (since time.Time, ok bool) {
-	ok = s.o.Accepting()
-	u := &s.uptime
+func (d *Dispatcher) accepting() (since time.Time, ok bool) {
+	ok = d.o.Accepting()
+	u := &d.uptime
 	u.mu.Lock()
 	defer u.mu.Unlock()
 	suspended := !u.checked.IsZero() && time.Since(u.checked) > suspendedAfter
 	u.checked = time.Now()
 	if ok = ok && !u.draining; !ok || suspended {
-		u.since = s.o.Now()
+		u.since = d.o.Now()
 	}
 	return u.since, ok
 }
 
 // interrupted reports whether the gateway stopped accepting connections after a
 // time, and clients have not had a full grace window to reconnect since.
-func (s *Service) interrupted(after time.Time) bool {
-	since, ok := s.accepting()
-	return !ok || after.Before(since.Truncate(time.Millisecond)) && s.o.Now().Before(since.Add(s.o.Grace))
+func (d *Dispatcher) interrupted(after time.Time) bool {
+	since, ok := d.accepting()
+	return !ok || after.Before(since.Truncate(time.Millisecond)) && d.o.Now().Before(since.Add(d.o.Machine.Grace))
 }

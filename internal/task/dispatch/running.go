@@ -1,4 +1,4 @@
-package task
+package dispatch
 
 import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"

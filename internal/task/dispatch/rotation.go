@@ -1,14 +1,12 @@
-package task
+package dispatch
 
 import (
 	"cmp"
 	"context"
 	"math"
 	"slices"
-	"strings"
 	"sync"
 
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/fifo"
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -105,18 +103,9 @@ func (r *rotation) order(q store.CallQueue, callers [][]store.Task) (calls []sto
 
 // nextCalls returns the next calls of a queue in the order of their assignment. more is false if the
 // selection has no others.
-func (s *Service) nextCalls(ctx context.Context, selection store.CallSelection) (calls []store.Task, more bool, err error) {
-	r := &s.workers.rotation
+func (d *Dispatcher) nextCalls(ctx context.Context, selection store.CallSelection) (calls []store.Task, more bool, err error) {
+	r := &d.workers.rotation
 	selection.After = r.after(selection.CallQueue)
-	heads, err := s.o.Store.NextCalls(ctx, selection)
+	heads, err := d.o.Store.NextCalls(ctx, selection)
 	return r.order(selection.CallQueue, heads.Callers), heads.More, err
-}
-
-// precedenceOf returns [store.Task.Precedence] for a new call.
-func precedenceOf(t *store.Task) int32 {
-	const normal = int32(aetherv1.TaskPriority_TASK_PRIORITY_NORMAL)
-	if t.Priority == normal || strings.HasPrefix(t.RootCaller, "us::") || strings.Contains(t.RootCaller, store.EndUserMark) {
-		return 0
-	}
-	return t.Priority - normal
 }

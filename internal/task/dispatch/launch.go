@@ -1,8 +1,7 @@
-package task
+package dispatch
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -13,39 +12,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
-
-// Launcher knows the implementations that can be launched, and decides when to create a launch.
-// Its methods without a context must not block.
-type Launcher interface {
-	// Implementation returns the entry that is registered for a workspace, or nil.
-	// Implementations returns all entries. The caller must not modify them.
-	Implementation(workspace, name string) *store.Implementation
-	Implementations() []store.Implementation
-	// CheckOverrides rejects launch parameters that are not overridable.
-	CheckOverrides(workspace, implementation string, overrides map[string]string) error
-	// LaunchFor creates a separate launch for the target of a queued task, unless a launch is
-	// active or a budget or the cooldown forbids it.
-	LaunchFor(ctx context.Context, t store.Task) error
-	// CheckBacklog launches an identity if it has unread messages. It is called when a session
-	// of the identity has ended, or its launch has failed.
-	CheckBacklog(identity string)
-	// Supervised reports whether a launcher runs the replicas of an address, which then gets no other
-	// launches. failure is the launcher's latest one, or empty.
-	Supervised(address string) (failure string, ok bool)
-}
-
-// noLauncher is the Launcher of a service without on-demand launch.
-type noLauncher struct{}
-
-func (noLauncher) Implementation(_, _ string) *store.Implementation { return nil }
-func (noLauncher) Implementations() []store.Implementation          { return nil }
-func (noLauncher) LaunchFor(context.Context, store.Task) error      { return nil }
-func (noLauncher) Supervised(string) (string, bool)                 { return "", false }
-func (noLauncher) CheckBacklog(string)                              {}
-
-func (noLauncher) CheckOverrides(_, _ string, _ map[string]string) error {
-	return errors.New("this task launches no worker")
-}
 
 const (
 	// TokenParam is the launch parameter that carries the worker's token. Only the gateway sets it.
@@ -65,97 +31,87 @@ const (
 	unclaimedAfter = 5 * time.Second
 )
 
-func (s *Service) launchable(workspace, implementation string) bool {
-	return s.launcher().Implementation(workspace, implementation) != nil
-}
-
-// supervised reports whether a launcher runs the workers of a task.
-func (s *Service) supervised(t *store.Task) bool {
-	_, ok := s.launcher().Supervised(queueAddress(t))
-	return ok
-}
-
 // launchesSeparately reports whether another task launches the target of t.
 func launchesSeparately(t *store.Task) bool { return t.IsCall() || machine.SpecOf(t).SeparateLaunch }
 
 // launchTarget launches the offline target of a queued task, if it is registered and no launch is
 // active. The task itself becomes the launch unless it needs a separate one.
-func (s *Service) launchTarget(ctx context.Context, t *store.Task) {
+func (d *Dispatcher) launchTarget(ctx context.Context, t *store.Task) {
 	var err error
 	switch {
-	case t.Launch != "", !s.launchable(t.Workspace, t.Implementation), s.supervised(t):
+	case t.Launch != "", !d.launchable(t.Workspace, t.Implementation), d.supervised(t):
 	case launchesSeparately(t):
-		err = s.launcher().LaunchFor(ctx, *t)
+		err = d.Launcher().LaunchFor(ctx, *t)
 	default:
-		_, err = s.Change(ctx, t.ID, machine.BecomeLaunch{})
+		_, err = d.tasks.Change(ctx, t.ID, machine.BecomeLaunch{})
 	}
-	s.logFailure("launching the target of a task failed; retrying", err)
+	d.o.LogFailure("launching the target of a task failed; retrying", err)
 }
 
 // launchPool launches a worker for a pool that has none, if it has queued calls.
-func (s *Service) launchPool(ctx context.Context, pool store.Pool) {
-	if !s.launchable(pool.Workspace, pool.Implementation) {
+func (d *Dispatcher) launchPool(ctx context.Context, pool store.Pool) {
+	if !d.launchable(pool.Workspace, pool.Implementation) {
 		return
 	}
-	calls, _, err := s.readQueue(ctx, store.CallSelection{CallQueue: store.CallQueue{Pool: pool}}, true)
+	calls, _, err := d.readQueue(ctx, store.CallSelection{CallQueue: store.CallQueue{Pool: pool}}, true)
 	if err == nil && len(calls) > 0 {
-		calls[0].Target = poolAddress(&calls[0])
-		err = s.launcher().LaunchFor(ctx, calls[0])
+		calls[0].Target = machine.QueueAddress(&calls[0])
+		err = d.Launcher().LaunchFor(ctx, calls[0])
 	}
-	s.logFailure("launching a worker for a pool failed; retrying", err)
+	d.o.LogFailure("launching a worker for a pool failed; retrying", err)
 }
 
 // serveLaunches assigns queued launches to this gateway's orchestrators. If this gateway has queued
 // some that it cannot assign, it notifies the other gateways. Their poll covers a lost notice.
-func (s *Service) serveLaunches(ctx context.Context) {
-	announce, remaining := s.launchQueued.Swap(false), true
-	if s.workers.canLaunch("") {
-		read, assigned := s.assignLaunches(ctx, store.TaskFilter{})
+func (d *Dispatcher) serveLaunches(ctx context.Context) {
+	announce, remaining := d.launchQueued.Swap(false), true
+	if d.workers.canLaunch("") {
+		read, assigned := d.assignLaunches(ctx, store.TaskFilter{})
 		if read == maxLaunches && assigned == 0 {
 			// The page is full of launches that no local orchestrator can take. They must not
 			// block the launches behind them.
-			s.assignEachImplementation(ctx)
+			d.assignEachImplementation(ctx)
 		} else if read == maxLaunches {
-			s.chores.add(chore{kind: choreLaunches})
+			d.later.serveLaunches()
 		}
 		remaining = assigned < read || read == maxLaunches
 	}
 	if announce && remaining {
-		_ = s.o.Presence.Send("", kindLaunchQueued, nil)
+		_ = d.o.Presence.Send("", kindLaunchQueued, nil)
 	}
 }
 
 // assignEachImplementation reads the queue separately for each implementation that a local
 // orchestrator can launch.
-func (s *Service) assignEachImplementation(ctx context.Context) {
-	for _, i := range s.launcher().Implementations() {
+func (d *Dispatcher) assignEachImplementation(ctx context.Context) {
+	for _, i := range d.Launcher().Implementations() {
 		f := store.TaskFilter{Implementation: i.Name}
 		if i.Workspace != "" {
 			f.Workspaces = []string{i.Workspace}
 		}
-		if !s.workers.canLaunch(i.Profile) {
+		if !d.workers.canLaunch(i.Profile) {
 			continue
 		}
-		if _, assigned := s.assignLaunches(ctx, f); assigned > 0 {
-			s.chores.add(chore{kind: choreLaunches})
+		if _, assigned := d.assignLaunches(ctx, f); assigned > 0 {
+			d.later.serveLaunches()
 		}
 	}
 }
 
 // assignLaunches assigns one page of the queued launches that match a filter. A launch whose
 // implementation is no longer registered stays queued.
-func (s *Service) assignLaunches(ctx context.Context, f store.TaskFilter) (read, assigned int) {
+func (d *Dispatcher) assignLaunches(ctx context.Context, f store.TaskFilter) (read, assigned int) {
 	f.Launches = true
-	queued, err := s.o.Store.QueuedTasks(ctx, f, maxLaunches)
-	s.logFailure("reading the queued launches failed", err)
+	queued, err := d.o.Store.QueuedTasks(ctx, f, maxLaunches)
+	d.o.LogFailure("reading the queued launches failed", err)
 	var reserved []reservation
 	for i := range queued {
 		t := &queued[i]
-		if entry := s.launcher().Implementation(t.Workspace, t.Implementation); entry != nil {
-			reserved = append(reserved, s.workers.reserveOrchestrator(t, entry.Profile, s.o.Now()))
+		if entry := d.Launcher().Implementation(t.Workspace, t.Implementation); entry != nil {
+			reserved = append(reserved, d.workers.reserveOrchestrator(t, entry.Profile, d.o.Now()))
 		}
 	}
-	return len(queued), s.assignAll(ctx, reserved)
+	return len(queued), d.assignAll(ctx, reserved)
 }
 
 // canLaunch reports whether a local orchestrator has room for a launch with a profile, or with any
@@ -200,9 +156,9 @@ func (ws *workers) reserveOrchestrator(t *store.Task, profile string, now time.T
 }
 
 // launchParams merges the registry's launch parameters with the creator's overrides.
-func (s *Service) launchParams(t *store.Task) map[string]string {
+func (d *Dispatcher) launchParams(t *store.Task) map[string]string {
 	all := map[string]string{}
-	if i := s.launcher().Implementation(t.Workspace, t.Implementation); i != nil {
+	if i := d.Launcher().Implementation(t.Workspace, t.Implementation); i != nil {
 		maps.Copy(all, i.Params)
 	}
 	maps.Copy(all, machine.SpecOf(t).Overrides)
@@ -212,22 +168,22 @@ func (s *Service) launchParams(t *store.Task) map[string]string {
 
 // explainUnclaimed stores why each launch is still queued, so that its creator and operators see
 // the reason. It covers only the first page, because the other launches wait for the same reason.
-func (s *Service) explainUnclaimed(ctx context.Context) error {
-	if len(s.launcher().Implementations()) == 0 {
+func (d *Dispatcher) explainUnclaimed(ctx context.Context) error {
+	if len(d.Launcher().Implementations()) == 0 {
 		return nil
 	}
-	queued, err := s.o.Store.QueuedTasks(ctx, store.TaskFilter{Launches: true}, maxLaunches)
+	queued, err := d.o.Store.QueuedTasks(ctx, store.TaskFilter{Launches: true}, maxLaunches)
 	for i := range queued {
 		t := &queued[i]
 		why := fmt.Sprintf("implementation %s is no longer registered", t.Implementation)
-		if entry := s.launcher().Implementation(t.Workspace, t.Implementation); entry != nil {
+		if entry := d.Launcher().Implementation(t.Workspace, t.Implementation); entry != nil {
 			why = fmt.Sprintf("no orchestrator with profile %s has claimed it yet", entry.Profile)
 		}
-		if s.o.Now().Sub(t.ChangedAt) < unclaimedAfter || t.Reason == why {
+		if d.o.Now().Sub(t.ChangedAt) < unclaimedAfter || t.Reason == why {
 			continue
 		}
-		if stored, err := s.Change(ctx, t.ID, machine.Explain{Rev: t.Rev, Why: why}); err == nil && stored.Reason == why {
-			s.o.Logger.Info("launch is waiting for an orchestrator", "task", t.ID, "identity", t.Launch, "reason", why)
+		if stored, err := d.tasks.Change(ctx, t.ID, machine.Explain{Rev: t.Rev, Why: why}); err == nil && stored.Reason == why {
+			d.o.Logger.Info("launch is waiting for an orchestrator", "task", t.ID, "identity", t.Launch, "reason", why)
 		}
 	}
 	return err
@@ -235,23 +191,23 @@ func (s *Service) explainUnclaimed(ctx context.Context) error {
 
 // failQueued fails the queued tasks of an identity whose launch has failed. For a pool it fails
 // the queued calls, unless the pool has a worker.
-func (s *Service) failQueued(ctx context.Context, identity, why string) {
+func (d *Dispatcher) failQueued(ctx context.Context, identity, why string) {
 	queue, lanes := store.CallQueue{Target: identity}, []bool{false, true}
 	if to, ok := addressOf(identity); ok && to.Prefix() == address.PrefixTaskBroadcast {
 		queue, lanes = store.CallQueue{Pool: store.Pool{Workspace: to.Workspace(), Implementation: to.Implementation()}}, []bool{true}
-		if _, absent := s.candidates(ctx, candidateRequest{Pool: queue.Pool, Calls: true}); !absent {
+		if _, absent := d.candidates(ctx, candidateRequest{Pool: queue.Pool, Calls: true}); !absent {
 			return
 		}
 	}
 	for _, calls := range lanes {
-		tasks, more, err := s.readQueue(ctx, store.CallSelection{CallQueue: queue, Wanted: assignPage}, calls)
-		s.logFailure("reading an identity's queue failed", err)
+		tasks, more, err := d.readQueue(ctx, store.CallSelection{CallQueue: queue, Wanted: assignPage}, calls)
+		d.o.LogFailure("reading an identity's queue failed", err)
 		for i := range tasks {
-			_, err := s.Change(ctx, tasks[i].ID, machine.TargetFailed{Why: why})
-			s.logFailure("ending a task whose target cannot be launched failed", err)
+			_, err := d.tasks.Change(ctx, tasks[i].ID, machine.TargetFailed{Why: why})
+			d.o.LogFailure("ending a task whose target cannot be launched failed", err)
 		}
 		if more {
-			s.chores.add(chore{kind: choreFailQueued, id: identity, why: why})
+			d.later.failQueued(failedLaunch{identity: identity, why: why})
 		}
 	}
 }

@@ -1,11 +1,10 @@
-package task
+package dispatch
 
 import (
 	"context"
 	"maps"
 	"slices"
 
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
@@ -15,28 +14,31 @@ import (
 // continue before the call ends. lend.go has the ancestor's side.
 //
 // A call asks when its parent begins to wait for it, and when it returns to the queue. An ancestor that
-// could not lend makes it ask again (see [loan.askers]), and [Service.sweepWaits] repairs the rest.
+// could not lend makes it ask again (see [loan.askers]), and [Dispatcher.sweepWaits] repairs the rest.
 
 // assignable reports whether a call is queued, and waits neither for a backoff nor for its conversation.
 func assignable(t *store.Task) bool { return t.State == store.TaskQueued && t.DueAt.IsZero() }
 
-// noteWait follows a session's subscription to a task. If that is a linked call, its parent waits.
-func (s *Service) noteWait(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task) {
-	if t.Link == "" || c.Worker == nil || r.GetUntil() == aetherv1.SubscribeTaskEvents_UNTIL_STORED {
+// BeginWait records that the worker has begun to read a linked call, for which its parent thus waits.
+// It does not block.
+func (w *Worker) BeginWait(child *store.Task) {
+	if w.d == nil {
 		return
 	}
-	s.events.Await(c.Session, r.GetSubscriptionId(), t.ParentID)
-	s.workers.beginWait(c.Worker, t.ParentID, t.ID)
-	if assignable(t) || t.Blocked() {
-		s.chores.add(chore{kind: choreBorrow, id: t.ID})
+	w.d.workers.beginWait(w, child.ParentID, child.ID)
+	if assignable(child) || child.Blocked() {
+		w.d.later.findSlot(child.ID)
 	}
 }
 
+// maxAdmitted bounds the open calls of a conversation that admittedBefore reads.
+const maxAdmitted = 500
+
 // admittedBefore returns the calls that keep the conversation of a blocked call busy.
-func (s *Service) admittedBefore(ctx context.Context, t *store.Task) (ids []string, err error) {
-	calls, err := s.o.Store.Tasks(ctx, store.TaskFilter{
+func (d *Dispatcher) admittedBefore(ctx context.Context, t *store.Task) (ids []string, err error) {
+	calls, err := d.o.Store.Tasks(ctx, store.TaskFilter{
 		Workspaces: []string{t.Workspace}, ConversationOwner: t.ConversationOwner, ContextID: t.ContextID, Calls: true, Active: true,
-	}, store.TaskPage{}, MaxPage)
+	}, store.TaskPage{}, maxAdmitted)
 	for i := range calls {
 		if other := &calls[i]; other.Gate == store.GateAdmitted && other.Thread() == t.Thread() && !slices.Contains(machine.SpecOf(t).Ancestors, other.ID) {
 			ids = append(ids, other.ID)
@@ -47,12 +49,12 @@ func (s *Service) admittedBefore(ctx context.Context, t *store.Task) (ids []stri
 
 // findSlot gives a linked call a free slot or a borrowed one. If there is none, it looks for a cycle.
 // For a blocked call it does so for the call that runs before it.
-func (s *Service) findSlot(ctx context.Context, id string) error {
-	t, err := s.read(ctx, id)
+func (d *Dispatcher) findSlot(ctx context.Context, id string) error {
+	t, err := d.tasks.Read(ctx, id)
 	if err == nil && t.Blocked() {
-		ahead, err := s.admittedBefore(ctx, &t)
+		ahead, err := d.admittedBefore(ctx, &t)
 		for _, id := range ahead {
-			s.chores.add(chore{kind: choreBorrow, id: id})
+			d.later.findSlot(id)
 		}
 		return err
 	}
@@ -60,27 +62,27 @@ func (s *Service) findSlot(ctx context.Context, id string) error {
 		return err
 	}
 	if t.Mode == store.TaskPool {
-		s.servePool(ctx, t.Queue().Pool, true)
+		d.servePool(ctx, t.Queue().Pool, true)
 	} else {
-		s.serveTarget(ctx, t.Target, true)
+		d.serveTarget(ctx, t.Target, true)
 	}
-	if t, err = s.read(ctx, id); err != nil || !assignable(&t) {
+	if t, err = d.tasks.Read(ctx, id); err != nil || !assignable(&t) {
 		return err
 	}
-	if lent, err := s.borrow(ctx, &t, false); lent || err != nil {
+	if lent, err := d.borrow(ctx, &t, false); lent || err != nil {
 		return err
 	}
-	return s.breakCycle(ctx, &t)
+	return d.breakCycle(ctx, &t)
 }
 
 // borrow assigns a queued call to the slot of an ancestor, and reports whether one has lent it. A probe
 // reports the same, and assigns nothing.
-func (s *Service) borrow(ctx context.Context, t *store.Task, probe bool) (bool, error) {
+func (d *Dispatcher) borrow(ctx context.Context, t *store.Task, probe bool) (bool, error) {
 	ids := machine.SpecOf(t).Ancestors
 	if len(ids) == 0 {
 		return false, nil
 	}
-	ancestors, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
+	ancestors, err := d.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
 	if err != nil {
 		return false, err
 	}
@@ -98,7 +100,7 @@ func (s *Service) borrow(ctx context.Context, t *store.Task, probe bool) (bool, 
 		case a == nil:
 			return false, nil
 		case a.State == store.TaskRunning:
-			if answer := s.askLender(ctx, a.HolderGateway, loanRequestOf(t, id, child, probe)); answer != loanWaits {
+			if answer := d.askLender(ctx, a.HolderGateway, loanRequestOf(t, id, child, probe)); answer != loanWaits {
 				return answer == loanMade, nil
 			}
 		case !slices.Contains(machine.Dependencies(a), child): // a released parent waits without a worker
@@ -120,10 +122,10 @@ func mayRun(identity string, t *store.Task) bool {
 
 // sweepWaits finds slots for the queued calls that local handlers wait for, also through released
 // parents. It takes one call of each parent and queue, because the others meet the same obstacle.
-func (s *Service) sweepWaits(ctx context.Context) error {
+func (d *Dispatcher) sweepWaits(ctx context.Context) error {
 	var ids []string
-	for _, session := range s.workers.sessionsWithCalls() {
-		for _, children := range s.events.Awaited(session) {
+	for _, session := range d.workers.sessionsWithCalls() {
+		for _, children := range d.readers.Awaited(session) {
 			ids = append(ids, children...)
 		}
 	}
@@ -135,10 +137,10 @@ func (s *Service) sweepWaits(ctx context.Context) error {
 		blockedIn string
 	}
 	first := map[siblings]string{}
-	for depth := 0; len(ids) > 0 && depth < maxAncestors; depth++ {
+	for depth := 0; len(ids) > 0 && depth < machine.MaxAncestors; depth++ {
 		var below []string
 		for page := range slices.Chunk(ids, sweepPage) {
-			calls, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: page}, store.TaskPage{}, len(page))
+			calls, err := d.o.Store.Tasks(ctx, store.TaskFilter{IDs: page}, store.TaskPage{}, len(page))
 			if err != nil {
 				return err
 			}
@@ -158,7 +160,7 @@ func (s *Service) sweepWaits(ctx context.Context) error {
 		ids = slices.Compact(below)
 	}
 	for _, id := range slices.Sorted(maps.Values(first)) {
-		s.chores.add(chore{kind: choreBorrow, id: id})
+		d.later.findSlot(id)
 	}
 	return nil
 }

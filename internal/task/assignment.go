@@ -1,0 +1,61 @@
+package task
+
+import (
+	"context"
+	"errors"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
+)
+
+// assignmentOf returns a task as its worker gets it. It contains no token.
+func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.TaskAssignment, err error) {
+	a = &aetherv1.TaskAssignment{
+		TaskId: t.ID, TaskType: t.Type, AssignedTo: t.AssignedTo, AssignedAt: seconds(t.ChangedAt), Profile: t.Profile,
+		TargetImplementation: t.Implementation, Workspace: t.Workspace, Payload: t.Payload, TaskClass: aetherv1.TaskClass(t.Class),
+		Attempt: t.Attempt, Status: Status(t.State), Metadata: machine.SpecOf(t).Metadata,
+	}
+	if to, ok := addressOf(t.Target); ok {
+		a.Specifier = to.Specifier()
+	}
+	if t.Launch == "" { // a launch needs no turn, because its token identifies the attempt
+		a.Turn = uint64(t.Turn)
+	}
+	if w, err := s.hibernation(ctx, t); err != nil {
+		return nil, err
+	} else if w != nil {
+		a.CheckpointKey, a.ResumeSessionId = w.CheckpointBy, w.Session
+	}
+	if t.Payload == nil && t.Mode != store.TaskStart { // only a new task still has its payload in memory
+		a.Payload, err = s.o.Store.TaskPayload(ctx, t.ID)
+		// An orchestrator can do without it: the launched worker gets it when it connects.
+		if errors.Is(err, store.ErrNotFound) || err != nil && !machine.WithOrchestrator(t) {
+			return nil, err
+		}
+	}
+	a.Call, err = s.callAssignment(ctx, t)
+	return a, err
+}
+
+// callAssignment is the part of an assignment that only a call has; nil for other tasks.
+func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.CallAssignment, error) {
+	if !t.IsCall() {
+		return nil, nil
+	}
+	spec := machine.SpecOf(t)
+	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType, ConversationScope: machine.ConversationScope(t)}
+	a.User, a.EndUser, a.Traceparent, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, spec.Traceparent, unixMilli(t.DeadlineAt), linkedParent(t)
+	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
+	a.Files = file.Decode(spec.Files, t.ID)
+	if t.Turn == 1 || a.GetResumable() {
+		return a, nil
+	}
+	reply, err := s.events.Reply(ctx, t.ID)
+	if reply != nil {
+		a.Input = taskevent.Wire(reply)
+	}
+	return a, err
+}

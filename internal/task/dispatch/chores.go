@@ -1,0 +1,77 @@
+package dispatch
+
+import (
+	"context"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/chore"
+)
+
+// later has the dispatcher's background work. Each function queues a call of the method with its name,
+// and does not block, so it may be called under the workers' lock.
+type later struct {
+	servePool       func(poolQueue)
+	serveTarget     func(targetQueue)
+	serveLaunches   func()
+	failQueued      func(failedLaunch)
+	assignToCreator func(id string)
+	findSlot        func(id string)
+	lendAgain       func(heldTurn)
+	checkTurn       func(heldTurn)
+	adoptNew        func()
+	release         func(endedHold)
+	storeDefault    func(*Worker)
+}
+
+// poolQueue is one of a pool's two queues: that of its calls, or that of its other tasks.
+type poolQueue struct {
+	pool  store.Pool
+	calls bool
+}
+
+// targetQueue is the same for an identity.
+type targetQueue struct {
+	identity string
+	calls    bool
+}
+
+// failedLaunch is an identity or a pool that could not be launched.
+type failedLaunch struct{ identity, why string }
+
+// heldTurn is a worker's turn of a task.
+type heldTurn struct {
+	worker *Worker
+	id     string
+	turn   int64
+}
+
+// endedHold is a task whose holder's session has ended.
+type endedHold struct {
+	id  string
+	end sessionEnd
+}
+
+func (d *Dispatcher) defineChores() {
+	q := d.o.Chores
+	d.later = later{
+		servePool:       chore.Define(q, func(ctx context.Context, x poolQueue) { d.servePool(ctx, x.pool, x.calls) }),
+		serveTarget:     chore.Define(q, func(ctx context.Context, x targetQueue) { d.serveTarget(ctx, x.identity, x.calls) }),
+		serveLaunches:   chore.DefineSingle(q, d.serveLaunches),
+		failQueued:      chore.Define(q, func(ctx context.Context, x failedLaunch) { d.failQueued(ctx, x.identity, x.why) }),
+		assignToCreator: chore.Define(q, d.assignToCreator),
+		findSlot: chore.Define(q, func(ctx context.Context, id string) {
+			d.o.LogFailure("finding a slot for a call failed", d.findSlot(ctx, id))
+		}),
+		lendAgain:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.lendAgain(ctx, x.worker, x.id) }),
+		checkTurn:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
+		adoptNew:     chore.DefineSingle(q, d.adoptNew),
+		release:      chore.Define(q, func(ctx context.Context, x endedHold) { d.release(ctx, x.id, x.end) }),
+		storeDefault: chore.Define(q, func(ctx context.Context, w *Worker) { w.StoreDefault(ctx) }),
+	}
+}
+
+// serveBothQueues serves the calls and the other tasks of an identity.
+func (l *later) serveBothQueues(identity string) {
+	l.serveTarget(targetQueue{identity: identity})
+	l.serveTarget(targetQueue{identity: identity, calls: true})
+}

@@ -1,0 +1,44 @@
+// Package dispatch decides which worker gets which task. It owns this gateway's workers, their slots and
+// the lock of both. It checks no permission, and writes tasks only through [Tasks], where package machine
+// decides each change.
+//
+// A session joins as a [Worker]. Each task that a worker holds takes one of its slots (slots.go). The
+// store is the authority on who holds a task: the slots follow it through [Dispatcher.Observe], and the
+// periodic jobs repair any difference (sweep.go).
+//
+// # How a call reaches its worker
+//
+// The short way is [Dispatcher.Start]. It chooses the gateway of the target, or that of the pool's least
+// loaded worker (candidate.go, route.go). That gateway reserves a slot, and stores the call as already
+// assigned (ahead.go, delegate.go).
+//
+// If no worker has room, or if the call would overtake others, it is stored as queued. The same holds for
+// each later turn. Then:
+//
+//  1. [Dispatcher.Dispatch] has the call's queue served in the background (chores.go). So do a new worker
+//     and a slot that becomes free.
+//  2. The dispatcher reads the next calls of the queue, in which the root callers take turns (queue.go,
+//     rotation.go).
+//  3. It offers each call to a worker, by RPC if that is on another gateway (offer.go). If there is no
+//     worker and the implementation is registered, the [Launcher] creates a launch.
+//  4. The worker's gateway reserves a slot, stores the assignment and sends it (assign.go).
+//
+// Either way, the worker claims the call before it runs the handler. A read derives why a call is still
+// queued (reason.go).
+//
+// # Trees
+//
+// A linked call that finds no free slot borrows that of a waiting ancestor (borrow.go, lend.go). If there
+// is none, the dispatcher looks for queues that wait for each other (cycle.go).
+//
+// # Launches and lost workers
+//
+// A launch is a task in a queue whose workers are orchestrators (launch.go). It takes a slot like
+// any other task, until the launched worker connects and becomes its holder (token.go). If an
+// attempt fails and attempts remain, the launch returns to the queue. It waits there for a backoff,
+// unless the orchestrator was lost. When its backoff ends, [Dispatcher.sweepDue] dispatches it again.
+//
+// When a session ends, the dispatcher releases its tasks (release.go). A new session of the identity
+// adopts them (adopt.go); otherwise their deadline returns them to the queue or fails their
+// attempt.
+package dispatch

@@ -1,0 +1,68 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+// Launcher knows the implementations that can be launched, and decides when to create a launch.
+// Its methods without a context must not block.
+type Launcher interface {
+	// Implementation returns the entry that is registered for a workspace, or nil.
+	// Implementations returns all entries. The caller must not modify them.
+	Implementation(workspace, name string) *store.Implementation
+	Implementations() []store.Implementation
+	// CheckOverrides rejects launch parameters that are not overridable.
+	CheckOverrides(workspace, implementation string, overrides map[string]string) error
+	// LaunchFor creates a separate launch for the target of a queued task, unless a launch is
+	// active or a budget or the cooldown forbids it.
+	LaunchFor(ctx context.Context, t store.Task) error
+	// CheckBacklog launches an identity if it has unread messages. It is called when a session
+	// of the identity has ended, or its launch has failed.
+	CheckBacklog(identity string)
+	// Supervised reports whether a launcher runs the replicas of an address, which then gets no other
+	// launches. failure is the launcher's latest one, or empty.
+	Supervised(address string) (failure string, ok bool)
+}
+
+// noLauncher is the Launcher of a dispatcher without on-demand launch.
+type noLauncher struct{}
+
+func (noLauncher) Implementation(_, _ string) *store.Implementation { return nil }
+func (noLauncher) Implementations() []store.Implementation          { return nil }
+func (noLauncher) LaunchFor(context.Context, store.Task) error      { return nil }
+func (noLauncher) Supervised(string) (string, bool)                 { return "", false }
+func (noLauncher) CheckBacklog(string)                              {}
+func (noLauncher) CheckOverrides(_, _ string, _ map[string]string) error {
+	return errors.New("this task launches no worker")
+}
+
+// SetLauncher enables on-demand launch. It is not in [Options], because a launcher needs the service for
+// its own construction.
+func (d *Dispatcher) SetLauncher(l Launcher) { d.currentLauncher.Store(&l) }
+
+// Launcher returns the current launcher. It is never nil.
+func (d *Dispatcher) Launcher() Launcher { return *d.currentLauncher.Load() }
+
+func (d *Dispatcher) launchable(workspace, implementation string) bool {
+	return d.Launcher().Implementation(workspace, implementation) != nil
+}
+
+// supervised reports whether a launcher runs the workers of a task.
+func (d *Dispatcher) supervised(t *store.Task) bool {
+	_, ok := d.Launcher().Supervised(machine.QueueAddress(t))
+	return ok
+}
+
+// CanLaunchFor reports whether an orchestrator or a launcher can start a worker for a task.
+func (d *Dispatcher) CanLaunchFor(t *store.Task) bool {
+	return d.launchable(t.Workspace, t.Implementation) || d.supervised(t)
+}
+
+// BeginsAsLaunch reports whether a new task must itself launch its offline target.
+func (d *Dispatcher) BeginsAsLaunch(t *store.Task) bool {
+	return t.Mode == store.TaskTargeted && d.launchable(t.Workspace, t.Implementation) && d.presenceOf(t.Target) == machine.Offline && !launchesSeparately(t)
+}

@@ -1,0 +1,114 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// ServeCalls applies a worker's request, which says how many calls it takes at once and how it runs
+// them. It does not block.
+func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
+	switch {
+	case r.GetConcurrency() > MaxTasks:
+		return wireerr.New(wireerr.InvalidArgument, "concurrency must be 0 to %d", MaxTasks)
+	case r.GetLingering() > MaxTasks:
+		return wireerr.New(wireerr.InvalidArgument, "lingering must be 0 to %d", MaxTasks)
+	case r.GetMaxAttempts() > machine.MaxAttempts:
+		return wireerr.New(wireerr.InvalidArgument, "max_attempts must be 0 to %d", machine.MaxAttempts)
+	}
+	if err := w.setWhenBusy(r); err != nil {
+		return err
+	}
+	w.callAttempts.Store(int32(r.GetMaxAttempts()))
+	w.resumable.Store(r.GetResumable())
+	w.d.workers.mu.Lock()
+	defer w.d.workers.mu.Unlock()
+	w.lanes[laneCalls].lingering = int(r.GetLingering())
+	w.lanes[laneCalls].limit = int(r.GetConcurrency())
+	if w.lanes[laneCalls].limit > 0 {
+		w.backlog, w.poolBacklog = true, true
+		w.serveQueues(w.Principal.Workspace, laneCalls)
+	}
+	return nil
+}
+
+// callDefault is a worker's when_busy. The zero value is that of a worker that serves no calls.
+type callDefault struct {
+	// wanted is nil until the worker serves calls. It is stored if it is the same pointer as stored.
+	wanted, stored atomic.Pointer[store.Gate]
+	// storing is a lock that is held during the write.
+	storing chan struct{}
+}
+
+func (d *callDefault) gate() store.Gate {
+	if gate := d.wanted.Load(); gate != nil {
+		return *gate
+	}
+	return ""
+}
+
+// setWhenBusy records the when_busy of a ServeCalls, and has it stored if it is new.
+func (w *Worker) setWhenBusy(r *aetherv1.ServeCalls) *wireerr.Error {
+	gate, err := machine.GateOf(r.GetWhenBusy())
+	if err != nil || r.GetConcurrency() == 0 { // a worker that stops serving leaves the default
+		return err
+	}
+	if r.GetResumable() && r.GetWhenBusy() == aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED {
+		gate = store.GateQueue
+	}
+	if old := w.whenBusy.wanted.Load(); old == nil || *old != gate {
+		w.whenBusy.wanted.Store(&gate)
+	}
+	if w.whenBusy.pending() {
+		w.d.later.storeDefault(w)
+	}
+	return nil
+}
+
+func (d *callDefault) pending() bool { return d.wanted.Load() != d.stored.Load() }
+
+// DefaultPending reports whether the worker has a when_busy that restricts calls and is not stored yet.
+// It does not block.
+func (w *Worker) DefaultPending() bool {
+	return w != nil && w.whenBusy.gate() != "" && w.whenBusy.pending()
+}
+
+// StoreDefault stores the worker's when_busy, unless that is done. After a failure the worker's next
+// assignment tries again, and the assignment itself enforces the default.
+func (w *Worker) StoreDefault(ctx context.Context) {
+	d := &w.whenBusy
+	select {
+	case d.storing <- struct{}{}:
+		defer func() { <-d.storing }()
+	case <-ctx.Done():
+		return
+	}
+	gate, identity := d.wanted.Load(), w.Identity
+	if gate == d.stored.Load() {
+		return
+	}
+	if w.Principal.Kind == acl.Task {
+		identity = "" // only its pool can be called
+	}
+	err := w.d.o.Store.SetCallDefault(ctx, store.Pool{Workspace: w.Principal.Workspace, Implementation: w.Implementation}, identity, *gate)
+	w.d.o.LogFailure("storing a worker's when_busy failed", err)
+	if err == nil {
+		d.stored.Store(gate)
+	}
+}
+
+// needsAdmission reports whether a new call must be decided under the lock of its conversation before a worker
+// may get it.
+func (w *Worker) needsAdmission(t *store.Task) bool {
+	return t.InConversation() && (t.Gate != "" || w.whenBusy.gate() != "" || machine.SpecOf(t).Replaces != "")
+}
+
+// ErrNeedsAdmission rejects a new call that already has a worker, if another worker has given the pool a when_busy.
+var ErrNeedsAdmission = errors.New("task: the call must be admitted before its assignment")

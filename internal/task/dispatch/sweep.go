@@ -1,0 +1,165 @@
+package dispatch
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+const (
+	// sweepPage is the number of tasks or queues that one query of a sweep reads. maxPages bounds
+	// the pages of queues.
+	sweepPage = 200
+	maxPages  = 20
+	// repairEvery is the interval of the jobs that make up for lost notices and dead gateways.
+	repairEvery = 3 * time.Second
+	// overdueAfter is when every gateway handles a due task, because the elected one may be unable
+	// to accept connections.
+	overdueAfter = 10 * time.Second
+)
+
+// Jobs returns the periodic work of the dispatcher. It repairs whatever a lost notice, a failed write or
+// a dead gateway leaves behind.
+func (d *Dispatcher) Jobs() []maintenance.Job {
+	jobs := []maintenance.Job{
+		{Name: "track uptime", Every: time.Second, Run: maintenance.Func(func() { d.accepting() })},
+		{Name: "adopt the tasks of new workers", Every: time.Second, Run: maintenance.Func(d.later.adoptNew)},
+		{Name: "assign queued launches", Every: time.Second, Run: maintenance.Func(d.later.serveLaunches)},
+		{Name: "revoke task tokens", Every: time.Second, Run: d.revokeTokens},
+		{Name: "reconcile the tasks of this gateway", Every: repairEvery, Run: d.repairLocal},
+		{Name: "handle task deadlines", Every: time.Second, Elected: true, Run: func(ctx context.Context) error { return d.sweepDue(ctx, 0) }},
+		{Name: "dispatch queued tasks", Every: repairEvery, Elected: true, Run: d.repairCluster},
+		{Name: "explain queued launches", Every: unclaimedAfter, Elected: true, Run: d.explainUnclaimed},
+	}
+	for i := range jobs {
+		jobs[i].Timeout = storeTimeout
+	}
+	return jobs
+}
+
+// repairLocal is the part of the repair that every gateway does.
+func (d *Dispatcher) repairLocal(ctx context.Context) error {
+	d.reconcile(ctx)
+	return errors.Join(d.servePools(ctx), d.sweepWaits(ctx), d.sweepDue(ctx, overdueAfter))
+}
+
+// repairCluster is the part of the repair that the elected gateway does.
+func (d *Dispatcher) repairCluster(ctx context.Context) error {
+	d.releaseOrphans(ctx)
+	return errors.Join(d.sweepTargets(ctx), d.launchPools(ctx), d.sweepSelfAssigned(ctx), d.failLongQueued(ctx))
+}
+
+// sweepDue handles the tasks whose deadline passed at least overdue ago.
+func (d *Dispatcher) sweepDue(ctx context.Context, overdue time.Duration) error {
+	for ctx.Err() == nil {
+		since, ok := d.accepting()
+		if !ok {
+			break
+		}
+		due, err := d.o.Store.DueTasks(ctx, d.o.Now().Add(-overdue), sweepPage)
+		if err != nil {
+			d.uptime.interrupt(d.o.Now())
+			return err
+		}
+		for i := range due {
+			d.due(ctx, &due[i], since)
+		}
+		if len(due) < sweepPage {
+			break
+		}
+	}
+	return nil
+}
+
+// due handles a task whose deadline has passed. The gateway has accepted connections since the
+// given time.
+func (d *Dispatcher) due(ctx context.Context, t *store.Task, since time.Time) {
+	in := machine.Deadline{Rev: t.Rev, AcceptingSince: since}
+	switch {
+	case t.Launch != "":
+		in.Worker = d.presenceOf(machine.LaunchedIdentity(t))
+	case t.DisconnectedAt.IsZero(), machine.Suspended(t.State), !d.o.Machine.Extension(t, since, d.o.Now()).IsZero():
+	case d.recall(ctx, t): // its worker is back, and has failed to adopt it
+		return
+	}
+	_, err := d.tasks.Change(ctx, t.ID, in)
+	d.o.LogFailure("advancing a due task failed", err)
+}
+
+// servePools assigns the queued tasks of the pools that have a local worker with room.
+func (d *Dispatcher) servePools(ctx context.Context) error {
+	d.workers.mu.Lock()
+	idle := len(d.workers.pools) == 0
+	d.workers.mu.Unlock()
+	if idle {
+		return nil
+	}
+	return eachQueue(ctx, d.o.Store.QueuedPools, func(p store.Pool) {
+		for _, calls := range []bool{false, true} {
+			if best, _ := d.workers.bestOfPool(candidateRequest{Pool: p, Calls: calls}); best.Identity != "" {
+				d.later.servePool(poolQueue{pool: p, calls: calls})
+			}
+		}
+	})
+}
+
+// launchPools repeats the launches of pools with queued calls.
+func (d *Dispatcher) launchPools(ctx context.Context) error {
+	return eachQueue(ctx, d.o.Store.QueuedPools, func(p store.Pool) {
+		if d.launchable(p.Workspace, p.Implementation) {
+			d.later.servePool(poolQueue{pool: p, calls: true})
+		}
+	})
+}
+
+// sweepTargets serves the queues of the identities that are online or can be launched.
+func (d *Dispatcher) sweepTargets(ctx context.Context) error {
+	return eachQueue(ctx, d.o.Store.QueuedTargets, func(target string) {
+		held, certain := d.o.Presence.Held(target)
+		if to, ok := addressOf(target); held || ok && certain && d.launchable(to.Workspace(), to.Implementation()) {
+			d.later.serveBothQueues(target)
+		}
+	})
+}
+
+// eachQueue calls f for the queues that list returns, page by page.
+func eachQueue[Q any](ctx context.Context, list func(ctx context.Context, after Q, limit int) ([]Q, error), f func(Q)) error {
+	var after Q
+	for range maxPages {
+		queues, err := list(ctx, after, sweepPage)
+		for _, after = range queues {
+			f(after)
+		}
+		if len(queues) < sweepPage {
+			return err
+		}
+	}
+	return nil
+}
+
+// sweepSelfAssigned returns queued self-assigned tasks to their creators.
+func (d *Dispatcher) sweepSelfAssigned(ctx context.Context) error {
+	own, err := d.o.Store.QueuedTasks(ctx, store.TaskFilter{Modes: []store.TaskMode{store.TaskSelf}}, sweepPage)
+	for i := range own {
+		d.Dispatch(&own[i])
+	}
+	return err
+}
+
+// failLongQueued fails the tasks that have been queued for longer than Retention.
+func (d *Dispatcher) failLongQueued(ctx context.Context) error {
+	expired := d.o.Now().Add(-d.o.Machine.Retention)
+	if d.interrupted(expired) {
+		return nil
+	}
+	old, err := d.o.Store.TasksQueuedBefore(ctx, expired, sweepPage)
+	for i := range old {
+		_, err := d.tasks.Change(ctx, old[i].ID, machine.QueueTimeout{})
+		d.o.LogFailure("ending an overdue queued task failed", err)
+	}
+	return err
+}

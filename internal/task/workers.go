@@ -1,0 +1,68 @@
+package task
+
+import (
+	"context"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/dispatch"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// This file connects the service with its dispatcher, which owns the workers.
+
+// dispatchedTasks is the service as its dispatcher uses it.
+type dispatchedTasks struct{ *Service }
+
+var _ dispatch.Tasks = dispatchedTasks{}
+
+func (s dispatchedTasks) Read(ctx context.Context, id string) (store.Task, error) {
+	return s.read(ctx, id)
+}
+
+func (s dispatchedTasks) Update(ctx context.Context, id string, cached *store.Task, input func(*store.Task) machine.Input) (store.Task, error) {
+	return s.update(ctx, id, update{cached: cached, input: func(t *store.Task) (machine.Input, error) { return input(t), nil }})
+}
+
+func (s dispatchedTasks) Assignment(ctx context.Context, t *store.Task) (*aetherv1.TaskAssignment, error) {
+	return s.assignmentOf(ctx, t)
+}
+
+// Dispatcher returns the part of the service that knows this gateway's workers and launches.
+func (s *Service) Dispatcher() *dispatch.Dispatcher { return s.dispatcher }
+
+// ServeCalls sets how many calls a worker takes at once. It does not block.
+func (s *Service) ServeCalls(c *Caller, r *aetherv1.ServeCalls) *wireerr.Error {
+	if kind := c.Principal.Kind; c.Worker == nil || kind != acl.Agent && kind != acl.UniqueTask && kind != acl.Task {
+		return wireerr.New(wireerr.InvalidPrincipal, "only agents and tasks can serve calls")
+	}
+	return c.Worker.ServeCalls(r)
+}
+
+// StartReplica stores the launch of a replica that the caller starts itself. The caller must be allowed to.
+// The token is empty if the identity has another launch.
+func (s *Service) StartReplica(ctx context.Context, c *Caller, a address.Address) (t store.Task, token string, err error) {
+	t = store.Task{
+		Type: machine.TypeReplica, Mode: store.TaskStart, Workspace: a.Workspace(), Implementation: a.Implementation(),
+		Creator: c.Identity, Target: a.String(), Launch: a.String(), Spec: new(machine.Spec).Encode(),
+	}
+	if err := s.initialise(&t); err != nil {
+		return t, "", err
+	}
+	if machine.LaunchedIdentity(&t) == "" {
+		return t, "", wireerr.New(wireerr.InvalidArgument, "the address of a worker of %s would be too long", a)
+	}
+	token, hash := s.o.NewToken()
+	if err := s.machine.StepUnstored(&t, machine.StartReplica{Launcher: s.actor(c).Holder, TokenHash: hash}, s.o.Now()); err != nil {
+		return t, "", err
+	}
+	t, created, err := s.Create(ctx, t)
+	if err != nil || !created {
+		return t, "", err
+	}
+	s.recordStart(c, &t, a)
+	return t, token, nil
+}
