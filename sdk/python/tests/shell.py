@@ -16,10 +16,13 @@ DONE = "end of the commands"
 
 def install(program: str, directory: Path) -> None:
     """Gives a directory the built gateway and the Python SDK."""
-    for name, target in {"bin/gateway": program, ".venv/bin/python": sys.executable}.items():
-        (directory / name).parent.mkdir(parents=True)
-        (directory / name).write_text(f'#!/bin/sh\nexec "{target}" "$@"\n')
-        (directory / name).chmod(0o700)
+    (directory / "bin").mkdir()
+    (directory / "bin/gateway").symlink_to(Path(program).resolve())
+    # Through a link, Python would not find its virtual environment.
+    python = directory / ".venv/bin/python"
+    python.parent.mkdir(parents=True)
+    python.write_text(f'#!/bin/sh\nexec "{sys.executable}" "$@"\n')
+    python.chmod(0o700)
 
 
 def free_address() -> str:

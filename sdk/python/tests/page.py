@@ -1,0 +1,81 @@
+"""Follows a page of the manual as its reader would, and checks the output that the page shows.
+
+- A code block whose paragraph says "save ... as `NAME`" becomes that file.
+- A `sh` block that uses `bin/gateway` or `kill` is typed into the first terminal.
+- The `$` lines of a `console` block are typed into the second, and must print the other lines.
+  There, `…` stands for any text within a line, and a UUID for the real one, also in later commands.
+"""
+
+import contextlib
+import re
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from shell import Terminal, free_address, lines, terminal
+
+UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+# Whether `gateway call` prints this line depends on how fast the agent starts.
+QUEUED = "gateway: the call is queued;"
+
+
+@dataclass(frozen=True)
+class Block:
+    language: str
+    code: str
+    file_name: str | None
+
+
+def parse(page: str) -> list[Block]:
+    blocks = []
+    for prose, language, code in re.findall(r"(.*?)^```(\w*)\n(.*?)^```$", page, re.S | re.M):
+        paragraph = prose.strip().rpartition("\n\n")[2]
+        saved = re.search(r"\b[Ss]ave\b.*?\sas\s`(\w+\.\w+)`", paragraph, re.S)
+        blocks.append(Block(language, code, saved[1] if saved else None))
+    return blocks
+
+
+class Reader:
+    """A reader with two terminals in one directory."""
+
+    def __init__(self, directory: Path, first: Terminal, second: Terminal) -> None:
+        self.directory = directory
+        self.first = first
+        self.second = second
+        self._real_ids: dict[str, str] = {}
+
+    async def follow(self, page: str) -> None:
+        for block in parse(page):
+            if block.file_name:
+                (self.directory / block.file_name).write_text(block.code)
+            elif block.language == "sh" and re.search(r"bin/gateway|\bkill\b", block.code):
+                await self.run(block.code)
+            elif block.language == "console":
+                await self.check(block.code)
+
+    async def run(self, script: str) -> None:
+        self.first.type(script)
+        await self.first.wait()
+        if "gateway dev" in script:
+            await self.first.wait("ready grpc=")
+
+    async def check(self, session: str) -> None:
+        for exchange in re.split(r"^\$ ", session, flags=re.M)[1:]:
+            command, _, shown = exchange.partition("\n")
+            self.second.type(f"{{ {self._with_real_ids(command)}\n}} 2>&1\n")
+            output = await self.second.wait()
+            printed = "\n".join(line for line in lines(output) if not line.startswith(QUEUED))
+            for example, real in zip(UUID.findall(shown), UUID.findall(printed), strict=False):
+                self._real_ids.setdefault(example, real)
+            pattern = re.escape(self._with_real_ids(shown).rstrip()).replace("…", ".*")
+            assert re.fullmatch(pattern, printed), f"$ {exchange}but it printed:\n{printed}"
+
+    def _with_real_ids(self, text: str) -> str:
+        return UUID.sub(lambda found: self._real_ids.get(found[0], found[0]), text)
+
+
+@contextlib.asynccontextmanager
+async def reader_in(directory: Path) -> AsyncIterator[Reader]:
+    addr = free_address()
+    async with terminal(directory, addr) as first, terminal(directory, addr) as second:
+        yield Reader(directory, first, second)
