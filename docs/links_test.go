@@ -19,7 +19,7 @@ var (
 // Every relative link of the manual leads to a file, and to a heading if it names one.
 func TestLinksResolve(t *testing.T) {
 	t.Parallel()
-	for _, page := range glob(t, "../*.md", "*.md", "*/*.md", "../web/sdk/*.md", "../testdata/*.md") {
+	for _, page := range glob(t, "../*.md", "*.md", "*/*.md", "../web/sdk/*.md", "../testdata/*.md", "../examples/*.md") {
 		for _, target := range danglingLinks(t, page) {
 			t.Errorf("%s: dangling link to %s", page, target)
 		}
@@ -49,6 +49,17 @@ func TestIndexListsEveryPage(t *testing.T) {
 	}
 	if !strings.Contains(read(t, "../README.md"), "](docs/README.md") {
 		t.Error("README.md does not link to docs/README.md")
+	}
+}
+
+func TestIndexListsEveryExample(t *testing.T) {
+	t.Parallel()
+	index := read(t, "../examples/README.md")
+	for _, example := range glob(t, "../examples/[a-z]*", "../examples/python/*.py") {
+		name := strings.TrimPrefix(example, "../examples/")
+		if !strings.Contains(index, "]("+name+")") && !strings.Contains(index, "]("+name+"/") {
+			t.Errorf("examples/README.md does not link to %s", name)
+		}
 	}
 }
 

@@ -3,7 +3,7 @@
 // it again. Three launches without progress in ten minutes cause a ten-minute cooldown, so a real
 // agent should idle for longer.
 //
-//	see docs/build/launch.md
+//	see docs/reference/launches.md
 package main
 
 import (

@@ -1,8 +1,8 @@
 """Follows a page of the manual as its reader would, and checks the output that the page shows.
 
 - A code block whose paragraph says "save ... as `NAME`" becomes that file.
-- A `sh` block that uses `bin/gateway` or `kill` is typed into the first terminal.
-- The `$` lines of a `console` block are typed into the second, and must print the other lines.
+- A `sh` block that uses `bin/gateway`, `.venv/bin/python` or `kill` runs in the first terminal.
+- The `$` lines of a `console` block run in the second, and must print the other lines.
   There, `…` stands for any text within a line, and a UUID for the real one, also in later commands.
 """
 
@@ -15,6 +15,9 @@ from pathlib import Path
 from shell import Terminal, free_address, lines, terminal
 
 UUID = re.compile(r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}")
+RUNNABLE = re.compile(r"bin/gateway|\.venv/bin/python|\bkill\b")
+# The test's environment has the packages.
+INSTALLATION = re.compile(r"^.*pip install.*\n", re.M)
 # Whether `gateway call` prints this line depends on how fast the agent starts.
 QUEUED = "gateway: the call is queued;"
 
@@ -44,12 +47,16 @@ class Reader:
         self.second = second
         self._real_ids: dict[str, str] = {}
 
-    async def follow(self, page: str) -> None:
+    def save_files(self, page: str) -> None:
         for block in parse(page):
             if block.file_name:
                 (self.directory / block.file_name).write_text(block.code)
-            elif block.language == "sh" and re.search(r"bin/gateway|\bkill\b", block.code):
-                await self.run(block.code)
+
+    async def follow(self, page: str) -> None:
+        self.save_files(page)
+        for block in parse(page):
+            if block.language == "sh" and RUNNABLE.search(block.code):
+                await self.run(INSTALLATION.sub("", block.code))
             elif block.language == "console":
                 await self.check(block.code)
 

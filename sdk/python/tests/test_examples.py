@@ -2,12 +2,13 @@
 
 import asyncio
 import re
-import shlex
 import sys
 
 import pytest
 
 from gateway import ROOT
+from page import reader_in
+from shell import install
 
 EXAMPLES = ROOT / "examples/python"
 README = (ROOT / "README.md").read_text()
@@ -34,11 +35,20 @@ async def beside(process, work):
 
 # Debian's own packages are the oldest versions of grpcio and protobuf that the SDK supports.
 @pytest.mark.parametrize("python", [sys.executable, "/usr/bin/python3"], ids=["pinned", "debian"])
-async def test_readme_agent_answers_and_stops_at_sigterm(world, python):
-    program = re.search(r"```python\n(.*?)```", README, re.DOTALL)[1]
-    assert program.split() == (EXAMPLES / "shout.py").read_text().split()
-    command, output = re.search(r"^\$ bin/gateway (call .*)\n.*\n(.*)", README, re.M).groups()
-    agent = await start_agent(world, "shout", "-c", program, python=python)
-    assert await beside(agent, world.command(*shlex.split(command))) == output
+async def test_shout_answers_and_stops_at_sigterm(world, python):
+    agent = await start_agent(world, "shout", str(EXAMPLES / "shout.py"), python=python)
+    call = ["call", "--as", "us::alice::cli", "--to", "ag::demo::shout::1", "--text", "Are you in?"]
+    assert await beside(agent, world.command(*call)) == "ARE YOU IN?"
     agent.terminate()
     assert await agent.wait() == 0
+
+
+async def test_readme_agent_survives_a_crash_during_its_approval(program, tmp_path):
+    printed = re.search(r"```python\n(.*?)```", README, re.DOTALL)[1]
+    assert printed.split() == (EXAMPLES / "refund.py").read_text().split()
+    install(program, tmp_path)
+    (tmp_path / "examples").symlink_to(ROOT / "examples")
+    example = re.search(r"\n## Example\n(.*?)\n## ", README, re.DOTALL)[1]
+    async with reader_in(tmp_path) as reader:
+        await reader.run("bin/gateway dev &\n")
+        await reader.follow(example)

@@ -1,35 +1,33 @@
 """The application of docs/tutorial.md, typed into two shells."""
 
-from gateway import ROOT
-from shell import free_address, lines, terminal
-from test_tutorial import APPLICATION, blocks, checkout
+import re
 
-__all__ = ["checkout"]
+from gateway import ROOT
+from page import parse, reader_in
+from shell import free_address, install
+from test_tutorial import PAGE, SECTIONS
+
+APPLICATION = SECTIONS["An application"]
 
 
 def test_tutorial_prints_the_example():
-    for name, code in zip(("researcher", "planner"), blocks("python", APPLICATION), strict=True):
-        example = (ROOT / f"examples/assistant/{name}.py").read_text()
-        assert code.split() == example.partition("\n")[2].split()
+    programs = {block.file_name: block.code for block in parse(APPLICATION)}
+    for name in ("researcher.py", "planner.py"):
+        example = (ROOT / "examples/assistant" / name).read_text()
+        assert programs[name].split() == example.partition("\n")[2].split()
 
 
-async def test_tutorial_application(checkout):
-    (checkout / "examples").symlink_to(ROOT / "examples")
-    addr, port = free_address(), free_address().partition(":")[2]
-    model, agents, stop = blocks("sh", APPLICATION.replace("8100", port))
-    installation, _, model = model.partition("\n")
-    assert "pip install" in installation  # The test's environment replaces it.
-    session = [lines(blocks("console")[0])[0], *lines(*blocks("console", APPLICATION))]
+async def test_tutorial_application(program, tmp_path):
+    install(program, tmp_path)
+    (tmp_path / "examples").symlink_to(ROOT / "examples")
+    port = free_address().partition(":")[2]
+    model, _, agents = APPLICATION.replace("8100", port).partition("\n```\n")
 
-    async with terminal(checkout, addr) as first, terminal(checkout, addr) as second:
-        first.type(blocks("sh")[0])
-        await first.wait()
-        await first.wait("ready grpc=")
-        first.type(
-            f"export no_proxy='*'\n{model}until [ -s model.log ]; do sleep 0.1; done\n{agents}"
-        )
-        await first.wait()
-        second.type("".join(f"{line[2:]}\n" for line in session if line.startswith("$")))
-        assert lines(await second.wait()) == [s for s in session if not s.startswith("$")]
-        first.type(stop)
-        await first.wait()
+    async with reader_in(tmp_path) as reader:
+        # The earlier sections leave a gateway, their programs and alice's token.
+        reader.save_files(PAGE)
+        await reader.run("export no_proxy='*'; bin/gateway dev &\n")
+        await reader.check(re.search(r"^\$ export AETHER_TOKEN=.*\n", PAGE, re.M)[0])
+
+        await reader.follow(f"{model}\nuntil [ -s model.log ]; do sleep 0.1; done\n```\n")
+        await reader.follow(agents)

@@ -1,0 +1,25 @@
+import asyncio
+
+import aether
+
+
+def book(entry: str) -> None:  # stands in for a payment service
+    with open("ledger.log", "a") as ledger:
+        print(entry, file=ledger)
+
+
+async def refund(call: aether.Call) -> str:
+    await call.step("reserve", book, f"reserved {call.text}")
+    reply = await call.ask(f"Refund {call.text}?", choices=["yes", "no"])
+    outcome = "refunded" if reply.text == "yes" else "released"
+    await call.step("settle", book, f"{outcome} {call.text}")
+    return f"I have {outcome} {call.text}."
+
+
+async def main() -> None:
+    async with aether.connect() as client:
+        client.serve(refund, resumable=True)
+        await client.run()
+
+
+asyncio.run(main())
