@@ -46,16 +46,16 @@ type slowTasks struct {
 	s *site
 }
 
-func (x slowTasks) CreateTask(ctx context.Context, t store.Task) (store.Task, bool, error) {
-	if t.Launch != "" {
+func (x slowTasks) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
+	if w := writes[0]; w.Create && w.Task.Launch != "" {
 		x.s.once.Do(func() { close(x.s.starting) })
 		select {
 		case <-x.s.may:
 		case <-ctx.Done():
-			return t, false, ctx.Err()
+			return ctx.Err()
 		}
 	}
-	return x.Store.CreateTask(ctx, t)
+	return x.Store.SaveTasks(ctx, writes)
 }
 
 func newSite(t *testing.T) *site {

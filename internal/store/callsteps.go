@@ -32,9 +32,6 @@ type StepQuery struct {
 
 // CallSteps stores the steps of calls. They are deleted with the events of their call.
 type CallSteps interface {
-	// UpdateTaskWithStep is [TaskEvents.UpdateTaskWithEvents] that also stores or replaces a step.
-	// events may be empty.
-	UpdateTaskWithStep(ctx context.Context, t Task, events []TaskEvent, step CallStep) (stored Task, done bool, err error)
 	// CallSteps returns steps in the order of their names.
 	CallSteps(ctx context.Context, q StepQuery) ([]CallStep, error)
 }

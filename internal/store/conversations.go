@@ -58,7 +58,7 @@ type Conversation struct {
 
 // NewCall is a call with a context id that is about to be stored.
 type NewCall struct {
-	// Task is as for [Tasks.CreateTask]. If it is queued and has no Gate, it gets its target's default.
+	// Task is the new call. If it is queued and has no Gate, it gets its target's default.
 	Task Task
 	// Title is that of the conversation, if this is its first call.
 	Title []byte

@@ -115,15 +115,6 @@ func (e *TaskEvent) Origin() int64 {
 	return e.Written
 }
 
-// TaskRestart is a new attempt of a call. Its history gets Events, a reset, the status "queued" with
-// Reason, Output, and the status of Task unless that is queued.
-type TaskRestart struct {
-	Task   Task
-	Reason string
-	// Events are numbered, and may be empty. Output is from [TaskEvent.Repeated]; the store numbers it.
-	Events, Output []TaskEvent
-}
-
 // TaskCursor names the events of a task after a seq.
 type TaskCursor struct {
 	TaskID string
@@ -146,12 +137,6 @@ type TaskEvents interface {
 	// The batches are not empty and belong to different tasks. stored is false for
 	// a batch whose first seq is not the next, also after an earlier try of the same call.
 	AppendTaskEvents(ctx context.Context, batches [][]TaskEvent) (stored []bool, err error)
-	// UpdateTaskWithEvents is [Tasks.UpdateTask], with events stored first in the
-	// same transaction. done is also false if their first seq is taken.
-	UpdateTaskWithEvents(ctx context.Context, t Task, events []TaskEvent) (stored Task, done bool, err error)
-	// RestartTask is UpdateTaskWithEvents for a new attempt that keeps earlier output or a
-	// question.
-	RestartTask(ctx context.Context, r TaskRestart) (stored Task, done bool, err error)
 	// LastTaskEvent returns a task's last event of a kind, or of any kind if that is
 	// empty. ok is false if there is none. The kind must not be [EventText].
 	LastTaskEvent(ctx context.Context, id string, kind TaskEventKind) (e TaskEvent, ok bool, err error)

@@ -86,7 +86,7 @@ type Replay struct {
 
 // Task is a stored task.
 type Task struct {
-	// CreateTask sets these fields, and they never change.
+	// The first write sets these fields, and they never change.
 
 	// ID is a UUIDv7. Creator is an identity. Target is the identity of a targeted task or a
 	// launch. Implementation is that of the workers.
@@ -116,7 +116,7 @@ type Task struct {
 	Payload   []byte
 	CreatedAt time.Time
 
-	// UpdateTask changes these fields.
+	// An update changes these fields.
 
 	State TaskState
 	// Attempt counts from 1. MaxAttempts is at least 1.
@@ -287,6 +287,7 @@ type TaskBeat struct {
 
 // Tasks stores tasks. Its methods are safe to retry.
 type Tasks interface {
+	TaskWriter
 	TaskEvents
 	CallSteps
 	CallHistories
@@ -295,12 +296,6 @@ type Tasks interface {
 	Demand
 	Conversations
 
-	// CreateTask stores a new task with revision 1. It stores nothing and returns the existing
-	// task, with created false, in two cases: the creator or owner has used the idempotency key
-	// in the workspace, or the task is a launch and its identity has an active one.
-	CreateTask(ctx context.Context, t Task) (stored Task, created bool, err error)
-	// ExistingTask returns the task that CreateTask would return in place of a new one.
-	ExistingTask(ctx context.Context, t *Task) (found Task, ok bool, err error)
 	// Task returns a task; ok is false if there is none. Only TaskPayload reads the payload;
 	// all other reads omit it.
 	Task(ctx context.Context, id string) (t Task, ok bool, err error)
@@ -308,15 +303,6 @@ type Tasks interface {
 	TaskPayload(ctx context.Context, id string) ([]byte, error)
 	// TaskByToken returns the task whose current attempt has a token with that hash.
 	TaskByToken(ctx context.Context, hash string) (t Task, ok bool, err error)
-	// UpdateTask stores the mutable fields if the stored revision is still t.Rev, and returns
-	// the task with the next revision. Otherwise nothing changes and done is false; the caller
-	// reads the task and decides again. Of concurrent updates of one revision exactly one
-	// succeeds, which is the only guard that transitions need. A second active launch of an
-	// identity fails with [ErrActive]. t is a changed copy of a task that the store has returned.
-	UpdateTask(ctx context.Context, t Task) (stored Task, done bool, err error)
-	// SaveTasks creates and updates tasks in one transaction, and sets the results of the
-	// writes. The tasks must be distinct, and none may be a launch.
-	SaveTasks(ctx context.Context, writes []*TaskWrite) error
 	// Tasks returns up to limit tasks after a position, newest first.
 	Tasks(ctx context.Context, f TaskFilter, after TaskPage, limit int) ([]Task, error)
 	// QueuedTasks returns up to limit queued tasks that are not in a backoff, highest priority
@@ -325,7 +311,7 @@ type Tasks interface {
 	// CountTasks counts tasks, up to most.
 	CountTasks(ctx context.Context, f TaskFilter, most int) (int, error)
 	// DueTasks returns up to limit tasks whose deadline has passed, earliest first. The caller
-	// moves or clears each DueAt with UpdateTask.
+	// moves or clears each DueAt.
 	DueTasks(ctx context.Context, now time.Time, limit int) ([]Task, error)
 	// QueuedTargets returns, in order, up to limit identities that follow after and have queued
 	// targeted tasks. QueuedPools does the same for pools.
@@ -367,25 +353,4 @@ type Tasks interface {
 	// child for as long as its parent exists. It keeps a call for up to linger longer, while a call of
 	// its conversation is open or has ended at or after that time.
 	ExpireTasks(ctx context.Context, before time.Time, linger time.Duration) (int64, error)
-}
-
-// TaskWrite is one write of [Tasks.SaveTasks].
-type TaskWrite struct {
-	// Task is as for CreateTask or UpdateTask. If Done, it becomes the stored task.
-	Task   Task
-	Create bool
-	// Output are numbered events that precede those of a transition. Either all writes of a group have
-	// some or none has, so that concurrent groups lock in one order. Step is stored with an update.
-	// Done is false if the first seq is taken, or if the storage quota cannot admit them at once.
-	Output []TaskEvent
-	Step   *CallStep
-
-	// Done is false if the revision has changed, or if the id or the idempotency key
-	// of a new task exists. It is also false for a new task that the storage quota leaves to
-	// CreateTask.
-	Done bool
-	// Events are the events that the write has added. They may be missing after a retry.
-	Events []TaskEvent
-	// Err is [ErrText] or [ErrRange] for an invalid task, which affects no other write.
-	Err error
 }

@@ -12,6 +12,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -278,7 +279,7 @@ func TestSweepAdmitsACallWhosePredecessorEndedUnnoticed(t *testing.T) {
 		c.starts("first")
 		ended := c.stored(first) // a gateway stores its end, and dies
 		ended.State, ended.EndedAt, ended.Gate = store.TaskCompleted, time.Now(), store.GateReleased
-		if _, done, err := c.Store.UpdateTask(t.Context(), ended); !done {
+		if _, done, err := storetest.UpdateTask(t.Context(), c.Store, ended); !done {
 			t.Fatal(err)
 		}
 		c.starts()

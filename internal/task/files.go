@@ -231,11 +231,11 @@ func (s *Service) draftFiles(ctx context.Context, c *Caller, r *aetherv1.CallReq
 func (s *Service) saveNew(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
 	files := machine.FilesOf(&t)
 	if files == "" {
-		return s.save(ctx, t, true)
+		return s.save(ctx, t)
 	}
 	w, err := &store.TaskWrite{}, s.o.Files.Attach(ctx, t.ID, store.FileOfCall, files)
 	if err == nil {
-		w, err = s.save(ctx, t, true)
+		w, err = s.save(ctx, t)
 	}
 	// After a failure of the store, the write may still succeed.
 	if err == nil && !w.Done || err != nil && isRejection(err) {

@@ -10,6 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -133,7 +134,7 @@ func (f *forest) endSilently(id string) {
 	f.t.Helper()
 	t := f.row(id)
 	t.State, t.EndedAt, t.Holder, t.HolderSession, t.HolderGateway = store.TaskCancelled, time.Now(), "", "", ""
-	if _, done, err := f.Store.UpdateTask(context.Background(), t); err != nil || !done {
+	if _, done, err := storetest.UpdateTask(context.Background(), f.Store, t); err != nil || !done {
 		f.t.Fatal(done, err)
 	}
 }

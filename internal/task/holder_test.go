@@ -10,6 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
@@ -64,7 +65,7 @@ func cancelElsewhere(t *testing.T, s *Service, task store.Task) {
 	if err := s.machine.StepUnstored(&task, machine.Command{Event: machine.Cancel}, s.o.Now()); err != nil {
 		t.Fatal(err)
 	}
-	if _, done, err := s.o.Store.UpdateTask(t.Context(), task); !done || err != nil {
+	if _, done, err := storetest.UpdateTask(t.Context(), s.o.Store, task); !done || err != nil {
 		t.Fatal(done, err)
 	}
 }
@@ -170,7 +171,7 @@ func TestRetriedClaimSucceedsOnlyIfTheCallerHoldsTheTask(t *testing.T) {
 			if c.other {
 				task.AssignedTo = "ag::w::i::other"
 			}
-			if _, done, err := s.o.Store.UpdateTask(t.Context(), task); !done || err != nil {
+			if _, done, err := storetest.UpdateTask(t.Context(), s.o.Store, task); !done || err != nil {
 				t.Fatal(done, err)
 			}
 			r := x.do(claim)

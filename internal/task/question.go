@@ -119,14 +119,13 @@ func (s *Service) restart(ctx context.Context, c *machine.Change, events []store
 	if err != nil {
 		return nil, err
 	}
-	r := store.TaskRestart{Reason: c.Task.Reason, Events: events, Output: turns.Output}
+	r := &store.TaskRestart{Reason: c.Task.Reason, Repeated: turns.Output}
 	if turns.Question != nil {
 		c.AskAgain(turns.Question)
 	}
 	c.Task.NotifiedRev = s.notifiedRev(c)
-	r.Task = c.Task
-	stored, done, err := s.o.Store.RestartTask(ctx, r)
-	return &store.TaskWrite{Task: stored, Done: done}, err
+	w := &store.TaskWrite{Task: c.Task, Output: events, Restart: r}
+	return w, s.commit(ctx, w)
 }
 
 // keptTurns returns what the new attempt of a call keeps. A resumable handler asks its question again

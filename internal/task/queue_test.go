@@ -12,6 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/tasktest"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -179,7 +180,7 @@ func (d *dispatching) rewrite(id string, change func(*store.Task)) {
 	d.t.Helper()
 	call := stored(d.t, d.Cluster, id)
 	change(&call)
-	if _, done, err := d.Store.UpdateTask(d.t.Context(), call); !done || err != nil {
+	if _, done, err := storetest.UpdateTask(d.t.Context(), d.Store, call); !done || err != nil {
 		d.t.Fatal(done, err)
 	}
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/postgres"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/store/tables"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
@@ -218,7 +219,7 @@ func TestCallsOfAnEarlierReleaseTakeTurns(t *testing.T) {
 		} {
 			old.Workspace, old.Target, old.Mode, old.State, old.MaxAttempts = "w", agent, store.TaskTargeted, store.TaskQueued, 1
 			old.CreatedAt = time.UnixMilli(int64(i + 1))
-			_, _, err := rows.CreateTask(ctx, old)
+			_, _, err := storetest.CreateTask(ctx, rows, old)
 			errs = append(errs, err)
 		}
 		steps, err := migrate.Status(ctx, migrate.SQLite, db)

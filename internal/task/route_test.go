@@ -225,9 +225,9 @@ func TestNewCallDoesNotOvertakeThoseThatAnotherGatewayHasQueued(t *testing.T) {
 		p.call()
 		running, queued := p.next(), p.call()
 		p.caller = p.nodes[1].Connect(p.caller.Identity) // another caller could have the next turn
-		p.StoreDown.Store(true)                          // only the read of the queue fails
+		p.CallQueuesDown.Store(true)
 		p.complete(running)
-		p.StoreDown.Store(false)
+		p.CallQueuesDown.Store(false)
 		if late := p.call(); p.next().id != queued {
 			t.Error("the first call is", late)
 		}

@@ -21,57 +21,34 @@ func (s *Service) write(ctx context.Context, c *machine.Change, events []store.T
 		}
 	}
 	c.Task.NotifiedRev = s.notifiedRev(c)
-	if w := sharedWrite(c, events, step); w != nil {
-		if err := s.saveTogether(ctx, w); err != nil || w.Done {
-			return w, err
-		} // a write of its own can wait for the quota
-	}
-	if step != nil {
-		stored, done, err := s.o.Store.UpdateTaskWithStep(ctx, c.Task, events, *step)
-		return &store.TaskWrite{Task: stored, Done: done}, err
-	}
-	if len(events) > 0 {
-		stored, done, err := s.o.Store.UpdateTaskWithEvents(ctx, c.Task, events)
-		return &store.TaskWrite{Task: stored, Done: done}, err
-	}
-	w, err := s.save(ctx, c.Task, false)
+	w := &store.TaskWrite{Task: c.Task, Output: events, Step: step}
+	err := s.commit(ctx, w)
 	if errors.Is(err, store.ErrActive) && c.Relaunches() && c.CancelRelaunch() == nil {
 		return s.write(ctx, c, nil, nil)
 	}
 	return w, err
 }
 
-// save creates or updates a task. Calls share a statement. Other tasks do not: their
-// requests run one at a time in a session, and they compete with the bulk updates
-// of heartbeats and notifications for row locks.
-func (s *Service) save(ctx context.Context, t store.Task, create bool) (w *store.TaskWrite, err error) {
-	if create && t.InConversation() {
+// save stores a new task. If the write is not done, it has the existing task.
+func (s *Service) save(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
+	if t.InConversation() {
 		return s.createInConversation(ctx, t)
 	}
-	w = &store.TaskWrite{Task: t, Create: create}
-	if t.IsCall() && t.Launch == "" {
-		if err := s.saveTogether(ctx, w); err != nil || w.Done || !create {
-			return w, err
-		}
-		w.Events = nil // CreateTask finds the task that has the key
-	}
-	if create {
-		w.Task, w.Done, err = s.o.Store.CreateTask(ctx, t)
-	} else {
-		w.Task, w.Done, err = s.o.Store.UpdateTask(ctx, t)
-	}
-	return w, err
+	w := &store.TaskWrite{Task: t, Create: true}
+	return w, s.commit(ctx, w)
 }
 
-// sharedWrite returns the write of a call's step, or of its completion with output. These are frequent,
-// so they share statements too. It returns nil for any other change.
-func sharedWrite(c *machine.Change, events []store.TaskEvent, step *store.CallStep) *store.TaskWrite {
-	switch t := &c.Task; {
-	case !t.IsCall() || t.Launch != "":
-	case step != nil && len(events) == 0, step == nil && len(events) > 0 && t.State == store.TaskCompleted:
-		return &store.TaskWrite{Task: *t, Output: events, Step: step}
+// commit stores a write. Calls share a transaction. Other tasks do not: their requests run one at a
+// time in a session, and they compete with the bulk updates of heartbeats and notifications for row locks.
+func (s *Service) commit(ctx context.Context, w *store.TaskWrite) error {
+	if w.Task.IsCall() && w.Task.Launch == "" && w.Restart == nil {
+		err := s.saveTogether(ctx, w)
+		exists := err == nil && w.Create && !w.Done
+		if !exists && !errors.Is(err, store.ErrSaveAlone) {
+			return err
+		}
 	}
-	return nil
+	return store.SaveAlone(ctx, s.o.Store, w)
 }
 
 func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
@@ -80,10 +57,11 @@ func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
 	switch {
 	case w.Create:
 		q = &s.creates
-	case w.Step != nil:
-		size += w.Step.Size()
 	case len(w.Output) > 0:
 		q, size = &s.finishes, size+taskevent.Size(w.Output)
+	}
+	if w.Step != nil {
+		size += w.Step.Size()
 	}
 	if err := q.Do(ctx, w.Task.ID, int(size), w); err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/migrate"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/task/machine/machinetest"
 )
 
@@ -36,7 +37,7 @@ func TestUpgradeRecoversStrandedTasksAndCountsOpenOnes(t *testing.T) {
 		{ID: "waiting", Mode: store.TaskTargeted, State: store.TaskWaitingInput, Wait: "{}", ResumeTo: store.TaskRunning},
 	} {
 		old.Workspace, old.AssignedTo, old.MaxAttempts = "w", agent, 1
-		_, _, err := db.CreateTask(ctx, old)
+		_, _, err := storetest.CreateTask(ctx, db, old)
 		must(err)
 	}
 	must(file.Exclusive(ctx, func(db *sql.DB) error {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/postgres"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/testutil/faultproxy"
 )
 
@@ -255,7 +256,7 @@ func TestTransitionFollowsTheAppendThatItWaitedFor(t *testing.T) {
 	t.Parallel()
 	url := withTables(t).URL()
 	s := open(t, url, postgres.Options{})
-	task, _, err := s.CreateTask(t.Context(), store.Task{ID: "t", Mode: store.TaskPool, State: store.TaskRunning, MaxAttempts: 1})
+	task, _, err := storetest.CreateTask(t.Context(), s, store.Task{ID: "t", Mode: store.TaskPool, State: store.TaskRunning, MaxAttempts: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -274,7 +275,7 @@ func TestStaleAppendStoresNothingDuringPacking(t *testing.T) {
 	t.Parallel()
 	url := withTables(t).URL()
 	s := open(t, url, postgres.Options{})
-	if _, _, err := s.CreateTask(t.Context(), store.Task{ID: "t", Mode: store.TaskPool, State: store.TaskRunning, MaxAttempts: 1}); err != nil {
+	if _, _, err := storetest.CreateTask(t.Context(), s, store.Task{ID: "t", Mode: store.TaskPool, State: store.TaskRunning, MaxAttempts: 1}); err != nil {
 		t.Fatal(err)
 	}
 	const cancelAndMove = `with moved as (delete from only task_events returning *)

@@ -58,7 +58,7 @@ func (b *fixture) endCall(id string, state store.TaskState, n int) {
 	b.t.Helper()
 	t := b.task(id)
 	t.State, t.EndedAt = state, task(n, "").CreatedAt
-	_, _, err := b.s.UpdateTask(b.t.Context(), t)
+	_, _, err := UpdateTask(b.t.Context(), b.s, t)
 	b.succeeds(err)
 }
 

@@ -130,7 +130,7 @@ func updateWithEventsIsAtomic(t *testing.T, b *fixture) {
 	update := func(x store.Task, events []store.TaskEvent, want bool) {
 		t.Helper()
 		x.State = store.TaskCompleted
-		if _, done, err := b.s.UpdateTaskWithEvents(context.Background(), x, events); done != want || err != nil {
+		if _, done, err := UpdateTask(context.Background(), b.s, x, events...); done != want || err != nil {
 			t.Errorf("done: %v, %v", done, err)
 		}
 	}
@@ -146,9 +146,9 @@ func updateWithEventsIsAtomic(t *testing.T, b *fixture) {
 func restartRepeatsOutputBetweenItsStatuses(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"))
 	asking := b.change("a", func(x *store.Task) { x.State = store.TaskWaitingInput })
-	r := store.TaskRestart{Task: asking, Reason: "lost", Output: []store.TaskEvent{{Kind: store.EventText, Data: []byte("kept"), Written: 1}}}
+	r := store.TaskWrite{Task: asking, Restart: &store.TaskRestart{Reason: "lost", Repeated: []store.TaskEvent{{Kind: store.EventText, Data: []byte("kept"), Written: 1}}}}
 	r.Task.Attempt, r.Task.Reason = 2, "why?"
-	stored, done, err := b.s.RestartTask(t.Context(), r)
+	stored, done, err := Save(t.Context(), b.s, r)
 	if diff := cmp.Diff(b.task("a"), stored); !done || err != nil || diff != "" {
 		t.Fatal(done, err, diff)
 	}
@@ -203,7 +203,7 @@ func callKeysCountPerOwner(t *testing.T, b *fixture) {
 	for _, c := range [][4]string{{"a", "us::u::1", "us::u::", "a"}, {"b", "us::u::2", "us::u::", "a"}, {"c", "us::u::2", "", "c"}, {"d", "us::v::1", "us::v::", "d"}} {
 		x := task(0, c[0])
 		x.Creator, x.Owner, x.IdempotencyKey = c[1], c[2], "key"
-		if stored, _, err := b.s.CreateTask(context.Background(), x); stored.ID != c[3] || err != nil {
+		if stored, _, err := CreateTask(context.Background(), b.s, x); stored.ID != c[3] || err != nil {
 			t.Errorf("creating %s gave %s: %v", c[0], stored.ID, err)
 		}
 	}

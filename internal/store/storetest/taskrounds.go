@@ -251,7 +251,7 @@ func taskTexts(t *testing.T, b *fixture) {
 	for _, bad := range []string{"a\x00b", "\xff"} {
 		x := task(0, "bad")
 		x.Creator = bad
-		if _, _, err := b.s.CreateTask(ctx, x); !errors.Is(err, store.ErrText) {
+		if _, _, err := CreateTask(ctx, b.s, x); !errors.Is(err, store.ErrText) {
 			t.Errorf("create %q: %v", bad, err)
 		}
 		_, _, taskErr := b.s.Task(ctx, bad)
@@ -274,7 +274,7 @@ func taskTexts(t *testing.T, b *fixture) {
 	} {
 		x := task(0, "range")
 		spoil(&x)
-		if _, _, err := b.s.CreateTask(ctx, x); !errors.Is(err, store.ErrRange) {
+		if _, _, err := CreateTask(ctx, b.s, x); !errors.Is(err, store.ErrRange) {
 			t.Errorf("%s: %v", what, err)
 		}
 	}

@@ -58,7 +58,7 @@ var emptyTasks = cmpopts.EquateEmpty()
 func (b *fixture) createTask(tasks ...store.Task) {
 	b.t.Helper()
 	for _, t := range tasks {
-		if _, created, err := b.s.CreateTask(context.Background(), t); err != nil || !created {
+		if _, created, err := CreateTask(context.Background(), b.s, t); err != nil || !created {
 			b.t.Fatal(created, err)
 		}
 	}
@@ -78,7 +78,7 @@ func (b *fixture) change(id string, f func(*store.Task)) store.Task {
 	b.t.Helper()
 	t := b.task(id)
 	f(&t)
-	t, done, err := b.s.UpdateTask(context.Background(), t)
+	t, done, err := UpdateTask(context.Background(), b.s, t)
 	if err != nil || !done {
 		b.t.Fatal(done, err)
 	}
@@ -114,7 +114,7 @@ func noTasks(t *testing.T, b *fixture) {
 	if _, ok, err := b.s.TaskByToken(ctx, ""); ok || err != nil {
 		t.Error(ok, err)
 	}
-	if _, done, err := b.s.UpdateTask(ctx, task(0, "none")); done || err != nil {
+	if _, done, err := UpdateTask(ctx, b.s, task(0, "none")); done || err != nil {
 		t.Error(done, err)
 	}
 	if got := b.listed(store.TaskFilter{}); len(got) != 0 {
@@ -137,7 +137,7 @@ func createTask(t *testing.T, b *fixture) {
 	want.Reason, want.Wait, want.ResumeTo, want.Missed = "re", "wa", store.TaskRunning, "mi"
 	want.StartedAt, want.EndedAt, want.DisconnectedAt, want.PausedAt, want.DueAt = sec(1), sec(2), sec(3), sec(4), sec(5)
 	want.Attempt, want.NotifiedRev = 2, 1
-	got, created, err := b.s.CreateTask(context.Background(), want)
+	got, created, err := CreateTask(context.Background(), b.s, want)
 	if err != nil || !created {
 		t.Fatal(created, err)
 	}
@@ -169,12 +169,12 @@ func taskKeyIsUnique(t *testing.T, b *fixture) {
 	b.createTask(first)
 	second := task(1, "b")
 	second.IdempotencyKey = "k"
-	got, created, err := b.s.CreateTask(ctx, second)
+	got, created, err := CreateTask(ctx, b.s, second)
 	if err != nil || created || got.ID != "a" {
 		t.Errorf("%v, %v, %v", got.ID, created, err)
 	}
 	// A retry after a lost response reports the task as created.
-	if got, created, err = b.s.CreateTask(ctx, first); err != nil || !created || got.ID != "a" {
+	if got, created, err = CreateTask(ctx, b.s, first); err != nil || !created || got.ID != "a" {
 		t.Errorf("%v, %v, %v", got.ID, created, err)
 	}
 	other, elsewhere := second, second
@@ -190,7 +190,7 @@ func raceOfTaskKeys(t *testing.T, b *fixture) {
 		fns = append(fns, func() {
 			x := task(i, fmt.Sprint(i))
 			x.IdempotencyKey = "k"
-			got, created, err := b.s.CreateTask(context.Background(), x)
+			got, created, err := CreateTask(context.Background(), b.s, x)
 			if err != nil {
 				t.Error(err)
 			}
@@ -212,7 +212,7 @@ func raceOfTaskKeys(t *testing.T, b *fixture) {
 func oneLaunch(t *testing.T, b *fixture) {
 	ctx := context.Background()
 	b.createTask(launch(0, "a", "ag::w::i::1"), launch(0, "other", "ag::w::i::2"))
-	got, created, err := b.s.CreateTask(ctx, launch(1, "b", "ag::w::i::1"))
+	got, created, err := CreateTask(ctx, b.s, launch(1, "b", "ag::w::i::1"))
 	if err != nil || created || got.ID != "a" {
 		t.Errorf("%v, %v, %v", got.ID, created, err)
 	}
@@ -221,11 +221,11 @@ func oneLaunch(t *testing.T, b *fixture) {
 	// The first launch cannot be reopened while another is active.
 	back := b.task("a")
 	back.State, back.EndedAt = store.TaskQueued, time.Time{}
-	if _, done, err := b.s.UpdateTask(ctx, back); done || !errors.Is(err, store.ErrActive) {
+	if _, done, err := UpdateTask(ctx, b.s, back); done || !errors.Is(err, store.ErrActive) {
 		t.Errorf("reopening a launch beside an active one: %v, %v", done, err)
 	}
 	b.change("c", func(x *store.Task) { x.State, x.EndedAt = store.TaskCompleted, sec(1) })
-	if _, done, err := b.s.UpdateTask(ctx, back); !done || err != nil {
+	if _, done, err := UpdateTask(ctx, b.s, back); !done || err != nil {
 		t.Errorf("reopening the only launch: %v, %v", done, err)
 	}
 }
@@ -236,7 +236,7 @@ func raceOfLaunches(t *testing.T, b *fixture) {
 	var fns []func()
 	for i := range 24 {
 		fns = append(fns, func() {
-			_, created, err := b.s.CreateTask(context.Background(), launch(i, fmt.Sprint(i), fmt.Sprint("ag::w::i::", i%2)))
+			_, created, err := CreateTask(context.Background(), b.s, launch(i, fmt.Sprint(i), fmt.Sprint("ag::w::i::", i%2)))
 			if err != nil {
 				t.Error(err)
 			}
@@ -273,7 +273,7 @@ func updateTask(t *testing.T, b *fixture) {
 	want.HolderGateway, want.Launch = "hg", "la"
 	want.ChangedAt, want.StartedAt, want.DisconnectedAt, want.PausedAt, want.DueAt = sec(1), sec(2), sec(3), sec(4), sec(5)
 	old := want
-	got, done, err := b.s.UpdateTask(ctx, want)
+	got, done, err := UpdateTask(ctx, b.s, want)
 	if err != nil || !done {
 		t.Fatal(done, err)
 	}
@@ -284,13 +284,13 @@ func updateTask(t *testing.T, b *fixture) {
 	if diff := cmp.Diff(want, b.task("a")); diff != "" {
 		t.Error(diff)
 	}
-	if _, done, err := b.s.UpdateTask(ctx, old); done || err != nil {
+	if _, done, err := UpdateTask(ctx, b.s, old); done || err != nil {
 		t.Errorf("an old revision was changed: %v, %v", done, err)
 	}
 	// UpdateTask ignores the immutable fields.
 	odd := got
 	odd.Creator, odd.Spec, odd.Mode, odd.Payload = "x", "x", store.TaskSelf, nil
-	if _, done, err := b.s.UpdateTask(ctx, odd); !done || err != nil {
+	if _, done, err := UpdateTask(ctx, b.s, odd); !done || err != nil {
 		t.Error(done, err)
 	}
 	if x := b.task("a"); x.Creator != created.Creator || x.Spec != "{}" || x.Mode != store.TaskPool {
@@ -312,7 +312,7 @@ func raceOfUpdates(t *testing.T, b *fixture) {
 		fns = append(fns, func() {
 			mine := at
 			mine.State, mine.AssignedTo = store.TaskAssigned, fmt.Sprint(i)
-			got, done, err := b.s.UpdateTask(context.Background(), mine)
+			got, done, err := UpdateTask(context.Background(), b.s, mine)
 			if err != nil {
 				t.Error(err)
 			}

@@ -49,7 +49,7 @@ func tasksCountUntilTheyExpire(t *testing.T, b *fixture) {
 	alone.Payload, alone.ContextID, alone.CorrelationID, alone.IdempotencyKey = make([]byte, 100_000), "cöntext", "correlation", "key"
 	saved.Payload, saved.Spec, other.Workspace = make([]byte, 3000), `{"metadata":{"k":"vä"}}`, "other"
 	b.createTask(alone, other)
-	if _, created, err := b.s.CreateTask(t.Context(), alone); err != nil {
+	if _, created, err := CreateTask(t.Context(), b.s, alone); err != nil {
 		t.Fatal(created, err)
 	}
 	write := &store.TaskWrite{Task: saved, Create: true}
@@ -80,7 +80,7 @@ func inputsOfAQueuedCallCount(t *testing.T, b *fixture) {
 	for range 2 {
 		events := b.following("a", strings.Repeat("x", 5000))
 		events[0].Kind = store.EventInput
-		if _, done, err := b.s.UpdateTaskWithEvents(t.Context(), b.task("a"), events); !done || err != nil {
+		if _, done, err := UpdateTask(t.Context(), b.s, b.task("a"), events...); !done || err != nil {
 			t.Fatal(done, err)
 		}
 		b.wantUsage("w", store.UsageTaskEvents, events[0].Bytes)
@@ -97,12 +97,12 @@ func inputsOfAQueuedCallCount(t *testing.T, b *fixture) {
 
 func repeatedOutputCounts(t *testing.T, b *fixture) {
 	b.createTask(task(0, "a"))
-	r := store.TaskRestart{Task: b.task("a"), Output: []store.TaskEvent{{Kind: store.EventText, Data: make([]byte, 5000), At: sec(1), Written: 1}}}
+	r := store.TaskWrite{Task: b.task("a"), Restart: &store.TaskRestart{Repeated: []store.TaskEvent{{Kind: store.EventText, Data: make([]byte, 5000), At: sec(1), Written: 1}}}}
 	r.Task.Attempt++
-	if _, done, err := b.s.RestartTask(t.Context(), r); !done || err != nil {
+	if _, done, err := Save(t.Context(), b.s, r); !done || err != nil {
 		t.Fatal(done, err)
 	}
-	b.wantUsage("w", store.UsageTaskEvents, 3*store.TaskEventOverhead+r.Output[0].Size())
+	b.wantUsage("w", store.UsageTaskEvents, 3*store.TaskEventOverhead+r.Restart.Repeated[0].Size())
 }
 
 func stepsCountUntilTheyArePurged(t *testing.T, b *fixture) {
@@ -112,11 +112,11 @@ func stepsCountUntilTheyArePurged(t *testing.T, b *fixture) {
 	result := store.CallStep{Name: "ö", MediaType: "application/json", Attempt: 2, Data: []byte("1")}
 	empty := store.CallStep{Name: "z"}
 	for _, step := range []store.CallStep{failed, result, empty} {
-		if _, done, err := b.s.UpdateTaskWithStep(t.Context(), b.task("a"), nil, step); !done || err != nil {
+		if _, done, err := Save(t.Context(), b.s, store.TaskWrite{Task: b.task("a"), Step: &step}); !done || err != nil {
 			t.Fatal(done, err)
 		}
 	}
-	if _, done, err := b.s.UpdateTaskWithStep(t.Context(), stale, nil, failed); done || err != nil {
+	if _, done, err := Save(t.Context(), b.s, store.TaskWrite{Task: stale, Step: &failed}); done || err != nil {
 		t.Fatal("a stale revision:", done, err)
 	}
 	b.wantUsage("w", store.UsageTaskEvents, result.Size()+empty.Size())
@@ -143,7 +143,7 @@ func resetWithinATurnIsChargedOnce(t *testing.T, b *fixture) {
 	b.change("a", func(x *store.Task) { x.State = store.TaskRunning })
 	events := b.following("a", strings.Repeat("x", 5000), "")
 	events[1].Kind = store.EventReset
-	if _, done, err := b.s.UpdateTaskWithEvents(t.Context(), b.task("a"), events); !done || err != nil {
+	if _, done, err := UpdateTask(t.Context(), b.s, b.task("a"), events...); !done || err != nil {
 		t.Fatal(done, err)
 	}
 	b.wantUsage("w", store.UsageTaskEvents, events[1].Bytes)

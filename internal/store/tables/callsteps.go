@@ -2,7 +2,6 @@ package tables
 
 import (
 	"context"
-	"errors"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -36,23 +35,6 @@ func (ws taskWrites) saveSteps(ids []string, writeID string) Step {
 		}
 	}
 	return Step{putSteps, len(tasks), nil, []any{tasks, names, workspaces, attempts, failed, types, sizes, data, files, times, writeID}}
-}
-
-// UpdateTaskWithStep implements [store.CallSteps].
-func (t *Tables) UpdateTaskWithStep(ctx context.Context, task store.Task, events []store.TaskEvent, step store.CallStep) (store.Task, bool, error) {
-	err := checkTexts(step.Name, step.MediaType)
-	if len(events) > 0 {
-		err = errors.Join(err, checkEvents(events))
-	}
-	if err != nil {
-		return store.Task{}, false, err
-	}
-	return t.updateAfter(ctx, task, events, func(w Writer, task store.Task, writeID string) error {
-		if err := update(w, &task, task.TransitionEvents(), writeID); err != nil {
-			return err
-		}
-		return w.Pipeline(taskWrites{task.ID: {Task: task, Step: &step}}.saveSteps([]string{task.ID}, writeID))
-	})
 }
 
 // CallSteps implements [store.CallSteps].

@@ -42,7 +42,7 @@ func (t *Tables) createParallel(ctx context.Context, c store.NewCall, decide sto
 		args := threadArgs(call.Thread(), c.Title, millis(call.CreatedAt), call.ID, call.Owner, call.IdempotencyKey, Records{argsOf(taskColumns, call, writeID)})
 		return w.Pipeline(
 			Step{insertJoined, 1, taskWrites{call.ID: write}.markDone, args},
-			Step{insertFirstEvents, len(write.Events), nil, append(eventArgs(write.Events), writeID)},
+			Step{insertWrittenEvents, len(write.Events), nil, append(eventArgs(write.Events), writeID)},
 		)
 	})
 	if err != nil || !write.Done {

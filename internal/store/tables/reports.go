@@ -13,8 +13,8 @@ import (
 
 const (
 	addTokens = `insert into call_tokens (task_id, input_tokens, output_tokens)
-		select id, cast($2 as bigint), cast($3 as bigint) from tasks where id = $1 and owner <> ''
-		on conflict (task_id) do update set input_tokens = call_tokens.input_tokens + excluded.input_tokens,
+		select id, cast($2 as bigint), cast($3 as bigint) from tasks where id = $1 and owner <> ''` + orAddTokens
+	orAddTokens = ` on conflict (task_id) do update set input_tokens = call_tokens.input_tokens + excluded.input_tokens,
 			output_tokens = call_tokens.output_tokens + excluded.output_tokens`
 
 	totalColumns = `workspace, caller, implementation, calls, bytes, input_tokens, output_tokens`

@@ -2,11 +2,8 @@ package tables
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"strings"
-
-	"github.com/google/uuid"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -21,7 +18,6 @@ const (
 	lastEvent       = `select ` + eventColumns + ` from task_events where task_id = $1 order by seq desc limit 1`
 	lastEventOfKind = `select ` + eventColumns + ` from task_events where task_id = $1 and kind = $2 order by seq desc limit 1`
 	lastTransitions = `select max(seq), kind, name from task_events where task_id = $1 and kind in ('status', 'reset') group by kind, name`
-	lockTask        = `select rev, write_id from tasks where id = $1`
 )
 
 // insertEventIf returns SQLite's insert of an event, which does nothing if its seq is taken or the condition is
@@ -43,11 +39,14 @@ var insertEvents = &Bulk{
 var insertSuccessors = &Bulk{
 	Echo: true,
 	Row:  insertEventIf(`(select max(seq) from task_events where task_id = $1) = $2 - 1`),
-	Rows: insertEvent + `select * from ` + eventArrays + ` as e (` + eventColumns + `)
-		where e.seq - 1 = coalesce((select p.seq from only task_events p where p.task_id = e.task_id order by p.seq desc limit 1 for key share),
-			(select p.seq from packed_events p where p.task_id = e.task_id
-				and (select min(seq) from only task_events where task_id = e.task_id) is null order by p.seq desc limit 1))` + unlessTaken,
+	Rows: insertEvent + `select * from ` + eventArrays + ` as e (` + eventColumns + `) where ` + followsLastEvent + unlessTaken,
 }
+
+// followsLastEvent is PostgreSQL's condition that an event e is the successor of its task's last one.
+const followsLastEvent = `e.seq - 1 = coalesce(
+	(select p.seq from only task_events p where p.task_id = e.task_id order by p.seq desc limit 1 for key share),
+	(select p.seq from packed_events p where p.task_id = e.task_id
+		and (select min(seq) from only task_events where task_id = e.task_id) is null order by p.seq desc limit 1))`
 
 // scanEvent reads eventColumns, which follow the columns for before.
 func scanEvent(scan Scan, before ...any) (e store.TaskEvent, err error) {
@@ -164,113 +163,6 @@ func (t *Tables) AppendTaskEvents(ctx context.Context, batches [][]store.TaskEve
 		stored[i] = tasks[b[0].TaskID]
 	}
 	return stored, nil
-}
-
-// UpdateTaskWithEvents implements [store.TaskEvents].
-func (t *Tables) UpdateTaskWithEvents(ctx context.Context, task store.Task, events []store.TaskEvent) (store.Task, bool, error) {
-	if err := checkEvents(events); err != nil {
-		return store.Task{}, false, err
-	}
-	return t.updateAfter(ctx, task, events, func(w Writer, task store.Task, writeID string) error {
-		return update(w, &task, task.TransitionEvents(), writeID)
-	})
-}
-
-// update stores a locked task and the events of its transition.
-func update(w Writer, task *store.Task, events []store.TaskEvent, writeID string) error {
-	change := Step{updateTasks, 1, nil, []any{Records{argsOf(updateColumns, task, writeID)}}}
-	return w.Pipeline(append([]Step{change}, appendSteps(events, writeID, nil)...)...)
-}
-
-// RestartTask implements [store.TaskEvents].
-func (t *Tables) RestartTask(ctx context.Context, r store.TaskRestart) (store.Task, bool, error) {
-	err := checkTexts(r.Reason)
-	if len(r.Events) > 0 {
-		err = errors.Join(err, checkEvents(r.Events))
-	}
-	if err != nil {
-		return store.Task{}, false, err
-	}
-	return t.updateAfter(ctx, r.Task, r.Events, func(w Writer, task store.Task, writeID string) error {
-		queued := task
-		queued.State, queued.Reason = store.TaskQueued, r.Reason
-		if err := update(w, &task, queued.TransitionEvents(), writeID); err != nil {
-			return err
-		}
-		if err := repeatOutput(w, &task, r.Output); err != nil || task.State == store.TaskQueued {
-			return err
-		}
-		task.StoredStatus, task.StoredAttempt = queued.Status(), queued.Attempt
-		return w.Pipeline(appendSteps(task.TransitionEvents(), writeID, nil)...)
-	})
-}
-
-// repeatOutput numbers output after a task's last event, which this transaction has added, and stores it.
-// It charges the output, because the task may stay queued.
-func repeatOutput(w Writer, task *store.Task, output []store.TaskEvent) error {
-	if len(output) == 0 {
-		return nil
-	}
-	var last store.TaskEvent
-	err := w.Query(lastEvent, []any{task.ID}, func(scan Scan) (err error) {
-		last, err = scanEvent(scan)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	rows := make([]store.TaskEvent, len(output))
-	for i, e := range output {
-		e.Follow(&last)
-		rows[i], last = e, e
-	}
-	rows, charge := counted(rows)
-	if _, err := insert(w, insertEvents, rows); err != nil {
-		return err
-	}
-	return chargeEvents(w, task.Workspace, charge)
-}
-
-// updateAfter stores events, which may be empty, and then calls change, all in one transaction. It does
-// neither if the task's revision has changed or the first seq is taken.
-func (t *Tables) updateAfter(ctx context.Context, task store.Task, events []store.TaskEvent, change func(Writer, store.Task, string) error) (store.Task, bool, error) {
-	if err := checkTask(&task); err != nil {
-		return store.Task{}, false, err
-	}
-	task = rounded(task)
-	writeID, done := uuid.NewString(), false
-	err := t.db.Transact(ctx, "change a task", func(w Writer) error {
-		// The task is locked before its events, as in every transition.
-		var rev int64
-		var last string
-		found, err := one(w, lockTask+t.o.ForUpdate, []any{task.ID}, &rev, &last)
-		done = last == writeID // an earlier run of this transaction has committed
-		if err != nil || !found || rev != task.Rev {
-			return err
-		}
-		if len(events) > 0 {
-			// Without a transition, no status event charges the events. SQLite's trigger would charge
-			// a reset again, so that is left to the end of its turn.
-			rows, charge := events, int64(0)
-			if task.TransitionEvents() == nil && events[len(events)-1].Kind != store.EventReset {
-				rows, charge = counted(events)
-			}
-			if stored, err := insertBatches(w, [][]store.TaskEvent{rows}); err != nil || !stored[task.ID] {
-				return err
-			}
-			if err := chargeEvents(w, task.Workspace, charge); err != nil {
-				return err
-			}
-		}
-		done = true
-		return change(w, task, writeID)
-	})
-	if err != nil || !done {
-		return store.Task{}, false, err
-	}
-	task.Rev++
-	task.MarkStored()
-	return task, true, nil
 }
 
 // LastTaskEvent implements [store.TaskEvents].

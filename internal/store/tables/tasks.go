@@ -81,7 +81,7 @@ func asCreated(task store.Task) store.Task {
 	return task
 }
 
-// ExistingTask implements [store.Tasks].
+// ExistingTask implements [store.TaskWriter].
 func (t *Tables) ExistingTask(ctx context.Context, task *store.Task) (found store.Task, ok bool, err error) {
 	err = t.db.Read(ctx, "read a task", func(r Reader) (err error) {
 		if found, ok, err = readTask(r, selectTask, task.ID); err != nil || ok {

@@ -17,9 +17,14 @@ var (
 	insertTaskInto = `insert into tasks (` + listed(taskColumns, "%[1]s", 0) + `, heartbeat_at) `
 
 	updateTaskRow  = `update tasks set ` + listed(updateColumns[2:], "%[1]s = $%[2]d", 3) + `, rev = $2 + 1 where id = $1 and rev = $2`
-	updateTaskRows = `update tasks t set ` + listed(updateColumns[2:], "%[1]s = u.%[1]s", 0) + `, rev = u.rev + 1
-		from unnest($1::task_update[]) as u where t.id = u.id and t.rev = u.rev`
+	updateTaskRows = updateTasksFrom("$1")
 )
+
+// updateTasksFrom returns PostgreSQL's update of the tasks in a parameter.
+func updateTasksFrom(parameter string) string {
+	return `update tasks t set ` + listed(updateColumns[2:], "%[1]s = u.%[1]s", 0) + `, rev = u.rev + 1
+		from unnest(` + parameter + `::task_update[]) as u where t.id = u.id and t.rev = u.rev`
+}
 
 var insertTasks = &Bulk{
 	Row:  insertTaskInto + `values (` + listed(taskColumns, "$%[2]d", 1) + `, 0) on conflict do nothing`,
@@ -37,7 +42,8 @@ var updateLaunches = &Bulk{
 		returning t.id`,
 }
 
-var insertFirstEvents = &Bulk{
+// insertWrittenEvents stores numbered events of the tasks that this pipeline has written.
+var insertWrittenEvents = &Bulk{
 	Row: insertEventIf(`(select write_id from tasks where id = $1) = $14`),
 	Rows: insertEvent + `select * from ` + eventArrays + ` as e (task_id)
 		where (select write_id from tasks where id = e.task_id) = $14`,
@@ -75,35 +81,53 @@ var selectWritten = &Bulk{
 // taskWrites are the writes of one transaction, by task id.
 type taskWrites map[string]*store.TaskWrite
 
-// steps returns the statements that store the writes with their events, and that set Done and Events.
-func (ws taskWrites) steps(ids []string, writeID string) []Step {
+// writeSteps returns the statements that store writes with all their parts, and that set Done and Events.
+// ids is the order in which they lock the tasks.
+func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step {
 	var inserts, updates, launches Records
 	var first, transitions []store.TaskEvent
+	var withOutput []*store.TaskWrite
 	for _, id := range ids {
 		w := ws[id]
-		w.Events = slices.Clip(w.Output)
-		switch t := &w.Task; {
+		w.Done, w.Events = false, slices.Clone(w.Output)
+		switch task := &w.Task; {
 		case w.Create:
-			w.Events = t.FirstEvents()
-			inserts, first = append(inserts, argsOf(taskColumns, t, writeID)), append(first, w.Events...)
+			w.Events = task.FirstEvents()
+			inserts, first = append(inserts, argsOf(taskColumns, task, writeID)), append(first, w.Events...)
 			continue
-		case isActiveLaunch(t):
-			launches = append(launches, argsOf(updateColumns, t, writeID))
+		case len(w.Output) > 0:
+			withOutput = append(withOutput, w)
+		case task.IsActiveLaunch():
+			launches = append(launches, argsOf(updateColumns, task, writeID))
 		default:
-			updates = append(updates, argsOf(updateColumns, t, writeID))
+			updates = append(updates, argsOf(updateColumns, task, writeID))
 		}
-		transitions = append(transitions, w.Task.TransitionEvents()...)
+		transitions = append(transitions, transitionOf(w)...)
 	}
-	return append([]Step{
-		{insertTasks, len(inserts), ws.markDone, []any{inserts}},
-		{updateTasks, len(updates), ws.markDone, []any{updates}},
-		{updateLaunches, len(launches), ws.markDone, []any{launches}},
-		ws.saveSteps(ids, writeID),
-		{insertFirstEvents, len(first), nil, append(eventArgs(first), writeID)},
-	}, appendSteps(transitions, writeID, ws.addEvent)...)
+	return slices.Concat(
+		[]Step{
+			{insertTasks, len(inserts), ws.markDone, []any{inserts}},
+			{updateTasks, len(updates), ws.markDone, []any{updates}},
+			{updateLaunches, len(launches), ws.markDone, []any{launches}},
+		},
+		t.outputSteps(withOutput, writeID, ws.markDone),
+		[]Step{ws.saveSteps(ids, writeID), writtenEvents(first, writeID)},
+		appendSteps(transitions, writeID, ws.addEvent),
+	)
 }
 
-func isActiveLaunch(t *store.Task) bool { return t.Launch != "" && t.EndedAt.IsZero() }
+// writtenEvents returns the statement that stores numbered events of the tasks that have a write id.
+func writtenEvents(events []store.TaskEvent, writeID string) Step {
+	return Step{insertWrittenEvents, len(events), nil, append(eventArgs(events), writeID)}
+}
+
+// transitionOf returns the events of an update's transition. Those of a restart end at the status "queued".
+func transitionOf(w *store.TaskWrite) []store.TaskEvent {
+	if w.Restart == nil {
+		return w.Task.TransitionEvents()
+	}
+	return requeued(w).TransitionEvents()
+}
 
 // appendSteps returns the statements that add the events of transitions. A statement numbers only one
 // event of a task, so the resets have their own. row, which may be nil, gets the stored events.
@@ -133,6 +157,16 @@ func (ws taskWrites) markDone(scan Scan) error {
 	return err
 }
 
+// markDoneEarlier marks a write that an earlier try has stored. Its events are unknown.
+func (ws taskWrites) markDoneEarlier(scan Scan) error {
+	var id string
+	err := scan(&id)
+	if err == nil {
+		ws[id].Done, ws[id].Events = true, nil
+	}
+	return err
+}
+
 func (ws taskWrites) addEvent(scan Scan) error {
 	e, err := scanEvent(scan)
 	if err == nil {
@@ -141,17 +175,17 @@ func (ws taskWrites) addEvent(scan Scan) error {
 	return err
 }
 
-// SaveTasks implements [store.Tasks].
+// SaveTasks implements [store.TaskWriter]. It takes one round trip, unless a write is a restart.
 func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
-	return t.save(ctx, "save tasks", writes)
-}
-
-func (t *Tables) save(ctx context.Context, what string, writes []*store.TaskWrite) error {
 	ws, ids := make(taskWrites, len(writes)), make([]string, 0, len(writes))
+	write := t.db.Write
 	for _, w := range writes {
 		w.Err = prepare(w)
 		if w.Err == nil {
 			ws[w.Task.ID], ids = w, append(ids, w.Task.ID)
+		}
+		if w.Restart != nil {
+			write = t.db.Transact
 		}
 	}
 	if len(ids) == 0 {
@@ -159,29 +193,19 @@ func (t *Tables) save(ctx context.Context, what string, writes []*store.TaskWrit
 	}
 	slices.Sort(ids) // concurrent transactions lock in one order
 	var tried []string
-	write, hasOutput := t.db.Write, slices.ContainsFunc(writes, func(w *store.TaskWrite) bool { return len(w.Output) > 0 })
-	if hasOutput {
-		write = t.db.Transact
-	}
-	err := write(ctx, what, func(w Writer) (err error) {
-		for _, x := range ws {
-			x.Done, x.Events = false, nil
-		}
-		current := ids
-		if hasOutput {
-			if current, err = ws.insertOutput(w, ids); err != nil {
-				return err
-			}
-		}
+	err := write(ctx, "save tasks", func(w Writer) error {
 		// A try whose response was lost may have committed, even while this one waited for its locks.
 		// Each try has its own id, so that this one then adds no events.
 		writeID := uuid.NewString()
-		steps := ws.steps(current, writeID)
+		steps := t.writeSteps(ws, ids, writeID)
 		for _, earlier := range tried {
-			steps = append(steps, Step{selectWritten, len(ids), ws.markDone, []any{ids, earlier}})
+			steps = append(steps, Step{selectWritten, len(ids), ws.markDoneEarlier, []any{ids, earlier}})
 		}
 		tried = append(tried, writeID)
-		return w.Pipeline(steps...)
+		if err := w.Pipeline(steps...); err != nil {
+			return err
+		}
+		return ws.finishRestarts(w, writeID)
 	})
 	for _, w := range ws {
 		w.Done = w.Done && err == nil
@@ -198,6 +222,9 @@ func prepare(w *store.TaskWrite) error {
 	}
 	if w.Step != nil {
 		err = cmp.Or(err, checkTexts(w.Step.Name, w.Step.MediaType))
+	}
+	if w.Restart != nil {
+		err = cmp.Or(err, checkTexts(w.Restart.Reason))
 	}
 	if err != nil {
 		return err
@@ -219,46 +246,4 @@ func finish(w *store.TaskWrite) {
 	if !w.Create {
 		w.Task.Rev++
 	}
-}
-
-// saveOne stores one write in a transaction of its own.
-func (t *Tables) saveOne(ctx context.Context, what string, w *store.TaskWrite) error {
-	return cmp.Or(t.save(ctx, what, []*store.TaskWrite{w}), w.Err)
-}
-
-// CreateTask implements [store.Tasks].
-func (t *Tables) CreateTask(ctx context.Context, task store.Task) (store.Task, bool, error) {
-	// The conflicting launch may end before it is read. The insert is then tried again.
-	for range 3 {
-		w := &store.TaskWrite{Task: task, Create: true}
-		if err := t.saveOne(ctx, "create a task", w); err != nil {
-			return store.Task{}, false, err
-		}
-		if w.Done {
-			return w.Task, true, nil
-		}
-		if stored, found, err := t.ExistingTask(ctx, &task); err != nil || found {
-			// After a lost response, the existing task is this one.
-			return stored, found && stored.ID == task.ID, err
-		}
-	}
-	return store.Task{}, false, store.ErrActive
-}
-
-// UpdateTask implements [store.Tasks].
-func (t *Tables) UpdateTask(ctx context.Context, task store.Task) (store.Task, bool, error) {
-	w := &store.TaskWrite{Task: task}
-	if err := t.saveOne(ctx, "change a task", w); err != nil {
-		return store.Task{}, false, err
-	}
-	if w.Done {
-		return w.Task, true, nil
-	}
-	if isActiveLaunch(&task) {
-		other, found, err := t.task(ctx, selectLaunch, task.Launch)
-		if err == nil && found && other.ID != task.ID {
-			return store.Task{}, false, store.ErrActive
-		}
-	}
-	return store.Task{}, false, nil
 }

@@ -124,7 +124,7 @@ func (t *Tables) CreateCall(ctx context.Context, c store.NewCall, decide store.T
 		if err := readForNewCall(w, view, c.Replaces); err != nil {
 			return err
 		}
-		if writes, err = applyDecision(w, view, decide); err != nil || len(view.Replaced) == 0 {
+		if writes, err = t.applyDecision(w, view, decide); err != nil || len(view.Replaced) == 0 {
 			return err
 		}
 		if _, err := w.Exec(retitle, keyArgs(call.Thread().ConversationKey, call.ID, c.Title)...); err != nil {
@@ -186,7 +186,7 @@ func (t *Tables) ChangeThread(ctx context.Context, th store.Thread, decide store
 		if err := readOpen(w, th, view); err != nil {
 			return err
 		}
-		writes, err = applyDecision(w, view, decide)
+		writes, err = t.applyDecision(w, view, decide)
 		return err
 	})
 	if err != nil {
@@ -231,7 +231,7 @@ func readOpen(r Reader, th store.Thread, view *store.ThreadView) error {
 }
 
 // applyDecision stores the writes of a decision. It returns errThreadChanged if one has a conflict.
-func applyDecision(w Writer, view *store.ThreadView, decide store.ThreadDecision) ([]*store.TaskWrite, error) {
+func (t *Tables) applyDecision(w Writer, view *store.ThreadView, decide store.ThreadDecision) ([]*store.TaskWrite, error) {
 	writes, err := decide(view)
 	if err != nil || len(writes) == 0 {
 		return nil, err
@@ -244,7 +244,7 @@ func applyDecision(w Writer, view *store.ThreadView, decide store.ThreadDecision
 		byID[write.Task.ID], ids = write, append(ids, write.Task.ID)
 	}
 	slices.Sort(ids) // concurrent transactions lock in one order
-	if err := w.Pipeline(byID.steps(ids, uuid.NewString())...); err != nil {
+	if err := w.Pipeline(t.writeSteps(byID, ids, uuid.NewString())...); err != nil {
 		return nil, err
 	}
 	for _, write := range writes {

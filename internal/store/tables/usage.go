@@ -2,7 +2,6 @@ package tables
 
 import (
 	"context"
-	"slices"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -13,29 +12,6 @@ const (
 	selectUsage = `select workspace, kind, cast(sum(bytes) as bigint) from workspace_usage `
 	usageByKind = ` group by workspace, kind having sum(bytes) > 0`
 )
-
-var addEventBytes = &Bulk{
-	Row:  `update task_counts set event_bytes = event_bytes + $2 where workspace = $1 and shard = (select min(shard) from task_counts where workspace = $1)`,
-	Rows: `select task_count(c.w, 0, c.b) from unnest($1::text[], $2::bigint[]) as c (w, b)`,
-}
-
-// counted returns a copy of events whose last one marks the task's history as counted, and the bytes
-// that the caller must pass to chargeEvents.
-func counted(events []store.TaskEvent) (rows []store.TaskEvent, charge int64) {
-	rows = slices.Clone(events)
-	last := &rows[len(rows)-1]
-	charge, last.Counted = last.Bytes-last.Counted, last.Bytes
-	return rows, charge
-}
-
-// chargeEvents adds bytes of events to a workspace, as appendEvents does.
-func chargeEvents(w Writer, workspace string, bytes int64) error {
-	if bytes == 0 {
-		return nil
-	}
-	_, err := w.Bulk(addEventBytes, 1, nil, []string{workspace}, []int64{bytes})
-	return err
-}
 
 // UsageOf implements [store.Usage].
 func (t *Tables) UsageOf(ctx context.Context, workspace string) (store.WorkspaceUsage, error) {

@@ -17,6 +17,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store/blob"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/task/file"
 )
 
@@ -126,7 +127,7 @@ func TestLifetimes(t *testing.T) {
 		for i, id := range []string{"first", "last"} {
 			must(0, f.Attach(ctx, id, store.FileOfCall, file.Encode([]*aetherv1.FileRef{shared})))
 			call := store.Task{ID: id, Workspace: "w", Creator: "ann", Owner: "ann", Attempt: 1, MaxAttempts: 1, Mode: store.TaskPool, State: store.TaskCompleted, EndedAt: start.Add(time.Duration(i) * time.Minute)}
-			if _, _, err := f.db.CreateTask(ctx, call); err != nil {
+			if _, _, err := storetest.CreateTask(ctx, f.db, call); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -108,7 +108,7 @@ func (s *Service) Last(ctx context.Context, id string) (store.TaskEvent, error) 
 	return e, err
 }
 
-// Prepare returns the rows of w for [store.TaskEvents.UpdateTaskWithEvents], without those that
+// Prepare returns the rows of w for [store.TaskWrite.Output], without those that
 // are already stored. It fails if the task's history is full, even if w has no events. Without
 // events it also fails if the storage quota has no room. The errors are those of
 // [Service.Append].

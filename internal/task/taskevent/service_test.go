@@ -20,6 +20,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlite/sqlitetest"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -198,7 +199,7 @@ func (c *cluster) input(text string) {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	if _, done, err := c.db.UpdateTaskWithEvents(c.t.Context(), t, rows); !done || err != nil {
+	if _, done, err := storetest.UpdateTask(c.t.Context(), c.db, t, rows...); !done || err != nil {
 		c.t.Fatal(done, err)
 	}
 	c.here.Announce("a")

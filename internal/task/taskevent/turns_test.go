@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 )
 
 // ask ends the turn of "a" with a question, and begins the next turn with its reply.
@@ -24,7 +25,7 @@ func (c *cluster) restart(want ...string) {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	r := store.TaskRestart{Task: c.task("a"), Output: turns.Output}
+	r := store.TaskWrite{Task: c.task("a"), Restart: &store.TaskRestart{Repeated: turns.Output}}
 	r.Task.State, r.Task.Reason = store.TaskRunning, ""
 	r.Task.Attempt++
 	r.Task.Turn++
@@ -36,7 +37,7 @@ func (c *cluster) restart(want ...string) {
 		r.Task.State, r.Task.Reason = store.TaskWaitingInput, string(q.Data)
 		got = append(got, r.Task.Reason)
 	}
-	if _, done, err := c.db.RestartTask(c.t.Context(), r); !done || err != nil || !slices.Equal(got, want) {
+	if _, done, err := storetest.Save(c.t.Context(), c.db, r); !done || err != nil || !slices.Equal(got, want) {
 		c.t.Fatalf("the attempt keeps %q, want %q: %v, %v", got, want, done, err)
 	}
 }

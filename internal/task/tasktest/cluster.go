@@ -37,6 +37,8 @@ type Cluster struct {
 	// PayloadsDown fails only the reads of payloads. RevisionsLost lists the holds with revision 1, as
 	// after a restore.
 	PayloadsDown, RevisionsLost atomic.Bool
+	// CallQueuesDown fails only the reads of the queues of calls.
+	CallQueuesDown atomic.Bool
 	// Notices counts the notices that nodes have received, including those of RPCs.
 	Notices atomic.Int64
 	// Configure changes the options of the nodes that start afterwards. It may be nil.
@@ -195,29 +197,18 @@ type healthy = store.Tasks
 
 func (r faultyStore) down() bool { return r.n.dead.Load() || r.n.c.StoreDown.Load() }
 
-func (r faultyStore) write(f func(context.Context, store.Task) (store.Task, bool, error), t store.Task) (store.Task, bool, error) {
+func (r faultyStore) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
 	if r.down() {
-		return store.Task{}, false, ErrDown
+		return ErrDown
 	}
-	t, done, err := f(context.Background(), t)
+	err := r.healthy.SaveTasks(context.WithoutCancel(ctx), writes)
 	if r.n.c.ResponsesLost.Load() {
-		return store.Task{}, false, ErrDown
+		for _, w := range writes {
+			w.Done = false
+		}
+		return ErrDown
 	}
-	return t, done, err
-}
-
-func (r faultyStore) CreateTask(_ context.Context, t store.Task) (store.Task, bool, error) {
-	return r.write(r.healthy.CreateTask, t)
-}
-
-func (r faultyStore) UpdateTask(_ context.Context, t store.Task) (store.Task, bool, error) {
-	return r.write(r.healthy.UpdateTask, t)
-}
-
-func (r faultyStore) UpdateTaskWithEvents(_ context.Context, t store.Task, events []store.TaskEvent) (store.Task, bool, error) {
-	return r.write(func(ctx context.Context, t store.Task) (store.Task, bool, error) {
-		return r.healthy.UpdateTaskWithEvents(ctx, t, events)
-	}, t)
+	return err
 }
 
 func (r faultyStore) CreateCall(ctx context.Context, c store.NewCall, decide store.ThreadDecision) ([]*store.TaskWrite, error) {
@@ -281,7 +272,7 @@ func (r faultyStore) QueuedTasks(ctx context.Context, f store.TaskFilter, limit 
 }
 
 func (r faultyStore) NextCalls(ctx context.Context, s store.CallSelection) (store.CallHeads, error) {
-	if r.down() {
+	if r.down() || r.n.c.CallQueuesDown.Load() {
 		return store.CallHeads{}, ErrDown
 	}
 	return r.healthy.NextCalls(ctx, s)

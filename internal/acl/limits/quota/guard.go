@@ -55,27 +55,6 @@ func (m *Meter) HasRoom(workspace string, bytes int64) bool {
 	return a.stored+a.unseen()+bytes <= m.room(w)
 }
 
-// CreateTask admits the retry of a stored request, and the launch of an agent for its backlog.
-func (g guarded) CreateTask(ctx context.Context, t store.Task) (store.Task, bool, error) {
-	if t.Mode == store.TaskStart {
-		return g.Store.CreateTask(ctx, t)
-	}
-	done, rejected := g.m.reserve(ctx, write{t.Workspace, t.Size(), newWork})
-	if rejected == nil {
-		defer done()
-		return g.Store.CreateTask(ctx, t)
-	}
-	if t.IdempotencyKey == "" {
-		return store.Task{}, false, rejected
-	}
-	t.Launch = "" // another launch of the identity is not the same request
-	first, found, err := g.ExistingTask(ctx, &t)
-	if err == nil && !found {
-		err = rejected
-	}
-	return first, false, err
-}
-
 // CreateCall admits the retry of a stored request. The store looks for that before it asks for a decision.
 func (g guarded) CreateCall(ctx context.Context, c store.NewCall, decide store.ThreadDecision) ([]*store.TaskWrite, error) {
 	done, rejected := g.m.reserve(ctx, write{c.Task.Workspace, c.Task.Size(), newWork})
@@ -102,20 +81,21 @@ func (g guarded) WriteState(ctx context.Context, call *store.Task, w store.State
 	return g.Store.WriteState(ctx, call, w, allowed)
 }
 
-// SaveTasks never waits for the meter, because the writes belong to many workspaces. It leaves a new
-// task that needs a read undone, and its writer then calls CreateTask.
+// SaveTasks passes on the writes that fit, and sets the error of the others.
 func (g guarded) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
 	admitted := make([]*store.TaskWrite, 0, len(writes))
 	for _, w := range writes {
-		if need := needOf(w); need.bytes > 0 {
-			done, ok := g.m.try(need)
-			if !ok {
-				continue
-			}
-			defer done()
+		done, err := g.admit(ctx, w)
+		if err != nil {
+			w.Err = g.unlessStored(ctx, w, err)
+			continue
 		}
+		defer done()
 		if !w.Create {
 			g.fitReason(&w.Task)
+		}
+		if w.Restart != nil {
+			w.Restart.Reason = g.fitted(w.Task.Workspace, w.Restart.Reason)
 		}
 		admitted = append(admitted, w)
 	}
@@ -125,77 +105,68 @@ func (g guarded) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 	return g.Store.SaveTasks(ctx, admitted)
 }
 
-// needOf returns the room that a write of a task needs; see [Meter.ReserveEvents] for short output.
+// admit reserves the room for a write. Only a write that is alone waits for the meter, because the writes
+// of a group belong to many workspaces.
+func (g guarded) admit(ctx context.Context, w *store.TaskWrite) (done func(), err error) {
+	if w.Alone {
+		return g.m.reserve(ctx, needOf(w))
+	}
+	done, ok := g.m.try(needOf(w))
+	if !ok {
+		return nil, store.ErrSaveAlone
+	}
+	return done, nil
+}
+
+// unlessStored returns the rejection of a write, or nil if the write is the retry of a stored request.
+func (g guarded) unlessStored(ctx context.Context, w *store.TaskWrite, rejected error) error {
+	if !w.Alone || !w.Create || w.Task.IdempotencyKey == "" {
+		return rejected
+	}
+	request := w.Task
+	request.Launch = "" // another launch of the identity is not the same request
+	_, found, err := g.ExistingTask(ctx, &request)
+	if err != nil || found {
+		return err
+	}
+	return rejected
+}
+
+// needOf returns the room that a write of a task needs. The launch of an agent for its backlog needs none.
 func needOf(w *store.TaskWrite) write {
-	if w.Create {
+	switch {
+	case w.Create && w.Task.Mode == store.TaskStart:
+		return write{}
+	case w.Create:
 		return write{w.Task.Workspace, w.Task.Size(), newWork}
 	}
-	need := write{w.Task.Workspace, 0, acceptedWork}
+	bytes := historyGrowth(w)
 	if w.Step != nil {
-		need.bytes = w.Step.Size()
+		bytes += w.Step.Size()
 	}
-	if n := len(w.Output); n > 0 && w.Output[n-1].Bytes > store.TaskOverhead {
-		for i := range w.Output {
-			need.bytes += w.Output[i].Size()
+	return write{w.Task.Workspace, bytes, acceptedWork}
+}
+
+// historyGrowth returns the bytes that an update adds to its task's events. It is 0 while the history is
+// short; see [Meter.ReserveEvents].
+func historyGrowth(w *store.TaskWrite) int64 {
+	var unnumbered int64
+	if w.Restart != nil {
+		for i := range w.Restart.Repeated {
+			unnumbered += w.Restart.Repeated[i].Size()
 		}
 	}
-	return need
-}
-
-func (g guarded) UpdateTask(ctx context.Context, t store.Task) (store.Task, bool, error) {
-	g.fitReason(&t)
-	return g.Store.UpdateTask(ctx, t)
-}
-
-func (g guarded) UpdateTaskWithEvents(ctx context.Context, t store.Task, events []store.TaskEvent) (store.Task, bool, error) {
-	done, err := g.reserveChange(ctx, &t, events, 0)
-	if err != nil {
-		return store.Task{}, false, err
+	if len(w.Output) > 0 && w.Task.Wait != "" { // without output, a restart only repeats a wait that was admitted
+		unnumbered += int64(len(w.Task.Wait) + len(w.Task.Reason))
 	}
-	defer done()
-	return g.Store.UpdateTaskWithEvents(ctx, t, events)
-}
-
-func (g guarded) UpdateTaskWithStep(ctx context.Context, t store.Task, events []store.TaskEvent, step store.CallStep) (store.Task, bool, error) {
-	bytes := step.Size()
-	for i := range events {
-		bytes += events[i].Size()
+	bytes, total := unnumbered, unnumbered
+	for i := range w.Output {
+		bytes, total = bytes+w.Output[i].Size(), unnumbered+w.Output[i].Bytes
 	}
-	done, err := g.m.reserve(ctx, write{t.Workspace, bytes, acceptedWork})
-	if err != nil {
-		return store.Task{}, false, err
+	if total <= store.TaskOverhead {
+		return 0
 	}
-	defer done()
-	return g.Store.UpdateTaskWithStep(ctx, t, events, step)
-}
-
-func (g guarded) RestartTask(ctx context.Context, r store.TaskRestart) (store.Task, bool, error) {
-	var repeated int64
-	for i := range r.Output {
-		repeated += r.Output[i].Size()
-	}
-	done, err := g.reserveChange(ctx, &r.Task, r.Events, repeated)
-	if err != nil {
-		return store.Task{}, false, err
-	}
-	defer done()
-	r.Reason = g.fitted(r.Task.Workspace, r.Reason)
-	return g.Store.RestartTask(ctx, r)
-}
-
-// reserveChange admits a change of a task with numbered events and further bytes.
-func (g guarded) reserveChange(ctx context.Context, t *store.Task, events []store.TaskEvent, more int64) (done func(), err error) {
-	if len(events) > 0 && t.Wait != "" { // without events, a restart only repeats a wait that was admitted
-		more += int64(len(t.Wait) + len(t.Reason))
-	}
-	bytes, total := more, more
-	for i := range events {
-		bytes, total = bytes+events[i].Size(), more+events[i].Bytes
-	}
-	if done, err = g.m.ReserveEvents(ctx, t.Workspace, bytes, total); err == nil {
-		g.fitReason(t)
-	}
-	return done, err
+	return bytes
 }
 
 // fitReason cuts a task's reason if necessary. It never cuts a question, because a user must see what a

@@ -9,6 +9,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/sqlite"
 	"github.com/aether-gateway/gateway/internal/store/sqlitefile"
+	"github.com/aether-gateway/gateway/internal/store/storetest"
 )
 
 func must(t *testing.T, err error) {
@@ -51,20 +52,20 @@ func TestFullWorkspaceGetsNoNewTasks(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
 	s, log := newGuarded(t)
-	_, _, err := s.CreateTask(ctx, newTask("first"))
+	_, _, err := storetest.CreateTask(ctx, s, newTask("first"))
 	must(t, err)
 	log.messages.Store(limit)
 
-	_, _, err = s.CreateTask(ctx, newTask("second"))
+	_, _, err = storetest.CreateTask(ctx, s, newTask("second"))
 	wantFull(t, "a new task", err)
 	retry := newTask("first")
 	retry.ID = "retry"
-	if got, created, err := s.CreateTask(ctx, retry); got.ID != "first" || created || err != nil {
+	if got, created, err := storetest.CreateTask(ctx, s, retry); got.ID != "first" || created || err != nil {
 		t.Errorf("a retry got %q, created %v: %v", got.ID, created, err)
 	}
 	launch := newTask("launch")
 	launch.Mode = store.TaskStart
-	_, _, err = s.CreateTask(ctx, launch)
+	_, _, err = storetest.CreateTask(ctx, s, launch)
 	must(t, err)
 
 	full, other := &store.TaskWrite{Task: newTask("third"), Create: true}, &store.TaskWrite{Task: newTask("fourth"), Create: true}
@@ -108,14 +109,14 @@ func TestAcceptedTasksCanEnd(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
 	s, log := newGuarded(t)
-	task, _, err := s.CreateTask(ctx, newTask("a"))
+	task, _, err := storetest.CreateTask(ctx, s, newTask("a"))
 	must(t, err)
 	output := func(size int) error {
 		e, _, err := s.LastTaskEvent(ctx, "a", "")
 		must(t, err)
 		e.Seq, e.Kind, e.Name, e.Data = e.Seq+1, store.EventText, "", make([]byte, size)
 		e.Bytes += e.Size()
-		next, done, err := s.UpdateTaskWithEvents(ctx, task, []store.TaskEvent{e})
+		next, done, err := storetest.UpdateTask(ctx, s, task, e)
 		if done {
 			task = next
 		}
@@ -128,20 +129,20 @@ func TestAcceptedTasksCanEnd(t *testing.T) {
 	must(t, output(limit/headroomShare-10_000))
 	wantFull(t, "an answer that exceeds the headroom", output(10_000))
 
-	_, _, err = s.RestartTask(ctx, store.TaskRestart{Task: task, Output: []store.TaskEvent{{Kind: store.EventText, Data: make([]byte, 10_000)}}})
+	_, _, err = storetest.Save(ctx, s, store.TaskWrite{Task: task, Restart: &store.TaskRestart{Repeated: []store.TaskEvent{{Kind: store.EventText, Data: make([]byte, 10_000)}}}})
 	wantFull(t, "a retry that repeats output", err)
 
 	task.State, task.Reason = store.TaskWaitingInput, strings.Repeat("x", 16_000)
-	if task, _, err = s.UpdateTask(ctx, task); err != nil || len(task.Reason) != 16_000 {
+	if task, _, err = storetest.UpdateTask(ctx, s, task); err != nil || len(task.Reason) != 16_000 {
 		t.Fatalf("the question has %d bytes: %v", len(task.Reason), err)
 	}
 	task.PausedAt = time.Now()
-	if got, _, err := s.UpdateTask(ctx, task); err != nil || len(got.Reason) > shortReason {
+	if got, _, err := storetest.UpdateTask(ctx, s, task); err != nil || len(got.Reason) > shortReason {
 		t.Fatalf("the reason of a pause has %d bytes: %v", len(got.Reason), err)
 	}
 	task.Rev++
 	task.State, task.PausedAt = store.TaskFailed, time.Time{}
-	if got, done, err := s.UpdateTask(ctx, task); !done || err != nil || len(got.Reason) == 0 || len(got.Reason) > shortReason {
+	if got, done, err := storetest.UpdateTask(ctx, s, task); !done || err != nil || len(got.Reason) == 0 || len(got.Reason) > shortReason {
 		t.Errorf("ended: %v, with a reason of %d bytes: %v", done, len(got.Reason), err)
 	}
 }

@@ -1,0 +1,108 @@
+package store
+
+import (
+	"cmp"
+	"context"
+	"errors"
+)
+
+// TaskWriter writes tasks. Its methods are safe to retry.
+type TaskWriter interface {
+	// SaveTasks creates and updates distinct tasks in one transaction, and sets the results of the
+	// writes. Each write is stored with all its parts or not at all, whatever happens to the others.
+	//
+	// Either all writes of a group have Output or none has, so that concurrent groups lock in one
+	// order. A launch and a restart need a transaction of their own; see [SaveAlone].
+	SaveTasks(ctx context.Context, writes []*TaskWrite) error
+	// ExistingTask returns the task that prevents the creation of t: the one with its id, the one
+	// with its creator's or owner's idempotency key in the workspace, or the active launch of its identity.
+	ExistingTask(ctx context.Context, t *Task) (found Task, ok bool, err error)
+}
+
+// TaskWrite is one write of [TaskWriter.SaveTasks].
+//
+// A new task gets revision 1. An update stores the mutable fields if the stored revision is still
+// Task.Rev. Of concurrent updates of one revision exactly one succeeds, which is the only guard that
+// transitions need. The others read the task and decide again.
+type TaskWrite struct {
+	// Task is a new task if Create is set, and otherwise a changed copy of one that the store has
+	// returned. If Done, it becomes the stored task.
+	Task   Task
+	Create bool
+
+	// Only an update can have the next three parts.
+
+	// Output are numbered events that precede those of the transition.
+	Output []TaskEvent
+	// Step is stored, or replaces the step with its name.
+	Step *CallStep
+	// Restart is set for a new attempt that keeps earlier output or a question.
+	Restart *TaskRestart
+
+	// Alone reports that no other write depends on this transaction, so that it may wait for the
+	// storage quota. [SaveAlone] sets it.
+	Alone bool
+
+	// Done is false if the revision has changed, if the first seq of Output is taken, or if there is
+	// an [TaskWriter.ExistingTask].
+	Done bool
+	// Events are the events that the write has added. They are missing after a restart, and may be
+	// missing after a retry.
+	Events []TaskEvent
+	// Err rejects this write, and affects no other. It is [ErrText] or [ErrRange] for an invalid task,
+	// [ErrSaveAlone], or the rejection by the storage quota.
+	Err error
+}
+
+// TaskRestart describes a new attempt of a call. After [TaskWrite.Output] its history gets a reset, the
+// status "queued" with Reason, Repeated, and the status of the task unless that is queued.
+type TaskRestart struct {
+	Reason string
+	// Repeated is from [TaskEvent.Repeated]; the store numbers it.
+	Repeated []TaskEvent
+}
+
+// ErrSaveAlone rejects a write that would make its group wait. The writer passes it to [SaveAlone].
+var ErrSaveAlone = errors.New("store: the write needs a transaction of its own")
+
+// IsActiveLaunch reports whether the task is a launch that has not ended.
+func (t *Task) IsActiveLaunch() bool { return t.Launch != "" && t.EndedAt.IsZero() }
+
+// SaveAlone stores one write in a transaction of its own, and finds the cause of a conflict. If a new
+// task is not Done, w.Task becomes the existing one. An update that would give an identity a second
+// active launch fails with [ErrActive].
+func SaveAlone(ctx context.Context, s TaskWriter, w *TaskWrite) error {
+	w.Alone = true
+	// A conflicting launch may end before it is read. The creation is then tried again.
+	for range 3 {
+		err := s.SaveTasks(ctx, []*TaskWrite{w})
+		if err != nil || w.Err != nil || w.Done {
+			return cmp.Or(err, w.Err)
+		}
+		if !w.Create {
+			return checkOnlyLaunch(ctx, s, &w.Task)
+		}
+		existing, found, err := s.ExistingTask(ctx, &w.Task)
+		if err != nil {
+			return err
+		}
+		if found {
+			w.Done = existing.ID == w.Task.ID // the response to an earlier try was lost
+			w.Task = existing
+			return nil
+		}
+	}
+	return ErrActive
+}
+
+// checkOnlyLaunch returns [ErrActive] if t is an active launch, and its identity has another one.
+func checkOnlyLaunch(ctx context.Context, s TaskWriter, t *Task) error {
+	if !t.IsActiveLaunch() {
+		return nil
+	}
+	other, found, err := s.ExistingTask(ctx, &Task{Launch: t.Launch})
+	if found && other.ID != t.ID {
+		return ErrActive
+	}
+	return err
+}
