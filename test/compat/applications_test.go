@@ -1,0 +1,205 @@
+package compat
+
+import (
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/internal/testutil/testservices"
+)
+
+// The handlers of a fixture sleep for an hour, and the upgrade takes two. So their sleep is over, and a
+// handler that sleeps again fails the test. A file that no call keeps would have expired too.
+const fixtureSleep, upgradeTime = time.Hour, 2 * time.Hour
+
+// shopText is the answer of the shop's handler, given the outcome of its wait.
+func shopText(outcome string) string { return "paying;paid 10 €;" + outcome + ";shipped ten desks" }
+
+// shopAnswers are the answers by request.
+var shopAnswers = map[string]string{
+	"question":           shopText("erin said yes to 1100000 bytes"),
+	"sleep":              shopText("slept"),
+	"parent of question": shopText("(" + shopText("erin said yes to 1100000 bytes") + ")"),
+	"parent of sleep":    shopText("(" + shopText("slept") + ")"),
+}
+
+// shopEffects returns the side effects of an undisturbed run of [shop.begin] and [shop.finish].
+func shopEffects() (effects []string) {
+	for _, sdk := range sdks {
+		for _, request := range append(slices.Collect(maps.Keys(shopAnswers)), "child's question", "child's sleep") {
+			effects = append(effects, sdk+": "+request+": pay", sdk+": "+request+": ship")
+		}
+		effects = append(effects, sdk+": question: scan", sdk+": child's question: scan")
+	}
+	for _, adapter := range adapters {
+		effects = append(effects, adapter+": pay", adapter+": ship")
+		for _, input := range []string{"look+a photo", "again", "hello", "buy", "paid", "shipped", "thanks"} {
+			effects = append(effects, adapter+": model after "+input)
+		}
+	}
+	return effects
+}
+
+// openCalls is the manifest of a fixture with applications.
+type openCalls struct {
+	Written time.Time
+	// IDs are those of the calls, and Questions those of their open questions; both by "AGENT: REQUEST".
+	IDs       map[string]string
+	Questions map[string]uint64
+	// Effects are the side effects that happened before the upgrade.
+	Effects []string
+}
+
+// The release's gateway and SDKs began these calls. The current ones finish them.
+func TestReleasedApplicationsContinue(t *testing.T) {
+	slow(t)
+	eachRelease(t, applications, func(t *testing.T, r *release) {
+		for name, mode := range map[string]fixtureMode{"dev": devFixture, "serve": serveFixture} {
+			t.Run(name, func(t *testing.T) {
+				t.Parallel()
+				fixture := r.file(name + "-applications")
+				mode.update(t, r, fixture, leaveCallsOpen)
+				open := readJSON[openCalls](t, filepath.Join(fixture, "manifest.json"))
+				g := mode.open(t, r, fixture, newShift(open.Written, upgradeTime))
+				g.startShop(t, current, fixtureSleep).finish(t, open)
+			})
+		}
+	})
+}
+
+// These runs have no upgrade, so they are also the control for the expected answers and effects.
+func TestApplicationsWorkAcrossVersions(t *testing.T) {
+	slow(t)
+	exercise := func(t *testing.T, g *gateway, sdkVersion version) {
+		s := g.startShop(t, sdkVersion, 50*time.Millisecond)
+		s.finish(t, s.begin(t))
+		for _, sdk := range sdks {
+			equal(t, "output of the caller in "+sdk, s.order(t, sdk), []string{"Ship?", shopAnswers["question"], "a receipt"})
+		}
+	}
+	eachRelease(t, applications, func(t *testing.T, r *release) {
+		t.Run("released SDKs on dev", func(t *testing.T) {
+			t.Parallel()
+			exercise(t, startDev(t, testservices.Gateway(t), t.TempDir()), r.version)
+		})
+		t.Run("released SDKs on serve", func(t *testing.T) {
+			t.Parallel()
+			exercise(t, newServers(t).serve(t, testservices.Gateway(t), "AETHER_FILES_URL="+t.TempDir()), r.version)
+		})
+		t.Run("released gateway", func(t *testing.T) {
+			t.Parallel()
+			exercise(t, startDev(t, try(r.gateway()).or(t), t.TempDir()), current)
+		})
+	})
+}
+
+// leaveCallsOpen fills a gateway of the release, and returns the manifest.
+func leaveCallsOpen(t *testing.T, r *release, g *gateway) any {
+	t.Helper()
+	s := g.startShop(t, r.version, fixtureSleep)
+	open := s.begin(t)
+	eventually(t, "a call and a child of each SDK sleep", func() bool {
+		return len(g.list(t, "tasks list --status hibernated")) == 2*len(sdks)
+	})
+	time.Sleep(15 * time.Second) // The release packs finished output in the background.
+	open.Written, open.Effects = time.Now().UTC().Truncate(time.Second), s.effects(t)
+	return open
+}
+
+// begin makes each kind of call, and reads those that ask up to their question. With each adapter, it
+// leaves one conversation idle, and one at the approval that follows a payment.
+func (s *shop) begin(t *testing.T) openCalls {
+	t.Helper()
+	open := openCalls{IDs: map[string]string{}, Questions: map[string]uint64{}}
+	awaitQuestion := func(name string, answer *client.Answer) {
+		if got := read(s.user, answer); got.Code != client.CodeNeedsInput {
+			t.Fatalf("%s: got %+v, want a question", name, got)
+		}
+		open.Questions[name] = answer.Question()
+	}
+	for _, sdk := range sdks {
+		for request := range shopAnswers {
+			name := sdk + ": " + request
+			answer := try(s.user.Call(s.user.ctx, agentAddress(sdk), request, s.attachment(t, "order.txt", "ten desks"))).or(t)
+			open.IDs[name] = answer.ID
+			if strings.HasSuffix(request, "question") {
+				awaitQuestion(name, answer)
+			}
+		}
+	}
+	for _, adapter := range adapters {
+		s.expectText(t, adapter, s.chat(t, adapter, "idle", "look", s.attachment(t, "desk.png", "a photo")), "look+a photo")
+		s.expectText(t, adapter, s.chat(t, adapter, "purchase", "hello"), "hello")
+		answer := s.chat(t, adapter, "purchase", "buy")
+		open.IDs[adapter+": buy"] = answer.ID
+		awaitQuestion(adapter+": buy", answer)
+	}
+	return open
+}
+
+// finish ends the open calls, continues the conversations, and checks that each side effect has
+// happened once.
+func (s *shop) finish(t *testing.T, open openCalls) {
+	t.Helper()
+	listed := map[string]uint64{}
+	for question, err := range s.user.Questions(s.user.ctx, "") {
+		check(t, err)
+		listed[question.CallID] = question.ID
+	}
+	for name, id := range open.Questions {
+		equal(t, "listed question of "+name, listed[open.IDs[name]], id)
+	}
+	for _, sdk := range sdks {
+		for request, want := range shopAnswers {
+			name := sdk + ": " + request
+			answer := s.resume(t, open, name, "yes")
+			s.expectText(t, name, answer, want)
+			var files []string
+			for _, file := range answer.Files() {
+				files = append(files, file.Name+": "+string(try(file.Bytes(s.user.ctx)).or(t)))
+			}
+			equal(t, "files of "+name, files, []string{"receipt.txt: a receipt"})
+		}
+	}
+	for _, adapter := range adapters {
+		s.expectText(t, adapter, s.resume(t, open, adapter+": buy", "approve"), "hello,buy,paid,shipped")
+		s.expectText(t, adapter, s.chat(t, adapter, "purchase", "thanks"), "hello,buy,paid,shipped,thanks")
+		s.expectText(t, adapter, s.chat(t, adapter, "idle", "again"), "look+a photo,again")
+	}
+	got, want := slices.Concat(open.Effects, s.effects(t)), shopEffects()
+	slices.Sort(got)
+	slices.Sort(want)
+	equal(t, "side effects", got, want)
+}
+
+// resume attaches to an open call. If that waits at a question, it replies with the id that the user
+// has kept.
+func (s *shop) resume(t *testing.T, open openCalls, name, reply string) *client.Answer {
+	t.Helper()
+	answer := try(s.user.Attach(s.user.ctx, open.IDs[name])).or(t)
+	if question, asks := open.Questions[name]; asks {
+		equal(t, "code of "+name, read(s.user, answer).Code, client.CodeNeedsInput)
+		check(t, answer.ReplyTo(s.user.ctx, question, reply))
+	}
+	return answer
+}
+
+func (s *shop) attachment(t *testing.T, name, content string) client.CallOption {
+	t.Helper()
+	return client.WithFiles(try(s.user.Upload(s.user.ctx, client.Upload{Name: name, Content: strings.NewReader(content)})).or(t))
+}
+
+func (s *shop) chat(t *testing.T, adapter, conversation, text string, options ...client.CallOption) *client.Answer {
+	t.Helper()
+	options = append(options, client.InConversation(adapter+"-"+conversation))
+	return try(s.user.Call(s.user.ctx, "tb::"+workspace+"::"+adapter, text, options...)).or(t)
+}
+
+func (s *shop) expectText(t *testing.T, name string, answer *client.Answer, want string) {
+	t.Helper()
+	equal(t, "answer of "+name, read(s.user, answer), outcome{Text: want})
+}
