@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -28,7 +29,7 @@ func (s *Service) draftCall(c *Caller, r *aetherv1.CreateTaskRequest, t *store.T
 	if err := checkLifetime(r.GetCall()); err != nil {
 		return err
 	}
-	if err := draftConversation(r.GetCall(), t); err != nil {
+	if err := conversation.Draft(r.GetCall(), t); err != nil {
 		return err
 	}
 	s.actor(c).Own(t, nil)

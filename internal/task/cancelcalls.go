@@ -9,6 +9,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/pagetoken"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -19,8 +20,8 @@ const cancelsAtOnce = 128
 // next is the token of the next page; empty after the last one.
 func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, reason string) (cancelled int, next string, rejected *wireerr.Error) {
 	f.Calls, f.Active = true, true
-	key := filterKey(&f)
-	after, rejected := decodePage(token, key)
+	key := pagetoken.KeyOf(&f)
+	after, rejected := pagetoken.Decode(token, key)
 	if rejected != nil {
 		return 0, "", rejected
 	}
@@ -29,7 +30,7 @@ func (s *Service) CancelCalls(ctx context.Context, f store.TaskFilter, token, re
 		return 0, "", s.filterError(err)
 	}
 	if len(calls) == MaxPage {
-		next = encodePage(pageAfter(calls), key)
+		next = pagetoken.Encode(pageAfter(calls), key)
 	}
 	cancelled, err = s.cancelAll(ctx, calls, f.States, reason)
 	return cancelled, next, s.rejection(err)

@@ -139,7 +139,7 @@ func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 		s.noteEnded(after)
 	}
 	if after.InConversation() {
-		s.noteConversation(before, after, effects)
+		s.conversations.Observe(before, after, effects)
 	}
 	s.dispatcher.RunEffects(before, after, effects)
 }

@@ -3,7 +3,6 @@ package task
 import (
 	"context"
 
-	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/chore"
 )
 
@@ -13,14 +12,12 @@ const maxRunningChores = 3
 // later has the service's background work. Each function queues a call of the method with its name, and
 // does not block.
 type later struct {
-	findAwaited       func()
-	followEnd         func(id string)
-	checkWait         func(id string)
-	checkParent       func(id string)
-	syncGrant         func(id string)
-	sweepDeadlines    func()
-	arrange           func(store.Thread)
-	touchConversation func(store.ConversationKey)
+	findAwaited    func()
+	followEnd      func(id string)
+	checkWait      func(id string)
+	checkParent    func(id string)
+	syncGrant      func(id string)
+	sweepDeadlines func()
 }
 
 func (s *Service) defineChores() {
@@ -35,12 +32,6 @@ func (s *Service) defineChores() {
 		}),
 		sweepDeadlines: chore.DefineSingle(q, func(ctx context.Context) {
 			s.logFailure("failing overdue calls failed", s.sweepDeadlines(ctx))
-		}),
-		arrange: chore.Define(q, func(ctx context.Context, thread store.Thread) {
-			s.logFailure("admitting the calls of a conversation failed", s.arrange(ctx, thread))
-		}),
-		touchConversation: chore.Define(q, func(ctx context.Context, key store.ConversationKey) {
-			s.logFailure("recording the use of a conversation failed", s.o.Store.TouchConversation(ctx, key))
 		}),
 	}
 }

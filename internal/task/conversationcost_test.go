@@ -41,7 +41,7 @@ func (c *callCosts) useConversation() float64 {
 		}
 		s.chores.Wait()
 	}
-	if err := errors.Join(s.sweepThreads(ctx), s.expireTasks(ctx)); err != nil {
+	if err := errors.Join(s.conversations.Sweep(ctx), s.expireTasks(ctx)); err != nil {
 		c.t.Fatal(err)
 	}
 	return c.read

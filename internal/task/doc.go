@@ -17,5 +17,5 @@
 // (child.go), and ends with its parent (tree.go) or at its deadline (deadline.go).
 //
 // A call with a context id is stored under the lock of its conversation. It may be blocked there until
-// the earlier calls have ended, and is in no queue meanwhile (conversationgate.go).
+// the earlier calls have ended, and is in no queue meanwhile (package conversation).
 package task

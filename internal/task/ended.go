@@ -7,6 +7,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/chore"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
 )
 
 const (
@@ -21,7 +22,7 @@ const (
 type ended struct {
 	mu      sync.Mutex
 	ids     []string                // at most chore.MaxQueued; further ones are dropped and left to the recheck of the waiting task
-	threads map[string]store.Thread // for those of ids that [endedWithoutGate]
+	threads map[string]store.Thread // for those of ids that [conversation.EndedWithoutGate]
 
 	unpacked unpacked
 }
@@ -37,7 +38,7 @@ func (s *Service) noteEnded(t *store.Task) {
 		return
 	}
 	e.ids = append(e.ids, id)
-	if endedWithoutGate(t) {
+	if conversation.EndedWithoutGate(t) {
 		if e.threads == nil {
 			e.threads = map[string]store.Thread{}
 		}
@@ -68,7 +69,7 @@ func (s *Service) findAwaited(ctx context.Context) {
 	for _, id := range awaited {
 		s.later.followEnd(id)
 		if thread, ok := threads[id]; ok {
-			s.later.arrange(thread)
+			s.conversations.Arrange(thread)
 		}
 	}
 	if n > 1 && n < maxEnded {

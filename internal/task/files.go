@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -115,7 +115,7 @@ func (s *Service) readableFile(ctx context.Context, a machine.Actor, ref *aether
 		return nil, nil
 	}
 	f, err = s.o.Files.Find(ctx, store.FileQuery{ID: ref.GetId(), TaskID: t.ID, Steps: s.runs(a, &t)})
-	if f != nil || err != nil || !readsConversation(has, &t) {
+	if f != nil || err != nil || !conversation.MayReadHistory(has, &t) {
 		return f, err
 	}
 	return s.earlierFile(ctx, a, &t, ref.GetId())
@@ -127,15 +127,15 @@ func (s *Service) earlierFile(ctx context.Context, a machine.Actor, t *store.Tas
 	if f == nil {
 		return nil, err
 	}
-	all := callsOf(t.Thread().ConversationKey)
+	all := conversation.CallsOf(t.Thread().ConversationKey)
 	own := all
 	own.Owner = a.Owner()
 	// Most conversations have no hidden call, and need no query for each call.
-	denied, err := s.anyBefore(ctx, own, t, func(call *store.Task) (bool, error) { return s.hidden(a, call), nil })
+	denied, err := s.anyBefore(ctx, own, t, func(call *store.Task) (bool, error) { return s.conversations.Hidden(a, call), nil })
 	if denied {
 		var shown bool
 		shown, err = s.anyBefore(ctx, all, t, func(call *store.Task) (bool, error) {
-			if s.hidden(a, call) {
+			if s.conversations.Hidden(a, call) {
 				return false, nil
 			}
 			linked, err := s.o.Files.Find(ctx, store.FileQuery{ID: id, TaskID: call.ID})
@@ -176,8 +176,8 @@ func (s *Service) resolveFiles(ctx context.Context, a machine.Actor, workspace s
 		return errNoFiles()
 	case !isInput && (len(refs) > 1 || e.GetKind() != aetherv1.StoredEvent_KIND_DATA):
 		return wireerr.New(wireerr.InvalidArgument, "a DATA event or a step has at most one file, and a TEXT event has none")
-	case len(attachments(refs)) > MaxAttachments:
-		return wireerr.New(wireerr.InvalidArgument, "%d files are attached; the limit is %d", len(attachments(refs)), MaxAttachments)
+	case len(file.Attachments(refs)) > MaxAttachments:
+		return wireerr.New(wireerr.InvalidArgument, "%d files are attached; the limit is %d", len(file.Attachments(refs)), MaxAttachments)
 	case slices.ContainsFunc(refs[1:], (*aetherv1.FileRef).GetContent):
 		return wireerr.New(wireerr.InvalidArgument, "only the first file can be the content")
 	}
@@ -198,14 +198,6 @@ func (s *Service) resolveFiles(ctx context.Context, a machine.Actor, workspace s
 		e.MediaType, e.Data = file.PlaceholderType, file.Placeholder(refs[0])
 	}
 	return nil
-}
-
-// attachments returns the files that are not the content.
-func attachments(refs []*aetherv1.FileRef) []*aetherv1.FileRef {
-	if len(refs) > 0 && refs[0].GetContent() {
-		return refs[1:]
-	}
-	return refs
 }
 
 func hasFiles(events []*aetherv1.StoredEvent) bool {
@@ -280,24 +272,4 @@ func (s *Service) attachOutput(ctx context.Context, c *Caller, r *aetherv1.Appen
 		return err
 	}
 	return s.attachFiles(ctx, s.actor(c), &t, store.FileOfCall, r.GetEvents()...)
-}
-
-// showFiles prepares the files of a conversation's entry for its reader. via is the call by which the
-// reader has named the conversation, or empty.
-func showFiles(c *Caller, entry *aetherv1.ConversationEntry, via string) {
-	for _, e := range append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...) {
-		for _, ref := range e.GetFiles() {
-			ref.TaskId = cmp.Or(via, ref.GetTaskId())
-		}
-		isText := e.GetMediaType() == "" || strings.HasPrefix(e.GetMediaType(), "text/")
-		if c.Files || e.GetKind() != aetherv1.StoredEvent_KIND_INPUT || !isText {
-			continue
-		}
-		for _, ref := range attachments(e.GetFiles()) {
-			if len(e.GetData()) > 0 {
-				e.Data = append(slices.Clip(e.GetData()), '\n')
-			}
-			e.Data = append(slices.Clip(e.GetData()), file.Placeholder(ref)...)
-		}
-	}
 }

@@ -2,9 +2,6 @@ package task
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/base64"
-	"encoding/binary"
 	"encoding/json"
 	"errors"
 	"strings"
@@ -17,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/pagetoken"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -111,9 +109,9 @@ func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f sto
 		limit = DefaultPage
 	}
 	limit = min(limit, MaxPage)
-	key := filterKey(&f)
+	key := pagetoken.KeyOf(&f)
 	f.ByID = f.ByID && !f.HasOwnIndex()
-	after, err := decodePage(token, key)
+	after, err := pagetoken.Decode(token, key)
 	if err != nil {
 		return nil, err
 	}
@@ -132,7 +130,7 @@ func (s *Service) page(ctx context.Context, explainer *dispatch.Explainer, f sto
 		info := s.explain(ctx, explainer, &all[i])
 		if size += proto.Size(info); i == limit || i > 0 && size > maxPageBytes {
 			last := &all[i-1]
-			page.Next = encodePage(store.TaskPage{CreatedAt: last.CreatedAt, ID: last.ID}, key)
+			page.Next = pagetoken.Encode(store.TaskPage{CreatedAt: last.CreatedAt, ID: last.ID}, key)
 			break
 		}
 		page.Tasks, page.Rows = append(page.Tasks, info), all[:i+1]
@@ -145,39 +143,6 @@ func (s *Service) filterError(err error) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "filter: a string is not valid UTF-8 or contains a zero byte")
 	}
 	return s.storeError(err)
-}
-
-// keyBytes is the length of the filter's hash in a page token.
-const keyBytes = 8
-
-// filterKey hashes a filter, so that a page token is valid only for the list that it came from.
-func filterKey(f *store.TaskFilter) [keyBytes]byte {
-	sum := sha256.Sum256(encode(f))
-	return [keyBytes]byte(sum[:keyBytes])
-}
-
-func encodePage(p store.TaskPage, key [keyBytes]byte) string {
-	b := binary.BigEndian.AppendUint64(key[:], uint64(p.CreatedAt.UnixMilli()))
-	return base64.RawURLEncoding.EncodeToString(append(b, p.ID...))
-}
-
-// decodePage parses a page token. An empty token means the first page.
-func decodePage(token string, key [keyBytes]byte) (store.TaskPage, *wireerr.Error) {
-	if token == "" {
-		return store.TaskPage{}, nil
-	}
-	b, err := base64.RawURLEncoding.DecodeString(token)
-	if err != nil || len(token) > 2*maxID || len(b) <= keyBytes+8 {
-		return store.TaskPage{}, wireerr.New(wireerr.InvalidArgument, "invalid page_token")
-	}
-	if [keyBytes]byte(b[:keyBytes]) != key {
-		return store.TaskPage{}, wireerr.New(wireerr.InvalidArgument, "page_token belongs to another list")
-	}
-	ms := binary.BigEndian.Uint64(b[keyBytes:])
-	if ms > 1<<60 {
-		return store.TaskPage{}, wireerr.New(wireerr.InvalidArgument, "invalid page_token")
-	}
-	return store.TaskPage{CreatedAt: time.UnixMilli(int64(ms)), ID: strings.ToValidUTF8(string(b[keyBytes+8:]), "?")}, nil
 }
 
 // AllWindows returns an identity for a filter. It turns us::USER and us::USER::* into the prefix of

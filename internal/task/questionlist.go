@@ -12,6 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/acl"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -25,7 +26,7 @@ func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.List
 	if len(r.GetPageToken()) > maxID || len(r.GetWorkspace()) > machine.MaxText {
 		return nil, wireerr.New(wireerr.InvalidArgument, "page_token or workspace is too long")
 	}
-	a, limit := s.actor(c), int(min(cmp.Or(r.GetLimit(), defaultCalls), maxCalls))
+	a, limit := s.actor(c), int(min(cmp.Or(r.GetLimit(), conversation.DefaultPage), conversation.MaxPage))
 	filters := []store.TaskFilter{{Owner: a.Owner()}}
 	if c.Principal.Kind == acl.User {
 		filters = append(filters, store.TaskFilter{Awaits: approverKey(c.Principal.Address.UserID())})

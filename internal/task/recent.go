@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
@@ -36,7 +37,7 @@ func (s *Service) KeepAnswer(c *Caller, id string, payload []byte) (completed fu
 			return nil
 		}
 		x := s.outline(&t)
-		x.Request, x.Events, x.LastSeq = requestOf(&t, payload), folded.Events, uint64(folded.LastSeq)
+		x.Request, x.Events, x.LastSeq = conversation.RequestOf(&t, payload), folded.Events, uint64(folded.LastSeq)
 		return x
 	}
 }

@@ -2,7 +2,6 @@ package task
 
 import (
 	"context"
-	"math"
 	"sync"
 	"time"
 
@@ -12,7 +11,7 @@ import (
 
 // Transcript returns any task with its request and its folded events, for an operator.
 func (s *Service) Transcript(ctx context.Context, t *store.Task) (*aetherv1.TaskInfo, []*aetherv1.StoredEvent, error) {
-	entry, err := s.entry(ctx, &contents{s: s}, []store.Task{*t}, nil, math.MaxInt)
+	entry, err := s.conversations.Entry(ctx, t)
 	return entry.GetTask(), append([]*aetherv1.StoredEvent{entry.GetRequest()}, entry.GetEvents()...), err
 }
 

@@ -32,7 +32,7 @@ func (s *Service) write(ctx context.Context, c *machine.Change, events []store.T
 // save stores a new task. If the write is not done, it has the existing task.
 func (s *Service) save(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
 	if t.InConversation() {
-		return s.createInConversation(ctx, t)
+		return s.conversations.Create(ctx, t)
 	}
 	w := &store.TaskWrite{Task: t, Create: true}
 	return w, s.commit(ctx, w)

@@ -15,6 +15,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/chore"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/task/machine"
@@ -150,10 +151,11 @@ type Service struct {
 	open        openTasks
 	fullCallers openTasks // by workspace and root caller; see checkOpenLimit
 
+	conversations *conversation.Service
+
 	growing     growingTrees
 	alarm       alarm
-	sweptParent string       // where sweepParents continues; only it uses this
-	sweptThread store.Thread // the same for sweepThreads
+	sweptParent string // where sweepParents continues; only it uses this
 
 	removals map[workspace.Removal]removal // only cancelCallsOfRemoved uses it
 }
@@ -179,6 +181,9 @@ func New(o Options) *Service {
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
 		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined,
+	})
+	s.conversations = conversation.New(conversationTasks{s}, conversation.Options{
+		Store: o.Store, Machine: &s.machine, Events: s.events, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,
 	})
 	s.dispatcher.Open(s.events)
 	s.o.Peers.Handle(kindFollow, s.handleFollow)

@@ -3,7 +3,6 @@ package task
 import (
 	"cmp"
 	"context"
-	"math"
 	"slices"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/pagetoken"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -90,7 +90,7 @@ func (s *Service) outline(t *store.Task) *Snapshot {
 
 // Fill adds the request and the events to an outline. They may be newer than its state.
 func (s *Service) Fill(ctx context.Context, x *Snapshot) *wireerr.Error {
-	entry, err := s.entry(ctx, &contents{s: s}, []store.Task{x.Task}, nil, math.MaxInt) // the events of a task are bounded
+	entry, err := s.conversations.Entry(ctx, &x.Task)
 	if err != nil {
 		return s.storeError(err)
 	}
@@ -136,8 +136,8 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	if q.State != "" {
 		f.States = []store.TaskState{q.State}
 	}
-	key, limit := filterKey(&f), min(cmp.Or(q.Limit, DefaultPage), MaxPage)
-	after, rejected := decodePage(q.PageToken, key)
+	key, limit := pagetoken.KeyOf(&f), min(cmp.Or(q.Limit, DefaultPage), MaxPage)
+	after, rejected := pagetoken.Decode(q.PageToken, key)
 	if rejected != nil {
 		return nil, rejected
 	}
@@ -155,7 +155,7 @@ func (s *Service) Calls(ctx context.Context, c *Caller, q CallFilter) (*CallPage
 	}
 	for i := range tasks {
 		if i == limit || size > maxPageBytes {
-			page.Next = encodePage(store.TaskPage{CreatedAt: tasks[i-1].ChangedAt, ID: tasks[i-1].ID}, key)
+			page.Next = pagetoken.Encode(store.TaskPage{CreatedAt: tasks[i-1].ChangedAt, ID: tasks[i-1].ID}, key)
 			break
 		}
 		x := s.outline(&tasks[i])

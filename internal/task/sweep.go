@@ -26,7 +26,7 @@ func (s *Service) jobs() []maintenance.Job {
 		{Name: "fail overdue calls", Every: time.Second, Elected: true, Run: s.sweepDeadlines},
 		{Name: "cancel the children of ended calls", Every: time.Second, Elected: true, Run: s.sweepParents},
 		{Name: "repeat the notices to creators", Every: repairEvery, Elected: true, Run: s.renotifyAll},
-		{Name: "admit blocked calls", Every: repairEvery, Elected: true, Run: s.sweepThreads},
+		{Name: "admit blocked calls", Every: repairEvery, Elected: true, Run: s.conversations.Sweep},
 		{Name: "cancel the calls of removed users", Every: time.Second, Elected: true, Run: s.cancelCallsOfRemoved},
 	}
 	for i := range jobs {

@@ -74,3 +74,11 @@ func Placeholder(r *aetherv1.FileRef) []byte {
 	}
 	return fmt.Appendf(nil, "[%s: %s, %d bytes]", label, cmp.Or(r.GetMediaType(), "text"), r.GetSize())
 }
+
+// Attachments returns the files of an event without the one that holds its content.
+func Attachments(refs []*aetherv1.FileRef) []*aetherv1.FileRef {
+	if len(refs) > 0 && refs[0].GetContent() {
+		return refs[1:]
+	}
+	return refs
+}

@@ -1,4 +1,4 @@
-package task
+package conversation
 
 import (
 	"context"
@@ -17,8 +17,8 @@ type pinned struct {
 }
 
 // pinHistory returns nil unless the caller is the worker of a resumable call. call may be nil.
-func (s *Service) pinHistory(ctx context.Context, c *Caller, call *store.Task) (p *pinned, err error) {
-	if call == nil || !call.Replay.Resumable || call.State.Over() || s.roles(c, call)&machine.Assignee == 0 {
+func (s *Service) pinHistory(ctx context.Context, a machine.Actor, call *store.Task) (p *pinned, err error) {
+	if call == nil || !call.Replay.Resumable || call.State.Over() || s.o.Machine.Roles(a, call)&machine.Assignee == 0 {
 		return nil, nil
 	}
 	p = &pinned{call: call.ID}

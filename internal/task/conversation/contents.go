@@ -1,4 +1,4 @@
-package task
+package conversation
 
 import (
 	"context"
@@ -32,5 +32,5 @@ func (c *contents) first(ctx context.Context, calls []store.Task) (content store
 	}
 	// The call is too large to hold at once, or has been removed.
 	payload, err := c.s.o.Store.TaskPayload(ctx, id)
-	return store.CallContent{Payload: payload, Events: c.s.events.Source(ctx, id)}, err
+	return store.CallContent{Payload: payload, Events: c.s.o.Events.Source(ctx, id)}, err
 }

@@ -1,4 +1,4 @@
-package task
+package conversation
 
 import (
 	"context"
@@ -11,8 +11,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// draftConversation validates the fields of a call that concern its conversation, and sets its gate.
-func draftConversation(r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
+// Draft validates the fields of a call that concern its conversation, and sets its gate.
+func Draft(r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
 	gate, err := machine.GateOf(r.GetWhenBusy())
 	switch {
 	case err != nil:
@@ -27,9 +27,9 @@ func draftConversation(r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
 	return nil
 }
 
-// createInConversation is [Service.save] for a new call with a context id. One transaction stores the call
-// and ends the calls that it interrupts or replaces.
-func (s *Service) createInConversation(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
+// Create stores a new call with a context id. One transaction stores the call and ends the calls that it
+// interrupts or replaces. If the write is not done, it has the earlier call with the same idempotency key.
+func (s *Service) Create(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
 	spec, a := machine.SpecOf(&t), arrangement{s: s}
 	call := store.NewCall{Task: t, Replaces: spec.Replaces}
 	call.Title = transcript.Title(spec.MediaType, t.Payload[:min(len(t.Payload), machine.MaxText)])
@@ -39,10 +39,13 @@ func (s *Service) createInConversation(ctx context.Context, t store.Task) (*stor
 	}
 	a.runEffects(writes[1:])
 	if w := writes[0]; w.Done && w.Task.Blocked() {
-		s.later.arrange(t.Thread()) // a call that ended before the commit has not seen this one
+		s.arrangeLater(t.Thread()) // a call that ended before the commit has not seen this one
 	}
 	return writes[0], nil
 }
+
+// Arrange has the blocked calls of a thread admitted soon, if they need wait no longer. It does not block.
+func (s *Service) Arrange(th store.Thread) { s.arrangeLater(th) }
 
 // arrange admits the blocked calls of a thread that need wait no longer.
 func (s *Service) arrange(ctx context.Context, th store.Thread) error {
@@ -63,14 +66,14 @@ func (a *arrangement) decide(view *store.ThreadView) (writes []*store.TaskWrite,
 	if t := view.New; t != nil && t.Mode == store.TaskPool && t.State != store.TaskQueued && view.Default != "" {
 		return nil, dispatch.ErrNeedsAdmission
 	}
-	if a.changes, err = a.s.machine.Arrange(view, a.s.o.Now()); err != nil {
+	if a.changes, err = a.s.o.Machine.Arrange(view, a.s.o.Now()); err != nil {
 		return nil, err
 	}
 	if view.New != nil {
 		writes = append(writes, &store.TaskWrite{Task: *view.New, Create: true})
 	}
 	for _, c := range a.changes {
-		c.Task.NotifiedRev = a.s.notifiedRev(c)
+		c.Task.NotifiedRev = c.Task.Rev + 1 // a caller reads events, and gets no notices
 		writes = append(writes, &store.TaskWrite{Task: c.Task})
 	}
 	return writes, nil
@@ -78,29 +81,29 @@ func (a *arrangement) decide(view *store.ThreadView) (writes []*store.TaskWrite,
 
 func (a *arrangement) runEffects(writes []*store.TaskWrite) {
 	for i, w := range writes {
-		a.s.runEffects(a.changes[i], w)
+		a.s.tasks.RunEffects(a.changes[i], w)
 	}
 }
 
-// endedWithoutGate reports whether a call of a conversation ran in parallel and has ended. Its thread rarely has
+// EndedWithoutGate reports whether a call of a conversation ran in parallel and has ended. Its thread rarely has
 // a blocked call, so the lookup of its dependents checks that.
-func endedWithoutGate(t *store.Task) bool {
+func EndedWithoutGate(t *store.Task) bool {
 	return t.InConversation() && t.Gate == "" && t.State.Over()
 }
 
-// noteConversation follows the change of a call that has a context id.
-func (s *Service) noteConversation(before, after *store.Task, effects machine.Effects) {
-	if effects.Has(machine.ArrangeThread) && !endedWithoutGate(after) {
-		s.later.arrange(after.Thread())
+// Observe follows the stored change of a call that has a context id. It does not block.
+func (s *Service) Observe(before, after *store.Task, effects machine.Effects) {
+	if effects.Has(machine.ArrangeThread) && !EndedWithoutGate(after) {
+		s.arrangeLater(after.Thread())
 	}
 	if before.Phase() == store.PhaseAsking && after.State == store.TaskQueued {
-		s.later.touchConversation(after.Thread().ConversationKey)
+		s.touchLater(after.Thread().ConversationKey)
 	}
 }
 
-// sweepThreads admits the calls whose predecessor ended on a gateway that then died. Each run continues
+// Sweep admits the calls whose predecessor ended on a gateway that then died. Each run continues
 // where the last one stopped.
-func (s *Service) sweepThreads(ctx context.Context) error {
+func (s *Service) Sweep(ctx context.Context) error {
 	threads, more, err := s.o.Store.BlockedThreads(ctx, s.sweptThread, sweepPage)
 	if err != nil {
 		return err

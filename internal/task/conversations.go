@@ -1,0 +1,77 @@
+package task
+
+import (
+	"context"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/conversation"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// Conversation returns a page of a conversation, newest call first.
+func (s *Service) Conversation(ctx context.Context, c *Caller, q *aetherv1.ConversationQuery) (*aetherv1.ConversationResponse, *wireerr.Error) {
+	if (q.GetContextId() == "") == (q.GetTaskId() == "") {
+		return nil, wireerr.New(wireerr.InvalidArgument, "set either context_id or task_id")
+	}
+	reader := conversation.Reader{Actor: s.actor(c), Files: c.Files}
+	if q.GetTaskId() != "" {
+		call, rejected := s.visible(ctx, c, q.GetTaskId())
+		if rejected != nil {
+			return nil, rejected
+		}
+		page, err := s.conversations.History(ctx, reader, call, q)
+		return page, s.rejection(err)
+	}
+	key, rejected := s.ownConversation(c, q.GetWorkspace(), q.GetContextId())
+	if rejected != nil {
+		return nil, rejected
+	}
+	page, err := s.conversations.Calls(ctx, reader, key, q)
+	return page, s.rejection(err)
+}
+
+// ListConversations returns a page of the caller's conversations, last used first.
+func (s *Service) ListConversations(ctx context.Context, c *Caller, r *aetherv1.ListConversations) (*aetherv1.ConversationList, *wireerr.Error) {
+	own, rejected := s.ownConversation(c, r.GetWorkspace(), "")
+	if rejected != nil {
+		return nil, rejected
+	}
+	page, err := s.conversations.List(ctx, s.actor(c), own, r)
+	return page, s.rejection(err)
+}
+
+// ChangeConversation renames or deletes one of the caller's conversations.
+func (s *Service) ChangeConversation(ctx context.Context, c *Caller, r *aetherv1.ConversationOperation) *wireerr.Error {
+	key, rejected := s.ownConversation(c, r.GetWorkspace(), r.GetContextId())
+	if rejected != nil {
+		return rejected
+	}
+	return s.rejection(s.conversations.Change(ctx, s.actor(c), key, r))
+}
+
+// ownConversation returns the key of one of the caller's conversations.
+func (s *Service) ownConversation(c *Caller, workspace, contextID string) (store.ConversationKey, *wireerr.Error) {
+	if len(contextID) > machine.MaxText {
+		return store.ConversationKey{}, wireerr.New(wireerr.InvalidArgument, "context_id has %d bytes; the limit is %d", len(contextID), machine.MaxText)
+	}
+	workspace, err := s.workspace(c, workspace, address.Address{})
+	return store.ConversationKey{Workspace: workspace, Owner: s.actor(c).ConversationOwner(), ContextID: contextID}, err
+}
+
+// conversationTasks is the service as package conversation uses it.
+type conversationTasks struct{ s *Service }
+
+func (x conversationTasks) Info(t *store.Task) *aetherv1.TaskInfo { return x.s.Info(t) }
+
+func (x conversationTasks) OpenQuestion(ctx context.Context, id string) (store.TaskEvent, error) {
+	return x.s.openQuestion(ctx, id)
+}
+
+func (x conversationTasks) RunEffects(c *machine.Change, w *store.TaskWrite) { x.s.runEffects(c, w) }
+
+func (x conversationTasks) EraseTrees(ctx context.Context, ids []string) error {
+	return x.s.eraseTrees(ctx, ids)
+}
