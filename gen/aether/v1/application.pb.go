@@ -1339,8 +1339,14 @@ type CallStateOperation struct {
 	// At most 256 bytes, without NUL.
 	Key string `protobuf:"bytes,5,opt,name=key,proto3" json:"key,omitempty"`
 	// At most max_payload_bytes.
-	Value         []byte `protobuf:"bytes,6,opt,name=value,proto3" json:"value,omitempty"`
-	After         string `protobuf:"bytes,7,opt,name=after,proto3" json:"after,omitempty"`
+	Value []byte `protobuf:"bytes,6,opt,name=value,proto3" json:"value,omitempty"`
+	After string `protobuf:"bytes,7,opt,name=after,proto3" json:"after,omitempty"`
+	// Extension urn:aether:journal. With PUT: an upload of at most 16 MiB that is the value.
+	File *FileRef `protobuf:"bytes,210,opt,name=file,proto3" json:"file,omitempty"`
+	// The sender reads a value of more than 2 MiB in slices, with GET and offset. For other senders, a
+	// value that exceeds a frame is ERR_PAYLOAD_TOO_LARGE.
+	Sliced        bool   `protobuf:"varint,211,opt,name=sliced,proto3" json:"sliced,omitempty"`
+	Offset        uint64 `protobuf:"varint,212,opt,name=offset,proto3" json:"offset,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1424,6 +1430,27 @@ func (x *CallStateOperation) GetAfter() string {
 	return ""
 }
 
+func (x *CallStateOperation) GetFile() *FileRef {
+	if x != nil {
+		return x.File
+	}
+	return nil
+}
+
+func (x *CallStateOperation) GetSliced() bool {
+	if x != nil {
+		return x.Sliced
+	}
+	return false
+}
+
+func (x *CallStateOperation) GetOffset() uint64 {
+	if x != nil {
+		return x.Offset
+	}
+	return 0
+}
+
 // CallStateResponse answers a CallStateOperation.
 type CallStateResponse struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -1489,9 +1516,12 @@ func (x *CallStateResponse) GetMore() bool {
 
 // Entry is a key with its value.
 type CallStateResponse_Entry struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Key           string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
-	Value         []byte                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Key   string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	Value []byte                 `protobuf:"bytes,2,opt,name=value,proto3" json:"value,omitempty"`
+	// If value is a slice: the size and the digest of the whole.
+	Size          uint64 `protobuf:"varint,210,opt,name=size,proto3" json:"size,omitempty"`
+	Sha256        []byte `protobuf:"bytes,211,opt,name=sha256,proto3" json:"sha256,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1536,6 +1566,20 @@ func (x *CallStateResponse_Entry) GetKey() string {
 func (x *CallStateResponse_Entry) GetValue() []byte {
 	if x != nil {
 		return x.Value
+	}
+	return nil
+}
+
+func (x *CallStateResponse_Entry) GetSize() uint64 {
+	if x != nil {
+		return x.Size
+	}
+	return 0
+}
+
+func (x *CallStateResponse_Entry) GetSha256() []byte {
+	if x != nil {
+		return x.Sha256
 	}
 	return nil
 }
@@ -1654,7 +1698,7 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x06OpType\x12\x17\n" +
 	"\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_RENAME\x10\x01\x12\x12\n" +
-	"\x0eOP_TYPE_DELETE\x10\x02\"\xbf\x02\n" +
+	"\x0eOP_TYPE_DELETE\x10\x02\"\x9a\x03\n" +
 	"\x12CallStateOperation\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
@@ -1663,21 +1707,26 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x02op\x18\x04 \x01(\x0e2$.aether.v1.CallStateOperation.OpTypeR\x02op\x12\x10\n" +
 	"\x03key\x18\x05 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x06 \x01(\fR\x05value\x12\x14\n" +
-	"\x05after\x18\a \x01(\tR\x05after\"i\n" +
+	"\x05after\x18\a \x01(\tR\x05after\x12'\n" +
+	"\x04file\x18\xd2\x01 \x01(\v2\x12.aether.v1.FileRefR\x04file\x12\x17\n" +
+	"\x06sliced\x18\xd3\x01 \x01(\bR\x06sliced\x12\x17\n" +
+	"\x06offset\x18\xd4\x01 \x01(\x04R\x06offset\"i\n" +
 	"\x06OpType\x12\x17\n" +
 	"\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_TYPE_GET\x10\x01\x12\x0f\n" +
 	"\vOP_TYPE_PUT\x10\x02\x12\x12\n" +
 	"\x0eOP_TYPE_DELETE\x10\x03\x12\x10\n" +
-	"\fOP_TYPE_LIST\x10\x04\"\xb5\x01\n" +
+	"\fOP_TYPE_LIST\x10\x04\"\xe3\x01\n" +
 	"\x11CallStateResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12<\n" +
 	"\aentries\x18\x02 \x03(\v2\".aether.v1.CallStateResponse.EntryR\aentries\x12\x12\n" +
-	"\x04more\x18\x03 \x01(\bR\x04more\x1a/\n" +
+	"\x04more\x18\x03 \x01(\bR\x04more\x1a]\n" +
 	"\x05Entry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\fR\x05valueB:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
+	"\x05value\x18\x02 \x01(\fR\x05value\x12\x13\n" +
+	"\x04size\x18\xd2\x01 \x01(\x04R\x04size\x12\x17\n" +
+	"\x06sha256\x18\xd3\x01 \x01(\fR\x06sha256B:Z8github.com/aether-gateway/gateway/gen/aether/v1;aetherv1b\x06proto3"
 
 var (
 	file_aether_v1_application_proto_rawDescOnce sync.Once
@@ -1733,12 +1782,13 @@ var file_aether_v1_application_proto_depIdxs = []int32{
 	13, // 10: aether.v1.ConversationInfo.question:type_name -> aether.v1.OpenQuestion
 	0,  // 11: aether.v1.ConversationOperation.op:type_name -> aether.v1.ConversationOperation.OpType
 	1,  // 12: aether.v1.CallStateOperation.op:type_name -> aether.v1.CallStateOperation.OpType
-	21, // 13: aether.v1.CallStateResponse.entries:type_name -> aether.v1.CallStateResponse.Entry
-	14, // [14:14] is the sub-list for method output_type
-	14, // [14:14] is the sub-list for method input_type
-	14, // [14:14] is the sub-list for extension type_name
-	14, // [14:14] is the sub-list for extension extendee
-	0,  // [0:14] is the sub-list for field type_name
+	22, // 13: aether.v1.CallStateOperation.file:type_name -> aether.v1.FileRef
+	21, // 14: aether.v1.CallStateResponse.entries:type_name -> aether.v1.CallStateResponse.Entry
+	15, // [15:15] is the sub-list for method output_type
+	15, // [15:15] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_application_proto_init() }

@@ -1116,6 +1116,7 @@ func (x *BuildInfo) GetOs() string {
 //	urn:aether:apps   trees of calls, resumable handlers, questions, lists of conversations
 //	urn:aether:files  files in calls
 //	urn:aether:live   output that reaches readers before it is stored
+//	urn:aether:journal  the order in which a resumable handler did and saw things
 //	urn:aether:http   flow control and cancellation of HTTP calls
 //	urn:aether:http:server  the client serves HTTP calls
 //	urn:aether:launcher  an orchestrator runs the replicas of one address

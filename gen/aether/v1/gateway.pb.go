@@ -202,6 +202,10 @@ type UpstreamMessage struct {
 	//	*UpstreamMessage_ListConversations
 	//	*UpstreamMessage_ConversationOp
 	//	*UpstreamMessage_CallStateOp
+	//	*UpstreamMessage_OpenJournal
+	//	*UpstreamMessage_WriteJournal
+	//	*UpstreamMessage_ReadSteps
+	//	*UpstreamMessage_RepairOutput
 	//	*UpstreamMessage_LiveOutput
 	//	*UpstreamMessage_LauncherReport
 	//	*UpstreamMessage_FileRequest
@@ -693,6 +697,42 @@ func (x *UpstreamMessage) GetCallStateOp() *CallStateOperation {
 	return nil
 }
 
+func (x *UpstreamMessage) GetOpenJournal() *OpenJournal {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_OpenJournal); ok {
+			return x.OpenJournal
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetWriteJournal() *WriteJournal {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_WriteJournal); ok {
+			return x.WriteJournal
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetReadSteps() *ReadSteps {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_ReadSteps); ok {
+			return x.ReadSteps
+		}
+	}
+	return nil
+}
+
+func (x *UpstreamMessage) GetRepairOutput() *RepairOutput {
+	if x != nil {
+		if x, ok := x.Payload.(*UpstreamMessage_RepairOutput); ok {
+			return x.RepairOutput
+		}
+	}
+	return nil
+}
+
 func (x *UpstreamMessage) GetLiveOutput() *LiveOutput {
 	if x != nil {
 		if x, ok := x.Payload.(*UpstreamMessage_LiveOutput); ok {
@@ -946,6 +986,23 @@ type UpstreamMessage_CallStateOp struct {
 	CallStateOp *CallStateOperation `protobuf:"bytes,156,opt,name=call_state_op,json=callStateOp,proto3,oneof"`
 }
 
+type UpstreamMessage_OpenJournal struct {
+	// Extension urn:aether:journal.
+	OpenJournal *OpenJournal `protobuf:"bytes,210,opt,name=open_journal,json=openJournal,proto3,oneof"`
+}
+
+type UpstreamMessage_WriteJournal struct {
+	WriteJournal *WriteJournal `protobuf:"bytes,211,opt,name=write_journal,json=writeJournal,proto3,oneof"`
+}
+
+type UpstreamMessage_ReadSteps struct {
+	ReadSteps *ReadSteps `protobuf:"bytes,212,opt,name=read_steps,json=readSteps,proto3,oneof"`
+}
+
+type UpstreamMessage_RepairOutput struct {
+	RepairOutput *RepairOutput `protobuf:"bytes,213,opt,name=repair_output,json=repairOutput,proto3,oneof"`
+}
+
 type UpstreamMessage_LiveOutput struct {
 	// Extension urn:aether:live.
 	LiveOutput *LiveOutput `protobuf:"bytes,170,opt,name=live_output,json=liveOutput,proto3,oneof"`
@@ -1064,6 +1121,14 @@ func (*UpstreamMessage_ConversationOp) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_CallStateOp) isUpstreamMessage_Payload() {}
 
+func (*UpstreamMessage_OpenJournal) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_WriteJournal) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_ReadSteps) isUpstreamMessage_Payload() {}
+
+func (*UpstreamMessage_RepairOutput) isUpstreamMessage_Payload() {}
+
 func (*UpstreamMessage_LiveOutput) isUpstreamMessage_Payload() {}
 
 func (*UpstreamMessage_LauncherReport) isUpstreamMessage_Payload() {}
@@ -1138,6 +1203,7 @@ type DownstreamMessage struct {
 	//	*DownstreamMessage_QuestionList
 	//	*DownstreamMessage_ConversationList
 	//	*DownstreamMessage_CallState
+	//	*DownstreamMessage_JournalPage
 	//	*DownstreamMessage_ReaderJoined
 	//	*DownstreamMessage_LauncherStatus
 	//	*DownstreamMessage_File
@@ -1718,6 +1784,15 @@ func (x *DownstreamMessage) GetCallState() *CallStateResponse {
 	return nil
 }
 
+func (x *DownstreamMessage) GetJournalPage() *JournalPage {
+	if x != nil {
+		if x, ok := x.Payload.(*DownstreamMessage_JournalPage); ok {
+			return x.JournalPage
+		}
+	}
+	return nil
+}
+
 func (x *DownstreamMessage) GetReaderJoined() *ReaderJoined {
 	if x != nil {
 		if x, ok := x.Payload.(*DownstreamMessage_ReaderJoined); ok {
@@ -2015,6 +2090,11 @@ type DownstreamMessage_CallState struct {
 	CallState *CallStateResponse `protobuf:"bytes,156,opt,name=call_state,json=callState,proto3,oneof"`
 }
 
+type DownstreamMessage_JournalPage struct {
+	// Extension urn:aether:journal.
+	JournalPage *JournalPage `protobuf:"bytes,210,opt,name=journal_page,json=journalPage,proto3,oneof"`
+}
+
 type DownstreamMessage_ReaderJoined struct {
 	// Extension urn:aether:live.
 	ReaderJoined *ReaderJoined `protobuf:"bytes,170,opt,name=reader_joined,json=readerJoined,proto3,oneof"`
@@ -2152,6 +2232,8 @@ func (*DownstreamMessage_QuestionList) isDownstreamMessage_Payload() {}
 func (*DownstreamMessage_ConversationList) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_CallState) isDownstreamMessage_Payload() {}
+
+func (*DownstreamMessage_JournalPage) isDownstreamMessage_Payload() {}
 
 func (*DownstreamMessage_ReaderJoined) isDownstreamMessage_Payload() {}
 
@@ -2844,7 +2926,7 @@ var File_aether_v1_gateway_proto protoreflect.FileDescriptor
 
 const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\n" +
-	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x14aether/v1/file.proto\x1a\x12aether/v1/kv.proto\x1a\x18aether/v1/launcher.proto\x1a\x14aether/v1/live.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xf3\x1c\n" +
+	"\x17aether/v1/gateway.proto\x12\taether.v1\x1a\x15aether/v1/admin.proto\x1a\x1baether/v1/application.proto\x1a\x19aether/v1/authority.proto\x1a\x14aether/v1/call.proto\x1a\x1aaether/v1/connection.proto\x1a\x14aether/v1/file.proto\x1a\x17aether/v1/journal.proto\x1a\x12aether/v1/kv.proto\x1a\x18aether/v1/launcher.proto\x1a\x14aether/v1/live.proto\x1a\x19aether/v1/messaging.proto\x1a\x18aether/v1/progress.proto\x1a\x14aether/v1/task.proto\"\xeb\x1e\n" +
 	"\x0fUpstreamMessage\x12/\n" +
 	"\x04init\x18\x01 \x01(\v2\x19.aether.v1.InitConnectionH\x00R\x04init\x12,\n" +
 	"\x04send\x18\x02 \x01(\v2\x16.aether.v1.SendMessageH\x00R\x04send\x12G\n" +
@@ -2906,7 +2988,12 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x0elist_questions\x18\x99\x01 \x01(\v2\x18.aether.v1.ListQuestionsH\x00R\rlistQuestions\x12N\n" +
 	"\x12list_conversations\x18\x9a\x01 \x01(\v2\x1c.aether.v1.ListConversationsH\x00R\x11listConversations\x12L\n" +
 	"\x0fconversation_op\x18\x9b\x01 \x01(\v2 .aether.v1.ConversationOperationH\x00R\x0econversationOp\x12D\n" +
-	"\rcall_state_op\x18\x9c\x01 \x01(\v2\x1d.aether.v1.CallStateOperationH\x00R\vcallStateOp\x129\n" +
+	"\rcall_state_op\x18\x9c\x01 \x01(\v2\x1d.aether.v1.CallStateOperationH\x00R\vcallStateOp\x12<\n" +
+	"\fopen_journal\x18\xd2\x01 \x01(\v2\x16.aether.v1.OpenJournalH\x00R\vopenJournal\x12?\n" +
+	"\rwrite_journal\x18\xd3\x01 \x01(\v2\x17.aether.v1.WriteJournalH\x00R\fwriteJournal\x126\n" +
+	"\n" +
+	"read_steps\x18\xd4\x01 \x01(\v2\x14.aether.v1.ReadStepsH\x00R\treadSteps\x12?\n" +
+	"\rrepair_output\x18\xd5\x01 \x01(\v2\x17.aether.v1.RepairOutputH\x00R\frepairOutput\x129\n" +
 	"\vlive_output\x18\xaa\x01 \x01(\v2\x15.aether.v1.LiveOutputH\x00R\n" +
 	"liveOutput\x12E\n" +
 	"\x0flauncher_report\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherReportH\x00R\x0elauncherReport\x12<\n" +
@@ -2914,7 +3001,7 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\x12proxy_http_control\x18\x8c\x01 \x01(\v2\x1b.aether.v1.ProxyHttpControlH\x00R\x10proxyHttpControl\x12+\n" +
 	"\x11active_extensions\x18  \x03(\tR\x10activeExtensions\x120\n" +
 	"\x05batch\x18n \x03(\v2\x1a.aether.v1.UpstreamMessageR\x05batchB\t\n" +
-	"\apayload\"\xc3\"\n" +
+	"\apayload\"\x81#\n" +
 	"\x11DownstreamMessage\x12.\n" +
 	"\x03msg\x18\x01 \x01(\v2\x1a.aether.v1.IncomingMessageH\x00R\x03msg\x123\n" +
 	"\x06config\x18\x02 \x01(\v2\x19.aether.v1.ConfigSnapshotH\x00R\x06config\x12+\n" +
@@ -2987,7 +3074,8 @@ const file_aether_v1_gateway_proto_rawDesc = "" +
 	"\rquestion_list\x18\x99\x01 \x01(\v2\x17.aether.v1.QuestionListH\x00R\fquestionList\x12K\n" +
 	"\x11conversation_list\x18\x9a\x01 \x01(\v2\x1b.aether.v1.ConversationListH\x00R\x10conversationList\x12>\n" +
 	"\n" +
-	"call_state\x18\x9c\x01 \x01(\v2\x1c.aether.v1.CallStateResponseH\x00R\tcallState\x12?\n" +
+	"call_state\x18\x9c\x01 \x01(\v2\x1c.aether.v1.CallStateResponseH\x00R\tcallState\x12<\n" +
+	"\fjournal_page\x18\xd2\x01 \x01(\v2\x16.aether.v1.JournalPageH\x00R\vjournalPage\x12?\n" +
 	"\rreader_joined\x18\xaa\x01 \x01(\v2\x17.aether.v1.ReaderJoinedH\x00R\freaderJoined\x12E\n" +
 	"\x0flauncher_status\x18\xb4\x01 \x01(\v2\x19.aether.v1.LauncherStatusH\x00R\x0elauncherStatus\x12.\n" +
 	"\x04file\x18\xa1\x01 \x01(\v2\x17.aether.v1.FileResponseH\x00R\x04file\x12L\n" +
@@ -3148,62 +3236,67 @@ var file_aether_v1_gateway_proto_goTypes = []any{
 	(*ListConversations)(nil),                 // 54: aether.v1.ListConversations
 	(*ConversationOperation)(nil),             // 55: aether.v1.ConversationOperation
 	(*CallStateOperation)(nil),                // 56: aether.v1.CallStateOperation
-	(*LiveOutput)(nil),                        // 57: aether.v1.LiveOutput
-	(*LauncherReport)(nil),                    // 58: aether.v1.LauncherReport
-	(*FileRequest)(nil),                       // 59: aether.v1.FileRequest
-	(*IncomingMessage)(nil),                   // 60: aether.v1.IncomingMessage
-	(*ConfigSnapshot)(nil),                    // 61: aether.v1.ConfigSnapshot
-	(*Signal)(nil),                            // 62: aether.v1.Signal
-	(*ErrorResponse)(nil),                     // 63: aether.v1.ErrorResponse
-	(*KVResponse)(nil),                        // 64: aether.v1.KVResponse
-	(*TaskAssignment)(nil),                    // 65: aether.v1.TaskAssignment
-	(*ConnectionAck)(nil),                     // 66: aether.v1.ConnectionAck
-	(*CheckpointResponse)(nil),                // 67: aether.v1.CheckpointResponse
-	(*AdminResponse)(nil),                     // 68: aether.v1.AdminResponse
-	(*SessionOperationResponse)(nil),          // 69: aether.v1.SessionOperationResponse
-	(*TaskQueryResponse)(nil),                 // 70: aether.v1.TaskQueryResponse
-	(*TaskOperationResponse)(nil),             // 71: aether.v1.TaskOperationResponse
-	(*WorkspaceResponse)(nil),                 // 72: aether.v1.WorkspaceResponse
-	(*AgentResponse)(nil),                     // 73: aether.v1.AgentResponse
-	(*ACLResponse)(nil),                       // 74: aether.v1.ACLResponse
-	(*ProgressUpdate)(nil),                    // 75: aether.v1.ProgressUpdate
-	(*TokenResponse)(nil),                     // 76: aether.v1.TokenResponse
-	(*AuditQueryResponse)(nil),                // 77: aether.v1.AuditQueryResponse
-	(*AuthorityGrantResponse)(nil),            // 78: aether.v1.AuthorityGrantResponse
-	(*CreateTaskResponse)(nil),                // 79: aether.v1.CreateTaskResponse
-	(*ResolveAuthorityResponse)(nil),          // 80: aether.v1.ResolveAuthorityResponse
-	(*ConnectionStatusResponse)(nil),          // 81: aether.v1.ConnectionStatusResponse
-	(*AuthorityGrantRevocation)(nil),          // 82: aether.v1.AuthorityGrantRevocation
-	(*SubmitAuditEventResponse)(nil),          // 83: aether.v1.SubmitAuditEventResponse
-	(*AuthorityRequestOperationResponse)(nil), // 84: aether.v1.AuthorityRequestOperationResponse
-	(*AuthorityRequestEvent)(nil),             // 85: aether.v1.AuthorityRequestEvent
-	(*TaskHibernated)(nil),                    // 86: aether.v1.TaskHibernated
-	(*TaskSubscriptionOperationResponse)(nil), // 87: aether.v1.TaskSubscriptionOperationResponse
-	(*TaskEvent)(nil),                         // 88: aether.v1.TaskEvent
-	(*SendReceipt)(nil),                       // 89: aether.v1.SendReceipt
-	(*HistoryGap)(nil),                        // 90: aether.v1.HistoryGap
-	(*CredentialExpiring)(nil),                // 91: aether.v1.CredentialExpiring
-	(*WorkspaceSwitched)(nil),                 // 92: aether.v1.WorkspaceSwitched
-	(*MessageStatus)(nil),                     // 93: aether.v1.MessageStatus
-	(*Reauthenticated)(nil),                   // 94: aether.v1.Reauthenticated
-	(*DeadLetterNotice)(nil),                  // 95: aether.v1.DeadLetterNotice
-	(*RunningTasks)(nil),                      // 96: aether.v1.RunningTasks
-	(*ServeCallsResponse)(nil),                // 97: aether.v1.ServeCallsResponse
-	(*AppendTaskEventsResponse)(nil),          // 98: aether.v1.AppendTaskEventsResponse
-	(*SubscribeTaskEventsResponse)(nil),       // 99: aether.v1.SubscribeTaskEventsResponse
-	(*TaskEventBatch)(nil),                    // 100: aether.v1.TaskEventBatch
-	(*ConversationResponse)(nil),              // 101: aether.v1.ConversationResponse
-	(*TurnEnded)(nil),                         // 102: aether.v1.TurnEnded
-	(*CallJournal)(nil),                       // 103: aether.v1.CallJournal
-	(*CallDone)(nil),                          // 104: aether.v1.CallDone
-	(*ReleaseCall)(nil),                       // 105: aether.v1.ReleaseCall
-	(*QuestionList)(nil),                      // 106: aether.v1.QuestionList
-	(*ConversationList)(nil),                  // 107: aether.v1.ConversationList
-	(*CallStateResponse)(nil),                 // 108: aether.v1.CallStateResponse
-	(*ReaderJoined)(nil),                      // 109: aether.v1.ReaderJoined
-	(*LauncherStatus)(nil),                    // 110: aether.v1.LauncherStatus
-	(*FileResponse)(nil),                      // 111: aether.v1.FileResponse
-	(*AuthorizationContext)(nil),              // 112: aether.v1.AuthorizationContext
+	(*OpenJournal)(nil),                       // 57: aether.v1.OpenJournal
+	(*WriteJournal)(nil),                      // 58: aether.v1.WriteJournal
+	(*ReadSteps)(nil),                         // 59: aether.v1.ReadSteps
+	(*RepairOutput)(nil),                      // 60: aether.v1.RepairOutput
+	(*LiveOutput)(nil),                        // 61: aether.v1.LiveOutput
+	(*LauncherReport)(nil),                    // 62: aether.v1.LauncherReport
+	(*FileRequest)(nil),                       // 63: aether.v1.FileRequest
+	(*IncomingMessage)(nil),                   // 64: aether.v1.IncomingMessage
+	(*ConfigSnapshot)(nil),                    // 65: aether.v1.ConfigSnapshot
+	(*Signal)(nil),                            // 66: aether.v1.Signal
+	(*ErrorResponse)(nil),                     // 67: aether.v1.ErrorResponse
+	(*KVResponse)(nil),                        // 68: aether.v1.KVResponse
+	(*TaskAssignment)(nil),                    // 69: aether.v1.TaskAssignment
+	(*ConnectionAck)(nil),                     // 70: aether.v1.ConnectionAck
+	(*CheckpointResponse)(nil),                // 71: aether.v1.CheckpointResponse
+	(*AdminResponse)(nil),                     // 72: aether.v1.AdminResponse
+	(*SessionOperationResponse)(nil),          // 73: aether.v1.SessionOperationResponse
+	(*TaskQueryResponse)(nil),                 // 74: aether.v1.TaskQueryResponse
+	(*TaskOperationResponse)(nil),             // 75: aether.v1.TaskOperationResponse
+	(*WorkspaceResponse)(nil),                 // 76: aether.v1.WorkspaceResponse
+	(*AgentResponse)(nil),                     // 77: aether.v1.AgentResponse
+	(*ACLResponse)(nil),                       // 78: aether.v1.ACLResponse
+	(*ProgressUpdate)(nil),                    // 79: aether.v1.ProgressUpdate
+	(*TokenResponse)(nil),                     // 80: aether.v1.TokenResponse
+	(*AuditQueryResponse)(nil),                // 81: aether.v1.AuditQueryResponse
+	(*AuthorityGrantResponse)(nil),            // 82: aether.v1.AuthorityGrantResponse
+	(*CreateTaskResponse)(nil),                // 83: aether.v1.CreateTaskResponse
+	(*ResolveAuthorityResponse)(nil),          // 84: aether.v1.ResolveAuthorityResponse
+	(*ConnectionStatusResponse)(nil),          // 85: aether.v1.ConnectionStatusResponse
+	(*AuthorityGrantRevocation)(nil),          // 86: aether.v1.AuthorityGrantRevocation
+	(*SubmitAuditEventResponse)(nil),          // 87: aether.v1.SubmitAuditEventResponse
+	(*AuthorityRequestOperationResponse)(nil), // 88: aether.v1.AuthorityRequestOperationResponse
+	(*AuthorityRequestEvent)(nil),             // 89: aether.v1.AuthorityRequestEvent
+	(*TaskHibernated)(nil),                    // 90: aether.v1.TaskHibernated
+	(*TaskSubscriptionOperationResponse)(nil), // 91: aether.v1.TaskSubscriptionOperationResponse
+	(*TaskEvent)(nil),                         // 92: aether.v1.TaskEvent
+	(*SendReceipt)(nil),                       // 93: aether.v1.SendReceipt
+	(*HistoryGap)(nil),                        // 94: aether.v1.HistoryGap
+	(*CredentialExpiring)(nil),                // 95: aether.v1.CredentialExpiring
+	(*WorkspaceSwitched)(nil),                 // 96: aether.v1.WorkspaceSwitched
+	(*MessageStatus)(nil),                     // 97: aether.v1.MessageStatus
+	(*Reauthenticated)(nil),                   // 98: aether.v1.Reauthenticated
+	(*DeadLetterNotice)(nil),                  // 99: aether.v1.DeadLetterNotice
+	(*RunningTasks)(nil),                      // 100: aether.v1.RunningTasks
+	(*ServeCallsResponse)(nil),                // 101: aether.v1.ServeCallsResponse
+	(*AppendTaskEventsResponse)(nil),          // 102: aether.v1.AppendTaskEventsResponse
+	(*SubscribeTaskEventsResponse)(nil),       // 103: aether.v1.SubscribeTaskEventsResponse
+	(*TaskEventBatch)(nil),                    // 104: aether.v1.TaskEventBatch
+	(*ConversationResponse)(nil),              // 105: aether.v1.ConversationResponse
+	(*TurnEnded)(nil),                         // 106: aether.v1.TurnEnded
+	(*CallJournal)(nil),                       // 107: aether.v1.CallJournal
+	(*CallDone)(nil),                          // 108: aether.v1.CallDone
+	(*ReleaseCall)(nil),                       // 109: aether.v1.ReleaseCall
+	(*QuestionList)(nil),                      // 110: aether.v1.QuestionList
+	(*ConversationList)(nil),                  // 111: aether.v1.ConversationList
+	(*CallStateResponse)(nil),                 // 112: aether.v1.CallStateResponse
+	(*JournalPage)(nil),                       // 113: aether.v1.JournalPage
+	(*ReaderJoined)(nil),                      // 114: aether.v1.ReaderJoined
+	(*LauncherStatus)(nil),                    // 115: aether.v1.LauncherStatus
+	(*FileResponse)(nil),                      // 116: aether.v1.FileResponse
+	(*AuthorizationContext)(nil),              // 117: aether.v1.AuthorizationContext
 }
 var file_aether_v1_gateway_proto_depIdxs = []int32{
 	15,  // 0: aether.v1.UpstreamMessage.init:type_name -> aether.v1.InitConnection
@@ -3255,88 +3348,93 @@ var file_aether_v1_gateway_proto_depIdxs = []int32{
 	54,  // 46: aether.v1.UpstreamMessage.list_conversations:type_name -> aether.v1.ListConversations
 	55,  // 47: aether.v1.UpstreamMessage.conversation_op:type_name -> aether.v1.ConversationOperation
 	56,  // 48: aether.v1.UpstreamMessage.call_state_op:type_name -> aether.v1.CallStateOperation
-	57,  // 49: aether.v1.UpstreamMessage.live_output:type_name -> aether.v1.LiveOutput
-	58,  // 50: aether.v1.UpstreamMessage.launcher_report:type_name -> aether.v1.LauncherReport
-	59,  // 51: aether.v1.UpstreamMessage.file_request:type_name -> aether.v1.FileRequest
-	8,   // 52: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	2,   // 53: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
-	60,  // 54: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
-	61,  // 55: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
-	62,  // 56: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
-	63,  // 57: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
-	64,  // 58: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
-	65,  // 59: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
-	66,  // 60: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
-	67,  // 61: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
-	68,  // 62: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
-	69,  // 63: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
-	70,  // 64: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
-	71,  // 65: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
-	72,  // 66: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
-	73,  // 67: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
-	74,  // 68: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
-	75,  // 69: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
-	30,  // 70: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
-	29,  // 71: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
-	76,  // 72: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
-	77,  // 73: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
-	78,  // 74: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
-	79,  // 75: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
-	6,   // 76: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
-	5,   // 77: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
-	12,  // 78: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
-	11,  // 79: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
-	10,  // 80: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
-	4,   // 81: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
-	80,  // 82: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
-	81,  // 83: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
-	82,  // 84: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
-	83,  // 85: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
-	84,  // 86: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
-	85,  // 87: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
-	86,  // 88: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
-	87,  // 89: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
-	88,  // 90: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
-	89,  // 91: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
-	90,  // 92: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
-	42,  // 93: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
-	91,  // 94: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
-	92,  // 95: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
-	93,  // 96: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
-	94,  // 97: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
-	95,  // 98: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
-	60,  // 99: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
-	96,  // 100: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
-	97,  // 101: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
-	98,  // 102: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
-	99,  // 103: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
-	100, // 104: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
-	101, // 105: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
-	102, // 106: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
-	103, // 107: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
-	104, // 108: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
-	105, // 109: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
-	106, // 110: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
-	107, // 111: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
-	108, // 112: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
-	109, // 113: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
-	110, // 114: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
-	111, // 115: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
-	8,   // 116: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
-	3,   // 117: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
-	13,  // 118: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
-	112, // 119: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
-	14,  // 120: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
-	7,   // 121: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
-	0,   // 122: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
-	1,   // 123: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
-	2,   // 124: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
-	3,   // 125: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
-	125, // [125:126] is the sub-list for method output_type
-	124, // [124:125] is the sub-list for method input_type
-	124, // [124:124] is the sub-list for extension type_name
-	124, // [124:124] is the sub-list for extension extendee
-	0,   // [0:124] is the sub-list for field type_name
+	57,  // 49: aether.v1.UpstreamMessage.open_journal:type_name -> aether.v1.OpenJournal
+	58,  // 50: aether.v1.UpstreamMessage.write_journal:type_name -> aether.v1.WriteJournal
+	59,  // 51: aether.v1.UpstreamMessage.read_steps:type_name -> aether.v1.ReadSteps
+	60,  // 52: aether.v1.UpstreamMessage.repair_output:type_name -> aether.v1.RepairOutput
+	61,  // 53: aether.v1.UpstreamMessage.live_output:type_name -> aether.v1.LiveOutput
+	62,  // 54: aether.v1.UpstreamMessage.launcher_report:type_name -> aether.v1.LauncherReport
+	63,  // 55: aether.v1.UpstreamMessage.file_request:type_name -> aether.v1.FileRequest
+	8,   // 56: aether.v1.UpstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	2,   // 57: aether.v1.UpstreamMessage.batch:type_name -> aether.v1.UpstreamMessage
+	64,  // 58: aether.v1.DownstreamMessage.msg:type_name -> aether.v1.IncomingMessage
+	65,  // 59: aether.v1.DownstreamMessage.config:type_name -> aether.v1.ConfigSnapshot
+	66,  // 60: aether.v1.DownstreamMessage.signal:type_name -> aether.v1.Signal
+	67,  // 61: aether.v1.DownstreamMessage.error:type_name -> aether.v1.ErrorResponse
+	68,  // 62: aether.v1.DownstreamMessage.kv:type_name -> aether.v1.KVResponse
+	69,  // 63: aether.v1.DownstreamMessage.task_assignment:type_name -> aether.v1.TaskAssignment
+	70,  // 64: aether.v1.DownstreamMessage.connection_ack:type_name -> aether.v1.ConnectionAck
+	71,  // 65: aether.v1.DownstreamMessage.checkpoint:type_name -> aether.v1.CheckpointResponse
+	72,  // 66: aether.v1.DownstreamMessage.admin:type_name -> aether.v1.AdminResponse
+	73,  // 67: aether.v1.DownstreamMessage.session_response:type_name -> aether.v1.SessionOperationResponse
+	74,  // 68: aether.v1.DownstreamMessage.task_query:type_name -> aether.v1.TaskQueryResponse
+	75,  // 69: aether.v1.DownstreamMessage.task_op:type_name -> aether.v1.TaskOperationResponse
+	76,  // 70: aether.v1.DownstreamMessage.workspace:type_name -> aether.v1.WorkspaceResponse
+	77,  // 71: aether.v1.DownstreamMessage.agent:type_name -> aether.v1.AgentResponse
+	78,  // 72: aether.v1.DownstreamMessage.acl:type_name -> aether.v1.ACLResponse
+	79,  // 73: aether.v1.DownstreamMessage.progress_update:type_name -> aether.v1.ProgressUpdate
+	30,  // 74: aether.v1.DownstreamMessage.workflow_response:type_name -> aether.v1.WorkflowResponse
+	29,  // 75: aether.v1.DownstreamMessage.workflow_op:type_name -> aether.v1.WorkflowOperation
+	80,  // 76: aether.v1.DownstreamMessage.token:type_name -> aether.v1.TokenResponse
+	81,  // 77: aether.v1.DownstreamMessage.audit_response:type_name -> aether.v1.AuditQueryResponse
+	82,  // 78: aether.v1.DownstreamMessage.authority_grant:type_name -> aether.v1.AuthorityGrantResponse
+	83,  // 79: aether.v1.DownstreamMessage.create_task:type_name -> aether.v1.CreateTaskResponse
+	6,   // 80: aether.v1.DownstreamMessage.proxy_http_response:type_name -> aether.v1.ProxyHttpResponse
+	5,   // 81: aether.v1.DownstreamMessage.proxy_http_body_chunk:type_name -> aether.v1.ProxyHttpBodyChunk
+	12,  // 82: aether.v1.DownstreamMessage.tunnel_ack:type_name -> aether.v1.TunnelAck
+	11,  // 83: aether.v1.DownstreamMessage.tunnel_close:type_name -> aether.v1.TunnelClose
+	10,  // 84: aether.v1.DownstreamMessage.tunnel_data:type_name -> aether.v1.TunnelData
+	4,   // 85: aether.v1.DownstreamMessage.proxy_http_request:type_name -> aether.v1.ProxyHttpRequest
+	84,  // 86: aether.v1.DownstreamMessage.resolve_authority_response:type_name -> aether.v1.ResolveAuthorityResponse
+	85,  // 87: aether.v1.DownstreamMessage.connection_status_response:type_name -> aether.v1.ConnectionStatusResponse
+	86,  // 88: aether.v1.DownstreamMessage.authority_grant_revocation:type_name -> aether.v1.AuthorityGrantRevocation
+	87,  // 89: aether.v1.DownstreamMessage.submit_audit_event_response:type_name -> aether.v1.SubmitAuditEventResponse
+	88,  // 90: aether.v1.DownstreamMessage.authority_request_response:type_name -> aether.v1.AuthorityRequestOperationResponse
+	89,  // 91: aether.v1.DownstreamMessage.authority_request_event:type_name -> aether.v1.AuthorityRequestEvent
+	90,  // 92: aether.v1.DownstreamMessage.task_hibernated:type_name -> aether.v1.TaskHibernated
+	91,  // 93: aether.v1.DownstreamMessage.task_subscription_response:type_name -> aether.v1.TaskSubscriptionOperationResponse
+	92,  // 94: aether.v1.DownstreamMessage.task_event:type_name -> aether.v1.TaskEvent
+	93,  // 95: aether.v1.DownstreamMessage.receipt:type_name -> aether.v1.SendReceipt
+	94,  // 96: aether.v1.DownstreamMessage.gap:type_name -> aether.v1.HistoryGap
+	42,  // 97: aether.v1.DownstreamMessage.heartbeat:type_name -> aether.v1.Heartbeat
+	95,  // 98: aether.v1.DownstreamMessage.credential_expiring:type_name -> aether.v1.CredentialExpiring
+	96,  // 99: aether.v1.DownstreamMessage.workspace_switched:type_name -> aether.v1.WorkspaceSwitched
+	97,  // 100: aether.v1.DownstreamMessage.message_status:type_name -> aether.v1.MessageStatus
+	98,  // 101: aether.v1.DownstreamMessage.reauthenticated:type_name -> aether.v1.Reauthenticated
+	99,  // 102: aether.v1.DownstreamMessage.dead_letter:type_name -> aether.v1.DeadLetterNotice
+	64,  // 103: aether.v1.DownstreamMessage.reply:type_name -> aether.v1.IncomingMessage
+	100, // 104: aether.v1.DownstreamMessage.running_tasks:type_name -> aether.v1.RunningTasks
+	101, // 105: aether.v1.DownstreamMessage.serve_calls:type_name -> aether.v1.ServeCallsResponse
+	102, // 106: aether.v1.DownstreamMessage.append_task_events:type_name -> aether.v1.AppendTaskEventsResponse
+	103, // 107: aether.v1.DownstreamMessage.subscribe_task_events:type_name -> aether.v1.SubscribeTaskEventsResponse
+	104, // 108: aether.v1.DownstreamMessage.task_event_batch:type_name -> aether.v1.TaskEventBatch
+	105, // 109: aether.v1.DownstreamMessage.conversation:type_name -> aether.v1.ConversationResponse
+	106, // 110: aether.v1.DownstreamMessage.turn_ended:type_name -> aether.v1.TurnEnded
+	107, // 111: aether.v1.DownstreamMessage.journal:type_name -> aether.v1.CallJournal
+	108, // 112: aether.v1.DownstreamMessage.call_done:type_name -> aether.v1.CallDone
+	109, // 113: aether.v1.DownstreamMessage.release_call:type_name -> aether.v1.ReleaseCall
+	110, // 114: aether.v1.DownstreamMessage.question_list:type_name -> aether.v1.QuestionList
+	111, // 115: aether.v1.DownstreamMessage.conversation_list:type_name -> aether.v1.ConversationList
+	112, // 116: aether.v1.DownstreamMessage.call_state:type_name -> aether.v1.CallStateResponse
+	113, // 117: aether.v1.DownstreamMessage.journal_page:type_name -> aether.v1.JournalPage
+	114, // 118: aether.v1.DownstreamMessage.reader_joined:type_name -> aether.v1.ReaderJoined
+	115, // 119: aether.v1.DownstreamMessage.launcher_status:type_name -> aether.v1.LauncherStatus
+	116, // 120: aether.v1.DownstreamMessage.file:type_name -> aether.v1.FileResponse
+	8,   // 121: aether.v1.DownstreamMessage.proxy_http_control:type_name -> aether.v1.ProxyHttpControl
+	3,   // 122: aether.v1.DownstreamMessage.batch:type_name -> aether.v1.DownstreamMessage
+	13,  // 123: aether.v1.ProxyHttpRequest.headers:type_name -> aether.v1.ProxyHttpRequest.HeadersEntry
+	117, // 124: aether.v1.ProxyHttpRequest.authorization:type_name -> aether.v1.AuthorizationContext
+	14,  // 125: aether.v1.ProxyHttpResponse.headers:type_name -> aether.v1.ProxyHttpResponse.HeadersEntry
+	7,   // 126: aether.v1.ProxyHttpResponse.error:type_name -> aether.v1.ProxyError
+	0,   // 127: aether.v1.ProxyError.kind:type_name -> aether.v1.ProxyError.Kind
+	1,   // 128: aether.v1.TunnelClose.reason:type_name -> aether.v1.TunnelClose.Reason
+	2,   // 129: aether.v1.AetherGateway.Connect:input_type -> aether.v1.UpstreamMessage
+	3,   // 130: aether.v1.AetherGateway.Connect:output_type -> aether.v1.DownstreamMessage
+	130, // [130:131] is the sub-list for method output_type
+	129, // [129:130] is the sub-list for method input_type
+	129, // [129:129] is the sub-list for extension type_name
+	129, // [129:129] is the sub-list for extension extendee
+	0,   // [0:129] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_gateway_proto_init() }
@@ -3350,6 +3448,7 @@ func file_aether_v1_gateway_proto_init() {
 	file_aether_v1_call_proto_init()
 	file_aether_v1_connection_proto_init()
 	file_aether_v1_file_proto_init()
+	file_aether_v1_journal_proto_init()
 	file_aether_v1_kv_proto_init()
 	file_aether_v1_launcher_proto_init()
 	file_aether_v1_live_proto_init()
@@ -3406,6 +3505,10 @@ func file_aether_v1_gateway_proto_init() {
 		(*UpstreamMessage_ListConversations)(nil),
 		(*UpstreamMessage_ConversationOp)(nil),
 		(*UpstreamMessage_CallStateOp)(nil),
+		(*UpstreamMessage_OpenJournal)(nil),
+		(*UpstreamMessage_WriteJournal)(nil),
+		(*UpstreamMessage_ReadSteps)(nil),
+		(*UpstreamMessage_RepairOutput)(nil),
 		(*UpstreamMessage_LiveOutput)(nil),
 		(*UpstreamMessage_LauncherReport)(nil),
 		(*UpstreamMessage_FileRequest)(nil),
@@ -3471,6 +3574,7 @@ func file_aether_v1_gateway_proto_init() {
 		(*DownstreamMessage_QuestionList)(nil),
 		(*DownstreamMessage_ConversationList)(nil),
 		(*DownstreamMessage_CallState)(nil),
+		(*DownstreamMessage_JournalPage)(nil),
 		(*DownstreamMessage_ReaderJoined)(nil),
 		(*DownstreamMessage_LauncherStatus)(nil),
 		(*DownstreamMessage_File)(nil),

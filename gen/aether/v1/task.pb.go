@@ -1091,7 +1091,9 @@ type CallParent struct {
 	// run of the handler has made before. The gateway returns the child that an earlier run made with
 	// the same ordinal, unless an earlier attempt made it and it has failed or was cancelled. The request
 	// then needs no idempotency_key. One that it has identifies the call instead.
-	Ordinal       uint32 `protobuf:"varint,4,opt,name=ordinal,proto3" json:"ordinal,omitempty"`
+	Ordinal uint32 `protobuf:"varint,4,opt,name=ordinal,proto3" json:"ordinal,omitempty"`
+	// Extension urn:aether:journal. With DETACHED: the call waits until its parent has ended.
+	AfterEnd      bool `protobuf:"varint,210,opt,name=after_end,json=afterEnd,proto3" json:"after_end,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1152,6 +1154,13 @@ func (x *CallParent) GetOrdinal() uint32 {
 		return x.Ordinal
 	}
 	return 0
+}
+
+func (x *CallParent) GetAfterEnd() bool {
+	if x != nil {
+		return x.AfterEnd
+	}
+	return false
 }
 
 // Question is what a question has beside its text.
@@ -1274,7 +1283,11 @@ type CallAssignment struct {
 	Files []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
 	// The KVOperation.user_id for keys about the caller at the root of the tree: a user's id, or an
 	// opaque name for an end user or another principal. A person's erasure and export cover them.
-	KeyOwner      string `protobuf:"bytes,190,opt,name=key_owner,json=keyOwner,proto3" json:"key_owner,omitempty"`
+	KeyOwner string `protobuf:"bytes,190,opt,name=key_owner,json=keyOwner,proto3" json:"key_owner,omitempty"`
+	// The gateway's clock, by which the timers of a resumable call are due; in Unix ms.
+	NowMs int64 `protobuf:"varint,210,opt,name=now_ms,json=nowMs,proto3" json:"now_ms,omitempty"`
+	// How the parent of a call with CallParent.after_end has ended.
+	ParentStatus  TaskStatus `protobuf:"varint,211,opt,name=parent_status,json=parentStatus,proto3,enum=aether.v1.TaskStatus" json:"parent_status,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1412,6 +1425,20 @@ func (x *CallAssignment) GetKeyOwner() string {
 		return x.KeyOwner
 	}
 	return ""
+}
+
+func (x *CallAssignment) GetNowMs() int64 {
+	if x != nil {
+		return x.NowMs
+	}
+	return 0
+}
+
+func (x *CallAssignment) GetParentStatus() TaskStatus {
+	if x != nil {
+		return x.ParentStatus
+	}
+	return TaskStatus_TASK_STATUS_UNSPECIFIED
 }
 
 // StoredEvent is an event in the stored history of a task. Every task has such a history. A client
@@ -3199,6 +3226,14 @@ type WaitSpec struct {
 	// call continues when that question is closed.
 	ChildId       string `protobuf:"bytes,142,opt,name=child_id,json=childId,proto3" json:"child_id,omitempty"`
 	ChildQuestion uint64 `protobuf:"varint,143,opt,name=child_question,json=childQuestion,proto3" json:"child_question,omitempty"`
+	// Extension urn:aether:journal. The wait belongs to the call's order. A question then also takes
+	// depends_on with wake_on_any. A call that wakes leaves its question open; see showing.
+	Ordered bool `protobuf:"varint,210,opt,name=ordered,proto3" json:"ordered,omitempty"`
+	// With ordered: the call wakes after this time; 0 means never.
+	WakeAfterMs int64 `protobuf:"varint,211,opt,name=wake_after_ms,json=wakeAfterMs,proto3" json:"wake_after_ms,omitempty"`
+	// With ordered and INPUT: identifies the question across waits; at most 128 bytes. It takes a
+	// reply under any of its ids, and also between the waits while JournalChange.showing names it.
+	Showing       string `protobuf:"bytes,212,opt,name=showing,proto3" json:"showing,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3322,6 +3357,27 @@ func (x *WaitSpec) GetChildQuestion() uint64 {
 		return x.ChildQuestion
 	}
 	return 0
+}
+
+func (x *WaitSpec) GetOrdered() bool {
+	if x != nil {
+		return x.Ordered
+	}
+	return false
+}
+
+func (x *WaitSpec) GetWakeAfterMs() int64 {
+	if x != nil {
+		return x.WakeAfterMs
+	}
+	return 0
+}
+
+func (x *WaitSpec) GetShowing() string {
+	if x != nil {
+		return x.Showing
+	}
+	return ""
 }
 
 // HibernationDescriptor is what a task needs to wake up again.
@@ -4277,13 +4333,14 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\bend_user\x18\x90\x01 \x01(\tR\aendUser\x12!\n" +
 	"\vtraceparent\x18\x91\x01 \x01(\tR\vtraceparent\x12)\n" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x12:\n" +
-	"\tsubscribe\x18\xaa\x01 \x01(\v2\x1b.aether.v1.CallSubscriptionR\tsubscribe\"\xc4\x01\n" +
+	"\tsubscribe\x18\xaa\x01 \x01(\v2\x1b.aether.v1.CallSubscriptionR\tsubscribe\"\xe2\x01\n" +
 	"\n" +
 	"CallParent\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x02 \x01(\x04R\x04turn\x12.\n" +
 	"\x04link\x18\x03 \x01(\x0e2\x1a.aether.v1.CallParent.LinkR\x04link\x12\x18\n" +
-	"\aordinal\x18\x04 \x01(\rR\aordinal\"?\n" +
+	"\aordinal\x18\x04 \x01(\rR\aordinal\x12\x1c\n" +
+	"\tafter_end\x18\xd2\x01 \x01(\bR\bafterEnd\"?\n" +
 	"\x04Link\x12\x14\n" +
 	"\x10LINK_UNSPECIFIED\x10\x00\x12\x0e\n" +
 	"\n" +
@@ -4298,7 +4355,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x1a<\n" +
 	"\x0eDecisionsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xfb\x03\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xd0\x04\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4316,7 +4373,9 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tparent_id\x18\x93\x01 \x01(\tR\bparentId\x12.\n" +
 	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x12)\n" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x12\x1c\n" +
-	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\"\xe6\x05\n" +
+	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\x12\x16\n" +
+	"\x06now_ms\x18\xd2\x01 \x01(\x03R\x05nowMs\x12;\n" +
+	"\rparent_status\x18\xd3\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\fparentStatus\"\xe6\x05\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +
@@ -4555,7 +4614,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x12conversation_scope\x18\xa0\x01 \x01(\tR\x11conversationScope\x1a;\n" +
 	"\rMetadataEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xff\x04\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xda\x05\n" +
 	"\bWaitSpec\x12-\n" +
 	"\x06reason\x18\x01 \x01(\x0e2\x15.aether.v1.WaitReasonR\x06reason\x12-\n" +
 	"\x12expected_principal\x18\x02 \x01(\tR\x11expectedPrincipal\x12D\n" +
@@ -4572,7 +4631,10 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\bquestion\x18\x8c\x01 \x01(\v2\x13.aether.v1.QuestionR\bquestion\x12\x11\n" +
 	"\x03key\x18\x8d\x01 \x01(\tR\x03key\x12\x1a\n" +
 	"\bchild_id\x18\x8e\x01 \x01(\tR\achildId\x12&\n" +
-	"\x0echild_question\x18\x8f\x01 \x01(\x04R\rchildQuestion\x1a=\n" +
+	"\x0echild_question\x18\x8f\x01 \x01(\x04R\rchildQuestion\x12\x19\n" +
+	"\aordered\x18\xd2\x01 \x01(\bR\aordered\x12#\n" +
+	"\rwake_after_ms\x18\xd3\x01 \x01(\x03R\vwakeAfterMs\x12\x19\n" +
+	"\ashowing\x18\xd4\x01 \x01(\tR\ashowing\x1a=\n" +
 	"\x0fInputMatchEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xc1\x01\n" +
@@ -4793,61 +4855,62 @@ var file_aether_v1_task_proto_depIdxs = []int32{
 	44, // 14: aether.v1.Question.decisions:type_name -> aether.v1.Question.DecisionsEntry
 	17, // 15: aether.v1.CallAssignment.input:type_name -> aether.v1.StoredEvent
 	52, // 16: aether.v1.CallAssignment.files:type_name -> aether.v1.FileRef
-	8,  // 17: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
-	3,  // 18: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
-	15, // 19: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
-	52, // 20: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
-	53, // 21: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
-	4,  // 22: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
-	3,  // 23: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
-	45, // 24: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
-	46, // 25: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
-	1,  // 26: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
-	3,  // 27: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
-	16, // 28: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
-	9,  // 29: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
-	23, // 30: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
-	3,  // 31: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
-	3,  // 32: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
-	1,  // 33: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
-	1,  // 34: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
-	3,  // 35: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
-	54, // 36: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
-	2,  // 37: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
-	2,  // 38: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
-	27, // 39: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
-	27, // 40: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
-	10, // 41: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
-	28, // 42: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
-	17, // 43: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
-	27, // 44: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
-	3,  // 45: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
-	47, // 46: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
-	1,  // 47: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
-	28, // 48: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
-	2,  // 49: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
-	20, // 50: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
-	5,  // 51: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
-	48, // 52: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
-	29, // 53: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
-	15, // 54: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
-	29, // 55: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
-	11, // 56: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
-	34, // 57: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
-	35, // 58: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
-	36, // 59: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
-	37, // 60: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
-	3,  // 61: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
-	3,  // 62: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
-	49, // 63: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
-	3,  // 64: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
-	55, // 65: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
-	50, // 66: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
-	67, // [67:67] is the sub-list for method output_type
-	67, // [67:67] is the sub-list for method input_type
-	67, // [67:67] is the sub-list for extension type_name
-	67, // [67:67] is the sub-list for extension extendee
-	0,  // [0:67] is the sub-list for field type_name
+	3,  // 17: aether.v1.CallAssignment.parent_status:type_name -> aether.v1.TaskStatus
+	8,  // 18: aether.v1.StoredEvent.kind:type_name -> aether.v1.StoredEvent.Kind
+	3,  // 19: aether.v1.StoredEvent.status:type_name -> aether.v1.TaskStatus
+	15, // 20: aether.v1.StoredEvent.question:type_name -> aether.v1.Question
+	52, // 21: aether.v1.StoredEvent.files:type_name -> aether.v1.FileRef
+	53, // 22: aether.v1.StoredEvent.position:type_name -> aether.v1.LivePosition
+	4,  // 23: aether.v1.RetryPolicy.backoff:type_name -> aether.v1.BackoffStrategy
+	3,  // 24: aether.v1.TaskCompletionEvent.on_statuses:type_name -> aether.v1.TaskStatus
+	45, // 25: aether.v1.TaskAssignment.metadata:type_name -> aether.v1.TaskAssignment.MetadataEntry
+	46, // 26: aether.v1.TaskAssignment.launch_params:type_name -> aether.v1.TaskAssignment.LaunchParamsEntry
+	1,  // 27: aether.v1.TaskAssignment.task_class:type_name -> aether.v1.TaskClass
+	3,  // 28: aether.v1.TaskAssignment.status:type_name -> aether.v1.TaskStatus
+	16, // 29: aether.v1.TaskAssignment.call:type_name -> aether.v1.CallAssignment
+	9,  // 30: aether.v1.TaskQuery.op:type_name -> aether.v1.TaskQuery.OpType
+	23, // 31: aether.v1.TaskQuery.filter:type_name -> aether.v1.TaskFilter
+	3,  // 32: aether.v1.TaskFilter.status:type_name -> aether.v1.TaskStatus
+	3,  // 33: aether.v1.TaskFilter.statuses:type_name -> aether.v1.TaskStatus
+	1,  // 34: aether.v1.TaskFilter.task_class:type_name -> aether.v1.TaskClass
+	1,  // 35: aether.v1.TaskFilter.exclude_task_classes:type_name -> aether.v1.TaskClass
+	3,  // 36: aether.v1.TaskFilter.exclude_statuses:type_name -> aether.v1.TaskStatus
+	54, // 37: aether.v1.TaskFilter.creator_actor:type_name -> aether.v1.PrincipalRef
+	2,  // 38: aether.v1.TaskFilter.priority:type_name -> aether.v1.TaskPriority
+	2,  // 39: aether.v1.TaskFilter.min_priority:type_name -> aether.v1.TaskPriority
+	27, // 40: aether.v1.TaskQueryResponse.task:type_name -> aether.v1.TaskInfo
+	27, // 41: aether.v1.TaskQueryResponse.tasks:type_name -> aether.v1.TaskInfo
+	10, // 42: aether.v1.TaskOperation.op:type_name -> aether.v1.TaskOperation.OpType
+	28, // 43: aether.v1.TaskOperation.wait_spec:type_name -> aether.v1.WaitSpec
+	17, // 44: aether.v1.TaskOperation.events:type_name -> aether.v1.StoredEvent
+	27, // 45: aether.v1.TaskOperationResponse.task:type_name -> aether.v1.TaskInfo
+	3,  // 46: aether.v1.TaskInfo.status:type_name -> aether.v1.TaskStatus
+	47, // 47: aether.v1.TaskInfo.metadata:type_name -> aether.v1.TaskInfo.MetadataEntry
+	1,  // 48: aether.v1.TaskInfo.task_class:type_name -> aether.v1.TaskClass
+	28, // 49: aether.v1.TaskInfo.wait_spec:type_name -> aether.v1.WaitSpec
+	2,  // 50: aether.v1.TaskInfo.priority:type_name -> aether.v1.TaskPriority
+	20, // 51: aether.v1.TaskInfo.completion_event:type_name -> aether.v1.TaskCompletionEvent
+	5,  // 52: aether.v1.WaitSpec.reason:type_name -> aether.v1.WaitReason
+	48, // 53: aether.v1.WaitSpec.input_match:type_name -> aether.v1.WaitSpec.InputMatchEntry
+	29, // 54: aether.v1.WaitSpec.hibernation:type_name -> aether.v1.HibernationDescriptor
+	15, // 55: aether.v1.WaitSpec.question:type_name -> aether.v1.Question
+	29, // 56: aether.v1.TaskHibernated.descriptor:type_name -> aether.v1.HibernationDescriptor
+	11, // 57: aether.v1.TaskSubscriptionOperation.op:type_name -> aether.v1.TaskSubscriptionOperation.OpType
+	34, // 58: aether.v1.TaskEvent.status_changed:type_name -> aether.v1.TaskStatusChangedEvent
+	35, // 59: aether.v1.TaskEvent.progress:type_name -> aether.v1.TaskProgressEvent
+	36, // 60: aether.v1.TaskEvent.child_lifecycle:type_name -> aether.v1.TaskChildLifecycleEvent
+	37, // 61: aether.v1.TaskEvent.authority_request:type_name -> aether.v1.TaskAuthorityRequestEventRelay
+	3,  // 62: aether.v1.TaskStatusChangedEvent.from_status:type_name -> aether.v1.TaskStatus
+	3,  // 63: aether.v1.TaskStatusChangedEvent.to_status:type_name -> aether.v1.TaskStatus
+	49, // 64: aether.v1.TaskProgressEvent.metadata:type_name -> aether.v1.TaskProgressEvent.MetadataEntry
+	3,  // 65: aether.v1.TaskChildLifecycleEvent.child_status:type_name -> aether.v1.TaskStatus
+	55, // 66: aether.v1.TaskAuthorityRequestEventRelay.event:type_name -> aether.v1.AuthorityRequestEvent
+	50, // 67: aether.v1.RunningTasks.turns:type_name -> aether.v1.RunningTasks.TurnsEntry
+	68, // [68:68] is the sub-list for method output_type
+	68, // [68:68] is the sub-list for method input_type
+	68, // [68:68] is the sub-list for extension type_name
+	68, // [68:68] is the sub-list for extension extendee
+	0,  // [0:68] is the sub-list for field type_name
 }
 
 func init() { file_aether_v1_task_proto_init() }

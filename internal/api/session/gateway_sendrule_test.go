@@ -26,6 +26,8 @@ var notSends = map[protoreflect.Name]string{
 	"kv_op": onlyStores, "checkpoint_op": onlyStores, "authority_grant_op": onlyStores, "append_task_events": onlyStores, "live_output": onlyStores,
 	"save_step": onlyStores, "void_output": onlyStores, "conversation_op": onlyStores, "call_state_op": onlyStores,
 
+	"open_journal": onlyReads, "read_steps": onlyReads, "write_journal": onlyStores, "repair_output": onlyStores,
+
 	"proxy_http_response": inHTTPCall, "proxy_http_body_chunk": inHTTPCall, "proxy_http_control": inHTTPCall,
 
 	"launcher_report": "starts and ends only the replicas of its own implementation",

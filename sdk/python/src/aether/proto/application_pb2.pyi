@@ -38,11 +38,13 @@ class CallJournal(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., steps: _Optional[_Iterable[_Union[CallStep, _Mapping]]] = ..., waits: _Optional[_Iterable[_Union[EndedWait, _Mapping]]] = ..., written: _Optional[_Iterable[_Union[WrittenOutput, _Mapping]]] = ..., relayed: _Optional[_Mapping[str, int]] = ..., next_page_token: _Optional[str] = ...) -> None: ...
 
 class CallStateOperation(_message.Message):
-    __slots__ = ["after", "key", "op", "request_id", "task_id", "turn", "value"]
+    __slots__ = ["after", "file", "key", "offset", "op", "request_id", "sliced", "task_id", "turn", "value"]
     class OpType(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
     AFTER_FIELD_NUMBER: _ClassVar[int]
+    FILE_FIELD_NUMBER: _ClassVar[int]
     KEY_FIELD_NUMBER: _ClassVar[int]
+    OFFSET_FIELD_NUMBER: _ClassVar[int]
     OP_FIELD_NUMBER: _ClassVar[int]
     OP_TYPE_DELETE: CallStateOperation.OpType
     OP_TYPE_GET: CallStateOperation.OpType
@@ -50,27 +52,35 @@ class CallStateOperation(_message.Message):
     OP_TYPE_PUT: CallStateOperation.OpType
     OP_TYPE_UNSPECIFIED: CallStateOperation.OpType
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
+    SLICED_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
     VALUE_FIELD_NUMBER: _ClassVar[int]
     after: str
+    file: _file_pb2.FileRef
     key: str
+    offset: int
     op: CallStateOperation.OpType
     request_id: str
+    sliced: bool
     task_id: str
     turn: int
     value: bytes
-    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., op: _Optional[_Union[CallStateOperation.OpType, str]] = ..., key: _Optional[str] = ..., value: _Optional[bytes] = ..., after: _Optional[str] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., turn: _Optional[int] = ..., op: _Optional[_Union[CallStateOperation.OpType, str]] = ..., key: _Optional[str] = ..., value: _Optional[bytes] = ..., after: _Optional[str] = ..., file: _Optional[_Union[_file_pb2.FileRef, _Mapping]] = ..., sliced: bool = ..., offset: _Optional[int] = ...) -> None: ...
 
 class CallStateResponse(_message.Message):
     __slots__ = ["entries", "more", "request_id"]
     class Entry(_message.Message):
-        __slots__ = ["key", "value"]
+        __slots__ = ["key", "sha256", "size", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
+        SHA256_FIELD_NUMBER: _ClassVar[int]
+        SIZE_FIELD_NUMBER: _ClassVar[int]
         VALUE_FIELD_NUMBER: _ClassVar[int]
         key: str
+        sha256: bytes
+        size: int
         value: bytes
-        def __init__(self, key: _Optional[str] = ..., value: _Optional[bytes] = ...) -> None: ...
+        def __init__(self, key: _Optional[str] = ..., value: _Optional[bytes] = ..., size: _Optional[int] = ..., sha256: _Optional[bytes] = ...) -> None: ...
     ENTRIES_FIELD_NUMBER: _ClassVar[int]
     MORE_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]

@@ -48,7 +48,7 @@ WHEN_BUSY_REJECT: WhenBusy
 WHEN_BUSY_UNSPECIFIED: WhenBusy
 
 class CallAssignment(_message.Message):
-    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "input", "key_owner", "media_type", "parent_id", "replay", "resumable", "traceparent", "user"]
+    __slots__ = ["borrowed", "caller", "context_id", "conversation_scope", "deadline_at_ms", "end_user", "files", "input", "key_owner", "media_type", "now_ms", "parent_id", "parent_status", "replay", "resumable", "traceparent", "user"]
     BORROWED_FIELD_NUMBER: _ClassVar[int]
     CALLER_FIELD_NUMBER: _ClassVar[int]
     CONTEXT_ID_FIELD_NUMBER: _ClassVar[int]
@@ -59,7 +59,9 @@ class CallAssignment(_message.Message):
     INPUT_FIELD_NUMBER: _ClassVar[int]
     KEY_OWNER_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
+    NOW_MS_FIELD_NUMBER: _ClassVar[int]
     PARENT_ID_FIELD_NUMBER: _ClassVar[int]
+    PARENT_STATUS_FIELD_NUMBER: _ClassVar[int]
     REPLAY_FIELD_NUMBER: _ClassVar[int]
     RESUMABLE_FIELD_NUMBER: _ClassVar[int]
     TRACEPARENT_FIELD_NUMBER: _ClassVar[int]
@@ -74,17 +76,20 @@ class CallAssignment(_message.Message):
     input: StoredEvent
     key_owner: str
     media_type: str
+    now_ms: int
     parent_id: str
+    parent_status: TaskStatus
     replay: bool
     resumable: bool
     traceparent: str
     user: str
-    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., key_owner: _Optional[str] = ...) -> None: ...
+    def __init__(self, caller: _Optional[str] = ..., context_id: _Optional[str] = ..., media_type: _Optional[str] = ..., input: _Optional[_Union[StoredEvent, _Mapping]] = ..., user: _Optional[str] = ..., end_user: _Optional[str] = ..., traceparent: _Optional[str] = ..., deadline_at_ms: _Optional[int] = ..., resumable: bool = ..., replay: bool = ..., borrowed: bool = ..., parent_id: _Optional[str] = ..., conversation_scope: _Optional[str] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ..., key_owner: _Optional[str] = ..., now_ms: _Optional[int] = ..., parent_status: _Optional[_Union[TaskStatus, str]] = ...) -> None: ...
 
 class CallParent(_message.Message):
-    __slots__ = ["link", "ordinal", "task_id", "turn"]
+    __slots__ = ["after_end", "link", "ordinal", "task_id", "turn"]
     class Link(int, metaclass=_enum_type_wrapper.EnumTypeWrapper):
         __slots__ = []
+    AFTER_END_FIELD_NUMBER: _ClassVar[int]
     LINK_CHILD: CallParent.Link
     LINK_DETACHED: CallParent.Link
     LINK_FIELD_NUMBER: _ClassVar[int]
@@ -92,11 +97,12 @@ class CallParent(_message.Message):
     ORDINAL_FIELD_NUMBER: _ClassVar[int]
     TASK_ID_FIELD_NUMBER: _ClassVar[int]
     TURN_FIELD_NUMBER: _ClassVar[int]
+    after_end: bool
     link: CallParent.Link
     ordinal: int
     task_id: str
     turn: int
-    def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ..., link: _Optional[_Union[CallParent.Link, str]] = ..., ordinal: _Optional[int] = ...) -> None: ...
+    def __init__(self, task_id: _Optional[str] = ..., turn: _Optional[int] = ..., link: _Optional[_Union[CallParent.Link, str]] = ..., ordinal: _Optional[int] = ..., after_end: bool = ...) -> None: ...
 
 class CallRequest(_message.Message):
     __slots__ = ["deadline_ms", "end_user", "files", "media_type", "parent", "replaces", "subscribe", "traceparent", "when_busy"]
@@ -755,7 +761,7 @@ class TaskSubscriptionOperationResponse(_message.Message):
     def __init__(self, success: bool = ..., error: _Optional[str] = ..., client_request_id: _Optional[str] = ..., task_id: _Optional[str] = ..., subscription_id: _Optional[str] = ...) -> None: ...
 
 class WaitSpec(_message.Message):
-    __slots__ = ["authority_request_id", "child_id", "child_question", "depends_on", "expected_principal", "hibernation", "input_match", "key", "question", "reason", "scheduled_wake_unix_ms", "timeout_ms", "wake_on_any"]
+    __slots__ = ["authority_request_id", "child_id", "child_question", "depends_on", "expected_principal", "hibernation", "input_match", "key", "ordered", "question", "reason", "scheduled_wake_unix_ms", "showing", "timeout_ms", "wake_after_ms", "wake_on_any"]
     class InputMatchEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -771,10 +777,13 @@ class WaitSpec(_message.Message):
     HIBERNATION_FIELD_NUMBER: _ClassVar[int]
     INPUT_MATCH_FIELD_NUMBER: _ClassVar[int]
     KEY_FIELD_NUMBER: _ClassVar[int]
+    ORDERED_FIELD_NUMBER: _ClassVar[int]
     QUESTION_FIELD_NUMBER: _ClassVar[int]
     REASON_FIELD_NUMBER: _ClassVar[int]
     SCHEDULED_WAKE_UNIX_MS_FIELD_NUMBER: _ClassVar[int]
+    SHOWING_FIELD_NUMBER: _ClassVar[int]
     TIMEOUT_MS_FIELD_NUMBER: _ClassVar[int]
+    WAKE_AFTER_MS_FIELD_NUMBER: _ClassVar[int]
     WAKE_ON_ANY_FIELD_NUMBER: _ClassVar[int]
     authority_request_id: str
     child_id: str
@@ -784,12 +793,15 @@ class WaitSpec(_message.Message):
     hibernation: HibernationDescriptor
     input_match: _containers.ScalarMap[str, str]
     key: str
+    ordered: bool
     question: Question
     reason: WaitReason
     scheduled_wake_unix_ms: int
+    showing: str
     timeout_ms: int
+    wake_after_ms: int
     wake_on_any: bool
-    def __init__(self, reason: _Optional[_Union[WaitReason, str]] = ..., expected_principal: _Optional[str] = ..., input_match: _Optional[_Mapping[str, str]] = ..., authority_request_id: _Optional[str] = ..., depends_on: _Optional[_Iterable[str]] = ..., wake_on_any: bool = ..., timeout_ms: _Optional[int] = ..., scheduled_wake_unix_ms: _Optional[int] = ..., hibernation: _Optional[_Union[HibernationDescriptor, _Mapping]] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., key: _Optional[str] = ..., child_id: _Optional[str] = ..., child_question: _Optional[int] = ...) -> None: ...
+    def __init__(self, reason: _Optional[_Union[WaitReason, str]] = ..., expected_principal: _Optional[str] = ..., input_match: _Optional[_Mapping[str, str]] = ..., authority_request_id: _Optional[str] = ..., depends_on: _Optional[_Iterable[str]] = ..., wake_on_any: bool = ..., timeout_ms: _Optional[int] = ..., scheduled_wake_unix_ms: _Optional[int] = ..., hibernation: _Optional[_Union[HibernationDescriptor, _Mapping]] = ..., question: _Optional[_Union[Question, _Mapping]] = ..., key: _Optional[str] = ..., child_id: _Optional[str] = ..., child_question: _Optional[int] = ..., ordered: bool = ..., wake_after_ms: _Optional[int] = ..., showing: _Optional[str] = ...) -> None: ...
 
 class WorkflowOperation(_message.Message):
     __slots__ = ["request_id"]
