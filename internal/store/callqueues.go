@@ -16,7 +16,12 @@ func (t *Task) Queue() CallQueue {
 	return CallQueue{Target: t.Target}
 }
 
+// Suspect reports whether a call has lost so many workers in a row that it may be what crashes them.
+func (t *Task) Suspect() bool { return t.Replay.Losses >= SuspectLosses }
+
 const (
+	// SuspectLosses is the number of lost workers that makes a call a suspect.
+	SuspectLosses = 2
 	// MaxCallers is the number of callers that one read of a queue covers.
 	MaxCallers = 16
 	// MaxCallsWanted bounds [CallSelection.Wanted].
@@ -31,10 +36,10 @@ type CallSelection struct {
 	After string
 	// Wanted is the number of calls that can be assigned.
 	Wanted int
-	// Plain omits the calls that need a resumable handler, and Skip those with these ids. The read
-	// takes time for each omitted call that it passes.
-	Plain bool
-	Skip  []string
+	// Plain omits the calls that need a resumable handler, NoSuspects the suspects, and Skip those with
+	// these ids. The read takes time for each omitted call that it passes.
+	Plain, NoSuspects bool
+	Skip              []string
 }
 
 // CallHeads is the front of a queue.

@@ -250,7 +250,7 @@ func TestWokenParentBorrowsTheSlotOfItsOwnParent(t *testing.T) {
 			Op:       aetherv1.TaskOperation_OP_TYPE_WAIT_FOR,
 			WaitSpec: &aetherv1.WaitSpec{Reason: aetherv1.WaitReason_WAIT_REASON_DEPENDENCY, DependsOn: []string{child.child(to, "grandchild")}, WakeOnAny: true},
 		})
-		time.Sleep(sweeps)
+		time.Sleep(sweeps / 2)
 		w.wantBorrowed("grandchild").complete()
 		time.Sleep(time.Second / 2)
 		w.wantBorrowed("child")

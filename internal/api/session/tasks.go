@@ -125,6 +125,8 @@ func (s *Session) taskCaller(request proto.Message) *task.Caller {
 
 // admitTask reports whether a request about tasks may run, and rejects it otherwise.
 func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bool {
+	operation, _ := m.(*aetherv1.TaskOperation)
+	s.worker.Heard(operation)
 	var err *wireerr.Error
 	switch {
 	case len(requestID) > maxRequestID:

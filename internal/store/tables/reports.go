@@ -39,7 +39,8 @@ const (
 	// Each part of selectCallCounts reads one partial index.
 	selectCallCounts = `select workspace, implementation, state, count(*), coalesce(min(case when due_at = 0 then changed_at end), 0) from tasks
 			where state = 'queued' and changed_at > 0 and owner <> '' group by state, implementation, workspace
-		union all select workspace || '', implementation, state, count(*), 0 from tasks where ended_at = 0 and state <> 'queued' and owner <> '' group by 1, 2, 3
+		union all select workspace || '', implementation, state, count(*), coalesce(min(case when state = 'assigned' then changed_at end), 0) from tasks
+			where ended_at = 0 and state <> 'queued' and owner <> '' group by 1, 2, 3
 		union all select workspace || '', implementation, state, count(*), 0 from tasks where state <> 'completed' and created_at >= 0 and state = 'failed' and owner <> '' and ended_at >= $1 group by 1, 2, 3`
 )
 

@@ -105,6 +105,7 @@ func (w *Worker) AwaitStored(ctx context.Context, op *machine.Operation) *store.
 	if w == nil || w.d == nil {
 		return nil
 	}
+	w.Heard(op.Request)
 	var claim *machine.Operation
 	if op.Request.GetOp() == aetherv1.TaskOperation_OP_TYPE_CLAIM {
 		claim = new(*op) // the creator's goroutine may still read it after ctx has ended
@@ -136,15 +137,6 @@ func (ws *workers) setUnstored(x *slot, u *unstored) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
 	x.unstored = u
-}
-
-// markSent records the time of a call's assignment.
-func (ws *workers) markSent(w *Worker, id string) {
-	ws.mu.Lock()
-	defer ws.mu.Unlock()
-	if x := w.slots[id]; x != nil && x.lane == laneCalls {
-		x.sent = time.Now()
-	}
 }
 
 // sentCall returns the pending write of a worker's call, or nil, and the time of

@@ -2,6 +2,7 @@ package dispatch
 
 import (
 	"context"
+	"slices"
 	"sync/atomic"
 
 	"golang.org/x/sync/errgroup"
@@ -11,8 +12,9 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
-// maxConcurrentAssigns bounds the concurrent assignments of one chore.
-const maxConcurrentAssigns = 8
+// maxConcurrentReads bounds the assignments of queued tasks that read their input at once, and those of one
+// chore that need a statement of their own. The assignments of calls share one.
+const maxConcurrentReads = 8
 
 // reservation is a slot that is reserved for a queued task. Its slot is nil if there was no room.
 type reservation struct {
@@ -40,7 +42,9 @@ func (d *Dispatcher) assignLocal(ctx context.Context, t offer, w *Worker) bool {
 func (d *Dispatcher) assignAll(ctx context.Context, reserved []reservation) int {
 	var assigned atomic.Int32
 	var group errgroup.Group
-	group.SetLimit(maxConcurrentAssigns)
+	if slices.ContainsFunc(reserved, func(r reservation) bool { return !r.offer.Call }) {
+		group.SetLimit(maxConcurrentReads)
+	}
 	for _, r := range reserved {
 		if r.slot != nil {
 			group.Go(func() error {
@@ -73,7 +77,11 @@ func (d *Dispatcher) assign(ctx context.Context, r reservation) (delivered bool)
 		err = machine.ErrInvalidTransition
 	}
 	d.o.LogFailure("assigning a task failed", err)
-	delivered = err == nil && d.deliverOrRequeue(ctx, &t, w, token)
+	if err == nil {
+		d.reading <- struct{}{}
+		delivered = d.deliverOrRequeue(ctx, &t, w, token)
+		<-d.reading
+	}
 	d.workers.endBusy(w, r.slot, delivered)
 	if machine.LostRace(err) {
 		d.workers.reservationUnused(w, r.slot)
@@ -101,10 +109,15 @@ func (d *Dispatcher) deliverOrRequeue(ctx context.Context, t *store.Task, w *Wor
 	})
 	if !delivered {
 		d.workers.pause(w)
-		_, err := d.tasks.Change(ctx, t.ID, machine.Undelivered{Session: w.Session})
-		d.o.LogFailure("requeuing a task failed", err)
+		d.requeue(ctx, w, t.ID)
 	}
 	return delivered
+}
+
+// requeue returns a task that a worker has not begun to its queue.
+func (d *Dispatcher) requeue(ctx context.Context, w *Worker, id string) {
+	_, err := d.tasks.Change(ctx, id, machine.Undelivered{Session: w.Session})
+	d.o.LogFailure("requeuing a task failed", err)
 }
 
 // deliver sends a worker the assignment of a task, and reports whether it could. amend, which may be
@@ -124,8 +137,12 @@ func (d *Dispatcher) deliver(ctx context.Context, t *store.Task, w *Worker, amen
 	if amend != nil {
 		amend(a)
 	}
-	d.workers.markSent(w, t.ID)
-	return w.Deliver != nil && w.Deliver(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: a}})
+	d.workers.markSent(w, t)
+	delivered := w.Deliver != nil && w.Deliver(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskAssignment{TaskAssignment: a}})
+	if !delivered {
+		d.workers.markUnsent(w, t.ID)
+	}
+	return delivered
 }
 
 // assignToCreator returns a requeued self-assigned task to its creator.

@@ -130,9 +130,9 @@ func (d *Dispatcher) sweepWaits(ctx context.Context) error {
 		}
 	}
 	type siblings struct {
-		parent    string
-		queue     store.CallQueue
-		resumable bool
+		parent string
+		queue  store.CallQueue
+		needs  needs
 		// blockedIn is the context id of a blocked call.
 		blockedIn string
 	}
@@ -147,7 +147,7 @@ func (d *Dispatcher) sweepWaits(ctx context.Context) error {
 			for i := range calls {
 				t := &calls[i]
 				below = append(below, machine.Dependencies(t)...)
-				key := siblings{parent: t.ParentID, queue: t.Queue(), resumable: t.Replay.Required}
+				key := siblings{parent: t.ParentID, queue: t.Queue(), needs: needsOf(t)}
 				if t.Blocked() {
 					key.blockedIn = t.ContextID
 				}

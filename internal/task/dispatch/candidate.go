@@ -22,16 +22,20 @@ type candidate struct {
 	Workers int `json:"workers,omitempty"`
 	// NoFiles reports that the worker cannot fetch files.
 	NoFiles bool `json:"no_files,omitempty"`
+	// Seats has a candidate for each of the gateway's best free slots, if the request asks for them.
+	Seats   []candidate `json:"seats,omitempty"`
 	gateway string
 	worker  *Worker // nil on other gateways
 }
 
 // candidateRequest describes a task that needs a worker. Missed are the identities that have rejected it.
 type candidateRequest struct {
-	Pool      store.Pool `json:"pool"`
-	Missed    []string   `json:"missed,omitempty"`
-	Calls     bool       `json:"calls,omitempty"`
-	Resumable bool       `json:"resumable,omitempty"`
+	Pool   store.Pool `json:"pool"`
+	Missed []string   `json:"missed,omitempty"`
+	Calls  bool       `json:"calls,omitempty"`
+	needs
+	// Seats is the number of free slots to list.
+	Seats int `json:"seats,omitempty"`
 	// Files narrows the pool to the workers that serve calls, can fetch files and have not rejected the task.
 	Files bool `json:"files,omitempty"`
 }
@@ -45,6 +49,7 @@ func (ws *workers) bestOfPool(q candidateRequest) (best candidate, present bool)
 }
 
 func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present bool) {
+	var withRoom []*Worker
 	for w := range ws.pools[q.Pool.Implementation] {
 		if !acl.CoversWorkspace(&w.Principal, q.Pool.Workspace) {
 			continue
@@ -52,17 +57,41 @@ func (ws *workers) bestOfPoolLocked(q candidateRequest) (best candidate, present
 		if q.Files && (!w.Files || !w.servesCalls() || slices.Contains(q.Missed, w.Identity)) {
 			continue
 		}
-		if present = true; !w.fits(q.Resumable) || w.declines(store.TaskPool, laneOf(q.Calls)) || slices.Contains(q.Missed, w.Identity) {
+		present = true
+		if !w.accepts(q.needs) || w.declines(store.TaskPool, laneOf(q.Calls)) || slices.Contains(q.Missed, w.Identity) {
 			continue
 		}
 		best.Room += w.room(store.TaskPool, laneOf(q.Calls))
 		best.Workers++
+		if q.Seats > 0 {
+			withRoom = append(withRoom, w)
+		}
 		if r := w.rank(q.Calls); best.Identity == "" || r < best.Rank || r == best.Rank && w.Identity < best.Identity {
 			best.Identity, best.Rank, best.NoFiles, best.worker = w.Identity, r, !w.Files, w
 		}
 	}
+	best.Seats = seatsOf(withRoom, q.Seats)
 	return best, present
 }
+
+// seatsOf returns the best free slots for calls of some workers, in the order in which single assignments
+// would take them. The caller holds workers.mu.
+func seatsOf(workers []*Worker, limit int) (seats []candidate) {
+	seat := func(w *Worker, taken int) candidate {
+		return candidate{Identity: w.Identity, Rank: w.rank(true) + taken*rankPerTask, NoFiles: !w.Files}
+	}
+	slices.SortFunc(workers, func(a, b *Worker) int { return bestFirst(seat(a, 0), seat(b, 0)) })
+	for i, w := range workers[:min(len(workers), limit)] {
+		// Each of the i workers before it fills at least one slot first.
+		for taken := range min(w.room(store.TaskPool, laneCalls), limit-i) {
+			seats = append(seats, seat(w, taken))
+		}
+	}
+	slices.SortFunc(seats, bestFirst)
+	return seats[:min(len(seats), limit)]
+}
+
+func bestFirst(a, b candidate) int { return cmp.Or(a.Rank-b.Rank, cmp.Compare(a.Identity, b.Identity)) }
 
 // handleCandidate returns this gateway's candidate. The response is empty if the pool has no
 // worker here.
@@ -114,7 +143,8 @@ func (d *Dispatcher) beginSurvey(q candidateRequest) *survey {
 	v := &survey{request: q, route: d.routes.of(q.Pool), present: present || !certain}
 	if best.Identity != "" {
 		best.gateway = d.o.Presence.Self().ID
-		if v.found = append(v.found, best); best.Rank == 0 { // no other gateway can have a better one
+		v.found = append(v.found, best)
+		if best.Rank == 0 && q.Seats == 0 { // no other gateway can have a better one
 			return v
 		}
 	}
@@ -126,8 +156,8 @@ func (d *Dispatcher) beginSurvey(q candidateRequest) *survey {
 	return v
 }
 
-// ask adds the candidates of some gateways to a survey.
-func (d *Dispatcher) ask(ctx context.Context, v *survey, gateways []string) {
+// askGateways adds the candidates of some gateways to a survey.
+func (d *Dispatcher) askGateways(ctx context.Context, v *survey, gateways []string) {
 	var mu sync.Mutex
 	var calls sync.WaitGroup
 	for _, gateway := range gateways {
@@ -139,27 +169,34 @@ func (d *Dispatcher) ask(ctx context.Context, v *survey, gateways []string) {
 			}
 			mu.Lock()
 			defer mu.Unlock()
-			if v.present = v.present || isHost; err == nil && json.Unmarshal(response, &c) == nil && c.Identity != "" {
+			v.present = v.present || isHost
+			if err == nil && json.Unmarshal(response, &c) == nil && c.Identity != "" {
 				v.found = append(v.found, c)
 			}
 		})
 	}
 	calls.Wait()
-	slices.SortFunc(v.found, func(a, b candidate) int { return cmp.Or(a.Rank-b.Rank, cmp.Compare(a.Identity, b.Identity)) })
+	slices.SortFunc(v.found, bestFirst)
 }
 
 // candidates returns the candidates of some gateways, best first. If there is none, a free slot or a timer
 // serves the pool again. absent reports that the pool certainly has no worker.
 func (d *Dispatcher) candidates(ctx context.Context, q candidateRequest) (all []candidate, absent bool) {
 	v := d.beginSurvey(q)
-	if d.ask(ctx, v, v.first); len(v.found) > 0 {
+	d.askGateways(ctx, v, v.first)
+	if len(v.found) > 0 {
 		return v.found, false
 	}
-	limited := q.Calls && !q.Resumable && !q.Files && len(q.Missed) == 0 && len(v.rest) > maxCompared
-	if limited && v.route.postpone(func() { d.later.servePool(poolQueue{pool: q.Pool, calls: true}) }) {
-		return nil, false
+	// In a large cluster, a full pool would make each ordinary call ask every gateway. Such searches back off.
+	limited := q.Calls && q.needs == needs{} && !q.Files && len(q.Missed) == 0 && len(v.rest) > maxCompared
+	if limited {
+		postponed := v.route.postpone(func() { d.later.servePool(poolQueue{pool: q.Pool, calls: true}) })
+		if postponed {
+			return nil, false
+		}
 	}
-	if d.ask(ctx, v, v.rest); limited && len(v.found) == 0 {
+	d.askGateways(ctx, v, v.rest)
+	if limited && len(v.found) == 0 {
 		v.route.backOff(&v.search)
 	}
 	return v.found, !v.present
@@ -181,7 +218,7 @@ func (d *Dispatcher) placeInPool(ctx context.Context, pool store.Pool) (gateway 
 			defer permit.Yield(ctx)()
 			ctx, cancel := context.WithTimeout(ctx, delegateTimeout)
 			defer cancel()
-			d.ask(ctx, v, v.first)
+			d.askGateways(ctx, v, v.first)
 		}
 		return v.found
 	})

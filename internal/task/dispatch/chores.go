@@ -17,6 +17,7 @@ type later struct {
 	assignToCreator func(id string)
 	findSlot        func(id string)
 	lendAgain       func(heldTurn)
+	requeue         func(heldTurn)
 	checkTurn       func(heldTurn)
 	adoptNew        func()
 	release         func(endedHold)
@@ -64,6 +65,7 @@ func (d *Dispatcher) defineChores() {
 		}),
 		lendAgain:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.lendAgain(ctx, x.worker, x.id) }),
 		checkTurn:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
+		requeue:      chore.Define(q, func(ctx context.Context, x heldTurn) { d.requeue(ctx, x.worker, x.id) }),
 		adoptNew:     chore.DefineSingle(q, d.adoptNew),
 		release:      chore.Define(q, func(ctx context.Context, x endedHold) { d.release(ctx, x.id, x.end) }),
 		storeDefault: chore.Define(q, func(ctx context.Context, w *Worker) { w.StoreDefault(ctx) }),

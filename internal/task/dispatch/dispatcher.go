@@ -97,6 +97,7 @@ type Dispatcher struct {
 	routes  routes
 	later   later
 	uptime  uptime
+	reading chan struct{}           // a semaphore of maxConcurrentReads
 	unknown map[store.TaskHold]bool // the last reconcile's holds without a session; only reconcile uses it
 
 	currentLauncher atomic.Pointer[Launcher]
@@ -107,7 +108,7 @@ type Dispatcher struct {
 // New returns a dispatcher without workers, whose background work ends with ctx. It can observe changes at
 // once. Any other use must follow [Dispatcher.Open].
 func New(ctx context.Context, tasks Tasks, o Options) *Dispatcher {
-	d := &Dispatcher{ctx: ctx, o: o, tasks: tasks}
+	d := &Dispatcher{ctx: ctx, o: o, tasks: tasks, reading: make(chan struct{}, maxConcurrentReads)}
 	d.SetLauncher(noLauncher{})
 	d.uptime.since = o.Now()
 	d.workers.init()
@@ -122,7 +123,7 @@ func (d *Dispatcher) Open(readers Readers) {
 	d.readers = readers
 	d.o.Peers.HandleFrequent(kindCandidate, d.handleCandidate)
 	d.o.Peers.HandleFrequent(kindCreate, d.handleCreate)
-	d.o.Peers.Handle(kindAssign, d.handleAssign)
+	d.o.Peers.HandleFrequent(kindAssign, d.handleAssign)
 	d.o.Peers.Handle(kindRecall, d.handleRecall)
 	d.o.Peers.Handle(kindLend, d.handleLend)
 	d.o.Peers.Handle(kindOccupancy, d.handleOccupancy)

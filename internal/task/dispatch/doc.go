@@ -23,13 +23,14 @@
 //     worker and the implementation is registered, the [Launcher] creates a launch.
 //  4. The worker's gateway reserves a slot, stores the assignment and sends it (assign.go).
 //
-// Either way, the worker claims the call before it runs the handler. A read derives why a call is still
-// queued (reason.go).
+// Either way, the worker claims the call before it runs the handler. If it does not, the call returns to its
+// pool (unclaimed.go). A read derives why a call is still queued (reason.go).
 //
 // # Trees
 //
 // A linked call that finds no free slot borrows that of a waiting ancestor (borrow.go, lend.go). If there
-// is none, the dispatcher looks for queues that wait for each other (cycle.go).
+// is none, the dispatcher looks for queues that wait for each other (cycle.go). A parent whose children
+// do not run gives its slot to the calls that wait (idleparent.go).
 //
 // # Launches and lost workers
 //
@@ -40,5 +41,5 @@
 //
 // When a session ends, the dispatcher releases its tasks (release.go). A new session of the identity
 // adopts them (adopt.go); otherwise their deadline returns them to the queue or fails their
-// attempt.
+// attempt. Calls that keep losing their workers are kept apart (suspect.go).
 package dispatch

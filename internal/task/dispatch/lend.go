@@ -106,7 +106,7 @@ func (ws *workers) reserveLoan(q *loanRequest) (reservation, loanAnswer) {
 	case q.Probe:
 		return reservation{}, loanMade
 	default:
-		y := &slot{id: q.Call.ID, workspace: x.workspace, lane: laneCalls, busy: true}
+		y := &slot{id: q.Call.ID, workspace: x.workspace, lane: laneCalls, busy: true, suspect: q.Call.Suspect}
 		w.slots[y.id], y.lender, x.borrower = y, x, y
 		return reservation{q.Call, w, y}, loanMade
 	}
@@ -120,7 +120,7 @@ func (ws *workers) reserveLoan(q *loanRequest) (reservation, loanAnswer) {
 // stopped serving cannot: it is about to return the lender, too. The caller holds workers.mu, as it
 // does for the other methods of Worker in this file.
 func (w *Worker) mayBorrow(q *loanRequest) bool {
-	return w.serves(q.Queue) && w.fits(q.Call.Resumable) && !slices.Contains(q.Missed, w.Identity) && (w.servesCalls() || !w.resumable.Load())
+	return w.serves(q.Queue) && w.accepts(q.Call.needs) && !slices.Contains(q.Missed, w.Identity) && (w.servesCalls() || !w.resumable.Load())
 }
 
 // serves reports whether the worker takes tasks from a queue.
@@ -136,7 +136,7 @@ func (w *Worker) servesCalls() bool { return w.lanes[laneCalls].limit+w.lanes[la
 // lends reports whether a slot is free for a call. A new session knows no loans of its predecessor, so
 // a worker above its limit takes each descendant for a borrower.
 func (w *Worker) lends(x *slot, id string) bool {
-	if x.borrower != nil || !w.adopted || w.paused() || x.returned == id && time.Since(x.returnedAt) < deliveryPause {
+	if x.borrower != nil || !w.adopted || w.paused() || w.silent || x.returned == id && time.Since(x.returnedAt) < deliveryPause {
 		return false
 	}
 	if c := &w.lanes[laneCalls]; c.used > c.limit {

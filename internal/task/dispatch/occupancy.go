@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 
-	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 )
@@ -22,13 +21,15 @@ const (
 // maxSample bounds the waiters that a gateway reports for a queue, and the children of each.
 const maxSample = 8
 
-// demand is a queue, and whether its call needs a resumable handler.
+func sampleOf(ids []string) []string { return ids[:min(len(ids), maxSample)] }
+
+// demand is a queue, and what its call needs.
 type demand struct {
-	Queue     store.CallQueue `json:"queue"`
-	Resumable bool            `json:"resumable,omitempty"`
+	Queue store.CallQueue `json:"queue"`
+	needs
 }
 
-func demandOf(t *store.Task) demand { return demand{t.Queue(), t.Replay.Required} }
+func demandOf(t *store.Task) demand { return demand{t.Queue(), needsOf(t)} }
 
 // occupancy describes the workers of a demand. Each of the first three flags implies the one before.
 type occupancy struct {
@@ -36,6 +37,8 @@ type occupancy struct {
 	Online  bool `json:"online,omitempty"`
 	Serving bool `json:"serving,omitempty"`
 	Fitting bool `json:"fitting,omitempty"`
+	// Silent reports a worker that would meet the demand, but does not respond.
+	Silent bool `json:"silent,omitempty"`
 	// Free reports that such a worker has a free slot. Working also covers a slot whose handler does not wait.
 	Free    bool `json:"free,omitempty"`
 	Working bool `json:"working,omitempty"`
@@ -75,7 +78,11 @@ func (ws *workers) occupancy(need demand, waits bool) (o occupancy) {
 	defer ws.mu.Unlock()
 	ws.eachWorker(need.Queue, func(w *Worker) {
 		o.Online, o.Serving = true, o.Serving || w.servesCalls()
-		if !w.servesCalls() || !w.fits(need.Resumable) {
+		if !w.servesCalls() || !w.fits(need.needs) {
+			return
+		}
+		if w.silent && need.Queue.Target == "" {
+			o.Silent = true
 			return
 		}
 		c := &w.lanes[laneCalls]
@@ -90,7 +97,7 @@ func (ws *workers) occupancy(need demand, waits bool) (o occupancy) {
 			case len(children) == 0 || x.row == nil:
 				o.Working = true
 			case len(o.Waiters) < maxSample:
-				o.Waiters = append(o.Waiters, waiter{id, rootOf(x.row), x.row.HolderGateway, x.row.Replay.Resumable, children[:min(len(children), maxSample)]})
+				o.Waiters = append(o.Waiters, waiter{id, rootOf(x.row), x.row.HolderGateway, x.row.Replay.Resumable, sampleOf(children)})
 			}
 		}
 	})
@@ -127,7 +134,7 @@ func (d *Dispatcher) occupancyOf(ctx context.Context, need demand) occupancy {
 			o.partial = true
 		}
 		o.Online, o.Serving, o.Fitting = o.Online || other.Online, o.Serving || other.Serving, o.Fitting || other.Fitting
-		o.Free, o.Working = o.Free || other.Free, o.Working || other.Working
+		o.Free, o.Working, o.Silent = o.Free || other.Free, o.Working || other.Working, o.Silent || other.Silent
 		o.Waiters = append(o.Waiters, other.Waiters...)
 	}
 	slices.SortFunc(o.Waiters, func(a, b waiter) int { return cmp.Compare(a.ID, b.ID) })
@@ -150,7 +157,7 @@ func (d *Dispatcher) awaitedBy(ctx context.Context, t *store.Task) (ids []string
 	} else if response, err := d.o.Peers.Call(ctx, t.HolderGateway, kindAwaited, []byte(t.ID)); err != nil || json.Unmarshal(response, &ids) != nil {
 		return nil
 	}
-	return ids[:min(len(ids), maxSample)]
+	return sampleOf(ids)
 }
 
 func (d *Dispatcher) handleAwaited(_ context.Context, id []byte) []byte {
@@ -159,7 +166,7 @@ func (d *Dispatcher) handleAwaited(_ context.Context, id []byte) []byte {
 		return nil
 	}
 	children := d.readers.Awaited(w.Session)[string(id)]
-	return encode(children[:min(len(children), maxSample)])
+	return encode(sampleOf(children))
 }
 
 // releaseRequest asks for the slot of Parent, if that still waits for Child.
@@ -170,13 +177,8 @@ type releaseRequest struct {
 
 func (d *Dispatcher) handleRelease(_ context.Context, request []byte) []byte {
 	var q releaseRequest
-	if json.Unmarshal(request, &q) != nil {
-		return nil
-	}
-	if w, t := d.workers.holderOf(q.Parent); t != nil && t.Replay.Resumable && w.Notify != nil && d.readers.Awaits(w.Session, q.Child) {
-		w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ReleaseCall{
-			ReleaseCall: &aetherv1.ReleaseCall{TaskId: t.ID, Turn: uint64(t.Turn)},
-		}})
+	if json.Unmarshal(request, &q) == nil {
+		d.askForSlot(q.Parent, q.Child)
 	}
 	return nil
 }

@@ -21,9 +21,9 @@ type offer struct {
 	Mode store.TaskMode `json:"mode,omitempty"`
 	Call bool           `json:"call,omitempty"`
 	// New reports that the task may not be the next of its queue: it was just created, or another
-	// gateway has chosen it. Resumable reports that it needs a resumable handler.
-	New       bool `json:"new,omitempty"`
-	Resumable bool `json:"resumable,omitempty"`
+	// gateway has chosen it.
+	New bool `json:"new,omitempty"`
+	needs
 
 	row     *store.Task // a recent revision, or nil
 	profile string      // set if the task is offered to an orchestrator as a launch
@@ -37,7 +37,7 @@ func (o offer) lane() lane {
 }
 
 func offerOf(t *store.Task) offer {
-	return offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall(), Resumable: t.Replay.Required, row: t}
+	return offer{ID: t.ID, Mode: t.Mode, Call: t.IsCall(), needs: needsOf(t), row: t}
 }
 
 type assignRequest struct {

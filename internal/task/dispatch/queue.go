@@ -2,7 +2,9 @@ package dispatch
 
 import (
 	"context"
+	"slices"
 	"strings"
+	"sync"
 
 	"github.com/aether-gateway/gateway/internal/store"
 )
@@ -49,7 +51,8 @@ func (d *Dispatcher) servePool(ctx context.Context, pool store.Pool, calls bool)
 			d.routes.of(pool).backlog.Store(false)
 			d.workers.endPoolBacklog(pool)
 		}
-		if assigned > 0 && more && !full {
+		// A skipped call may only have lost its seat to another gateway's assignment.
+		if assigned > 0 && (more || calls && len(q.Skip) > 0) && !full {
 			d.later.servePool(poolQueue{pool: pool, calls: calls})
 		}
 		if assigned > 0 || !more || full || !calls || len(q.Skip) >= assignPage {
@@ -61,33 +64,89 @@ func (d *Dispatcher) servePool(ctx context.Context, pool store.Pool, calls bool)
 // assignToPool assigns tasks of a pool until no worker has room, which full reports. known are the
 // candidates for a first task without requirements. It narrows q to omit the tasks that stay queued.
 func (d *Dispatcher) assignToPool(ctx context.Context, tasks []store.Task, known []candidate, q *store.CallSelection) (assigned int, full bool) {
-next:
-	for i := range tasks {
-		t := &tasks[i]
-		need := candidateRequest{Pool: q.Pool, Missed: strings.Fields(t.Missed), Calls: t.IsCall(), Resumable: t.Replay.Required}
-		if need.Resumable && q.Plain {
+	if len(q.Skip) > 0 {
+		known = nil
+	}
+	for ; len(tasks) > 0; known = nil {
+		t, alike := &tasks[0], countAlike(tasks)
+		need := candidateRequest{Pool: q.Pool, Missed: strings.Fields(t.Missed), Calls: t.IsCall(), needs: needsOf(t)}
+		if need.omittedBy(q) {
+			tasks = tasks[alike:]
 			continue
 		}
+		if alike > 1 && q.Wanted > 1 {
+			need.Seats = min(alike, assignPage)
+		}
+		ordinary := len(need.Missed) == 0 && need.needs == needs{}
 		all := known
-		if i > 0 || len(q.Skip) > 0 || len(need.Missed) > 0 || need.Resumable {
+		if all == nil || !ordinary || need.Seats > 0 {
 			all, _ = d.candidates(ctx, need)
 		}
-		if len(all) == 0 && len(need.Missed) == 0 {
-			if !need.Resumable {
-				return assigned, true
-			}
-			q.Plain = true
+		switch {
+		case len(all) == 0 && ordinary:
+			return assigned, true
+		case len(all) == 0 && len(need.Missed) == 0:
+			need.omit(q)
+			tasks = tasks[alike:]
 			continue
 		}
-		for _, c := range d.candidatesForFiles(ctx, t, need, all) {
-			if d.assignTo(ctx, offerOf(t), c) {
+		results := d.assignAlike(ctx, tasks[:alike], need, all)
+		for i, succeeded := range results {
+			if succeeded {
 				assigned++
-				continue next
+			} else {
+				q.Skip = append(q.Skip, tasks[i].ID)
 			}
 		}
-		q.Skip = append(q.Skip, t.ID)
+		tasks = tasks[len(results):]
 	}
 	return assigned, false
+}
+
+// countAlike returns how many of the first tasks can be assigned at once, which is at least one. Tasks that
+// are not calls go one by one, because their workers run them in the order of their arrival.
+func countAlike(tasks []store.Task) int {
+	for i := range tasks {
+		if t := &tasks[i]; !t.IsCall() || t.Missed != "" || t.Suspect() || needsOf(t) != needsOf(&tasks[0]) {
+			return max(i, 1)
+		}
+	}
+	return len(tasks)
+}
+
+// assignAlike assigns as many of the tasks at once as the candidates have seats, and at least the first.
+// It reports for each of those whether a worker has got it.
+func (d *Dispatcher) assignAlike(ctx context.Context, tasks []store.Task, need candidateRequest, all []candidate) []bool {
+	var seats []candidate
+	for _, c := range all {
+		for _, seat := range c.Seats {
+			seat.gateway = c.gateway
+			seats = append(seats, seat)
+		}
+	}
+	slices.SortFunc(seats, bestFirst)
+	need.Seats = 0
+	if len(seats) < 2 {
+		return []bool{d.assignToFirst(ctx, &tasks[0], need, all)}
+	}
+	results := make([]bool, min(len(seats), len(tasks)))
+	var assignments sync.WaitGroup
+	for i := range results {
+		assignments.Go(func() { results[i] = d.assignToFirst(ctx, &tasks[i], need, seats[i:i+1]) })
+	}
+	assignments.Wait()
+	return results
+}
+
+// assignToFirst assigns a task to the first candidate that takes it.
+func (d *Dispatcher) assignToFirst(ctx context.Context, t *store.Task, need candidateRequest, all []candidate) bool {
+	for _, c := range d.candidatesForFiles(ctx, t, need, all) {
+		assigned := d.assignTo(ctx, offerOf(t), c)
+		if assigned {
+			return true
+		}
+	}
+	return false
 }
 
 // serveTarget assigns the queued tasks of an identity, or launches the identity if it is
@@ -95,7 +154,8 @@ next:
 func (d *Dispatcher) serveTarget(ctx context.Context, identity string, calls bool) {
 	q, w := store.CallSelection{CallQueue: store.CallQueue{Target: identity}}, d.workers.find(identity)
 	if w != nil {
-		if q.Wanted, q.Plain = d.workers.wanted(w, calls), !w.fits(true); q.Wanted == 0 {
+		q = d.workers.selectionFor(w, calls)
+		if q.Wanted == 0 {
 			return
 		}
 	} else if held, _ := d.o.Presence.Held(identity); held && !calls {

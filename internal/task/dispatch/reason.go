@@ -40,10 +40,14 @@ func (d *Dispatcher) Reason(t *store.Task) string {
 // has a free slot or may have one.
 func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
 	switch to := machine.QueueAddress(t); {
+	case o.Free && t.Suspect():
+		return "it has lost several workers in a row, and waits for one that runs no other such call"
 	case o.Free || o.partial:
 		return ""
 	case o.Fitting:
 		return to + " is busy"
+	case o.Silent:
+		return to + " is online, but does not respond"
 	case o.Serving:
 		return "it needs a resumable handler, and " + to + " has none"
 	case o.Online:

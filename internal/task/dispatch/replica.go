@@ -128,7 +128,11 @@ func (ws *workers) activity(session string) (*Worker, Activity) {
 		return nil, Activity{}
 	}
 	calls := &w.lanes[laneCalls]
-	return w, Activity{Load: w.lanes[laneTasks].used + calls.used + calls.lingering, Total: w.taken}
+	load := w.lanes[laneTasks].used + calls.used + calls.lingering
+	if w.silent { // it counts as full, so that its launcher starts another replica for the queue
+		load = max(load, calls.limit)
+	}
+	return w, Activity{Load: load, Total: w.taken}
 }
 
 // ServesCalls reports whether a worker of a pool serves calls on this gateway. It does not block.

@@ -1,6 +1,8 @@
 package dispatch
 
 import (
+	"time"
+
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -66,11 +68,11 @@ func (ws *workers) reserveCalls(w *Worker, calls []store.Task, all bool) []reser
 
 // reserve is [workers.reserve] without the check of the backlog. The caller holds workers.mu.
 func (w *Worker) reserve(o offer) *slot {
-	if w.slots[o.ID] != nil || w.left || !w.fits(o.Resumable) || w.declines(o.Mode, o.lane()) {
+	if w.slots[o.ID] != nil || w.left || !w.accepts(o.needs) || w.declines(o.Mode, o.lane()) {
 		return nil
 	}
 	x := w.add(o.ID, w.Principal.Workspace, o.lane())
-	x.busy = true
+	x.busy, x.suspect = true, o.Suspect
 	return x
 }
 
@@ -166,6 +168,10 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 	if x.rev == 0 && t.IsCall() {
 		ws.rotation.served(t, t.ChangedAt.UnixMilli())
 	}
+	if t.State != store.TaskAssigned {
+		x.claimBy, x.unanswered = time.Time{}, false
+	}
+	w.setSuspect(x, t.Suspect())
 	ws.clock++
 	x.workspace, x.rev, x.stamp, ws.holders[t.ID] = t.Workspace, t.Rev, ws.clock, w
 	if t.IsCall() || counts && l == laneTasks && t.Launch == "" {
@@ -209,6 +215,7 @@ func (w *Worker) add(id, workspace string, l lane) *slot {
 func (ws *workers) remove(w *Worker, x *slot) {
 	delete(w.slots, x.id)
 	w.leaveChain(x)
+	w.setSuspect(x, false)
 	if ws.holders[x.id] == w {
 		delete(ws.holders, x.id)
 	}
@@ -266,7 +273,7 @@ func (ws *workers) compare(holds []store.TaskHold, asOf uint64) (adopt map[strin
 	for id, w := range ws.holders {
 		if x := w.slots[id]; stored[id] != w.Session && x.stamp <= asOf {
 			ws.vacate(id, x.rev)
-			if x.lane == laneCalls {
+			if x.lane == laneCalls && !x.unanswered {
 				w.d.later.checkTurn(heldTurn{id: id, worker: w, turn: x.row.Turn})
 			}
 		}

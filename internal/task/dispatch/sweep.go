@@ -29,6 +29,8 @@ func (d *Dispatcher) Jobs() []maintenance.Job {
 		{Name: "track uptime", Every: time.Second, Run: maintenance.Func(func() { d.accepting() })},
 		{Name: "adopt the tasks of new workers", Every: time.Second, Run: maintenance.Func(d.later.adoptNew)},
 		{Name: "assign queued launches", Every: time.Second, Run: maintenance.Func(d.later.serveLaunches)},
+		{Name: "withdraw unclaimed calls", Every: time.Second, Run: maintenance.Func(d.withdrawUnclaimed)},
+		{Name: "release idle parents", Every: time.Second, Run: d.releaseIdleParents},
 		{Name: "revoke task tokens", Every: time.Second, Run: d.revokeTokens},
 		{Name: "reconcile the tasks of this gateway", Every: repairEvery, Run: d.repairLocal},
 		{Name: "handle task deadlines", Every: time.Second, Elected: true, Run: func(ctx context.Context) error { return d.sweepDue(ctx, 0) }},

@@ -49,11 +49,15 @@ func (w *Worker) EndingTurn(id string) (done func()) {
 	return func() { w.withSlot(id, func(x *slot) { x.endingTurn = false }) }
 }
 
-// endTurn notifies the worker that has a call's slot that its turn ended at revision rev. The
-// caller holds ws.mu.
+// endTurn notifies the worker that has a call's slot that its turn ended at revision rev. A worker that has
+// yet to answer its assignment learns that from its claim (unclaimed.go). The caller holds ws.mu.
 func (ws *workers) endTurn(id string, rev int64) {
-	if w := ws.holders[id]; w != nil && !w.left && w.slots[id].rev <= rev && w.slots[id].lane == laneCalls && !w.slots[id].endingTurn {
-		w.turnEnded(id, w.slots[id].row.Turn)
+	w := ws.holders[id]
+	if w == nil || w.left {
+		return
+	}
+	if x := w.slots[id]; x.rev <= rev && x.lane == laneCalls && !x.endingTurn && !x.unanswered {
+		w.turnEnded(id, x.row.Turn)
 	}
 }
 

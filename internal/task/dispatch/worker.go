@@ -68,8 +68,10 @@ type Worker struct {
 	adopted          bool   // slots include the tasks of the identity's earlier sessions
 	backlog          bool   // calls to its identity may be queued, and a new one must not overtake them
 	poolBacklog      bool   // the same for calls to its pool
+	declinedSuspect  bool   // a suspect may be queued because the worker runs another
 	left             bool
 	deliveryFailedAt time.Time // when a delivery last failed
+	responsiveness
 }
 
 // lane is a kind of work. Each has its own queues, and its own capacity in a worker.
@@ -109,10 +111,14 @@ type slot struct {
 	row           *store.Task // of a call or an assigned task: the last revision seen, without payload; read-only
 	unstored      *unstored   // of a call that is delivered but not yet stored
 	sent          time.Time   // when the worker got the call's assignment
+	sentTurn      int64       // the turn of that assignment
+	claimBy       time.Time   // of a pool's call that is not claimed yet: when it returns to the queue
 	steps         []string    // of a call: some names of its stored steps
 	quiet         quiet
 	loan
 	lane          lane
+	unanswered    bool // claimBy is set, and the worker has not answered the assignment
+	suspect       bool // see suspect.go
 	endingTurn    bool // the worker is ending its turn, so the response replaces TurnEnded
 	knowsAudience bool // see [Worker.WatchAudience]
 	counts        bool // the slot counts against the limit of its lane
@@ -129,6 +135,7 @@ type workers struct {
 	sessions   map[string]*Worker              // by session, until their tasks are released
 	pools      map[string]map[*Worker]struct{} // by implementation
 	holders    map[string]*Worker              // by task id, for stored slots
+	asked      map[*Worker]struct{}            // those that may owe the answer to an assignment
 	toAdopt    []*Worker                       // waiting for adoptNew; at most one for each session
 	// orchestrators are the workers with profiles, until Leave. tokens are those whose token was
 	// valid at the last check.
@@ -145,6 +152,7 @@ func (ws *workers) init() {
 	ws.byIdentity, ws.sessions, ws.holders = map[string]*Worker{}, map[string]*Worker{}, map[string]*Worker{}
 	ws.pools, ws.tokens = map[string]map[*Worker]struct{}{}, map[*Worker]struct{}{}
 	ws.failedReleases = fifo.New[string, sessionEnd](maxFailedReleases)
+	ws.asked = map[*Worker]struct{}{}
 	ws.rotation.init()
 }
 
@@ -229,9 +237,6 @@ func (ws *workers) find(identity string) *Worker {
 	return ws.byIdentity[identity]
 }
 
-// fits reports whether the worker's handler can run a call, which may need a resumable one.
-func (w *Worker) fits(needsResumable bool) bool { return !needsResumable || w.resumable.Load() }
-
 // rankPerTask exceeds the difference between the ranks of two workers with equal load.
 const rankPerTask = 4
 
@@ -256,7 +261,7 @@ func (w *Worker) rank(calls bool) int {
 func (w *Worker) room(mode store.TaskMode, l lane) int {
 	c := &w.lanes[l]
 	switch {
-	case w.paused():
+	case w.paused(), w.silent && mode == store.TaskPool:
 		return 0
 	case l != laneTasks || c.limit > 0:
 		return c.limit - c.used
@@ -300,13 +305,14 @@ func (ws *workers) adopted(w *Worker) bool {
 	return w.adopted
 }
 
-// wanted returns how many tasks to read from the queue of a worker's identity, or 0 if the worker is
-// full. It includes those being assigned.
-func (ws *workers) wanted(w *Worker, calls bool) int {
+// selectionFor returns what to read from the queue of a worker's identity. Its Wanted is 0 if the worker is
+// full, and otherwise includes the tasks that are being assigned.
+func (ws *workers) selectionFor(w *Worker, calls bool) store.CallSelection {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
+	q := store.CallSelection{CallQueue: store.CallQueue{Target: w.Identity}}
 	if w.declines(store.TaskTargeted, laneOf(calls)) {
-		return 0
+		return q
 	}
 	n := w.room(store.TaskTargeted, laneOf(calls))
 	for _, x := range w.slots {
@@ -314,5 +320,6 @@ func (ws *workers) wanted(w *Worker, calls bool) int {
 			n++
 		}
 	}
-	return min(n, assignPage)
+	q.Wanted, q.Plain, q.NoSuspects = min(n, assignPage), !w.fits(needs{Resumable: true}), calls && w.declinesSuspect()
+	return q
 }

@@ -1,0 +1,123 @@
+package dispatch
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// A parent keeps its slot while it waits for its children, because leaving costs it a replay. But children
+// may sleep or stay queued for days. So when calls wait for the worker, the dispatcher asks each resumable
+// parent without a running child for its slot.
+
+const (
+	// idleAfter is how long a child must have been without a worker to count as idle.
+	idleAfter = time.Second
+	// maxIdleReads bounds the reads of children in one round. Each round takes the parents in another order.
+	maxIdleReads = 64
+)
+
+// waitingParent is a resumable call that keeps a slot while it reads other calls.
+type waitingParent struct {
+	id       string
+	children []string // a sample
+	// blocksSuspects reports that the parent is a suspect, and that another one waits for its worker.
+	blocksSuspects bool
+}
+
+// releaseIdleParents asks the parents for their slots that keep queued calls from this gateway's workers.
+func (d *Dispatcher) releaseIdleParents(ctx context.Context) error {
+	search := idleSearch{d: d, queued: map[store.CallQueue]bool{}}
+	for w, parents := range d.workers.waitingParents() {
+		pool := store.Pool{Workspace: w.Principal.Workspace, Implementation: w.Implementation}
+		wanted := search.hasCalls(ctx, store.CallQueue{Pool: pool}) || search.hasCalls(ctx, store.CallQueue{Target: w.Identity})
+		if !wanted {
+			continue
+		}
+		for _, parent := range parents {
+			idle := parent.blocksSuspects || search.allIdle(ctx, parent.children)
+			if idle {
+				d.askForSlot(parent.id, parent.children[0])
+			}
+		}
+	}
+	return search.err
+}
+
+// waitingParents returns the waiting parents of the workers that have turned a call away. It omits a
+// parent that has lent its slot, because its borrower would keep that.
+func (ws *workers) waitingParents() map[*Worker][]waitingParent {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	parents, seen := map[*Worker][]waitingParent{}, map[*Worker]bool{}
+	for _, w := range ws.holders {
+		full := w.lanes[laneCalls].used >= w.lanes[laneCalls].limit
+		if seen[w] || !w.resumable.Load() || !full && !w.declinedSuspect {
+			continue
+		}
+		seen[w] = true
+		for id, children := range w.d.readers.Awaited(w.Session) {
+			x := w.slots[id]
+			if x != nil && x.borrower == nil && (full || x.suspect) {
+				parents[w] = append(parents[w], waitingParent{id, sampleOf(children), x.suspect && w.declinedSuspect})
+			}
+		}
+	}
+	return parents
+}
+
+// idleSearch holds the reads of one round. After a failure of the store, it reads and finds nothing more.
+type idleSearch struct {
+	d      *Dispatcher
+	queued map[store.CallQueue]bool
+	reads  int
+	err    error
+}
+
+// hasCalls reports whether a queue has a call that waits only for a worker.
+func (s *idleSearch) hasCalls(ctx context.Context, queue store.CallQueue) bool {
+	if _, known := s.queued[queue]; !known && s.err == nil {
+		var heads store.CallHeads
+		heads, s.err = s.d.o.Store.NextCalls(ctx, store.CallSelection{CallQueue: queue})
+		s.queued[queue] = len(heads.Callers) > 0
+	}
+	return s.queued[queue]
+}
+
+// allIdle reports whether no handler works on any of some children. A running child is idle if it only
+// waits for idle children of its own.
+func (s *idleSearch) allIdle(ctx context.Context, ids []string) bool {
+	s.reads++
+	if len(ids) == 0 || s.reads > maxIdleReads || s.err != nil {
+		return false
+	}
+	var children []store.Task
+	children, s.err = s.d.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids, Active: true}, store.TaskPage{}, len(ids))
+	for i := range children {
+		switch child := &children[i]; {
+		case child.Phase() == store.PhaseAsking: // it would wake its parent at once
+			return false
+		case s.d.o.Now().Sub(child.ChangedAt) < idleAfter:
+			return false
+		case child.State == store.TaskRunning:
+			grandchildren := s.d.awaitedBy(ctx, child)
+			if !s.allIdle(ctx, grandchildren) {
+				return false
+			}
+		}
+	}
+	return slices.ContainsFunc(children, func(t store.Task) bool { return t.IsChild() }) // a handler cannot leave a plain call
+}
+
+// askForSlot sends a ReleaseCall to the local worker of a resumable parent, if that still waits for a child.
+func (d *Dispatcher) askForSlot(parent, child string) {
+	w, t := d.workers.holderOf(parent)
+	if t != nil && t.Replay.Resumable && w.Notify != nil && d.readers.Awaits(w.Session, child) {
+		w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ReleaseCall{
+			ReleaseCall: &aetherv1.ReleaseCall{TaskId: t.ID, Turn: uint64(t.Turn)},
+		}})
+	}
+}

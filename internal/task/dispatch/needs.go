@@ -1,0 +1,37 @@
+package dispatch
+
+import "github.com/aether-gateway/gateway/internal/store"
+
+// needs is what a task asks of its worker, apart from a free slot. The zero value asks nothing.
+type needs struct {
+	// Resumable asks for a resumable handler.
+	Resumable bool `json:"resumable,omitempty"`
+	// Suspect asks for a worker that runs no other suspect; see suspect.go.
+	Suspect bool `json:"suspect,omitempty"`
+}
+
+func needsOf(t *store.Task) needs {
+	return needs{Resumable: t.Replay.Required, Suspect: t.Suspect()}
+}
+
+// fits reports whether the worker's handler can run a task.
+func (w *Worker) fits(n needs) bool { return !n.Resumable || w.resumable.Load() }
+
+// accepts reports whether the worker can run a task beside those that it has. The caller holds workers.mu.
+func (w *Worker) accepts(n needs) bool {
+	return w.fits(n) && !(n.Suspect && w.declinesSuspect())
+}
+
+// omit narrows a selection, because no worker accepts calls with these needs at the moment.
+func (n needs) omit(q *store.CallSelection) {
+	if n.Suspect {
+		q.NoSuspects = true
+	} else {
+		q.Plain = true
+	}
+}
+
+// omittedBy reports whether a selection leaves out the calls with these needs.
+func (n needs) omittedBy(q *store.CallSelection) bool {
+	return n.Resumable && q.Plain || n.Suspect && q.NoSuspects
+}

@@ -1,0 +1,127 @@
+package dispatch
+
+import (
+	"cmp"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// A worker can hang while its connection lives on, for example with a blocked event loop. Every worker
+// answers the assignment of a call at once, with a claim or a rejection, so a missing answer shows that it
+// hangs. The dispatcher then returns the call to its pool, and gives the worker no more of the pool's work
+// until it makes a request.
+//
+// The assignment itself is the probe that ends this. The worker is not told that an unanswered turn has
+// ended, so it sends its claim when it runs again. The claim fails, and shows that the worker is back.
+//
+// A call to one identity has nowhere else to go, so it stays assigned.
+
+const (
+	// claimTimeout is how long a worker may take to answer. It doubles with each miss in a row, up to
+	// maxDoublings times, so that a worker that is always slow still gets to run calls.
+	claimTimeout = 3 * time.Second
+	maxDoublings = 6
+	// claimRetryTimeout is how long a call stays assigned after a claim that has not been stored. It
+	// covers a slow store and the worker's retry.
+	claimRetryTimeout = 15 * time.Second
+)
+
+// responsiveness is what the dispatcher knows of a worker's answers. workers.mu guards it.
+type responsiveness struct {
+	// askedAt is the time of the first assignment of a pool's call since the worker's last request, or zero.
+	askedAt time.Time
+	// silent reports that the worker has missed an answer, and has made no request since.
+	silent bool
+	misses int // since its last answer within claimTimeout
+}
+
+func (r *responsiveness) patience() time.Duration { return claimTimeout << min(r.misses, maxDoublings) }
+
+// markSent records that a worker is about to get the assignment of a task.
+func (ws *workers) markSent(w *Worker, t *store.Task) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	x := w.slots[t.ID]
+	if x == nil || x.lane != laneCalls {
+		return
+	}
+	x.sent, x.sentTurn = time.Now(), t.Turn
+	if t.Mode == store.TaskPool && t.State == store.TaskAssigned {
+		x.claimBy, x.unanswered = x.sent.Add(w.patience()), true
+		w.askedAt = cmp.Or(w.askedAt, x.sent)
+		ws.asked[w] = struct{}{}
+	}
+}
+
+// markUnsent undoes markSent after a failed delivery, to which the worker owes no answer.
+func (ws *workers) markUnsent(w *Worker, id string) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	w.askedAt = time.Time{}
+	if x := w.slots[id]; x != nil {
+		x.unanswered = false
+	}
+}
+
+// Heard records a request about tasks or calls from the worker, which may be nil. op is nil unless the
+// request is an operation. A session calls it when the request arrives, so that a wait for the store does
+// not count against the worker. It does not block.
+func (w *Worker) Heard(op *aetherv1.TaskOperation) {
+	if w == nil || w.d == nil {
+		return
+	}
+	w.d.workers.mu.Lock()
+	defer w.d.workers.mu.Unlock()
+	if x := w.slots[op.GetTaskId()]; x != nil && !x.claimBy.IsZero() && (op.GetTurn() == 0 || op.GetTurn() == uint64(x.sentTurn)) {
+		if x.unanswered && time.Since(x.sent) < claimTimeout {
+			w.misses = 0
+		}
+		x.claimBy, x.unanswered = time.Now().Add(claimRetryTimeout), false
+	}
+	w.askedAt = time.Time{}
+	if w.silent {
+		w.silent = false
+		w.serveQueues(w.Principal.Workspace, laneCalls)
+		w.serveQueues(w.Principal.Workspace, laneTasks)
+	}
+}
+
+// withdrawUnclaimed returns the calls to their pools whose workers have not claimed them in time. That
+// costs a call neither an attempt nor a loss.
+func (d *Dispatcher) withdrawUnclaimed() {
+	for _, w := range d.workers.findUnclaimed(time.Now()) {
+		d.o.Logger.Warn("a worker does not claim its calls; it gets no more from its pool until it responds", "identity", w.Identity)
+	}
+}
+
+// findUnclaimed queues the withdrawal of each overdue call, and returns the workers that have become silent.
+func (ws *workers) findUnclaimed(now time.Time) (silenced []*Worker) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	for w := range ws.asked {
+		missed := !w.askedAt.IsZero() && now.Sub(w.askedAt) >= w.patience()
+		var unclaimed []*slot
+		for _, x := range w.slots {
+			if !x.claimBy.IsZero() {
+				unclaimed = append(unclaimed, x)
+				missed = missed || x.unanswered && !now.Before(x.claimBy)
+			}
+		}
+		if missed && !w.silent && !w.left {
+			w.silent = true
+			w.misses++
+			silenced = append(silenced, w)
+		}
+		for _, x := range unclaimed {
+			if w.silent && x.unanswered || !now.Before(x.claimBy) {
+				w.d.later.requeue(heldTurn{worker: w, id: x.id})
+			}
+		}
+		if w.left || len(unclaimed) == 0 && (w.silent || w.askedAt.IsZero()) {
+			delete(ws.asked, w)
+		}
+	}
+	return silenced
+}

@@ -1,0 +1,72 @@
+package task_test
+
+import (
+	"testing"
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+)
+
+func (c claimed) sleepForADay() {
+	c.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, WaitSpec: &aetherv1.WaitSpec{
+		Reason: aetherv1.WaitReason_WAIT_REASON_HIBERNATION, Key: "sleep", TimeoutMs: (24 * time.Hour).Milliseconds(),
+	}})
+}
+
+// leaveFor ends the turn as a worker does after a ReleaseCall.
+func (c claimed) leaveFor(child string) {
+	c.by.t.Helper()
+	if len(c.by.released) == 0 {
+		c.by.t.Fatal("the parent was not asked for its slot")
+	}
+	c.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, WaitSpec: &aetherv1.WaitSpec{
+		Reason: aetherv1.WaitReason_WAIT_REASON_DEPENDENCY, DependsOn: []string{child}, WakeOnAny: true,
+	}})
+}
+
+func TestParentWithoutARunningChildLeavesWhenCallsWait(t *testing.T) {
+	t.Parallel()
+	const tool = "ag::w::tool::1"
+	for name, idle := range map[string]func(child claimed){
+		"sleeping child": claimed.sleepForADay,
+		"sleeping grandchild": func(child claimed) {
+			child.waitFor(tool, "grandchild")
+			child.by.start().sleepForADay()
+		},
+		"offline grandchild": func(child claimed) { child.waitFor("ag::w::offline::1", "grandchild") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
+				w, tools := d.server(d.a, echo, resumableSlots(1)), d.server(d.b, tool, resumableSlots(16))
+				d.caller(d.b, "alice").call(to, "parent")
+				parent := w.start()
+				child := parent.waitFor(tool, "child")
+				idle(tools.start())
+				time.Sleep(sweeps)
+				if len(w.released) > 0 {
+					t.Fatal("the parent was asked for a slot that no call wants")
+				}
+				d.caller(d.b, "bob").call(to, "hi")
+				time.Sleep(2 * time.Second)
+				parent.leaveFor(child)
+				w.wantRun("hi")
+			})
+		})
+	}
+}
+
+func TestParentWithARunningChildKeepsItsSlot(t *testing.T) {
+	withDispatching(t, nil, func(t *testing.T, d *dispatching) {
+		w, tools := d.server(d.a, echo, resumableSlots(1)), d.server(d.b, "ag::w::tool::1", resumableSlots(2))
+		d.caller(d.b, "alice").call(echoPool, "parent", "next")
+		parent := w.start()
+		parent.waitFor(tools.Identity, "sleeps")
+		tools.start().sleepForADay()
+		parent.waitFor(tools.Identity, "runs")
+		tools.start()
+		time.Sleep(sweeps)
+		if len(w.released) > 0 {
+			t.Error("the parent was asked for its slot")
+		}
+	})
+}
