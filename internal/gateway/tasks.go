@@ -36,11 +36,12 @@ func (g *Gateway) creator(identity, workspace string) (*acl.Principal, *wireerr.
 	return p, nil
 }
 
-// accepting reports whether a new session could begin now.
+// accepting reports whether a new session could begin now. An outage of the log does not prevent
+// that, so the timers of tasks go on.
 func (g *Gateway) accepting() bool {
 	select {
 	case <-g.Router.Ready():
-		return g.Presence.Status() == nil && g.Router.Health().Unreadable == 0
+		return g.Presence.Status() == nil && g.Router.CanSubscribe()
 	default:
 		return false
 	}

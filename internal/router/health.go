@@ -26,6 +26,18 @@ func (r *Router) Check(context.Context) error {
 	return errors.Join(errs...)
 }
 
+// CanSubscribe reports whether a session could subscribe now. That needs a verified backlog index
+// of each partition. An index stays verified while the log is away.
+func (r *Router) CanSubscribe() bool {
+	for _, p := range r.parts {
+		_, err := p.index.Log()
+		if err != nil {
+			return false
+		}
+	}
+	return true
+}
+
 // Partitions returns the number of partitions.
 func (r *Router) Partitions() int { return len(r.parts) }
 
