@@ -136,7 +136,9 @@ func (call *Call) writeUploaded(name string, upload func() ([]*aetherv1.FileRef,
 	return call.out.whole(call.step, &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, Name: name, Files: files})
 }
 
-func (call *Call) transfers() transfers { return transfers{c: call.c, call: call.ID} }
+func (call *Call) transfers() transfers {
+	return transfers{c: call.c, call: call.ID, turn: call.turn}
+}
 
 // fetch completes a request or reply that has files.
 func (call *Call) fetch(ctx context.Context) (err error) {
@@ -195,7 +197,7 @@ func (x transfers) spill(ctx context.Context, mediaType *string, data *[]byte) (
 
 // spillRequest is spill for a new call. The caller calls done after the creation.
 func (c *Client) spillRequest(ctx context.Context, r *aetherv1.CreateTaskRequest, parent string) (done func(), err error) {
-	x := transfers{c, r.GetCall().GetEndUser(), r.GetWorkspace(), parent}
+	x := transfers{c: c, endUser: r.GetCall().GetEndUser(), workspace: r.GetWorkspace(), call: parent}
 	content, err := x.spill(ctx, &r.Call.MediaType, &r.Payload)
 	r.Call.Files = slices.Concat(content, r.GetCall().GetFiles())
 	return func() { x.abandon(ctx, content...) }, err

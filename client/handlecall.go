@@ -177,6 +177,7 @@ type callTurn struct {
 	// returned. done is closed when the gateway has the outcome.
 	started       atomic.Bool
 	handled, done chan struct{}
+	confirmation  confirmation
 
 	borrowed bool    // it runs in the slot of a waiting ancestor
 	replay   *replay // nil unless the call is resumable
@@ -187,6 +188,7 @@ type callTurn struct {
 func newCallTurn(c *Client, s *callServer, a *aetherv1.TaskAssignment) *callTurn {
 	t := &callTurn{server: s, handled: make(chan struct{}), done: make(chan struct{}), borrowed: a.GetCall().GetBorrowed()}
 	t.ctx, t.end = context.WithCancelCause(c.ctx)
+	t.confirmation = newConfirmation()
 	t.call = newCall(c, t, a)
 	if a.GetCall().GetResumable() {
 		t.replay = newReplay(t.call.out, a.GetCall().GetReplay())
@@ -301,6 +303,9 @@ func (t *callTurn) handle(ctx context.Context, s *callServer) *aetherv1.TaskOper
 		}()
 		ctx := context.WithValue(ctx, handlerKey{t.call.c}, t.call)
 		err := t.call.fetch(ctx)
+		if err == nil {
+			err = t.confirm(ctx)
+		}
 		if err == nil {
 			err = s.handler(ctx, t.call)
 		}

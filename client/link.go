@@ -16,9 +16,6 @@ import (
 )
 
 const (
-	// silences is the number of heartbeat intervals without a frame after which the gateway counts as
-	// dead.
-	silences = 3
 	// leaveFor bounds the wait for the gateway's end of the stream after ours.
 	leaveFor = 10 * time.Second
 	// drainFor is how long the client stays with a draining gateway that gave no deadline.
@@ -160,6 +157,9 @@ func (l *link) run(leave <-chan struct{}) error {
 	l.tasks.Go(func() { l.write(leave) })
 	if l.session.Extended && l.session.Heartbeat > 0 {
 		l.tasks.Go(l.watch)
+		if l.accepted.GetPulseTicket() != "" {
+			l.tasks.Go(l.proveLife)
+		}
 	}
 	if all := l.c.follows.asked(); len(all) > 0 {
 		l.tasks.Go(func() { l.refollow(all) })
@@ -387,19 +387,4 @@ func (l *link) signal(s *aetherv1.Signal) error {
 		}
 	})
 	return nil
-}
-
-// watch ends the stream when the gateway has been silent for too long.
-func (l *link) watch() {
-	limit := silences * l.session.Heartbeat
-	for {
-		silent := time.Since(l.began) - time.Duration(l.heard.Load())
-		if silent >= limit {
-			l.cancel(broken("no data from the gateway for %s", limit))
-			return
-		}
-		if !delay.Sleep(l.ctx, limit-silent) {
-			return
-		}
-	}
 }

@@ -86,6 +86,10 @@ func (call *Call) runStep(ctx context.Context, name string, fn func(context.Cont
 		t.replay.endStep()
 	}()
 
+	err := t.confirm(ctx)
+	if err != nil {
+		return nil, err
+	}
 	step, err := fn(ctx, &inner)
 	split := out.endStep(inner.step)
 	switch {
@@ -100,6 +104,9 @@ func (call *Call) runStep(ctx context.Context, name string, fn func(context.Cont
 	}
 	stored := &aetherv1.CallStep{Name: name, MediaType: step.GetMediaType(), Data: step.GetData(), Failed: step.GetFailed()}
 	if stored.Files, err = call.transfers().spill(t.ctx, &stored.MediaType, &stored.Data); err != nil {
+		if t.server.ctx.Err() != nil { // the worker has stopped waiting for the file store
+			return nil, err
+		}
 		step = failedStep(name, fmt.Errorf("the step's result cannot be stored: %w", err))
 		stored = step
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 
@@ -17,7 +18,8 @@ import (
 const (
 	extensionFiles = "urn:aether:files"
 	uploadChunk    = 32 << 10
-	// maxTransferTries is how many failures in a row end a transfer. The wait for a session does not count.
+	// maxTransferTries is how many failures in a row end a transfer outside a handler. The wait for
+	// a session does not count.
 	maxTransferTries = 5
 	discardTimeout   = 5 * time.Second
 )
@@ -27,6 +29,17 @@ const (
 type transfers struct {
 	c                        *Client
 	endUser, workspace, call string
+	turn                     *callTurn // of the handler whose files these are; may be nil
+}
+
+// inHandler reports whether a running handler needs the transfer. It then outlasts an outage of
+// the file store, as the handler's other requests outlast one of the database.
+func (x transfers) inHandler(ctx context.Context) bool {
+	turn := x.turn
+	if call := x.c.handlerCall(ctx); call != nil {
+		turn = call.turn
+	}
+	return turn != nil && turn.ctx.Err() == nil && turn.server.ctx.Err() == nil
 }
 
 // ticket is the gateway's response to a FileRequest, with the session that got it.
@@ -68,7 +81,7 @@ func (x transfers) abandon(ctx context.Context, files ...*aetherv1.FileRef) {
 // upload stores all bytes of content. After a lost connection it starts again.
 func (x transfers) upload(ctx context.Context, name, mediaType string, content io.ReadSeeker) (*aetherv1.FileRef, error) {
 	size, err := content.Seek(0, io.SeekEnd)
-	for failures := 0; err == nil; err = awaitRetry(ctx, err, &failures) {
+	for failures := 0; err == nil; err = x.awaitRetry(ctx, err, &failures) {
 		var t ticket
 		file := &aetherv1.FileRef{Name: name, MediaType: mediaType, Size: uint64(size), TaskId: x.call}
 		if t, err = x.request(ctx, aetherv1.FileRequest_OP_TYPE_UPLOAD, file); err != nil {
@@ -119,7 +132,7 @@ func (x transfers) download(ctx context.Context, file *aetherv1.FileRef, w io.Wr
 		if reached > offset {
 			offset, failures = reached, 0
 		}
-		if err := awaitRetry(ctx, err, &failures); err != nil {
+		if err := x.awaitRetry(ctx, err, &failures); err != nil {
 			return err
 		}
 	}
@@ -150,17 +163,27 @@ func transferError(err error) error {
 	case strings.HasPrefix(text, "ERR_"):
 		return taskError(text)
 	default:
-		return broken("the transfer of a file failed: %s", text)
+		e := broken("the transfer of a file failed: %s", text)
+		e.cause = err
+		return e
 	}
 }
 
+// isOutage distinguishes a failure that passes from a proxy that never lets the transfer through.
+func isOutage(e *Error) bool {
+	code := status.Code(e.cause)
+	return e.Code == CodeUnavailable || code == codes.Unavailable || code == codes.Canceled || code == codes.Internal
+}
+
 // awaitRetry waits before the next try of a transfer, or returns the error that ends it.
-func awaitRetry(ctx context.Context, err error, failures *int) error {
+func (x transfers) awaitRetry(ctx context.Context, err error, failures *int) error {
 	e, ok := errors.AsType[*Error](err)
 	if !ok || !e.Retryable && !transient(e.Code) {
 		return err
 	}
-	if *failures++; *failures >= maxTransferTries && e.Code != CodeRateLimited {
+	*failures++
+	waits := e.Code == CodeRateLimited || isOutage(e) && x.inHandler(ctx)
+	if *failures >= maxTransferTries && !waits {
 		return err
 	}
 	if !delay.Sleep(ctx, queryBackoff.Delay(*failures)) {

@@ -202,7 +202,7 @@ func TestEveryRPCIsGuarded(t *testing.T) {
 		if got := call(method, "", request); got.Code() != codes.Unauthenticated {
 			t.Errorf("%s without a credential: %v", method, got)
 		}
-		if m.Parent().Name() == "AetherFiles" { // it takes only tickets, and is not served over gRPC-Web
+		if service := m.Parent().Name(); service == "AetherFiles" || service == "AetherLiveness" { // they take only tickets, and are not served over gRPC-Web
 			if got := call(method, g.operator, request); got.Code() != codes.Unauthenticated {
 				t.Errorf("%s without a ticket: %v", method, got)
 			}

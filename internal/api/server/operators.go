@@ -27,7 +27,7 @@ type Gate interface {
 // themselves, and the others are public. Any other method needs an operator, so a new one fails closed.
 var forParticipants = []string{
 	aetherv1.AetherGateway_Connect_FullMethodName, aetherv1.AetherBrowser_Subscribe_FullMethodName, aetherv1.AetherBrowser_Send_FullMethodName,
-	aetherv1.AetherFiles_Upload_FullMethodName, aetherv1.AetherFiles_Download_FullMethodName,
+	aetherv1.AetherFiles_Upload_FullMethodName, aetherv1.AetherFiles_Download_FullMethodName, aetherv1.AetherLiveness_Pulse_FullMethodName,
 	"/grpc.health.v1.Health/", "/grpc.reflection.",
 }
 

@@ -49,6 +49,8 @@ type Options struct {
 	Claim func(context.Context, session.Requester) *budget.Claim
 	// Files serves uploads and downloads; if it is nil, the server has none.
 	Files *file.Service
+	// Pulse takes a proof of life, and returns its status; if it is nil, the server takes none.
+	Pulse func(ctx context.Context, ticket string) error
 	// TLS encrypts connections; nil serves in plain text.
 	TLS *tls.Config
 }
@@ -142,6 +144,9 @@ func New(o Options) *Server {
 	services.RegisterService(&browserService, s)
 	if o.Files != nil {
 		aetherv1.RegisterAetherFilesServer(services, fileService{files: o.Files})
+	}
+	if o.Pulse != nil {
+		aetherv1.RegisterAetherLivenessServer(services, livenessService{pulse: o.Pulse})
 	}
 	if o.Admin != nil {
 		adminv1.RegisterAdminServer(services, o.Admin)

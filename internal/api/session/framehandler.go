@@ -18,6 +18,7 @@ type frameHandler struct {
 // accept handles a frame, or rejects it if it is malformed or has an unknown field. It reports false,
 // and does nothing, if the session has ended.
 func (s *frameHandler) accept(frame *aetherv1.UpstreamMessage, bad *MalformedError) bool {
+	s.noteFrame()
 	if bad != nil {
 		return s.withHandling(func() { s.reject(bad.RequestID, bad.rejection()) })
 	}

@@ -72,9 +72,9 @@ func (s *Session) greet() error {
 	ack := &aetherv1.ConnectionAck{
 		SessionId: s.id, Resumed: s.resumed, AssignedId: s.assignedID, ServerVersion: s.m.o.Version,
 		NegotiatedExtensions: s.extensions, ServerSupportedExtensions: supportedExtensions, InitialConnectionUnixMs: s.connectedAt.UnixMilli(),
-		MaxPayloadBytes: uint64(s.m.o.Router.MaxPayload()), HeartbeatIntervalMs: s.m.o.HeartbeatInterval.Milliseconds(),
+		MaxPayloadBytes: uint64(s.m.o.Router.MaxPayload()), HeartbeatIntervalMs: s.heartbeat.Milliseconds(),
 		CredentialExpiresAtMs: s.lifetime.held.Load().expiresAtMs(), Epoch: s.lease.Epoch, Batch: s.batches != nil,
-		ResumeSecret: s.launch.resumeSecret, PublicUrl: s.publicURL, MarksErrors: true,
+		ResumeSecret: s.launch.resumeSecret, PublicUrl: s.publicURL, MarksErrors: true, PulseTicket: s.pulseTicket(),
 	}
 	if err := s.write(frame(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ConnectionAck{ConnectionAck: ack}})); err != nil {
 		return err

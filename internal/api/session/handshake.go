@@ -262,6 +262,7 @@ func (m *Manager) open(st Stream, init *aetherv1.InitConnection) (*Session, erro
 		s.tearDown(cause{})
 		return nil, err
 	}
+	s.negotiateLiveness(init.GetLiveness())
 	if err := m.add(s); err != nil {
 		s.tearDown(cause{})
 		return nil, err

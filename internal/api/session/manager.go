@@ -14,6 +14,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/auth"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
+	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
@@ -92,6 +93,8 @@ type Options struct {
 	Grants Grants
 	// Relay carries uploads to the sessions of other gateways; nil for a single gateway.
 	Relay Relay
+	// Peers carries pulses to the sessions of other gateways; nil for a single gateway.
+	Peers *rpc.Peers
 	// Cards stores the cards of agents; nil ignores them.
 	Cards *card.Registry
 	// KV serves key-value and checkpoint requests; nil rejects them.
@@ -109,6 +112,9 @@ type Options struct {
 	// HeartbeatInterval is the longest time without a frame to a client that supports heartbeats;
 	// default 15 s.
 	HeartbeatInterval time.Duration
+	// TaskGrace is how long a worker may take to reconnect; default 30 s. It shortens the
+	// HeartbeatInterval of workers.
+	TaskGrace time.Duration
 	// Keepalive is how long the transport needs to find a dead peer: its
 	// keepalive time and timeout together; default 20 s (delivery rule A).
 	Keepalive time.Duration
@@ -129,6 +135,7 @@ func (o Options) withDefaults() Options {
 	setDefault(&o.InitTimeout, 10*time.Second, o.InitTimeout <= 0)
 	setDefault(&o.WriteTimeout, time.Minute, o.WriteTimeout <= 0)
 	setDefault(&o.HeartbeatInterval, 15*time.Second, o.HeartbeatInterval <= 0)
+	setDefault(&o.TaskGrace, 30*time.Second, o.TaskGrace <= 0)
 	setDefault(&o.Keepalive, 20*time.Second, o.Keepalive <= 0)
 	setDefault(&o.MaxUnacked, 256, o.MaxUnacked <= 0)
 	setDefault(&o.MaxWindow, 10_000, o.MaxWindow <= 0)
@@ -158,6 +165,7 @@ type Manager struct {
 	jobPermits    chan struct{} // a semaphore of maxRunningJobs
 	spare         chan func()   // unbuffered; see spawn
 	largeFrames   largeFrames
+	pulsePermits  chan struct{} // a semaphore of maxRelayedPulses
 
 	mu       sync.Mutex
 	sessions map[string]*Session
@@ -168,6 +176,8 @@ type Manager struct {
 // Stats are the manager's counters since it started.
 type Stats struct {
 	Connects, Refused, Ended, SlowReaders atomic.Uint64
+	// Frozen counts the sessions that ended because their worker showed no sign of life.
+	Frozen atomic.Uint64
 	// OverAdmission counts connections that the admission limit rejected.
 	OverAdmission atomic.Uint64
 	// AuthThrottled counts connections and uploads that were throttled after failed logins from
@@ -193,6 +203,10 @@ func NewManager(o Options) *Manager {
 	o = o.withDefaults()
 	m := &Manager{o: o, admission: newAdmission(o.AdmissionRate, o.Now), stop: make(chan struct{}), statusPermits: make(chan struct{}, maxStatusLookups), jobPermits: make(chan struct{}, maxRunningJobs), spare: make(chan func()), refusals: newRefusals(), sessions: map[string]*Session{}}
 	o.Router.Workspaces().OnLoss(m.onWorkspaceLoss)
+	if o.Peers != nil {
+		m.pulsePermits = make(chan struct{}, maxRelayedPulses)
+		o.Peers.HandleFrequent(kindPulse, m.relayedPulse)
+	}
 	m.wg.Go(m.watch)
 	return m
 }

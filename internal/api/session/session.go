@@ -99,6 +99,9 @@ type Session struct {
 
 	handling sync.Mutex // held while a frame is handled; guards principal, addresses and reports
 
+	heartbeat time.Duration // the longest time without a frame to the client
+	liveness  liveness
+
 	lastSent        atomic.Int64 // Unix ms of the last frame
 	heartbeatQueued atomic.Bool  // a response to a heartbeat is in the mailbox
 
@@ -399,8 +402,8 @@ func (s *Session) blocked() bool {
 	return since != 0 && s.m.o.Now().UnixMilli()-since > blockedAfterMS
 }
 
-// check runs about once a second. It ends a session that is blocked, expired, or has lost its lease
-// or workspace. Otherwise it settles deliveries in AUTO mode, retries an oversize delivery, lets an
+// check runs about once a second. It ends a session that is blocked, frozen, expired, or has lost its
+// lease or workspace. Otherwise it settles deliveries in AUTO mode, retries an oversize delivery, lets an
 // idle pump park, and queues a heartbeat if one is due.
 func (s *Session) check() {
 	now := s.m.o.Now()
@@ -410,6 +413,10 @@ func (s *Session) check() {
 		return
 	}
 	if s.endIfExpired(now) || s.endIfLeaseLost() || s.endIfWorkspaceLost() {
+		return
+	}
+	if s.frozen() {
+		s.endFrozen()
 		return
 	}
 	s.checkExpiry()
@@ -422,7 +429,7 @@ func (s *Session) check() {
 		default:
 		}
 	}
-	if s.hasDeliveryOptions && silent >= (s.m.o.HeartbeatInterval-watchInterval).Milliseconds() {
+	if s.hasDeliveryOptions && silent >= (s.heartbeat-watchInterval).Milliseconds() {
 		s.urgent(heartbeatFrame(now))
 	}
 }

@@ -120,6 +120,7 @@ func (m *Manager) checkOwner(ctx context.Context, request auth.Request, claim au
 // upload handles an authenticated upload in the order of its sequence number, and waits for its
 // responses.
 func (s *Session) upload(ctx context.Context, u Upload) ([]byte, error) {
+	s.noteFrame() // also if it must wait for an earlier upload
 	collector, duplicate, rejection := s.uploads.begin(ctx, s.ended, u.Sequence, u.Frame)
 	switch {
 	case rejection != nil && rejection.Retryable: // fail the request, so that the client retries the same sequence number

@@ -1,6 +1,7 @@
 package blob
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -62,7 +63,8 @@ func (d *Directory) write(id string, r io.Reader, size int64) error {
 func (d *Directory) Open(_ context.Context, id string, offset int64) (io.ReadCloser, error) {
 	f, err := os.Open(filepath.Join(d.path, id))
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, ErrNotFound
+		_, away := os.Stat(d.path) // without the directory, the store is unavailable and the blob may exist
+		return nil, cmp.Or(away, ErrNotFound)
 	} else if err != nil {
 		return nil, err
 	}

@@ -21,7 +21,8 @@ import (
 type Gateway struct {
 	Name string
 
-	w *World
+	w     *World
+	proxy *proxy // nil: clients connect directly
 	// latency is the time of one trip to the log or the database, or back.
 	latency atomic.Int64
 
@@ -45,6 +46,7 @@ type process struct {
 	stall gate
 	// cutOff and stalled both keep the process from Redis. Gateway.mu guards them.
 	cutOff, stalled bool
+	stalledAt       time.Time
 
 	ready    chan struct{}
 	abort    context.CancelFunc // ends the start
@@ -102,7 +104,7 @@ func (g *Gateway) Start() {
 	check(w.tb, err)
 	p.presence, err = w.Redis.Gateway(redis.Options{Instance: name, ID: o.Boot.String(), Logger: p.logger})
 	check(w.tb, err)
-	o.Presence = p.presence
+	o.Presence, o.FileStore = p.presence, &w.Files
 	if w.tune != nil {
 		w.tune(&o)
 	}
@@ -218,7 +220,7 @@ func (g *Gateway) change(f func(*process)) {
 // process looks frozen, and what it had in flight arrives late. Its own timers keep running.
 func (g *Gateway) Stall(on bool) {
 	g.change(func(p *process) {
-		p.stalled = on
+		p.stalled, p.stalledAt = on, time.Now()
 		p.port.link.shut(on)
 		p.stall.shut(on)
 		p.linkRedis()

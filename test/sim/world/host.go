@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
@@ -23,11 +24,12 @@ const Workspace = "w"
 type Host struct {
 	Name string
 
-	w    *World
-	node *node
-	dead atomic.Bool
-	ctx  context.Context
-	end  context.CancelFunc
+	w      *World
+	node   *node
+	frozen gate
+	dead   atomic.Bool
+	ctx    context.Context
+	end    context.CancelFunc
 
 	mu      sync.Mutex
 	closers []func()
@@ -54,6 +56,9 @@ func (h *Host) dial(ctx context.Context, name string) (net.Conn, error) {
 	for _, g := range h.w.Gateways {
 		if g.Name != name {
 			continue
+		}
+		if g.proxy != nil {
+			return h.node.dial(ctx, g.proxy.port)
 		}
 		var port *listener
 		if p := g.process(); p != nil {
@@ -140,6 +145,19 @@ func (h *Host) Stall(on bool) {
 		h.node.link.shut(on)
 	}
 }
+
+// Freeze stops the process as SIGSTOP does, or thaws it. A test cannot stop goroutines, so Freeze
+// stalls the traffic, and the program stops at its next [Host.AwaitThaw]. The SDK's timers run on.
+func (h *Host) Freeze(on bool) {
+	h.frozen.shut(on)
+	if !on {
+		time.Sleep(Latency) // the worst order: the program runs before the SDK reads what has arrived
+	}
+	h.Stall(on)
+}
+
+// AwaitThaw blocks while the process is frozen. A program calls it where a freeze may hit it.
+func (h *Host) AwaitThaw() { h.frozen.pass(h.ctx.Done()) }
 
 // ResetConnections resets the connections of the process, which runs on.
 func (h *Host) ResetConnections() { h.node.closeAll(false) }

@@ -21,6 +21,9 @@ import (
 type Options struct {
 	// Gateways is the number of gateways; 0 means one.
 	Gateways int
+	// Proxy puts a load balancer between all clients and the gateways. It answers pings, and sends a
+	// stream to another gateway if the one that the client dialled is down or frozen.
+	Proxy bool
 	// Settings are configuration keys and their values, such as "tasks.grace_window": "10s". All
 	// other keys have the defaults of gateway serve.
 	Settings map[string]string
@@ -40,6 +43,7 @@ type World struct {
 	Log      *streamstest.Memory
 	Database *Database
 	Redis    *memory.Server
+	Files    FileStore
 
 	tb     testing.TB
 	logger *slog.Logger
@@ -83,6 +87,9 @@ func New(tb testing.TB, o Options) *World {
 	for i := range max(o.Gateways, 1) {
 		w.Gateways = append(w.Gateways, newGateway(w, i))
 		w.Gateways[i].Start()
+		if o.Proxy {
+			w.Gateways[i].proxy = newProxy(w.Gateways[i])
+		}
 	}
 	for _, g := range w.Gateways {
 		if !g.AwaitReady(startLimit) {
@@ -104,6 +111,9 @@ func (w *World) close() {
 	w.Log.Hang(false)
 	for _, g := range w.Gateways {
 		g.Kill()
+		if g.proxy != nil {
+			g.proxy.close()
+		}
 	}
 	w.ending.Wait()
 	time.Sleep(time.Minute) // for goroutines that end with a timer
