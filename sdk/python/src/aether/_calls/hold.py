@@ -12,6 +12,7 @@ from .._connection.connection import Connection
 from .._connection.query import query
 from .._connection.session import APPS
 from ..errors import NotFound, TurnEnded
+from .confirmation import Confirmation
 from .files import Files
 from .output import Output
 
@@ -38,6 +39,7 @@ class Hold:
         self.returned = False
         """The handler and its steps have ended."""
         self._waiters: set[asyncio.Task[Any]] = set()
+        self._confirmation = Confirmation()
 
     def interruption(self) -> asyncio.CancelledError | TurnEnded:
         """Returns the exception for an operation after the turn's end.
@@ -93,6 +95,14 @@ class Hold:
     async def confirm(self) -> None:
         """Asks the gateway whether the turn still runs, and raises if it does not."""
         await self.request(pb.UpstreamMessage(append_task_events=pb.AppendTaskEvents()))
+
+    async def confirm_if_stale(self) -> None:
+        """Raises if the turn has ended. Call it before code that may have a side effect."""
+        await self._confirmation.renew_if_stale(self.confirm)
+        await self.check()
+
+    def is_active(self) -> bool:
+        return not self.lost and not self.returned
 
     async def void(self, *, step: str = "", child_id: str = "") -> None:
         """Withdraws the output of a step or of a child."""

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import contextvars
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from typing import Any, BinaryIO, TypeVar
 
@@ -23,6 +24,12 @@ _BLOCK = 1 << 20
 _TRIES = 5
 """The failures in a row that end a transfer. The wait for a session does not count."""
 _DISCARD_TIMEOUT = 5.0
+
+handler_is_active = contextvars.ContextVar[Callable[[], bool]]("active", default=lambda: False)
+"""Reports whether the calling code belongs to a handler that holds its call.
+
+Its transfers outlast an outage of the file store, as its requests outlast one of the database.
+"""
 
 
 class Transfers:
@@ -139,7 +146,9 @@ class _Retries:
 
     async def wait(self, error: BaseException) -> None:
         """Waits before the next try, or raises the error."""
-        self._failures += not isinstance(error, Throttled)
+        in_handler = handler_is_active.get()
+        if not isinstance(error, Throttled) and not in_handler():
+            self._failures += 1
         if not isinstance(error, AetherError) or not error.retryable or self._failures == _TRIES:
             raise error
         await asyncio.sleep(self._backoff.next(error.retry_after))

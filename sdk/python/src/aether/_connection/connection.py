@@ -21,10 +21,11 @@ from . import status
 from .card import encode_card
 from .credentials import Credentials
 from .link import Link
+from .liveness import ProofOfLife
 from .notifier import Notifier
 from .retry import ReconnectPolicy
 from .session import APPS, CALLS, FILES, FLOW, JOBS, LIVE, TASKS, Session
-from .transport import open_channel
+from .transport import Endpoint
 
 log = logging.getLogger("aether")
 
@@ -196,6 +197,13 @@ class Connection:
     def _address(self) -> str:
         return self._addresses[self._position % len(self._addresses)]
 
+    @property
+    def _endpoint(self) -> Endpoint:
+        options = self.options
+        return Endpoint(
+            self._address, options.tls, options.allow_plaintext, options.channel_options
+        )
+
     async def _open(self, previous: Link | None) -> Link:
         options = self.options
         credentials = await self.credentials.fetch()
@@ -211,6 +219,7 @@ class Connection:
             extensions=[pb.ExtensionDeclaration(uri=uri) for uri in _EXTENSIONS],
             max_tasks=options.max_tasks,
             running_tasks=True,
+            liveness=pb.LIVENESS_ENFORCED if options.proof_of_life else pb.LIVENESS_MONITORED,
             card=encode_card(options.card),
         )
         if previous is not None:
@@ -219,9 +228,7 @@ class Connection:
         self.identity.claim(init, options.profiles)
         for part in self.parts:
             part.introduce(init)
-        channel = open_channel(
-            self._address, options.tls, options.allow_plaintext, options.channel_options
-        )
+        channel = self._endpoint.open_channel()
         try:
             link = await Link.open(channel, init, self.identity, options.connect_timeout, previous)
         except Unauthenticated as error:
@@ -248,6 +255,11 @@ class Connection:
 
     def _begin(self, link: Link) -> None:
         self.link, self.session = link, link.session
+        if link.pulse_ticket:
+            proof = ProofOfLife(link)
+            proof.start_heartbeats()
+            if self.options.proof_of_life:
+                proof.start_pulses(self._endpoint.open_blocking_channel)
         for part in self.parts:
             part.attach(link)
         self._announce_change()

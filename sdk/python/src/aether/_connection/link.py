@@ -59,6 +59,7 @@ class Link:
     ) -> None:
         self.session = Session._decode(identity, ack)
         self.resume_secret = ack.resume_secret
+        self.pulse_ticket = ack.pulse_ticket
         self.marks_errors = ack.marks_errors
         self.began = time.monotonic()
         self.draining = False

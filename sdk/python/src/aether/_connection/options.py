@@ -138,6 +138,11 @@ class Options:
     """Limits each connection attempt, and the first connection with all its attempts."""
     wait_for_identity: float = 0
     """How long the first connection waits for an identity that another session holds."""
+    proof_of_life: bool = True
+    """Lets the gateway end a worker's session when its whole process is frozen for about 20 s.
+
+    A blocked event loop does not count. Turn it off if native code holds the GIL for that long.
+    """
     min_backoff: float = 0.2
     max_backoff: float = 10
     close_timeout: float = 30

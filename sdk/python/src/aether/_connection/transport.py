@@ -1,7 +1,9 @@
 """Gateway addresses, and gRPC channels to them."""
 
 import ipaddress
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import TypeVar
 
 import grpc
 
@@ -9,6 +11,8 @@ from .._base import fork
 from .._base.checks import MAX_FRAME
 from .._version import __version__
 from ..errors import InvalidArgument
+
+T = TypeVar("T")
 
 _UNIX = ("unix:", "unix-abstract:")
 
@@ -38,29 +42,39 @@ def is_local(address: str) -> bool:
         return False
 
 
-def open_channel(
-    address: str,
-    tls: grpc.ChannelCredentials | None,
-    allow_plaintext: bool,
-    extra: Sequence[tuple[str, str | int]],
-) -> grpc.aio.Channel:
-    """Returns a channel with a connection of its own, so that a dead one is never reused."""
-    local = is_local(address)
-    options: dict[str, str | int] = {
-        "grpc.use_local_subchannel_pool": 1,
-        "grpc.enable_retries": 0,
-        "grpc.service_config_disable_resolution": 1,
-        "grpc.enable_http_proxy": int(not local),
-        "grpc.max_receive_message_length": MAX_FRAME,
-        "grpc.max_send_message_length": MAX_FRAME,
-        "grpc.primary_user_agent": f"aether-python/{__version__}",
-        **dict(extra),
-    }
-    with fork.starting_grpc():
-        if tls is None and (local or allow_plaintext):
-            return fork.track(grpc.aio.insecure_channel(address, list(options.items())))
-        credentials = tls or grpc.ssl_channel_credentials()
-        return fork.track(grpc.aio.secure_channel(address, credentials, list(options.items())))
+@dataclass(frozen=True, slots=True)
+class Endpoint:
+    """Opens channels to a gateway. Each has its own connection, so a dead one is never reused."""
+
+    address: str
+    tls: grpc.ChannelCredentials | None
+    allow_plaintext: bool
+    channel_options: Sequence[tuple[str, str | int]]
+
+    def open_channel(self) -> grpc.aio.Channel:
+        with fork.starting_grpc():
+            return fork.track(self._open(grpc.aio.insecure_channel, grpc.aio.secure_channel))
+
+    def open_blocking_channel(self) -> grpc.Channel:
+        """Returns a channel that needs no event loop. gRPC must have started."""
+        return self._open(grpc.insecure_channel, grpc.secure_channel)
+
+    def _open(self, insecure: Callable[..., T], secure: Callable[..., T]) -> T:
+        local = is_local(self.address)
+        options: dict[str, str | int] = {
+            "grpc.use_local_subchannel_pool": 1,
+            "grpc.enable_retries": 0,
+            "grpc.service_config_disable_resolution": 1,
+            "grpc.enable_http_proxy": int(not local),
+            "grpc.max_receive_message_length": MAX_FRAME,
+            "grpc.max_send_message_length": MAX_FRAME,
+            "grpc.primary_user_agent": f"aether-python/{__version__}",
+            **dict(self.channel_options),
+        }
+        if self.tls is None and (local or self.allow_plaintext):
+            return insecure(self.address, list(options.items()))
+        credentials = self.tls or grpc.ssl_channel_credentials()
+        return secure(self.address, credentials, list(options.items()))
 
 
 async def close_channel(channel: grpc.aio.Channel) -> None:

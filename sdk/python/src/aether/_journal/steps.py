@@ -163,6 +163,7 @@ class Steps:
         hold = self._hold
         cause = None
         saved = None
+        await hold.confirm_if_stale()
         try:
             value = await _invoke(step, function)
             step.source.require_whole_characters()

@@ -14,6 +14,7 @@ from .._calls import hold as _hold
 from .._calls.answer import operate
 from .._calls.feeds import Feeds
 from .._calls.hold import Hold
+from .._calls.transfer import handler_is_active
 from .._connection.connection import Connection
 from .._journal.children import Children
 from .._journal.replay import Replay
@@ -164,6 +165,7 @@ class Turn:
     async def _handle(self, handler: CallHandler) -> pb.TaskOperation:
         handling.set(self._connection)
         _hold.current.set(self._hold)
+        handler_is_active.set(self._hold.is_active)
         try:
             await self._invoke(handler)
             self.output.close()  # Before the pump wakes, so that a short answer ends in one frame.
@@ -193,6 +195,7 @@ class Turn:
             if self._replay is not None and self._has_journal:
                 self._children.relayed = await self._replay.restore()
             await self.call._fetch()
+            await self._hold.confirm_if_stale()
             with Containment():
                 result = await handler(self.call)
             if not isinstance(result, NeedsInput):

@@ -1,0 +1,38 @@
+"""Keeps a worker from acting for a turn that has ended without its knowledge.
+
+The gateway's notice is not enough. A process that was frozen, suspended or cut off, or whose event
+loop was blocked, runs on before it has read that notice.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+
+from .._base.time import Stopwatch
+
+_TRUST_FOR = 1.0
+"""The seconds for which a worker acts on the gateway's word that it holds a turn."""
+_PATIENCE_GROWTH = 4
+"""Multiplies the time that each further request may take, so that a slow gateway stops no call."""
+
+
+class Confirmation:
+    """When the worker last knew that it holds a turn. Create it before the turn's claim."""
+
+    def __init__(self) -> None:
+        self._age = Stopwatch()
+        self._asking = asyncio.Lock()
+
+    async def renew_if_stale(self, ask: Callable[[], Awaitable[None]]) -> None:
+        """Calls `ask`, which raises if the turn has ended. Concurrent callers share a request."""
+        async with self._asking:
+            if self._age.elapsed() < _TRUST_FOR:
+                return
+            patience = _TRUST_FOR
+            while True:
+                round_trip = Stopwatch()
+                await ask()
+                # A late response may have waited in a buffer during a freeze.
+                if round_trip.elapsed() < patience:
+                    break
+                patience *= _PATIENCE_GROWTH
+            self._age = Stopwatch()
