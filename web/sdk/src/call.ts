@@ -181,6 +181,7 @@ export class Call extends ActivityWriter {
     const { call: assigned, payload } = run.assignment;
     const content: WireContent = assigned?.input ?? { mediaType: assigned?.mediaType ?? "", data: payload, files: assigned?.files ?? [] };
     const call: Call = new Call(run, content.files.length > 0 ? await run.fetch(content) : content);
+    await run.confirm();
     await handler(call);
     if (call.#children) await call.#children.finish();
   }

@@ -10,7 +10,7 @@ import { deferred } from "./events.js";
 import { appsExtension, extensions } from "./extensions.js";
 import { wireFilters } from "./filters.js";
 import type { ConnectionAck, InitConnectionSchema, Signal } from "./gen/aether/v1/connection_pb.js";
-import { AckMode, Signal_SignalType } from "./gen/aether/v1/connection_pb.js";
+import { AckMode, Liveness, Signal_SignalType } from "./gen/aether/v1/connection_pb.js";
 import type { DownstreamMessage } from "./gen/aether/v1/gateway_pb.js";
 import { randomId } from "./ids.js";
 import { Link } from "./link.js";
@@ -328,6 +328,7 @@ export class Connection {
       extensions: extensions.map((uri) => ({ uri, required: uri === appsExtension && "service" in id && id.service.replica })),
       maxTasks: this.s.maxTasks,
       runningTasks: true,
+      liveness: this.s.proofOfLife ? Liveness.ENFORCED : Liveness.MONITORED,
       card: encodeCard(this.s.card),
       clientSdk: "aether-ts",
       clientVersion: this.s.name ? `${version} ${this.s.name}` : version,

@@ -3,6 +3,7 @@ import type { Client, Transport } from "@connectrpc/connect";
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { Clock } from "./clock.js";
+import { sleep } from "./clock.js";
 import { AckLog } from "./acks.js";
 import { Batcher } from "./batch.js";
 import { AetherError, statusError } from "./errors.js";
@@ -26,6 +27,8 @@ const ackDelayMs = 20;
 const ackBatch = 32;
 /** Beside the silence that the gateway allows itself. */
 const graceMs = 5000;
+/** Bounds a worker's unanswered heartbeats. One is too few, because it may have gone to a frozen gateway. */
+const maxOpenHeartbeats: number = 4;
 
 /** What a link tells its session. */
 export interface LinkEvents {
@@ -73,6 +76,7 @@ export class Link {
   #flushing: Promise<void> | undefined;
   #cancelFlush: (() => void) | undefined;
   #ackingNext = false;
+  #openHeartbeats: number = 0;
 
   /** The base URL of the session's gateway. */
   get url(): string {
@@ -109,6 +113,7 @@ export class Link {
     try {
       await accepted.promise;
       link.watch();
+      if (link.ack.pulseTicket) void link.proveLife();
       return link;
     } finally {
       cancel();
@@ -223,12 +228,29 @@ export class Link {
     }
   }
 
-  private watch(): void {
+  private watch(mayExcuse: boolean = true): void {
     const allowed = Number(this.ack.heartbeatIntervalMs) || 15_000;
+    const setAt: number = this.parts.clock.now();
     this.#cancelWatch = this.parts.clock.after(allowed / 2, () => {
-      this.check();
-      if (this.alive) this.watch();
+      // After a worker's event loop was blocked, timers run before the frames that have arrived are read.
+      const excused: boolean = mayExcuse && this.ack.pulseTicket !== "" && this.parts.clock.now() - setAt > allowed;
+      if (!excused) this.check();
+      if (this.alive) this.watch(!excused || this.#heard >= setAt);
     });
+  }
+
+  /** Sends a heartbeat in every interval, by which the gateway knows that the worker's event loop runs. */
+  private async proveLife(): Promise<void> {
+    const answered = (): void => {
+      this.#openHeartbeats--;
+    };
+    for (;;) {
+      await sleep(this.parts.clock, Number(this.ack.heartbeatIntervalMs), this.#abort.signal);
+      if (!this.alive) return;
+      if (this.#openHeartbeats === maxOpenHeartbeats) continue;
+      this.#openHeartbeats++;
+      this.send({ case: "heartbeat", value: {} }).then(answered, answered);
+    }
   }
 
   private async call(sequence: bigint, frame: Frame | Frame[], signal: AbortSignal): Promise<BrowserReply> {

@@ -88,6 +88,11 @@ export interface ConnectOptions {
   sharedBuffer?: number;
   /** How many tasks the gateway assigns to this agent at once; default 16, at most 1024. Further tasks stay queued. */
   maxTasks?: number;
+  /**
+   * Lets the gateway end a worker's session when its event loop has not run for about 20 s, so that the calls of a
+   * frozen process go to another worker. Set it unless handlers block the loop for that long; default false.
+   */
+  proofOfLife?: boolean;
   /** The card of an agent or a worker, announced at each connect. */
   card?: Card;
   /** The default of {@link SendOptions.failFast}. It also makes other throttled calls fail at once. */
@@ -132,6 +137,7 @@ export interface Settings {
   manual: boolean;
   maxUnacked: number;
   maxTasks: number;
+  proofOfLife: boolean;
   card: Card | undefined;
   failFast: boolean;
   sharedBuffer: number;
@@ -190,6 +196,7 @@ export function settle(o: ConnectOptions): Settings {
     manual: o.ack === "manual",
     maxUnacked: number("maxUnacked", Math.max(64, concurrency), 4096),
     maxTasks: number("maxTasks", 16, 1024),
+    proofOfLife: o.proofOfLife ?? false,
     card: o.card,
     failFast: o.failFast ?? false,
     sharedBuffer: number("sharedBuffer", 1024, 1 << 20),

@@ -65,6 +65,8 @@ export class Run {
     readonly host: Host,
     readonly assignment: TaskAssignment,
     readonly resumable: boolean,
+    /** Rejects if the turn has ended. Await it before code that may have a side effect. */
+    readonly confirm: () => Promise<void>,
   ) {
     this.fence = { taskId: assignment.taskId, turn: assignment.turn };
     this.output = new Output(host.rpc, assignment.taskId, assignment.turn);

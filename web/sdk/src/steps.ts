@@ -94,6 +94,7 @@ export class Steps {
     const { run } = this;
     const { maxPayload, maxContent } = run.host.rpc;
     const step: StepRun = new StepRun(run, name, await digest(`${run.fence.taskId}/${name}`));
+    await run.confirm();
     let result: Result;
     let cause: unknown;
     let spilled: WireContent | undefined;

@@ -1,11 +1,13 @@
 import { fromJsonString } from "@bufbuild/protobuf";
 import { Backoff, sleep } from "./clock.js";
+import { asyncStorage } from "./context.js";
 import { AetherError, messageOf } from "./errors.js";
 import { filesExtension } from "./extensions.js";
 import type { FileRef, FileResponse } from "./gen/aether/v1/file_pb.js";
 import { FileRequest_OpType as Op, UploadResponseSchema } from "./gen/aether/v1/file_pb.js";
 import { rejection } from "./responses.js";
 import type { Rpc, RpcOptions } from "./rpc.js";
+import type { Run } from "./run.js";
 
 /** The failures in a row that end a transfer. */
 const maxTries: number = 5;
@@ -41,7 +43,7 @@ export class Transfers {
 
   /** Stores a file. After a lost connection it starts again. */
   async upload(body: Blob, name: string, mediaType: string, to: Destination): Promise<FileRef> {
-    const retry = this.#retries(to.signal);
+    const retry = this.#retries(to);
     for (;;) {
       const { url, file } = await this.#request(Op.UPLOAD, { name, mediaType, size: BigInt(body.size), taskId: to.taskId ?? "" }, to);
       try {
@@ -56,17 +58,17 @@ export class Transfers {
 
   /** Yields the bytes of a file. After a lost connection it continues. */
   async *download(file: FileRef, o: RpcOptions): AsyncGenerator<Uint8Array, void> {
-    let retry = this.#retries(o.signal);
+    let retry = this.#retries(o);
     for (let offset: number = 0; offset < file.size; ) {
       const { url } = await this.ticket(file, o);
       let reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
       try {
         const response: Response = await exchange(url, offset > 0 ? { headers: { range: `bytes=${offset}-` } } : {}, o.signal);
         reader = (response.body as ReadableStream<Uint8Array>).getReader();
-        if (offset > 0 && response.status !== 206) throw new Error("a proxy has ignored the range");
+        if (offset > 0 && response.status !== 206) throw new ProxyRejection("a proxy has ignored the range");
         for (let next = await reader.read(); !next.done; next = await reader.read()) {
           offset += next.value.length;
-          retry = this.#retries(o.signal);
+          retry = this.#retries(o);
           yield next.value;
         }
         if (offset < file.size) throw new Error("the download ended early");
@@ -85,16 +87,30 @@ export class Transfers {
   }
 
   /** Returns a function that waits before the next try, or throws the failure. */
-  #retries(signal: AbortSignal | undefined): (cause: unknown) => Promise<void> {
+  #retries({ signal, patient = false }: RpcOptions): (cause: unknown) => Promise<void> {
     const pauses: Backoff = new Backoff(this.rpc.clock, 100, 2000);
     let failures: number = 0;
     return async (cause: unknown): Promise<void> => {
       signal?.throwIfAborted();
       const e: AetherError = cause instanceof AetherError ? cause : new AetherError("CLIENT_CONNECTION", `the transfer of a file failed: ${messageOf(cause)}`, { retryable: true, cause });
-      if (!e.retryable || (e.code !== "ERR_RATE_LIMITED" && ++failures === maxTries)) throw e;
+      if (!e.retryable) throw e;
+      // A handler outlasts an outage of the file store, as it outlasts one of the database.
+      const handlerWaits: boolean = !(cause instanceof ProxyRejection) && (await inActiveHandler());
+      const waits: boolean = handlerWaits || e.code === "ERR_RATE_LIMITED" || (patient && e.code === "ERR_UNAVAILABLE");
+      if (!waits) failures++;
+      if (failures === maxTries) throw e;
       await sleep(this.rpc.clock, pauses.next(e.retryAfterMs), signal);
     };
   }
+}
+
+/** A failure that waiting does not repair. */
+class ProxyRejection extends Error {}
+
+/** Whether the running code belongs to a handler that holds its call. A browser cannot tell. */
+async function inActiveHandler(): Promise<boolean> {
+  const run: Run | undefined = (await asyncStorage())?.getStore()?.run;
+  return run !== undefined && !run.over && !run.life.signal.aborted;
 }
 
 async function exchange(url: string, init: RequestInit, signal: AbortSignal | undefined): Promise<Response> {
@@ -104,5 +120,6 @@ async function exchange(url: string, init: RequestInit, signal: AbortSignal | un
   const text: string = (await response.text()).trim();
   if (text.startsWith("ERR_")) throw rejection(text);
   if (response.status === 413) throw new AetherError("ERR_PAYLOAD_TOO_LARGE", "a proxy in front of the gateway has rejected the size of the file");
-  throw new Error(`HTTP status ${response.status}`);
+  const reason: string = `HTTP status ${response.status}`;
+  throw response.status < 500 ? new ProxyRejection(reason) : new Error(reason);
 }

@@ -1,5 +1,6 @@
 import type { CallHandler } from "./call.js";
 import { Call, NeedsInput } from "./call.js";
+import { Confirmation } from "./confirmation.js";
 import { AetherError, is, reasonOf } from "./errors.js";
 import type { TaskAssignment } from "./gen/aether/v1/task_pb.js";
 import { TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.js";
@@ -34,7 +35,18 @@ export class Turn {
     readonly assignment: TaskAssignment,
     resumable: boolean,
   ) {
-    this.run = new Run(host, assignment, resumable);
+    const confirmation: Confirmation = new Confirmation(host.rpc.clock, (): Promise<void> => this.#askWhetherHeld());
+    this.run = new Run(host, assignment, resumable, (): Promise<void> => confirmation.renewIfStale());
+  }
+
+  /** Appends no events, for which the gateway checks the turn in its store. */
+  async #askWhetherHeld(): Promise<void> {
+    try {
+      await this.run.host.rpc.request({ case: "appendTaskEvents", value: this.run.fence }, "appendTaskEvents", { patient: true, signal: this.signal });
+    } catch (e) {
+      if (lostTurn(e)) this.end(turnEnded());
+      throw e;
+    }
   }
 
   /** The turn runs in the slot of a waiting ancestor. */
