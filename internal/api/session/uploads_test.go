@@ -243,7 +243,7 @@ func FuzzRelayed(f *testing.F) {
 func TestUploadTooMany(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
-		s := &Session{uploads: newUploads(), ended: make(chan struct{}), tornDown: make(chan struct{})}
+		s := &Session{m: &Manager{}, uploads: newUploads(), ended: make(chan struct{}), tornDown: make(chan struct{})}
 		for range maxAhead {
 			go func() { _, _ = s.upload(t.Context(), Upload{Sequence: 2}) }()
 		}

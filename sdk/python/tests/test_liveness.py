@@ -176,4 +176,4 @@ async def test_only_a_handler_waits_for_the_file_store(own_world, monkeypatch):
     assert (await answer.text(), runs, len(failures)) == (str(2 << 20), ["render"], 24)
     store.rename(away)
     with pytest.raises(aether.Unavailable):
-        await user.upload(b"notes")
+        await user.upload(aether.File(b"notes"))

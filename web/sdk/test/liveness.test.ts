@@ -3,6 +3,7 @@ import { renameSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import type { Interceptor } from "@connectrpc/connect";
+import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import type { Clock } from "../src/clock.js";
 import { systemClock } from "../src/clock.js";
 import { Confirmation } from "../src/confirmation.js";
@@ -11,10 +12,14 @@ import { deferred } from "../src/events.js";
 import type { BrowserSend } from "../src/gen/aether/v1/browser_pb.js";
 import { Liveness } from "../src/gen/aether/v1/connection_pb.js";
 import type { DownstreamMessage } from "../src/gen/aether/v1/gateway_pb.js";
-import type { Call, Session } from "../src/index.js";
+import type { Call, ConnectOptions, Session } from "../src/index.js";
 import { Transfers } from "../src/transfer.js";
 import { FakeClock } from "./clock.js";
 import { Log, Site, withInit } from "./sessions.js";
+
+function through(interceptors: Interceptor[]): Partial<ConnectOptions> {
+  return { transport: (baseUrl) => createGrpcWebTransport({ baseUrl, interceptors }) };
+}
 
 test("steps share a confirmation, and distrust a late one", async () => {
   const clock: FakeClock = new FakeClock();
@@ -52,7 +57,7 @@ describe("a worker", { timeout: 120_000 }, () => {
       const response = await next(request);
       return response.stream ? { ...response, message: withoutNotices(response.message) } : response;
     };
-    const replica: Session = await site.replica("thaw", { interceptors: [noticeIsLate] }, { ...platform(), clock });
+    const replica: Session = await site.replica("thaw", through([noticeIsLate]), { ...platform(), clock });
     const handler = async (call: Call): Promise<void> => {
       clock.freeze(3000);
       await call.step("reserve", () => effects.push("reserve"));
@@ -77,7 +82,7 @@ describe("a worker", { timeout: 120_000 }, () => {
         return response;
       };
       const interceptors: Interceptor[] = [counting, withInit((init) => offers.push(init.liveness))];
-      await site.replica("beat", { proofOfLife, interceptors }, { ...platform(), clock });
+      await site.replica("beat", { proofOfLife, ...through(interceptors) }, { ...platform(), clock });
       await clock.advance(5000);
       await heartbeats.first(1);
       clock.freeze(30_000);
