@@ -2,6 +2,7 @@ package store
 
 import (
 	"context"
+	"errors"
 	"time"
 )
 
@@ -65,6 +66,18 @@ type NewCall struct {
 	// Replaces is a call of the conversation, or empty.
 	Replaces string
 }
+
+// Join is the short way into a conversation, for a [TaskWrite] whose new call already has its worker. It
+// stores a call with [GateAdmitted] only if the thread has no open call, and one without a gate only if the
+// target has no default. It does not wait for the lock of the conversation.
+type Join struct {
+	// Title is as in [NewCall].
+	Title []byte
+}
+
+// ErrNotJoined reports that a write with a [Join] has stored nothing. Its condition is false, its key
+// exists, or another writer has the conversation. [Conversations.CreateCall] handles all these cases.
+var ErrNotJoined = errors.New("store: the call needs the lock of its conversation")
 
 // MaxReplaced bounds the calls that one call replaces.
 const MaxReplaced = 1000

@@ -29,6 +29,8 @@ type TaskWrite struct {
 	// returned. If Done, it becomes the stored task.
 	Task   Task
 	Create bool
+	// Join adds a new call to its conversation, if that needs no decision about other calls.
+	Join *Join
 
 	// Only an update can have the next three parts.
 
@@ -50,7 +52,7 @@ type TaskWrite struct {
 	// missing after a retry.
 	Events []TaskEvent
 	// Err rejects this write, and affects no other. It is [ErrText] or [ErrRange] for an invalid task,
-	// [ErrSaveAlone], or the rejection by the storage quota.
+	// [ErrSaveAlone], [ErrNotJoined], or the rejection by the storage quota.
 	Err error
 }
 

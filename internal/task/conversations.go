@@ -70,6 +70,10 @@ func (x conversationTasks) OpenQuestion(ctx context.Context, id string) (store.T
 	return x.s.openQuestion(ctx, id)
 }
 
+func (x conversationTasks) Commit(ctx context.Context, w *store.TaskWrite) error {
+	return x.s.commit(ctx, w)
+}
+
 func (x conversationTasks) RunEffects(c *machine.Change, w *store.TaskWrite) { x.s.runEffects(c, w) }
 
 func (x conversationTasks) EraseTrees(ctx context.Context, ids []string) error {

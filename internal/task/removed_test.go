@@ -33,7 +33,10 @@ func TestRemovedTaskIsNotTakenForAnEmptyOne(t *testing.T) {
 		x.wantAssigned(t, id, "text")
 		row := wantState(t, x.s, id, store.TaskAssigned, 1)
 		synctest.Wait()
-		x.s.o.Store = removedTasks{x.s.o.Store}
+		options := x.s.o
+		options.Store = removedTasks{options.Store}
+		x.s = New(options)
+		defer x.s.Close()
 
 		if a, err := x.s.assignmentOf(ctx, &row); err == nil {
 			t.Errorf("the worker would get %v", a)

@@ -63,7 +63,11 @@ func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
 	if w.Step != nil {
 		size += w.Step.Size()
 	}
-	if err := q.Do(ctx, w.Task.ID, int(size), w); err != nil {
+	key := w.Task.ID
+	if w.Join != nil { // a group can add only one call to a conversation
+		key = w.Task.Workspace + " " + w.Task.ConversationOwner + " " + w.Task.ContextID
+	}
+	if err := q.Do(ctx, key, int(size), w); err != nil {
 		return err
 	}
 	return w.Err

@@ -4,14 +4,18 @@ package task_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/jackc/pgx/v5/pgproto3"
 
@@ -25,6 +29,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
+
+// committed follows the last statement of each transaction that writes.
+const committed = "(commit)"
+
+var writesRows = regexp.MustCompile(`\b(insert|update|delete)\b`)
 
 // statementLog is a proxy that records each statement for PostgreSQL, including BEGIN, COMMIT and settings.
 type statementLog struct {
@@ -64,6 +73,12 @@ func (l *statementLog) relay(conn net.Conn, addr string, relays *sync.WaitGroup)
 		_ = conn.Close()
 	})
 	messages, prepared := pgproto3.NewBackend(conn, io.Discard), map[string]string{}
+	var inTransaction, wrote bool
+	endRequest := func() {
+		if wrote && !inTransaction {
+			l.seen, wrote = append(l.seen, committed), false
+		}
+	}
 	for m, err := messages.ReceiveStartupMessage(); err == nil; m, err = messages.Receive() {
 		l.mu.Lock()
 		switch m := m.(type) {
@@ -71,8 +86,13 @@ func (l *statementLog) relay(conn net.Conn, addr string, relays *sync.WaitGroup)
 			prepared[m.Name] = m.Query
 		case *pgproto3.Bind:
 			l.seen = append(l.seen, prepared[m.PreparedStatement])
+			wrote = wrote || writesRows.MatchString(prepared[m.PreparedStatement])
 		case *pgproto3.Query:
 			l.seen = append(l.seen, m.String)
+			inTransaction = strings.HasPrefix(m.String, "begin") || inTransaction && m.String != "commit" && m.String != "rollback"
+			endRequest()
+		case *pgproto3.Sync:
+			endRequest()
 		}
 		l.mu.Unlock()
 		encoded, _ := m.Encode(nil)  // it was just decoded
@@ -87,9 +107,9 @@ func (l *statementLog) take() (seen []string) {
 	return seen
 }
 
-// perCall returns the statements of an average call. It rounds the count of each statement, which omits those
+// perCall returns the statements and the commits of an average call. It rounds the count of each statement, which omits those
 // of periodic jobs.
-func (l *statementLog) perCall(t *testing.T, call func()) (statements []string) {
+func (l *statementLog) perCall(t *testing.T, call func()) (statements []string, commits int) {
 	const calls = 6
 	counts := map[string]int{}
 	l.take()
@@ -103,33 +123,115 @@ func (l *statementLog) perCall(t *testing.T, call func()) (statements []string) 
 			return found
 		})
 	}
+	commits = (counts[committed] + calls/2) / calls
+	delete(counts, committed)
 	for statement, n := range counts {
 		statements = append(statements, slices.Repeat([]string{statement}, (n+calls/2)/calls)...)
 	}
-	return statements
+	return statements, commits
+}
+
+// wantAtMost checks the statements and the commits of an average call.
+func (l *statementLog) wantAtMost(t *testing.T, name string, maxStatements, maxCommits int, call func()) {
+	t.Helper()
+	var seen []string
+	var commits int
+	for range 10 { // on a stalled machine, periodic jobs count
+		seen, commits = l.perCall(t, call)
+		if len(seen) <= maxStatements && commits <= maxCommits {
+			t.Logf("%2d statements, %d commits: %s", len(seen), commits, name)
+			return
+		}
+	}
+	t.Errorf("%s: %d statements and %d commits, want at most %d and %d: %.50q", name, len(seen), commits, maxStatements, maxCommits, seen)
+}
+
+// startTwoGateways starts gateways that share a PostgreSQL database. A claimWait of 0 is the default.
+func startTwoGateways(t *testing.T, database string, claimWait time.Duration) []*a2atest.Gateway {
+	options := []gatewaytest.Option{gatewaytest.Shared(t), gatewaytest.WithRedis(t, redistest.Aged(t).URL()), func(o *gateway.Options) {
+		s := a2atest.Must(postgres.Open(t.Context(), database, postgres.Options{Timeout: testtier.HangGuard}))(t)
+		t.Cleanup(func() { _ = s.Close() })
+		o.Store, o.ClaimWait = s, claimWait
+	}}
+	return []*a2atest.Gateway{a2atest.Start(t, httpapi.Options{}, options...), a2atest.Start(t, httpapi.Options{}, options...)}
+}
+
+// serveOn runs a handler until the test ends.
+func serveOn(t *testing.T, g *a2atest.Gateway, o client.Options, handler client.CallHandler, options ...client.ServeOption) {
+	worker := a2atest.Must(g.Connect(o))(t)
+	var serving sync.WaitGroup
+	t.Cleanup(serving.Wait)
+	serving.Go(func() { _ = worker.Serve(t.Context(), handler, options...) })
+}
+
+const resumablePool = "tb::shop::chat"
+
+// serveResumablePool adds a replica to resumablePool.
+func serveResumablePool(t *testing.T, g *a2atest.Gateway, handler client.CallHandler) {
+	serveOn(t, g, client.Options{Identity: client.AgentReplica("shop", "chat"), Token: g.AgentToken("shop", "chat")}, handler, client.ServeResumable())
+}
+
+func TestSimultaneousFirstCallsRunOneAtATimeOnPostgres(t *testing.T) {
+	t.Parallel()
+	testtier.SkipShort(t)
+	const calls = 50
+	var running atomic.Int32
+	count := func(ctx context.Context, c *client.Call) error {
+		defer running.Add(-1)
+		if n := running.Add(1); n > 1 {
+			t.Errorf("%d calls run at once", n)
+		}
+		marks, _, err := c.State().Get(ctx, "marks")
+		if err != nil {
+			return err
+		}
+		_, err = fmt.Fprint(c, len(marks))
+		return errors.Join(err, c.State().Put(ctx, "marks", append(marks, 'x')))
+	}
+	ask := func(user *client.Client, conversation string) (text string) {
+		answer, err := user.Call(t.Context(), resumablePool, "hi", client.InConversation(conversation))
+		if err == nil {
+			text, err = answer.Text(t.Context())
+		}
+		if err != nil {
+			t.Error(err)
+		}
+		return text
+	}
+	var windows []*client.Client
+	for i, g := range startTwoGateways(t, testservices.PostgresLike(t, gatewaytest.MigrateUp).URL(), 0) {
+		serveResumablePool(t, g, count)
+		windows = append(windows, a2atest.Must(g.Connect(client.Options{Identity: client.User("ann", fmt.Sprint(i)), Token: g.UserToken("ann", "shop")}))(t))
+	}
+	for i := range 6 { // a worker gets new calls directly once it has found its queue empty
+		ask(windows[i%2], "warm-up")
+	}
+	answers := make([]string, calls)
+	var all sync.WaitGroup
+	for i := range calls {
+		all.Go(func() { answers[i] = ask(windows[i%2], "new") })
+	}
+	all.Wait()
+	for n := range calls {
+		if !slices.Contains(answers, fmt.Sprint(n)) {
+			t.Fatalf("no call saw the state of %d earlier ones: %q", n, answers)
+		}
+	}
 }
 
 func TestStatementsOfACallOnPostgres(t *testing.T) {
 	t.Parallel()
 	testtier.SkipShort(t)
 	log := logStatements(t, testservices.PostgresLike(t, gatewaytest.MigrateUp).URL())
-	options := []gatewaytest.Option{gatewaytest.Shared(t), gatewaytest.WithRedis(t, redistest.Aged(t).URL()), func(o *gateway.Options) {
-		s := a2atest.Must(postgres.Open(t.Context(), log.url, postgres.Options{Timeout: testtier.HangGuard}))(t)
-		t.Cleanup(func() { _ = s.Close() })
-		o.Store, o.ClaimWait = s, testtier.HangGuard
-	}}
-	gateways := []*a2atest.Gateway{a2atest.Start(t, httpapi.Options{}, options...), a2atest.Start(t, httpapi.Options{}, options...)}
-	worker := a2atest.Must(gateways[0].Connect(client.Options{Card: &client.Card{Description: "It repeats a token."}}))(t)
-	var serving sync.WaitGroup
-	t.Cleanup(serving.Wait)
-	serving.Go(func() {
-		_ = worker.Serve(t.Context(), func(_ context.Context, c *client.Call) (err error) {
-			if c.Text == "token" {
-				_, err = c.WriteString(c.Text)
-			}
-			return err
-		})
-	})
+	gateways := startTwoGateways(t, log.url, testtier.HangGuard)
+	repeatToken := func(_ context.Context, c *client.Call) (err error) {
+		if c.Text == "token" {
+			_, err = c.WriteString(c.Text)
+		}
+		return err
+	}
+	serveOn(t, gateways[0], client.Options{Card: &client.Card{Description: "It repeats a token."}}, repeatToken)
+	serveResumablePool(t, gateways[0], repeatToken)
 	for i, g := range gateways {
 		token := g.UserToken("ann", "shop")
 		user := a2atest.Must(g.Connect(client.Options{Identity: client.User("ann", fmt.Sprint(i)), Token: token}))(t)
@@ -146,20 +248,18 @@ func TestStatementsOfACallOnPostgres(t *testing.T) {
 				{"SDK", 7, func() { sdk("hi") }},
 				{"SDK, in a conversation", 7, func() { sdk("hi", client.InConversation("c")) }},
 				{"SDK, request of 30 kB", 7, func() { sdk(strings.Repeat("x", 30_000)) }},
-				{"SDK, one token", 11, func() { sdk("token") }},
-				{"SDK, when_busy", 20, func() { sdk("hi", client.InConversation("c"), client.WithWhenBusy(client.BusyQueue)) }},
+				{"SDK, one token", 8, func() { sdk("token") }},
+				{"SDK, when_busy", 10, func() { sdk("hi", client.InConversation("c"), client.WithWhenBusy(client.BusyQueue)) }},
 				{"A2A", 8, func() { a2atest.Must(agent.SendMessage(t.Context(), a2atest.Ask("hi", "")))(t) }},
 				{"A2A stream", 8, func() { a2atest.Read(t, agent.SendStreamingMessage(t.Context(), a2atest.Ask("hi", "")), a2atest.Ended) }},
 			} {
-				seen := log.perCall(t, c.call)
-				for try := 0; try < 10 && len(seen) > c.limit; try++ { // on a stalled machine, periodic jobs count
-					seen = log.perCall(t, c.call)
-				}
-				t.Logf("%2d statements, %d gateways, %s, %s", len(seen), i+1, to, c.name)
-				if len(seen) > c.limit {
-					t.Errorf("the limit is %d: %.50q", c.limit, seen)
-				}
+				log.wantAtMost(t, fmt.Sprintf("%d gateways, %s, %s", i+1, to, c.name), c.limit, 2, c.call)
 			}
+		}
+		for _, text := range []string{"empty", "token"} {
+			log.wantAtMost(t, fmt.Sprintf("%d gateways, resumable, in a conversation, %s", i+1, text), 10, 2, func() {
+				a2atest.Must(a2atest.Must(user.Call(t.Context(), resumablePool, text, client.InConversation("c")))(t).Text(t.Context()))(t)
+			})
 		}
 	}
 }

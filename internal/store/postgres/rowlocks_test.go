@@ -288,3 +288,49 @@ func TestStaleAppendStoresNothingDuringPacking(t *testing.T) {
 		return err
 	})
 }
+
+// A joining call reads its thread before it locks its conversation. A trigger holds the statement in between,
+// while another gateway admits a call that was retried.
+func TestJoinNoticesAnAdmissionAfterItsRead(t *testing.T) {
+	t.Parallel()
+	ctx, url := t.Context(), withTables(t).URL()
+	s := open(t, url, postgres.Options{})
+	join := func(id string, state store.TaskState) *store.TaskWrite {
+		call := store.Task{ID: id, Mode: store.TaskPool, State: state, MaxAttempts: 1, Owner: "u", ContextID: "c", Gate: store.GateAdmitted}
+		return &store.TaskWrite{Task: call, Create: true, Join: &store.Join{}}
+	}
+	first := join("a", store.TaskFailed)
+	first.Task.EndedAt = time.Now()
+	if err := store.SaveAlone(ctx, s, first); err != nil {
+		t.Fatal(err)
+	}
+	exec(t, url, `create function hold() returns trigger language plpgsql as 'begin perform pg_advisory_xact_lock(7); return null; end';
+		create trigger hold before insert on tasks execute function hold()`)
+	joined := make(chan error, 1)
+	err := postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error {
+		tx, err := db.BeginTx(ctx, nil)
+		if err != nil {
+			return err
+		}
+		defer func() { _ = tx.Rollback() }()
+		if _, err := tx.ExecContext(ctx, "select pg_advisory_xact_lock(7)"); err != nil {
+			return err
+		}
+		go func() { joined <- store.SaveAlone(t.Context(), s, join("b", store.TaskRunning)) }()
+		if err := (&rival{t: t, db: db}).untilBlocked(ctx, 1, joined); err != nil {
+			return err
+		}
+		exec(t, url, "update tasks set state = 'queued', ended_at = 0, gate = 'queue'")
+		_, err = s.ChangeThread(ctx, first.Task.Thread(), func(v *store.ThreadView) ([]*store.TaskWrite, error) {
+			v.Open[0].Gate = store.GateAdmitted
+			return []*store.TaskWrite{{Task: v.Open[0]}}, nil
+		})
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := <-joined; !errors.Is(err, store.ErrNotJoined) {
+		t.Errorf("the join returned %v", err)
+	}
+}

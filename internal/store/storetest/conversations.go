@@ -16,6 +16,8 @@ import (
 var conversationTests = []test{
 	{"CreateCall", createCall},
 	{"CreateAssignedCall", createAssignedCall},
+	{"JoinNeedsAnIdleThread", joinNeedsAnIdleThread},
+	{"RaceOfJoins", raceOfJoins},
 	{"RaceOfCalls", raceOfCalls},
 	{"BlockedThreads", blockedThreads},
 	{"CallDefaults", callDefaults},
@@ -123,7 +125,6 @@ func createCall(t *testing.T, b *fixture) {
 	b.succeeds(err)
 }
 
-// PostgreSQL stores a call that has a worker without a transaction of several round trips.
 func createAssignedCall(t *testing.T, b *fixture) {
 	running := func(n int, id, conversation, key string) store.Task {
 		call := tripCall(n, id)

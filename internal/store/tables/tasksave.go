@@ -86,11 +86,14 @@ type taskWrites map[string]*store.TaskWrite
 func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step {
 	var inserts, updates, launches Records
 	var first, transitions []store.TaskEvent
-	var withOutput []*store.TaskWrite
+	var joining, withOutput []*store.TaskWrite
 	for _, id := range ids {
 		w := ws[id]
 		w.Done, w.Events = false, slices.Clone(w.Output)
 		switch task := &w.Task; {
+		case w.Join != nil:
+			joining = append(joining, w)
+			continue
 		case w.Create:
 			w.Events = task.FirstEvents()
 			inserts, first = append(inserts, argsOf(taskColumns, task, writeID)), append(first, w.Events...)
@@ -105,6 +108,7 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 		transitions = append(transitions, transitionOf(w)...)
 	}
 	return slices.Concat(
+		t.joinSteps(joining, writeID, ws.markDone),
 		[]Step{
 			{insertTasks, len(inserts), ws.markDone, []any{inserts}},
 			{updateTasks, len(updates), ws.markDone, []any{updates}},
@@ -209,6 +213,9 @@ func (t *Tables) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 	})
 	for _, w := range ws {
 		w.Done = w.Done && err == nil
+		if w.Join != nil && !w.Done && err == nil {
+			w.Err = store.ErrNotJoined
+		}
 		finish(w)
 	}
 	return err

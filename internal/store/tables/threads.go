@@ -26,15 +26,15 @@ const (
 
 	// joinConversation returns the creation time of the new call, which follows the last one whatever
 	// the gateways' clocks show.
-	joinConversation = `insert into conversations (workspace, owner, context_id, title, renamed, used_at, last_at, last_id, state_version)
-		values ($1, $2, $3, $6, 0, $7, $7, $8, 0)
+	joinConversation = insertConversation + `values ($1, $2, $3, $6, 0, $7, $7, $8, 0)
 		on conflict (workspace, owner, context_id) do update set last_id = excluded.last_id,
 			used_at = case when conversations.used_at > excluded.used_at then conversations.used_at else excluded.used_at end,
 			last_at = case when excluded.last_at > conversations.last_at then excluded.last_at
 				when excluded.last_id > conversations.last_id then conversations.last_at else conversations.last_at + 1 end
 		returning last_at, ` + threadDefault
 	threadDefault = `coalesce((select gate from call_defaults d where d.workspace = $1 and d.implementation = $4 and d.target = $5), '')`
-	lockThread    = `select ` + threadDefault + ` from conversations where ` + isConversation
+	// lockThread writes the row, so that insertJoining notices the transaction.
+	lockThread = `update conversations set renamed = renamed where ` + isConversation + ` returning ` + threadDefault
 
 	// anyBlocked has an order, because PostgreSQL otherwise scans the table if it expects many matches.
 	anyBlocked = `select 1 from (select ` + threadColumns + ` from tasks where ` + isBlocked + ` and (` + threadColumns + `) >= ($1, $2, $3, $4, $5)
@@ -99,12 +99,7 @@ func (t *Tables) CreateCall(ctx context.Context, c store.NewCall, decide store.T
 		return nil, err
 	}
 	c.Title = append([]byte{}, c.Title...)
-	again := t.o.WritableWith && runsInParallel(&c)
-	if again {
-		if writes := t.createParallel(ctx, c, decide); writes != nil {
-			return writes, nil
-		}
-	}
+	var again bool
 	err = t.transactThread(ctx, "create a call", func(w Writer) error {
 		call, view := c.Task, &store.ThreadView{}
 		var createdAt int64
@@ -180,7 +175,7 @@ func (t *Tables) ChangeThread(ctx context.Context, th store.Thread, decide store
 	}
 	err = t.transactThread(ctx, what, func(w Writer) (err error) {
 		view := &store.ThreadView{}
-		if _, err := one(w, lockThread+t.o.ForUpdate, threadArgs(th), (*string)(&view.Default)); err != nil {
+		if _, err := one(w, lockThread, threadArgs(th), (*string)(&view.Default)); err != nil {
 			return err
 		}
 		if err := readOpen(w, th, view); err != nil {

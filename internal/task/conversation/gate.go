@@ -2,10 +2,10 @@ package conversation
 
 import (
 	"context"
+	"errors"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -27,19 +27,37 @@ func Draft(r *aetherv1.CallRequest, t *store.Task) *wireerr.Error {
 	return nil
 }
 
-// Create stores a new call with a context id. One transaction stores the call and ends the calls that it
-// interrupts or replaces. If the write is not done, it has the earlier call with the same idempotency key.
+// Create stores a new call with a context id. If the write is not done, it has the earlier call with the same
+// idempotency key.
+//
+// The usual call already has its worker and finds its thread idle, so it shares a commit with other calls. If such a
+// call may have to wait, the error is [machine.ErrNeedsAdmission].
 func (s *Service) Create(ctx context.Context, t store.Task) (*store.TaskWrite, error) {
-	spec, a := machine.SpecOf(&t), arrangement{s: s}
-	call := store.NewCall{Task: t, Replaces: spec.Replaces}
-	call.Title = transcript.Title(spec.MediaType, t.Payload[:min(len(t.Payload), machine.MaxText)])
+	spec := machine.SpecOf(&t)
+	title := transcript.Title(spec.MediaType, t.Payload[:min(len(t.Payload), machine.MaxText)])
+	if t.State != store.TaskQueued && spec.Replaces == "" {
+		w := &store.TaskWrite{Task: t, Create: true, Join: &store.Join{Title: title}}
+		err := s.tasks.Commit(ctx, w)
+		if !errors.Is(err, store.ErrNotJoined) {
+			return w, err
+		}
+		if t.Gate != "" {
+			return w, machine.ErrNeedsAdmission
+		}
+	}
+	return s.createLocked(ctx, store.NewCall{Task: t, Title: title, Replaces: spec.Replaces})
+}
+
+// createLocked stores a call under the lock of its conversation, and ends the calls that it interrupts or replaces.
+func (s *Service) createLocked(ctx context.Context, call store.NewCall) (*store.TaskWrite, error) {
+	a := arrangement{s: s}
 	writes, err := s.o.Store.CreateCall(ctx, call, a.decide)
 	if err != nil {
 		return &store.TaskWrite{}, err
 	}
 	a.runEffects(writes[1:])
 	if w := writes[0]; w.Done && w.Task.Blocked() {
-		s.arrangeLater(t.Thread()) // a call that ended before the commit has not seen this one
+		s.arrangeLater(w.Task.Thread()) // a call that ended before the commit has not seen this one
 	}
 	return writes[0], nil
 }
@@ -64,7 +82,7 @@ type arrangement struct {
 // decide is a [store.ThreadDecision].
 func (a *arrangement) decide(view *store.ThreadView) (writes []*store.TaskWrite, err error) {
 	if t := view.New; t != nil && t.Mode == store.TaskPool && t.State != store.TaskQueued && view.Default != "" {
-		return nil, dispatch.ErrNeedsAdmission
+		return nil, machine.ErrNeedsAdmission
 	}
 	if a.changes, err = a.s.o.Machine.Arrange(view, a.s.o.Now()); err != nil {
 		return nil, err

@@ -40,12 +40,12 @@ func (d *Dispatcher) createAssigned(ctx context.Context, t *store.Task) (*Starte
 		stored.Payload = []byte{} // deliver would read it from the store
 	}
 	var created, delivered bool
-	err := d.o.Machine.StepUnstored(&stored, w.assignInput(), d.o.Now())
+	err := d.o.Machine.StepUnstored(&stored, machine.AssignNew(w.assignInput()), d.o.Now())
 	if err == nil {
 		created, delivered, err = d.storeAssigned(ctx, &stored, w, x)
 	}
 	d.workers.endBusy(w, x, delivered)
-	if !created && (err == nil || errors.Is(err, ErrNeedsAdmission) || wireerr.From(err).Code == wireerr.QuotaExceeded) {
+	if !created && (err == nil || errors.Is(err, machine.ErrNeedsAdmission) || wireerr.From(err).Code == wireerr.QuotaExceeded) {
 		d.workers.reservationUnused(w, x)
 	}
 	if err != nil {

@@ -2,7 +2,6 @@ package dispatch
 
 import (
 	"context"
-	"errors"
 	"sync/atomic"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -103,12 +102,3 @@ func (w *Worker) StoreDefault(ctx context.Context) {
 		d.stored.Store(gate)
 	}
 }
-
-// needsAdmission reports whether a new call must be decided under the lock of its conversation before a worker
-// may get it.
-func (w *Worker) needsAdmission(t *store.Task) bool {
-	return t.InConversation() && (t.Gate != "" || w.whenBusy.gate() != "" || machine.SpecOf(t).Replaces != "")
-}
-
-// ErrNeedsAdmission rejects a new call that already has a worker, if another worker has given the pool a when_busy.
-var ErrNeedsAdmission = errors.New("task: the call must be admitted before its assignment")

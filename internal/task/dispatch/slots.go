@@ -22,7 +22,7 @@ func (ws *workers) reserve(w *Worker, o offer) *slot {
 
 // reserveNew takes a slot for a task that is not stored yet, in its target or in the best worker of its pool. The
 // slot is nil if that worker has not adopted its earlier tasks, is full, or has a backlog of calls. It is also
-// nil if the task may have to wait for its conversation.
+// nil if the task's conversation is known to be busy.
 func (ws *workers) reserveNew(t *store.Task) (*Worker, *slot) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
@@ -32,7 +32,7 @@ func (ws *workers) reserveNew(t *store.Task) (*Worker, *slot) {
 		w = best.worker
 	}
 	switch {
-	case w == nil, !w.adopted, t.IsCall() && w.backlog, w.needsAdmission(t):
+	case w == nil, !w.adopted, t.IsCall() && w.backlog, ws.busyThreads.mayHoldUp(t, w):
 		return nil, nil
 	case t.Mode == store.TaskPool && w.poolBacklog:
 		w.d.later.servePool(poolQueue{pool: t.Queue().Pool, calls: true}) // another gateway may have emptied the queue
@@ -115,6 +115,7 @@ func (d *Dispatcher) Observe(t *store.Task) {
 	ws := &d.workers
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
+	ws.busyThreads.observe(t)
 	if w := ws.sessions[t.HolderSession]; w != nil && t.HolderGateway != "" && (t.Holder == t.AssignedTo || machine.WithOrchestrator(t)) {
 		ws.confirm(w, t)
 		return

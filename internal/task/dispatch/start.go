@@ -32,7 +32,7 @@ func (d *Dispatcher) Start(ctx context.Context, session string, t *store.Task) (
 	switch {
 	case gateway == d.o.Presence.Self().ID:
 		started, err := d.createAssigned(ctx, t)
-		if errors.Is(err, ErrNeedsAdmission) {
+		if errors.Is(err, machine.ErrNeedsAdmission) {
 			return nil, d.changeID(session, t) // the worker may have an assignment with the old one
 		}
 		return started, err
@@ -45,7 +45,7 @@ func (d *Dispatcher) Start(ctx context.Context, session string, t *store.Task) (
 // startsQueued reports whether a new task cannot be stored as assigned. The followers of a parent get each
 // transition of its children that are not calls.
 func startsQueued(t *store.Task) bool {
-	if t.Grant.GrantID != "" || machine.FilesOf(t) != "" || t.Gate != "" {
+	if t.Grant.GrantID != "" || machine.FilesOf(t) != "" || t.InConversation() && machine.SpecOf(t).Replaces != "" {
 		return true
 	}
 	return !t.IsCall() && (t.Mode != store.TaskTargeted || t.Launch != "" || t.ParentID != "")

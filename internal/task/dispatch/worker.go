@@ -146,6 +146,7 @@ type workers struct {
 	failedReleases fifo.Map[string, sessionEnd]
 	clock          uint64 // counts confirmations of slots; see compare
 	rotation       rotation
+	busyThreads    busyThreads
 }
 
 func (ws *workers) init() {
@@ -153,6 +154,7 @@ func (ws *workers) init() {
 	ws.pools, ws.tokens = map[string]map[*Worker]struct{}{}, map[*Worker]struct{}{}
 	ws.failedReleases = fifo.New[string, sessionEnd](maxFailedReleases)
 	ws.asked = map[*Worker]struct{}{}
+	ws.busyThreads.calls = fifo.New[store.Thread, string](maxBusyThreads)
 	ws.rotation.init()
 }
 

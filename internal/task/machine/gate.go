@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"errors"
 	"slices"
 	"time"
 
@@ -9,9 +10,24 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// The calls of a thread run one at a time, unless they have no gate. Only [Machine.Arrange] admits a
-// call, and the store runs it under the lock of the conversation. Every other input can only release
-// a call or block it again, which needs no lock.
+// The calls of a thread run one at a time, unless they have no gate. Only [Machine.Arrange] and [AssignNew]
+// admit a call, and the store writes both under the lock of the conversation. Every other input can only
+// release a call or block it again, which needs no lock.
+
+// AssignNew is [AssignWorker] for a task that is not stored yet. It admits a call on the assumption that its
+// thread has no open call, which the call's first write must check; see [store.Join].
+type AssignNew AssignWorker
+
+func (in AssignNew) apply(c *Change) error {
+	if t := &c.Task; t.InConversation() && (t.Gate != "" || in.WhenBusy != "") {
+		t.Gate = store.GateAdmitted
+	}
+	return AssignWorker(in).apply(c)
+}
+
+// ErrNeedsAdmission rejects the first write of a call that already has a worker, if it may have to wait for
+// its conversation. The call must be stored as queued instead.
+var ErrNeedsAdmission = errors.New("task: the call must be admitted before its assignment")
 
 // GateOf returns the gate with which a call starts; it is empty for an unspecified or parallel one.
 func GateOf(w aetherv1.WhenBusy) (store.Gate, *wireerr.Error) {
