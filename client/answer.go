@@ -20,6 +20,18 @@ type AttachOption func(*Answer)
 // question, [Answer.Reply] counts it as read.
 func AfterEvent(seq uint64) AttachOption { return func(a *Answer) { a.seq, a.after = seq, seq } }
 
+// AtQuestion counts a question as read, so [Answer.Reply] answers that question and no other. Use it when
+// another process has read the question, with its [Question.ID] and [Question.Token].
+func AtQuestion(id uint64, token string) AttachOption {
+	return func(a *Answer) { a.question.Store(&questionName{id, token}) }
+}
+
+// questionName names a question in a reply. The zero value names the open one.
+type questionName struct {
+	id    uint64
+	token string
+}
+
 // Attach returns the answer of an earlier call, from its first event. It works in any
 // process and at any gateway, until the task expires. CodeNotFound: the call does not
 // exist or belongs to another principal or end user.
@@ -60,13 +72,26 @@ type Answer struct {
 	status    TaskStatus
 	text      strings.Builder
 	files     []*File
-	question  atomic.Uint64
-	early     atomic.Pointer[feed] // the subscription that began with the call, until it is read
-	expiry    *time.Timer          // of early
+	question  atomic.Pointer[questionName] // the last that was read
+	early     atomic.Pointer[feed]         // the subscription that began with the call, until it is read
+	expiry    *time.Timer                  // of early
 }
 
 // Question returns the id of the last question that was read; 0 before the first.
-func (a *Answer) Question() uint64 { return a.question.Load() }
+func (a *Answer) Question() uint64 { return a.lastQuestion().id }
+
+// QuestionToken returns the [Question.Token] of that question.
+func (a *Answer) QuestionToken() string { return a.lastQuestion().token }
+
+func (a *Answer) lastQuestion() questionName { return *cmp.Or(a.question.Load(), &questionName{}) }
+
+// nameOf adds the token to an id, if that is the last question that was read.
+func (a *Answer) nameOf(id uint64) questionName {
+	if last := a.lastQuestion(); last.id == id {
+		return last
+	}
+	return questionName{id: id}
+}
 
 // Status returns the status as of the last event that was read; "" before the first.
 func (a *Answer) Status() TaskStatus { return a.status }
@@ -125,7 +150,7 @@ func (a *Answer) note(e *AnswerEvent) {
 
 func (a *Answer) noteQuestion(e *AnswerEvent) {
 	if e.Question != 0 {
-		a.question.Store(e.Question)
+		a.question.Store(&questionName{e.Question, e.QuestionToken})
 	}
 }
 
@@ -186,15 +211,15 @@ func (a *Answer) ReplyFiles(ctx context.Context, question uint64, text string, f
 	if question == 0 {
 		return a.replyToLast(ctx, "", []byte(text), files...)
 	}
-	return a.reply(ctx, question, "", []byte(text), files...)
+	return a.reply(ctx, a.nameOf(question), "", []byte(text), files...)
 }
 
 func (a *Answer) replyToLast(ctx context.Context, mediaType string, data []byte, files ...*File) error {
-	question := a.Question()
-	if question == 0 && a.after > 0 {
+	question := a.lastQuestion()
+	if question.id == 0 && a.after > 0 {
 		stored := &Answer{ID: a.ID, c: a.c, endUser: a.endUser}
 		_, err := stored.readEvents(ctx, a.after-1, func(e AnswerEvent) bool {
-			question = e.Question
+			question.id = e.Question
 			return false
 		})
 		if err != nil {
@@ -216,11 +241,10 @@ func (a *Answer) ReplyDataTo(ctx context.Context, question uint64, mediaType str
 	if question == 0 || question > math.MaxInt64 {
 		return refused(CodeInvalidArgument, "%d is not the id of a question", question)
 	}
-	return a.reply(ctx, question, mediaType, data)
+	return a.reply(ctx, a.nameOf(question), mediaType, data)
 }
 
-// reply answers a question; 0 means the open one.
-func (a *Answer) reply(ctx context.Context, question uint64, mediaType string, data []byte, files ...*File) error {
+func (a *Answer) reply(ctx context.Context, question questionName, mediaType string, data []byte, files ...*File) error {
 	if e := a.c.checkContent(mediaType, data); e != nil {
 		return e
 	}
@@ -235,7 +259,7 @@ func (a *Answer) reply(ctx context.Context, question uint64, mediaType string, d
 	}
 	defer x.abandon(ctx, content...)
 	return a.c.operateCall(ctx, false, &aetherv1.TaskOperation{
-		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: a.ID, Question: question, EndUser: a.endUser,
+		Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: a.ID, Question: question.id, QuestionToken: question.token, EndUser: a.endUser,
 		Events: []*aetherv1.StoredEvent{{Kind: aetherv1.StoredEvent_KIND_INPUT, MediaType: mediaType, Data: data, Files: append(content, refsOf(files...)...)}},
 	})
 }

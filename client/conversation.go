@@ -30,6 +30,8 @@ type ChatMessage struct {
 	Parts []AnswerEvent
 	// QuestionID is the id of a question, for [Answer.ReplyTo].
 	QuestionID uint64
+	// QuestionToken is its [Question.Token].
+	QuestionToken string
 	// Status is that of the message's call.
 	Status TaskStatus
 }
@@ -169,7 +171,7 @@ func newCallRecord(entry *aetherv1.ConversationEntry, events []AnswerEvent) Call
 				m.Parts = []AnswerEvent{e}
 			}
 		case e.Kind == EventStatus:
-			m.Text, m.Question, m.QuestionID = e.Reason, true, e.Question
+			m.Text, m.Question, m.QuestionID, m.QuestionToken = e.Reason, true, e.Question, e.QuestionToken
 		default:
 			if n > 0 && r.Messages[n-1].Role == RoleAgent && !r.Messages[n-1].Question {
 				m, r.Messages = r.Messages[n-1], r.Messages[:n-1]

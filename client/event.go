@@ -58,13 +58,15 @@ type AnswerEvent struct {
 	Files []*File
 	// DataFile is the file in which Data has travelled, if it exceeds the payload limit.
 	DataFile *File
+	// QuestionToken is the [Question.Token] of a status event that asks.
+	QuestionToken string
 }
 
 func newEvent(w *aetherv1.StoredEvent) AnswerEvent {
 	e := AnswerEvent{
 		Seq: w.GetSeq(), Attempt: int(w.GetAttempt()), Kind: EventKind(strings.ToLower(strings.TrimPrefix(w.GetKind().String(), "KIND_"))),
 		Name: w.GetName(), MediaType: w.GetMediaType(), Data: w.GetData(), Time: time.UnixMilli(w.GetAtMs()), OriginSeq: w.GetOriginSeq(),
-		By: w.GetBy(),
+		By: w.GetBy(), QuestionToken: w.GetQuestionToken(),
 	}
 	switch {
 	case e.Kind == EventStatus:

@@ -160,6 +160,9 @@ type Question struct {
 	// Target is the address to which the call went. Lists set it and Workspace. They set ContextID
 	// only for the caller.
 	Target, Workspace, ContextID string
+	// Token is a random text that only this question has, whereas another question can get its ID after the
+	// database has lost commits. Keep both to reply later; see [AtQuestion]. Older gateways leave it empty.
+	Token string
 
 	c       *Client
 	endUser string
@@ -168,7 +171,7 @@ type Question struct {
 func newQuestion(a *Answer, status *aetherv1.StoredEvent) *Question {
 	q := status.GetQuestion()
 	return &Question{
-		ID: status.GetSeq(), CallID: a.ID, Text: string(status.GetData()), Data: q.GetData(), MediaType: q.GetMediaType(),
+		ID: status.GetSeq(), Token: status.GetQuestionToken(), CallID: a.ID, Text: string(status.GetData()), Data: q.GetData(), MediaType: q.GetMediaType(),
 		Choices: q.GetChoices(), Approvers: q.GetApprovers(), Asked: time.UnixMilli(status.GetAtMs()), c: a.c, endUser: a.endUser,
 	}
 }
@@ -204,7 +207,7 @@ func (q *Question) reply(ctx context.Context, mediaType string, data []byte, fil
 	if q.c == nil || q.ID == 0 {
 		return refused(CodeInvalidArgument, "this question was not received by a client")
 	}
-	return (&Answer{ID: q.CallID, c: q.c, endUser: q.endUser, workspace: q.Workspace}).reply(ctx, q.ID, mediaType, data, files...)
+	return (&Answer{ID: q.CallID, c: q.c, endUser: q.endUser, workspace: q.Workspace}).reply(ctx, questionName{q.ID, q.Token}, mediaType, data, files...)
 }
 
 // Questions yields the questions that wait for this principal, newest call first: those of its own

@@ -137,6 +137,9 @@ func addQuestion(result map[string]any, q *client.Question) {
 		return
 	}
 	result["question"], result["question_id"] = q.Text, q.ID
+	if q.Token != "" {
+		result["question_token"] = q.Token
+	}
 	if len(q.Data) > 0 {
 		result["question_data"] = dataText(q.Data)
 	}
@@ -184,6 +187,9 @@ func askedError(to *target, call string, q *client.Question) error {
 	if q.ID != 0 {
 		question = fmt.Sprint(" --question ", q.ID)
 	}
+	if q.Token != "" {
+		question += " --question-token " + printable(q.Token)
+	}
 	return fmt.Errorf("%s\nreply with `%s call --as %s --attach %s%s --text REPLY`", strings.Join(lines, "\n"), to.name, who, call, question)
 }
 
@@ -206,7 +212,7 @@ func (c *callCmd) approve(ctx context.Context, p *program, to *target, q *client
 		err = askedError(to, q.CallID, q)
 	} else {
 		if c.Question != nil {
-			q.ID = *c.Question
+			q.ID, q.Token = *c.Question, c.QuestionToken
 		}
 		if err := q.ReplyFiles(ctx, c.Text, c.uploads...); err != nil {
 			return to.explain(err)

@@ -17,19 +17,20 @@ import (
 )
 
 type callCmd struct {
-	To           string   `placeholder:"ADDRESS" help:"The agent (ag), unique task (tu) or pool (tb) to call."`
-	Attach       string   `placeholder:"TASK" help:"Print the answer of an earlier call instead. With --text or --stdin, first reply to its question."`
-	Question     *uint64  `placeholder:"ID" help:"The id of the question that the reply answers. The reply fails if that question is closed (default: the open question)."`
-	Text         string   `help:"The request, as text."`
-	Stdin        bool     `help:"Read the request from standard input."`
-	File         []string `placeholder:"PATH" sep:"none" help:"Attach a file to the request or reply; repeatable."`
-	SaveFiles    string   `placeholder:"DIR" help:"Save the files of the answer in this directory, as N-NAME (default: print their download links)."`
-	Conversation string   `placeholder:"ID" help:"Add the call to this conversation, whose history the agent can read."`
-	Once         string   `placeholder:"KEY" help:"An idempotency key: a repeated command prints the first call's answer."`
-	Attempts     int      `placeholder:"N" help:"The maximum number of attempts (default: that of the agent, usually 1)."`
-	Deadline     string   `placeholder:"D" help:"Fail the call after this time, such as 90s or 2h, whether it is queued, running or waiting."`
-	WhenBusy     string   `default:"" enum:",queue,interrupt,reject,parallel" placeholder:"WHAT" help:"What happens while an earlier call of the conversation is queued or running: queue, interrupt, reject or parallel (default: the agent decides)."`
-	Output       string   `default:"text" enum:"text,json" help:"Output format: text (the answer as it arrives), or json (one object at the end)."`
+	To            string   `placeholder:"ADDRESS" help:"The agent (ag), unique task (tu) or pool (tb) to call."`
+	Attach        string   `placeholder:"TASK" help:"Print the answer of an earlier call instead. With --text or --stdin, first reply to its question."`
+	Question      *uint64  `placeholder:"ID" help:"The id of the question that the reply answers. The reply fails if that question is closed (default: the open question)."`
+	QuestionToken string   `placeholder:"TOKEN" help:"The token of that question. Unlike the id, it names no other question after the database has lost commits."`
+	Text          string   `help:"The request, as text."`
+	Stdin         bool     `help:"Read the request from standard input."`
+	File          []string `placeholder:"PATH" sep:"none" help:"Attach a file to the request or reply; repeatable."`
+	SaveFiles     string   `placeholder:"DIR" help:"Save the files of the answer in this directory, as N-NAME (default: print their download links)."`
+	Conversation  string   `placeholder:"ID" help:"Add the call to this conversation, whose history the agent can read."`
+	Once          string   `placeholder:"KEY" help:"An idempotency key: a repeated command prints the first call's answer."`
+	Attempts      int      `placeholder:"N" help:"The maximum number of attempts (default: that of the agent, usually 1)."`
+	Deadline      string   `placeholder:"D" help:"Fail the call after this time, such as 90s or 2h, whether it is queued, running or waiting."`
+	WhenBusy      string   `default:"" enum:",queue,interrupt,reject,parallel" placeholder:"WHAT" help:"What happens while an earlier call of the conversation is queued or running: queue, interrupt, reject or parallel (default: the agent decides)."`
+	Output        string   `default:"text" enum:"text,json" help:"Output format: text (the answer as it arrives), or json (one object at the end)."`
 	clientFlags
 
 	uploads []*client.File
@@ -51,6 +52,8 @@ func (c *callCmd) check() error {
 		return usagef("--question requires --attach, and --text or --stdin")
 	case c.Question != nil && *c.Question == 0:
 		return usagef("--question: 0 is not the id of a question")
+	case c.QuestionToken != "" && c.Question == nil:
+		return usagef("--question-token requires --question")
 	case c.Attempts < 0 || c.Attempts > 100:
 		return usagef("--attempts must be 1 to 100")
 	}
@@ -165,13 +168,12 @@ func (c *callCmd) begin(ctx context.Context, conn *client.Client, options []clie
 	if terminal {
 		options, reading = append(options, client.WithLiveOutput()), append(reading, client.AttachLive())
 	}
+	if c.Question != nil {
+		reading = append(reading, client.AtQuestion(*c.Question, c.QuestionToken))
+	}
 	if c.Attach != "" {
 		answer, err := conn.Attach(ctx, c.Attach, reading...)
-		switch {
-		case err != nil:
-		case c.Question != nil:
-			err = answer.ReplyFiles(ctx, *c.Question, c.Text, c.uploads...)
-		case c.hasInput():
+		if err == nil && c.hasInput() {
 			err = answer.ReplyFiles(ctx, 0, c.Text, c.uploads...)
 		}
 		return answer, err

@@ -37,7 +37,7 @@ func (s *Service) copyQuestion(ctx context.Context, c *Caller, in *machine.Opera
 	}
 	in.Text, w.Child.Asker = string(question.Data), child.ID
 	if below := machine.DecodeWait(question.Detail.Wait); below != nil {
-		w.Question = below.Question
+		w.Question, w.Child.Token = below.Question, below.Token
 		if below.Child != nil {
 			w.Child.Asker = below.Child.Asker
 		}
@@ -59,14 +59,15 @@ func (s *Service) openQuestion(ctx context.Context, id string) (store.TaskEvent,
 func (s *Service) passDown(ctx context.Context, top *store.Task, reply *machine.Operation) error {
 	above, err := []string{top.ID}, error(nil)
 	for link := machine.AskedFor(top); link != nil && len(above) < maxPassed; {
-		child, question := link.ID, link.Question
+		child, question := link.ID, link
 		_, err = s.update(ctx, child, update{
 			input: func(t *store.Task) (machine.Input, error) {
 				open, err := s.openQuestion(ctx, t.ID)
-				if link = machine.AskedFor(t); uint64(open.Seq) != question {
-					link = nil
+				link = machine.AskedFor(t)
+				if !question.Is(&open) {
+					link, open = nil, store.TaskEvent{}
 				}
-				return machine.PassedReply{Reply: reply, Question: question, Open: uint64(open.Seq)}, err
+				return machine.PassedReply{Reply: reply, Question: question.Question, Open: uint64(open.Seq)}, err
 			},
 			events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, reply, t) },
 		})
@@ -110,7 +111,7 @@ func (s *Service) childQuestionEnd(ctx context.Context, t *store.Task, child *ma
 	switch {
 	case errors.Is(err, store.ErrNotFound):
 		return machine.ChildQuestionClosed{}, nil, nil
-	case err != nil || uint64(open.Seq) == child.Question:
+	case err != nil || child.Is(&open):
 		return nil, nil, cmp.Or(err, machine.ErrUnchanged)
 	}
 	reply, err := s.events.At(ctx, child.ID, int64(child.Question)+1)

@@ -65,7 +65,7 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		return nil, wireerr.New(wireerr.InvalidArgument, "operation_id has %d bytes; the limit is %d", len(op.GetOperationId()), maxID)
 	case op.GetAttempt() < 0:
 		return nil, wireerr.New(wireerr.InvalidArgument, "attempt is negative")
-	case op.GetQuestion() != 0 && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || len(op.GetEvents()) == 0):
+	case (op.GetQuestion() != 0 || op.GetQuestionToken() != "") && (op.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME || len(op.GetEvents()) == 0):
 		return nil, wireerr.New(wireerr.InvalidArgument, "only a RESUME with an INPUT event names a question")
 	}
 	op, readErr := s.pauseAsWait(ctx, c, op)

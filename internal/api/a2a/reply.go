@@ -78,10 +78,10 @@ func receipt() *a2a.Message {
 	return a2a.NewMessage(a2a.MessageRoleAgent, a2a.NewTextPart("The reply was accepted."))
 }
 
-// firstDelivery returns the seq of the input that a message without a question's id repeats, or 0.
+// firstDelivery returns the seq of the input that a message without a question's id or token repeats, or 0.
 // A retry has the same id and parts; its other members may differ.
 func (x *agentRequest) firstDelivery(ctx context.Context, id a2a.TaskID, in httpapi.Input) (uint64, error) {
-	if in.Question != 0 {
+	if in.Question != 0 || in.QuestionToken != "" {
 		return 0, nil
 	}
 	parts := func(mediaType string, data []byte) []byte {

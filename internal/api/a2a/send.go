@@ -120,6 +120,10 @@ func (x *agentRequest) input(r *a2a.SendMessageRequest, whole bool) (in httpapi.
 	if err != nil {
 		return in, err
 	}
+	in.QuestionToken, err = takeToken(r)
+	if err != nil {
+		return in, err
+	}
 	in.Files = takeUploads(r.Message)
 	in.MediaType, in.Data, err = transcript.EncodeRequest(r, whole)
 	if err != nil {
@@ -129,6 +133,9 @@ func (x *agentRequest) input(r *a2a.SendMessageRequest, whole bool) (in httpapi.
 	digest := sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q %s", x.target, r.Message.ID, r.Message.ContextID, in.MediaType, in.Data))
 	for _, f := range in.Files {
 		digest = sha256.Sum256(append(digest[:], f.URI...))
+	}
+	if in.QuestionToken != "" {
+		digest = sha256.Sum256(append(digest[:], in.QuestionToken...))
 	}
 	in.Key = fmt.Sprintf("a2a:%x", digest)
 	if in.Question != 0 {

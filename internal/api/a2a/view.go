@@ -77,16 +77,18 @@ func (v *view) task(historyLength *int) *a2a.Task {
 	metadata := map[string]any{}
 	maps.Copy(metadata, v.Metadata)
 	metadata[seqKey] = v.call.LastSeq
-	delete(metadata, questionKey) // that of a joined server
-	if question := v.call.Question(); question != nil {
-		metadata[questionKey] = question.GetSeq()
-	}
-	return &a2a.Task{
+	delete(metadata, questionKey) // those of a joined server
+	delete(metadata, tokenKey)
+	shown := &a2a.Task{
 		ID: v.TaskID, ContextID: v.ContextID, Artifacts: v.Artifacts.List, History: history, Metadata: metadata,
 		Status: v.Status(&aetherv1.StoredEvent{
 			Seq: v.call.LastSeq, Status: task.Status(t.State), Paused: !t.PausedAt.IsZero(), Data: []byte(reason), AtMs: t.ChangedAt.UnixMilli(),
 		}),
 	}
+	if question := v.call.Question(); question != nil {
+		nameQuestion(shown, question)
+	}
+	return shown
 }
 
 // stream yields a call as a task, and then its later events until it ends or asks. A subscription
@@ -121,7 +123,7 @@ func (x *agentRequest) stream(ctx context.Context, call *httpapi.Call, historyLe
 				continue
 			}
 			if state = next.State; transcript.Asks(state) {
-				update.SetMeta(questionKey, u.Event.GetSeq())
+				nameQuestion(update, u.Event)
 			}
 			if u.Last && !v.withdraw(yield) {
 				return

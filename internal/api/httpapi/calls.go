@@ -43,6 +43,8 @@ type Input struct {
 	Interject bool
 	// Question is the id of the question that the input answers; 0 means the open one.
 	Question uint64
+	// QuestionToken is the token of that question. It may be empty.
+	QuestionToken string
 }
 
 // asError keeps a nil error nil.

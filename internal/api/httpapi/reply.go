@@ -42,7 +42,7 @@ func (c *Caller) Reply(ctx context.Context, id string, in Input) error {
 	return c.withFiles(ctx, input, in.Files, func() error {
 		return c.operate(ctx, &aetherv1.TaskOperation{
 			Op: aetherv1.TaskOperation_OP_TYPE_RESUME, TaskId: id, OperationId: in.Key, Interject: in.Interject, Question: in.Question,
-			Events: []*aetherv1.StoredEvent{input},
+			QuestionToken: in.QuestionToken, Events: []*aetherv1.StoredEvent{input},
 		})
 	})
 }

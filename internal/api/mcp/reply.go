@@ -14,7 +14,7 @@ import (
 
 // reply answers the question of a task.
 func reply(ctx context.Context, c *httpapi.Caller, in askInput) (err error) {
-	input := httpapi.Input{Data: []byte(in.Message)}
+	input := httpapi.Input{Data: []byte(in.Message), QuestionToken: in.QuestionToken}
 	if input.Files, err = decodeFiles(in.Files); err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func impliedQuestion(ctx context.Context, c *httpapi.Caller, in askInput) (uint6
 			err = wireerr.New(wireerr.InvalidArgument, "an approver must pass question_id; call get_task to read the question")
 		}
 	}
-	if err != nil || !call.Task.Replay.Required || call.Task.State.Over() {
+	if err != nil || in.QuestionToken != "" || !call.Task.Replay.Required || call.Task.State.Over() {
 		return 0, err
 	}
 	if call, err = c.Read(ctx, in.TaskID); err != nil {

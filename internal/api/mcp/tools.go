@@ -32,13 +32,14 @@ const instructions = "These tools reach the agents of one workspace. Find an age
 	"The work is durable: it continues after a tool has returned, and get_task reads it later."
 
 type askInput struct {
-	Agent       string      `json:"agent,omitempty" jsonschema:"The agent's address from list_agents. Required unless task_id is given."`
-	Message     string      `json:"message" jsonschema:"The request, or the answer to the agent's question. JSON text for an agent that has an input_schema."`
-	Files       []fileInput `json:"files,omitempty" jsonschema:"Attachments, each with data or uri."`
-	ContextID   string      `json:"context_id,omitempty" jsonschema:"The context_id of an earlier result, to continue that conversation."`
-	TaskID      string      `json:"task_id,omitempty" jsonschema:"The task whose question this message answers."`
-	QuestionID  *uint64     `json:"question_id,omitempty" jsonschema:"The question_id of the question that this message answers. Always pass it with task_id."`
-	WaitSeconds *float64    `json:"wait_seconds,omitempty" jsonschema:"How long to wait for the result: 0 to 25 seconds, by default 25."`
+	Agent         string      `json:"agent,omitempty" jsonschema:"The agent's address from list_agents. Required unless task_id is given."`
+	Message       string      `json:"message" jsonschema:"The request, or the answer to the agent's question. JSON text for an agent that has an input_schema."`
+	Files         []fileInput `json:"files,omitempty" jsonschema:"Attachments, each with data or uri."`
+	ContextID     string      `json:"context_id,omitempty" jsonschema:"The context_id of an earlier result, to continue that conversation."`
+	TaskID        string      `json:"task_id,omitempty" jsonschema:"The task whose question this message answers."`
+	QuestionID    *uint64     `json:"question_id,omitempty" jsonschema:"The question_id of the question that this message answers. Always pass it with task_id."`
+	QuestionToken string      `json:"question_token,omitempty" jsonschema:"The question_token of that question. Always pass it with question_id."`
+	WaitSeconds   *float64    `json:"wait_seconds,omitempty" jsonschema:"How long to wait for the result: 0 to 25 seconds, by default 25."`
 }
 
 type getInput struct {
@@ -73,7 +74,7 @@ func newTools() http.Handler {
 	addTool(server, ask, &sdk.Tool{
 		Name: "ask", Title: "Ask an agent",
 		Description: "Send a request to an agent and wait for its answer, for up to 25 seconds. If the agent needs longer, the result has the output so far " +
-			"and a task_id for get_task. If the agent asks a question, call ask again with that task_id, the question_id and the answer.",
+			"and a task_id for get_task. If the agent asks a question, call ask again with that task_id, the question_id, the question_token and the answer.",
 	})
 	addTool(server, getTask, &sdk.Tool{
 		Name: "get_task", Title: "Get a task", Annotations: reads,
@@ -120,6 +121,8 @@ func ask(ctx context.Context, c *httpapi.Caller, in askInput) (*sdk.CallToolResu
 		err = reply(ctx, c, in)
 	case in.QuestionID != nil:
 		err = wireerr.New(wireerr.InvalidArgument, "question_id requires task_id")
+	case in.QuestionToken != "":
+		err = wireerr.New(wireerr.InvalidArgument, "question_token requires task_id")
 	default:
 		id, err = start(ctx, c, in)
 		if err != nil && wireerr.From(err).Code == wireerr.ConversationBusy {

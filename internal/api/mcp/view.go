@@ -23,21 +23,22 @@ const (
 
 // taskView is the structured result of ask, get_task and cancel_task.
 type taskView struct {
-	TaskID       string            `json:"task_id"`
-	ContextID    string            `json:"context_id,omitempty"`
-	Agent        string            `json:"agent"`
-	State        string            `json:"state" jsonschema:"submitted, working, input_required, auth_required, completed, failed, rejected or cancelled"`
-	Output       string            `json:"output" jsonschema:"The agent's answer so far."`
-	Outputs      map[string]string `json:"outputs,omitempty" jsonschema:"Further text and JSON outputs, by name."`
-	Files        []fileView        `json:"files,omitempty" jsonschema:"The files of the answer."`
-	Truncated    bool              `json:"truncated,omitempty" jsonschema:"The task has more output than a result can hold."`
-	Question     string            `json:"question,omitempty" jsonschema:"What the agent asks, in the state input_required."`
-	QuestionID   uint64            `json:"question_id,omitempty" jsonschema:"The id of that question, for ask."`
-	QuestionData string            `json:"question_data,omitempty" jsonschema:"The details of that question, usually as JSON."`
-	Choices      []string          `json:"choices,omitempty" jsonschema:"The only answers that the question accepts."`
-	Approvers    []string          `json:"approvers,omitempty" jsonschema:"The only users who may answer the question."`
-	Reason       string            `json:"reason,omitempty" jsonschema:"Why the task has failed or was rejected or cancelled."`
-	Next         string            `json:"next,omitempty" jsonschema:"What to do next."`
+	TaskID        string            `json:"task_id"`
+	ContextID     string            `json:"context_id,omitempty"`
+	Agent         string            `json:"agent"`
+	State         string            `json:"state" jsonschema:"submitted, working, input_required, auth_required, completed, failed, rejected or cancelled"`
+	Output        string            `json:"output" jsonschema:"The agent's answer so far."`
+	Outputs       map[string]string `json:"outputs,omitempty" jsonschema:"Further text and JSON outputs, by name."`
+	Files         []fileView        `json:"files,omitempty" jsonschema:"The files of the answer."`
+	Truncated     bool              `json:"truncated,omitempty" jsonschema:"The task has more output than a result can hold."`
+	Question      string            `json:"question,omitempty" jsonschema:"What the agent asks, in the state input_required."`
+	QuestionID    uint64            `json:"question_id,omitempty" jsonschema:"The id of that question, for ask."`
+	QuestionToken string            `json:"question_token,omitempty" jsonschema:"The token of that question, for ask."`
+	QuestionData  string            `json:"question_data,omitempty" jsonschema:"The details of that question, usually as JSON."`
+	Choices       []string          `json:"choices,omitempty" jsonschema:"The only answers that the question accepts."`
+	Approvers     []string          `json:"approvers,omitempty" jsonschema:"The only users who may answer the question."`
+	Reason        string            `json:"reason,omitempty" jsonschema:"Why the task has failed or was rejected or cancelled."`
+	Next          string            `json:"next,omitempty" jsonschema:"What to do next."`
 }
 
 // show returns a task as a tool's result. Many hosts give the model only the content or only the
@@ -57,6 +58,10 @@ func show(call *httpapi.Call) (*sdk.CallToolResult, taskView) {
 		question := call.Question()
 		view.State, view.Question, view.QuestionID = "input_required", cmp.Or(string(question.GetData()), t.Reason), question.GetSeq()
 		view.Next = fmt.Sprintf("Call ask with task_id %s, question_id %d and the answer as message.", t.ID, view.QuestionID)
+		view.QuestionToken = question.GetQuestionToken()
+		if view.QuestionToken != "" {
+			view.Next += fmt.Sprintf(" Also pass question_token %s.", view.QuestionToken)
+		}
 		content = append(content, view.addQuestion(question)...)
 	case t.State == store.TaskWaitingAuthority:
 		view.State, view.Reason, view.Next = "auth_required", t.Reason, "The agent waits for an authorisation. "+poll

@@ -19,6 +19,8 @@ const (
 	maxChoices      = 64
 	maxApprovers    = 64
 	maxWaitKey      = 128
+	// tokenLength gives a [Wait.Token] 80 random bits.
+	tokenLength = 16
 	// defaultQuestionTimeout applies to the questions of resumable calls.
 	defaultQuestionTimeout = 7 * 24 * time.Hour
 )
@@ -47,6 +49,14 @@ func QuestionOf(wait string) *Question {
 	return nil
 }
 
+// TokenOf returns the [Wait.Token] of a stored wait, or "".
+func TokenOf(wait string) string {
+	if w := DecodeWait(wait); w != nil {
+		return w.Token
+	}
+	return ""
+}
+
 // Restricted reports whether only approvers may reply.
 func (q *Question) Restricted() bool { return q != nil && len(q.Approvers) > 0 }
 
@@ -67,8 +77,15 @@ type ChildQuestion struct {
 	// ID is the child, and Question the id of its question.
 	ID       string `json:"id"`
 	Question uint64 `json:"question"`
+	// Token is the [Wait.Token] of that question, or empty.
+	Token string `json:"token,omitempty"`
 	// Asker is the descendant whose handler has asked.
 	Asker string `json:"asker"`
+}
+
+// Is reports whether a status event of the child is this question.
+func (q *ChildQuestion) Is(e *store.TaskEvent) bool {
+	return uint64(e.Seq) == q.Question && (q.Token == "" || q.Token == TokenOf(e.Detail.Wait))
 }
 
 // AskedFor returns the child whose question a task waits at, or nil.
@@ -202,6 +219,7 @@ func (c *Change) byApprover(o *Operation) bool {
 func (c *Change) resume(o *Operation, why string) error {
 	t, r := &c.Task, o.Request
 	hasInput, named, w := len(r.GetEvents()) > 0, r.GetQuestion(), DecodeWait(t.Wait)
+	otherToken := r.GetQuestionToken() != "" && r.GetQuestionToken() != TokenOf(t.Wait)
 	// The waits of a resumable call for a time or for its children take no reply.
 	working := !t.State.Over() && (!Suspended(t.State) || t.Replay.Required && t.Phase() != store.PhaseAsking)
 	switch {
@@ -211,6 +229,10 @@ func (c *Change) resume(o *Operation, why string) error {
 		return wireerr.New(wireerr.InvalidArgument, "question %d is already answered or closed: the task is %s", named, StateText(t.State))
 	case named != 0 && named != o.Questions.Open:
 		return wireerr.New(wireerr.StaleQuestion, "question %d is already answered or closed: the call waits at another question", named)
+	case otherToken && t.Phase() != store.PhaseAsking && t.State != store.TaskWaitingAuthority:
+		return wireerr.New(wireerr.InvalidArgument, "the question of this token is already answered or closed: the task is %s", StateText(t.State))
+	case otherToken:
+		return wireerr.New(wireerr.StaleQuestion, "the question of this token is closed or lost: the call waits at another question")
 	case hasInput && working && r.GetInterject():
 		return nil // the input is stored without a transition
 	case hasInput && working && Suspended(t.State):

@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"crypto/rand"
 	"encoding/json"
 	"math"
 	"time"
@@ -35,6 +36,9 @@ type Wait struct {
 	Key      string         `json:"key,omitempty"`
 	Question *Question      `json:"question,omitempty"`
 	Child    *ChildQuestion `json:"child,omitempty"`
+	// Token tells the question of a call from another one with the same id. An id is the seq of an event, which
+	// a database uses again after it has lost commits.
+	Token string `json:"token,omitempty"`
 }
 
 func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }
@@ -189,9 +193,13 @@ func (w *Wait) HasCheckpoint() bool { return w != nil && (w.CheckpointBy != "" |
 // a checkpoint, or belongs to the journal.
 func (c *Change) setWait(w *Wait) {
 	t := &c.Task
-	t.Wait = w.encode()
+	stored := *w
+	if t.IsCall() && (t.State == store.TaskWaitingInput || t.State == store.TaskWaitingAuthority) {
+		stored.Token = rand.Text()[:tokenLength]
+	}
+	t.Wait = stored.encode()
 	t.DueAt = wakeAt(t, c.now)
-	if w.journaled() || w.Question != nil || w.HasCheckpoint() || t.IsCall() && w.Timeout > 0 {
+	if w.journaled() || stored.Token != "" || w.HasCheckpoint() || t.IsCall() && w.Timeout > 0 {
 		t.StatusWait = t.Wait
 	}
 }

@@ -46,7 +46,10 @@ func Wire(e *store.TaskEvent) *aetherv1.StoredEvent {
 		OriginSeq: uint64(e.Origin()), By: e.Detail.By, Files: file.Decode(e.Detail.Files, e.TaskID),
 	}
 	if e.Kind == store.EventStatus {
-		w.Name, w.Status, w.Question = "", wireStatus(store.TaskState(e.Name)), machine.QuestionOf(e.Detail.Wait).Wire()
+		w.Name, w.Status = "", wireStatus(store.TaskState(e.Name))
+		if wait := machine.DecodeWait(e.Detail.Wait); wait != nil {
+			w.Question, w.QuestionToken = wait.Question.Wire(), wait.Token
+		}
 		if e.Name == store.StatusPaused {
 			w.Status, w.Paused = aetherv1.TaskStatus_TASK_STATUS_WAITING_INPUT, true
 		}

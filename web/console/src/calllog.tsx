@@ -48,7 +48,7 @@ function Call({ call, progress, sendAsMessage, choose }: { call: FollowedCall; p
       {t.passages.map((p, i) => p.tool ? <ToolCard key={`${i}${p.kind}`} tool={p.tool} transcript={t} /> : (
         <Bubble key={`${i}${p.kind}`} passage={p}>
           {i === 0 ? <p class="bubble-foot"><Time ms={t.at} /></p> : null}
-          {p === t.question && p.asked ? <Choices asked={p.asked} choose={choose && ((choice) => choose({ call, id: p.seq, text: p.text }, choice))} /> : null}
+          {p === t.question && p.asked ? <Choices asked={p.asked} choose={choose && ((choice) => choose({ call, id: p.seq, token: p.asked?.token, text: p.text }, choice))} /> : null}
         </Bubble>
       ))}
       {t.working && progress ? <ProgressReport progress={progress} /> : null}

@@ -41,7 +41,7 @@ export function Chat({ talk }: { talk: Talk }) {
       <h1 class="sr">Chat</h1>
       <Notice talk={talk} />
       {directory?.requests.length ? (
-        <div class="requests">{directory.requests.map((q) => <Request key={`${q.callId} ${q.id}`} question={q} agents={agents} done={announce} />)}</div>
+        <div class="requests">{directory.requests.map((q) => <Request key={`${q.callId} ${q.id} ${q.token}`} question={q} agents={agents} done={announce} />)}</div>
       ) : null}
       <div class={listsShown ? "chat-body lists-shown" : "chat-body"}>
         <div class="talks">

@@ -96,6 +96,7 @@ const replyFailed: string = "The reply failed";
 export interface Question {
   call: FollowedCall;
   id: number;
+  token?: string | undefined;
   text: string;
 }
 
@@ -147,7 +148,7 @@ export class Thread {
   get question(): Question | undefined {
     const call = this.calls.findLast((c) => c.transcript.question !== undefined);
     const asked = call?.transcript.question;
-    return call && asked && { call, id: asked.seq, text: asked.text };
+    return call && asked && { call, id: asked.seq, token: asked.asked?.token, text: asked.text };
   }
 
   /** Loads the newest page. It keeps the earlier pages if they join it without a gap. */
@@ -242,11 +243,11 @@ export class Thread {
     void call.follow();
   }
 
-  async #reply({ call, id }: Question, { text, uploads: files }: Outgoing): Promise<void> {
-    const reply = JSON.stringify([call.id, id, text]);
+  async #reply({ call, id, token }: Question, { text, uploads: files }: Outgoing): Promise<void> {
+    const reply = JSON.stringify([call.id, id, token, text]);
     if (reply === this.#replied && files.length === 0) return; // a double click
     try {
-      await (await call.answer()).reply(text, { question: id, files });
+      await (await call.answer()).reply(text, { question: id, questionToken: token, files });
       this.#replied = reply;
     } finally {
       // After a rejection this shows the reply of the window that was faster.

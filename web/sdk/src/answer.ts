@@ -76,7 +76,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
   readonly #cursor: Cursor;
   #status: string = "";
   #text: string = "";
-  #question: number = 0;
+  #asked: Question | undefined;
   readonly #afterSeq: number;
   readonly #endUser: string;
   readonly #files: Files;
@@ -104,7 +104,12 @@ export class Answer implements AsyncIterable<AnswerEvent> {
 
   /** The id of the last question that was read; 0 before the first. */
   get question(): number {
-    return this.#question;
+    return this.#asked?.id ?? 0;
+  }
+
+  /** The {@link Question.token} of that question. */
+  get questionToken(): string | undefined {
+    return this.#asked?.token;
   }
 
   /** The valid files from `writeFile`, as far as the answer was read. */
@@ -135,13 +140,13 @@ export class Answer implements AsyncIterable<AnswerEvent> {
         if (stored.position) this.#cursor.position = stored.position;
         this.#status = e.status || this.#status;
         this.#text = e.kind === "reset" ? "" : this.#text + e.text;
-        this.#question = e.question ?? this.#question;
+        this.#asked = e.asked ?? this.#asked;
         yield e;
       }
       if (!batch.status) continue;
       const { status, reason, asked } = eventOf(batch.status);
       this.#status = status;
-      this.#question = asked?.id ?? this.#question;
+      this.#asked = asked ?? this.#asked;
       if (status === "completed") return;
       if (status === "cancelled") throw new AetherError("CLIENT_CALL_CANCELLED", reason || "the call was cancelled");
       throw status.startsWith("waiting") ? new InputRequired(reason, asked) : new AetherError("CLIENT_CALL_FAILED", reason);
@@ -172,13 +177,16 @@ export class Answer implements AsyncIterable<AnswerEvent> {
    * or the open one if none was. If that question is closed, for example because another window has replied, it throws
    * ERR_STALE_QUESTION while the call waits at another question, and ERR_INVALID_ARGUMENT while it waits at none.
    * A reply outside the question's choices is ERR_INVALID_ARGUMENT, and the question stays open.
+   * Pass `questionToken` too if another reader has read the question; this one remembers the token of its last question.
    */
-  async reply(content: Content, options: CallOptions & FilesOptions & { question?: number | undefined } = {}): Promise<void> {
+  async reply(content: Content, options: CallOptions & FilesOptions & { question?: number | undefined; questionToken?: string | undefined } = {}): Promise<void> {
     const named: number | undefined = options.question;
     if (named !== undefined && !(Number.isSafeInteger(named) && named > 0)) throw invalid(`${named} is not the id of a question`);
-    const question: number = named ?? (this.#question || (await this.#skippedQuestion(options)));
+    const question: number = named ?? (this.question || (await this.#skippedQuestion(options)));
+    const questionToken: string = options.questionToken || (question === this.question && this.questionToken) || "";
+    if (typeof questionToken !== "string") throw invalid("questionToken is not a string");
     this.feeds.dropEarly(this.#cursor.early); // it would end at the question
-    await this.#files.reply({ taskId: this.id, question: BigInt(question), endUser: this.#endUser }, content, { ...options, taskId: this.id });
+    await this.#files.reply({ taskId: this.id, question: BigInt(question), questionToken, endUser: this.#endUser }, content, { ...options, taskId: this.id });
   }
 
   /** Returns the id of the event after which this reader attached, if that is a question; otherwise 0. */

@@ -132,7 +132,7 @@ class ChildAnswer extends Answer {
     return output.relay(child.id, e);
   }
 
-  override async reply(content: Content, options?: CallOptions & FilesOptions & { question?: number | undefined }): Promise<void> {
+  override async reply(content: Content, options?: CallOptions & FilesOptions & { question?: number | undefined; questionToken?: string | undefined }): Promise<void> {
     await super.reply(content, options);
     this.#child.settled = false;
   }

@@ -55,7 +55,7 @@ function scopeOf(o: ConversationOptions): { workspace: string; endUser: string }
 function openQuestionOf(rpc: Rpc, { taskId, event, target, workspace, contextId }: WireQuestion, endUser: string): OpenQuestion {
   const asked = event as StoredEvent;
   const reply = (content: Content, options: CallOptions & FilesOptions = {}): Promise<void> =>
-    new Files(rpc, endUser).reply({ taskId, question: asked.seq, endUser }, content, { ...options, workspace });
+    new Files(rpc, endUser).reply({ taskId, question: asked.seq, questionToken: asked.questionToken, endUser }, content, { ...options, workspace });
   return { ...questionOf(asked), callId: taskId, target, workspace, contextId, askedAt: new Date(Number(asked.atMs)), reply };
 }
 

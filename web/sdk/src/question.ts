@@ -9,6 +9,11 @@ import { maxDiagnostic } from "./text.js";
 export interface Question {
   /** Names the question in a reply. */
   readonly id: number;
+  /**
+   * A random text that only this question has, whereas another question can get its id after the database has lost commits.
+   * Keep both to reply later. Older gateways send none.
+   */
+  readonly token?: string | undefined;
   readonly text: string;
   /** Parsed JSON, or a Uint8Array of another media type; undefined if the question has none. */
   readonly data: unknown;
@@ -33,6 +38,7 @@ export interface QuestionOptions {
 /** The error with which an answer reports a question. Its code is CLIENT_NEEDS_INPUT. `id` is 0 if the call is only paused. */
 export class InputRequired extends AetherError implements Question {
   readonly id: number;
+  readonly token: string | undefined;
   readonly text: string;
   readonly data: unknown;
   readonly choices: readonly string[];
@@ -42,6 +48,7 @@ export class InputRequired extends AetherError implements Question {
   constructor(text: string, question: Question | undefined) {
     super("CLIENT_NEEDS_INPUT", text);
     this.id = question?.id ?? 0;
+    this.token = question?.token;
     this.text = text;
     this.data = question?.data;
     this.choices = question?.choices ?? [];
@@ -76,9 +83,9 @@ export class Reply {
 }
 
 /** The question that a status event asks. */
-export function questionOf({ seq, data: text, question }: StoredEvent): Question {
+export function questionOf({ seq, data: text, question, questionToken }: StoredEvent): Question {
   const data: unknown = question?.mediaType ? decodeValue(question.mediaType, question.data) : undefined;
-  return { id: Number(seq), text: textOf("", text), data, choices: question?.choices ?? [], approvers: question?.approvers ?? [] };
+  return { id: Number(seq), ...(questionToken && { token: questionToken }), text: textOf("", text), data, choices: question?.choices ?? [], approvers: question?.approvers ?? [] };
 }
 
 /** A validated question, as a worker sends it. */

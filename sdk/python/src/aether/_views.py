@@ -83,6 +83,10 @@ class Answer(View[_answer.Answer]):
         return self._target.question
 
     @property
+    def question_token(self) -> str:
+        return self._target.question_token
+
+    @property
     def partial_text(self) -> str:
         return self._target.partial_text
 
@@ -100,10 +104,17 @@ class Answer(View[_answer.Answer]):
         *,
         media_type: str = "",
         question: int | None = None,
+        question_token: str = "",
         files: Iterable[_files.Attachment] | None = None,
     ) -> None:
         self._bridge.wait(
-            self._target.reply(content, media_type=media_type, question=question, files=files)
+            self._target.reply(
+                content,
+                media_type=media_type,
+                question=question,
+                question_token=question_token,
+                files=files,
+            )
         )
 
     def cancel(self, reason: object = "") -> None:

@@ -87,7 +87,7 @@ export class Fold {
     // A stream cannot remove metadata, so a message that continues after its approval keeps that of the question.
     const approval: boolean = asked !== undefined && toolApprovalOf(asked) !== undefined;
     const question = asked && (approval || status === "waiting_input" ? questionMetadata(approval ? { ...asked, data: undefined, choices: [] } : asked) : { questionId: asked.id });
-    return { callId: this.callId, status, ...question, ...(usage && { usage }) };
+    return { callId: this.callId, status, ...question, ...(asked?.token && { questionToken: asked.token }), ...(usage && { usage }) };
   }
 
   #ask(asked: Question): void {

@@ -17,6 +17,8 @@ export interface CallMetadata {
   status: string;
   /** With "waiting_input": the id of the question, which the next user message answers. */
   questionId?: number;
+  /** The token of that question. Keep it with the id if you store messages. */
+  questionToken?: string;
   /** The valid replies to that question, if it limits them. Show a button for each, and send its text as the user message. */
   choices?: string[];
   /** The JSON data of that question, or a data URL of its bytes. */

@@ -105,11 +105,11 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   private async approve(chatId: string, message: M | undefined): Promise<Turn> {
     const [approval] = message?.parts.flatMap((part) => ("toolCallId" in part && part.state === "approval-responded" ? [part.approval] : [])) ?? [];
     if (!approval) throw invalid("the last message is not a user message, and has no response to an approval");
-    const callId: string | undefined = (message?.metadata as CallMetadata | undefined)?.callId;
+    const { callId, questionToken }: Partial<CallMetadata> = message?.metadata ?? {};
     const call: CallRecord | undefined = (await this.calls(chatId, usualHistory, {})).find((c: CallRecord): boolean => c.task.taskId === callId);
     if (!call) throw invalid(`the call of this approval is not among the chat's last ${usualHistory}`);
     const answer: Answer = await this.attach(call, {});
-    await answer.reply(approval.approved ? "approve" : "deny", { question: Number(approval.id) });
+    await answer.reply(approval.approved ? "approve" : "deny", { question: Number(approval.id), questionToken });
     return { answer, index: repliesOf(call) + 1 };
   }
 
@@ -121,7 +121,7 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
       const answer = await this.attach(call, {});
       // A pause has no id. Its reply must not answer a question that the call has asked since.
       const paused: boolean = previous.questionId === 0 && !call.messages.at(-1)?.question;
-      await answer.reply(content, { question: paused ? undefined : previous.questionId, files });
+      await answer.reply(content, { question: paused ? undefined : previous.questionId, questionToken: previous.questionToken, files });
       return { answer, index: repliesOf(call) + 1 };
     }
     const request: string = JSON.stringify([chatId, message.id]);

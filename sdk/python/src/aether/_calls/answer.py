@@ -178,6 +178,7 @@ async def send_reply(
     connection: Connection,
     call_id: str,
     question: int,
+    token: str,
     content: Content,
     media_type: str,
     end_user: str,
@@ -189,6 +190,7 @@ async def send_reply(
         op=pb.TaskOperation.OP_TYPE_RESUME,
         task_id=call_id,
         question=question,
+        question_token=check.text("question_token", token, check.MAX_ID),
         end_user=end_user,
     )
     place = workspace, "" if workspace else call_id  # An approver cannot read the call.
@@ -209,6 +211,7 @@ class Answer:
         id: The call's task id, for `Client.attach`.
         status: The status as of the last event that was read; None before the first.
         question: The id of the last question that was read; 0 before the first.
+        question_token: The token of that question; see `InputRequired.token`.
         files: The valid files from `Call.write_file`, as far as the answer was read.
     """
 
@@ -228,6 +231,7 @@ class Answer:
         self.id = call_id
         self.status: TaskStatus | None = None
         self.question = 0
+        self.question_token = ""
         self.files: list[StoredFile] = []
         self._connection = connection
         self._feeds = feeds
@@ -279,6 +283,7 @@ class Answer:
         *,
         media_type: str = "",
         question: int | None = None,
+        question_token: str = "",
         files: Iterable[Attachment] | None = None,
     ) -> None:
         """Answers the agent's question, and the call continues.
@@ -286,6 +291,8 @@ class Answer:
         Args:
             question: The question's id, such as `InputRequired.id`. The default is the last
                 question that was read, or the open one if none was.
+            question_token: Its `InputRequired.token`. Pass it if another `Answer` has read the
+                question; this one remembers the token of its last question.
 
         Raises:
             StaleQuestion: That question is closed, and the call waits at another one.
@@ -297,8 +304,9 @@ class Answer:
             question = self.question or await self._skipped_question()
         else:
             check.integer("question", question, 1, check.MAX_INT64)
+        token = question_token or (self.question_token if question == self.question else "")
         await send_reply(
-            self._connection, self.id, question, content, media_type, self._end_user, files
+            self._connection, self.id, question, token, content, media_type, self._end_user, files
         )
 
     async def cancel(self, reason: object = "") -> None:
@@ -332,11 +340,16 @@ class Answer:
             return CallCancelled(last.reason or "the call was cancelled")
         if last.status in ("failed", "rejected"):
             return CallFailed(last.reason)
-        self.question = last.question or self.question
+        self._note_question(last)
         asked = InputRequired(last.reason)
         asked.id, asked.data = last.question, decode_value(last.media_type, last.data)
         asked.choices, asked.approvers = list(last.choices), list(last.approvers)
+        asked.token = last.question_token
         return asked
+
+    def _note_question(self, status: Event) -> None:
+        if status.question:
+            self.question, self.question_token = status.question, status.question_token
 
     async def _skipped_question(self) -> int:
         """Returns the id of the event after which this reader attached, if that is a question."""
@@ -354,7 +367,8 @@ class Answer:
         self._position = self._position and position_after(stored)
         self._taken += 1
         self.status = event.status or self.status
-        self.question = event.question or self.question
+        if event.status:
+            self._note_question(event)
         if event.kind == "reset":
             self.files = []
             self._text = io.StringIO(newline="")

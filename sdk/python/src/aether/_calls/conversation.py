@@ -35,6 +35,7 @@ class ChatMessage:
         question: The text is a question from `Call.ask` or `Call.needs_input`.
         parts: The data events and named outputs of the agent, or the caller's data.
         question_id: The id of a question, for `Answer.reply`; 0 for any other message.
+        question_token: Its token; see `InputRequired.token`.
         status: The status of the message's call.
     """
 
@@ -45,6 +46,7 @@ class ChatMessage:
     parts: tuple[Event, ...] = ()
     question_id: int = 0
     status: TaskStatus = dataclasses.field(default="unknown", compare=False)
+    question_token: str = dataclasses.field(default="", compare=False)
 
     @property
     def files(self) -> tuple[StoredFile, ...]:
@@ -76,7 +78,8 @@ class CallRecord:
                 parts = (event,) if event.media_type or event.files else ()
                 messages.append(message("caller", text, parts=parts))
             elif event.kind == "status":
-                messages.append(message("agent", event.reason, True, question_id=event.question))
+                asked = message("agent", event.reason, True, question_id=event.question)
+                messages.append(dataclasses.replace(asked, question_token=event.question_token))
             else:
                 continues = messages[-1].role == "agent" and not messages[-1].question
                 output = messages.pop() if continues else message("agent")

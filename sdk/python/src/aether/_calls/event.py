@@ -51,6 +51,7 @@ class Event:
         by: The user id or the identity that replied, in an `input` event.
         files: The attachments of an `input` event, or the file of a `data` event from
             `Call.write_file`, whose `data` is then only a placeholder.
+        question_token: The token of a question; see `InputRequired.token`.
     """
 
     seq: int
@@ -69,6 +70,7 @@ class Event:
     approvers: tuple[str, ...] = ()
     by: str = ""
     files: tuple[StoredFile, ...] = ()
+    question_token: str = ""
 
     def json(self) -> Any:
         """Parses `data` as JSON."""
@@ -123,6 +125,8 @@ def _decode_status(event: pb.StoredEvent) -> Event:
         tuple(asked.choices) if asked else (),
         tuple(asked.approvers) if asked else (),
         event.by,
+        (),
+        event.question_token,
     )
 
 

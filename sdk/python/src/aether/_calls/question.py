@@ -58,6 +58,7 @@ class QuestionFields:
 
     Attributes:
         id: The question's id within its call.
+        token: See `InputRequired.token`.
         data: What the agent passed as `data`, or None.
         choices: The only valid replies; empty if any is valid.
         approvers: The only users who may reply; empty if the caller replies.
@@ -69,6 +70,7 @@ class QuestionFields:
         event = question.event
         self._open = question
         self.id: int = event.seq
+        self.token: str = event.question_token
         self.call_id: str = question.task_id
         self.text: str = event.data.decode(errors="replace")
         self.data: Any = decode_value(event.question.media_type, event.question.data)
@@ -99,6 +101,7 @@ class Question(QuestionFields):
             self._connection,
             self.call_id,
             self.id,
+            self.token,
             content,
             media_type,
             self._end_user,

@@ -103,10 +103,17 @@ class ChildAnswer(Answer):
         *,
         media_type: str = "",
         question: int | None = None,
+        question_token: str = "",
         files: Iterable[Attachment] | None = None,
     ) -> None:
         await self._check_release()
-        await super().reply(content, media_type=media_type, question=question, files=files)
+        await super().reply(
+            content,
+            media_type=media_type,
+            question=question,
+            question_token=question_token,
+            files=files,
+        )
         self._settled = False
 
     async def cancel(self, reason: object = "") -> None:
