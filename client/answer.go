@@ -63,10 +63,11 @@ type Answer struct {
 
 	c         *Client
 	endUser   string
-	workspace string // set for an approver, who cannot read the call
-	child     *child // nil unless [Call.Call] or [Call.Relay] made the call
-	after     uint64 // the seq of AfterEvent
-	seq       uint64 // of the last event that was yielded
+	workspace string    // set for an approver, who cannot read the call
+	child     *child    // nil unless [Call.Call] or [Call.Relay] made the call
+	after     uint64    // the seq of AfterEvent
+	seq       uint64    // of the last event that was yielded
+	passed    eventMark // the last stored event that was read
 	live      bool
 	position  *aetherv1.LivePosition // of that event, if the answer is live
 	status    TaskStatus

@@ -113,6 +113,20 @@ func (l *link) unsubscribe(id string) {
 	}})
 }
 
+// eventMark identifies a stored event, so that the gateway can tell whether the database has lost it.
+type eventMark struct {
+	seq  uint64
+	atMS int64
+}
+
+// timeOf returns the time of an event if it is the marked one, and otherwise 0.
+func (m eventMark) timeOf(seq uint64) int64 {
+	if seq != m.seq {
+		return 0
+	}
+	return m.atMS
+}
+
 // readEvents yields the events of the call after a seq, and returns the status with which
 // the call ended or waits. Both results are nil if yield stopped it.
 func (a *Answer) readEvents(ctx context.Context, after uint64, yield func(AnswerEvent) bool) (*aetherv1.StoredEvent, error) {
@@ -124,6 +138,9 @@ func (a *Answer) readEvents(ctx context.Context, after uint64, yield func(Answer
 				return false
 			}
 			after, a.position = cmp.Or(e.GetSeq(), after), e.GetPosition()
+			if e.GetSeq() != 0 {
+				a.passed = eventMark{e.GetSeq(), e.GetAtMs()}
+			}
 			stopped = !yield(event)
 			return !stopped
 		})
@@ -159,6 +176,7 @@ func (a *Answer) subscribe(ctx context.Context, after uint64) (f *feed, err erro
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: &aetherv1.SubscribeTaskEvents{
 				RequestId: request, SubscriptionId: id, TaskId: a.ID, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
 				MaxBytes: feedBytes, OmitTask: true, EndUser: a.endUser, Live: a.live, Position: a.position,
+				AfterAtMs: a.passed.timeOf(after),
 			}}}
 		},
 		trying: trying, idempotent: always, patient: true, extension: callExtension(a.endUser != ""),

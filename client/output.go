@@ -229,6 +229,13 @@ func (o *output) endStep(step *stepOutput) (split bool) {
 	return len(o.partial) < before
 }
 
+// confirmed returns the number of events that the gateway has stored.
+func (o *output) confirmed() uint64 {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.offset
+}
+
 // flush waits until the gateway has stored the output so far.
 func (o *output) flush() error {
 	o.mu.Lock()

@@ -118,7 +118,7 @@ func (call *Call) runStep(ctx context.Context, name string, fn func(context.Cont
 	// The side effect has happened, so only the end of the turn stops this request.
 	_, err = call.c.appRequest(t.ctx, true, func(id string) *aetherv1.UpstreamMessage {
 		return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SaveStep{SaveStep: &aetherv1.SaveStep{
-			RequestId: id, TaskId: call.ID, Turn: out.turn, Step: stored,
+			RequestId: id, TaskId: call.ID, Turn: out.turn, Step: stored, Offset: out.confirmed(),
 		}}}
 	})
 	if lostTurn(err) {

@@ -43,6 +43,9 @@ func (t *Task) MarkStored() {
 	t.StoredStatus, t.StoredAttempt, t.StatusWait = t.Status(), t.Attempt, ""
 }
 
+// RepeatStatus makes the next write add a status event, even if the status is unchanged.
+func (t *Task) RepeatStatus() { t.StoredStatus, t.StatusWait = "", t.Wait }
+
 // event returns an event that the store writes. Its name does not count as content.
 func (t *Task) event(kind TaskEventKind, name, reason string) TaskEvent {
 	e := TaskEvent{TaskID: t.ID, Attempt: t.Attempt, Kind: kind, Name: name, Data: []byte(reason), At: t.ChangedAt}

@@ -41,6 +41,10 @@ type TaskWrite struct {
 	// Restart is set for a new attempt that keeps earlier output or a question.
 	Restart *TaskRestart
 
+	// Written makes an update without Output fail unless the task's turn has that many events. It has
+	// fewer after the database has lost commits. An active launch ignores it.
+	Written int64
+
 	// Alone reports that no other write depends on this transaction, so that it may wait for the
 	// storage quota. [SaveAlone] sets it.
 	Alone bool

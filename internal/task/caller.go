@@ -55,13 +55,13 @@ func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Tas
 	if len(id) > maxID {
 		return nil, machine.NoTask()
 	}
-	t, ok, err := s.o.Store.Task(ctx, id)
+	t, err := s.readRepaired(ctx, id)
 	switch {
-	case errors.Is(err, store.ErrText):
+	case errors.Is(err, store.ErrText), errors.Is(err, store.ErrNotFound):
 		return nil, machine.NoTask()
 	case err != nil:
 		return nil, s.storeError(err)
-	case !ok || s.roles(c, &t) == 0:
+	case s.roles(c, &t) == 0:
 		return nil, machine.NoTask()
 	}
 	return &t, nil

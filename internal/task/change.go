@@ -27,6 +27,10 @@ type update struct {
 	// cached is a recent revision that saves a read, or nil. current rules out its use.
 	cached  *store.Task
 	current bool
+	// written is the number of events that the task's turn must have.
+	written int64
+	// repairs marks the change that repairs lost commits.
+	repairs bool
 }
 
 // always is an [update.input] that does not depend on the task.
@@ -43,28 +47,37 @@ func (s *Service) Change(ctx context.Context, id string, in machine.Input) (stor
 // update applies an input to a stored task, and decides again after a revision conflict. Every
 // input takes this path. Only the bulk writes of heartbeats and of notified revisions bypass it.
 func (s *Service) update(ctx context.Context, id string, u update) (store.Task, error) {
+	read := s.readRepaired
+	if u.repairs {
+		read = s.read
+	}
 	for try := range maxRaces {
 		before, cached := u.cached, try == 0 && u.cached != nil && !u.current
 		if !cached {
-			t, err := s.read(ctx, id)
+			t, err := read(ctx, id)
 			if err != nil {
 				return t, err
 			}
 			before = &t
 		}
 		c, events, err := s.decide(ctx, before, u)
+		if err == nil && u.written > 0 && (try > 0 || c.RestartsCall()) { // otherwise the write checks it
+			err = s.checkWritten(ctx, before, u.written)
+		}
 		switch {
 		case err != nil && cached:
 			continue // the revision guards a write, but a rejection needs the current task
 		case errors.Is(err, machine.ErrUnchanged):
 			return *before, nil
+		case err != nil && before.Replay.Resumable:
+			return *before, s.continueAfterHole(ctx, id, err)
 		case err != nil:
 			return *before, err
 		}
 		if c.Rejection != nil {
 			u.step = nil
 		}
-		w, err := s.write(ctx, c, events, u.step)
+		w, err := s.write(ctx, c, events, u)
 		if err != nil {
 			return *before, err
 		}
@@ -114,6 +127,7 @@ func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machi
 func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	before, after, effects := c.Before, &w.Task, c.Effects()
 	s.stats.count(before, after)
+	s.witnesses.noteWrite(w)
 	s.dispatcher.Observe(after)
 	s.transferGrant(before, after)
 	if effects.Has(machine.NotifyCreator) {

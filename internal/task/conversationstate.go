@@ -38,6 +38,10 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 	case aetherv1.CallStateOperation_OP_TYPE_PUT, aetherv1.CallStateOperation_OP_TYPE_DELETE:
 		w := store.StateWrite{StateEntry: store.StateEntry{Key: r.GetKey(), Value: r.GetValue()}, Delete: op == aetherv1.CallStateOperation_OP_TYPE_DELETE}
 		err = s.o.Store.WriteState(ctx, &t, w, holds)
+		if err == nil && t.Replay.Required {
+			// A new revision of the call lets the gateway notice if the database loses this write.
+			return response, s.record(ctx, c, r, nil, func(*store.Task, *machine.Record) ([]store.TaskEvent, error) { return nil, nil })
+		}
 	default:
 		keys := store.StateRange{Prefix: r.GetKey(), After: r.GetAfter(), Exact: op == aetherv1.CallStateOperation_OP_TYPE_GET}
 		var entries []store.StateEntry

@@ -53,6 +53,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 			return err
 		}
 		if earlier != nil {
+			s.witnesses.noteChild(parent, earlier)
 			describe(earlier, response)
 			return nil
 		}
@@ -108,6 +109,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	default:
 		s.dispatcher.DispatchNew(ctx, &stored)
 	}
+	s.witnesses.noteChild(parent, &stored)
 	describe(&stored, response)
 	return nil
 }

@@ -96,10 +96,16 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_RESUME && len(op.GetEvents()) > 0 {
 		return s.reply(ctx, in)
 	}
+	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
+		if err := s.checkDetached(ctx, op.GetTaskId()); err != nil {
+			return nil, s.rejection(err)
+		}
+	}
 	return s.request(ctx, op.GetTaskId(), update{
-		cached: s.cachedTask(op),
-		input:  func(t *store.Task) (machine.Input, error) { return in, s.readQuestions(ctx, t, in) },
-		events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, in, t) },
+		written: s.writtenBeforeEnd(op),
+		cached:  s.cachedTask(op),
+		input:   func(t *store.Task) (machine.Input, error) { return in, s.readQuestions(ctx, t, in) },
+		events:  func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, in, t) },
 	})
 }
 

@@ -29,7 +29,17 @@ func (s *Service) Append(ctx context.Context, c *Caller, r *aetherv1.AppendTaskE
 		return 0, s.rejection(err)
 	}
 	w := taskevent.Write{Turn: r.GetTurn(), Offset: r.GetOffset(), Events: r.GetEvents()}
-	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error { return s.machine.MayWrite(s.actor(c), t, r.GetTurn()) })
+	resumable := false
+	last, err := s.events.Append(ctx, r.GetTaskId(), c.Session, w, func(t *store.Task) error {
+		resumable = t.Replay.Required
+		return s.machine.MayWrite(s.actor(c), t, r.GetTurn())
+	})
+	switch {
+	case resumable && err == nil:
+		s.witnesses.noteOutput(callTurn{r.GetTaskId(), int64(w.Turn)}, int64(w.Offset)+int64(len(w.Events)), last)
+	case resumable:
+		err = s.continueAfterHole(ctx, r.GetTaskId(), err)
+	}
 	if err == nil && w.Offset == 0 && len(w.Events) > 0 {
 		s.noteFirstOutput(s.cachedCall(r.GetTaskId()))
 	}

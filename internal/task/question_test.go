@@ -103,7 +103,7 @@ func (d *dialog) expire() {
 	if err != nil {
 		d.t.Fatal(err)
 	}
-	w, err := d.s.write(context.Background(), c, nil, nil)
+	w, err := d.s.write(context.Background(), c, nil, update{})
 	if err != nil || !w.Done {
 		d.t.Fatal(w, err)
 	}

@@ -14,17 +14,17 @@ import (
 const gatherSaves = 16
 
 // write stores a change, unless the task has a later revision.
-func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent, step *store.CallStep) (*store.TaskWrite, error) {
+func (s *Service) write(ctx context.Context, c *machine.Change, events []store.TaskEvent, u update) (*store.TaskWrite, error) {
 	if c.RestartsCall() {
 		if w, err := s.restart(ctx, c, events); w != nil || err != nil {
 			return w, err
 		}
 	}
 	c.Task.NotifiedRev = s.notifiedRev(c)
-	w := &store.TaskWrite{Task: c.Task, Output: events, Step: step}
+	w := &store.TaskWrite{Task: c.Task, Output: events, Step: u.step, Written: u.written}
 	err := s.commit(ctx, w)
 	if errors.Is(err, store.ErrActive) && c.Relaunches() && c.CancelRelaunch() == nil {
-		return s.write(ctx, c, nil, nil)
+		return s.write(ctx, c, nil, update{})
 	}
 	return w, err
 }

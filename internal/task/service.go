@@ -153,6 +153,7 @@ type Service struct {
 
 	conversations *conversation.Service
 
+	witnesses   witnesses
 	growing     growingTrees
 	alarm       alarm
 	sweptParent string // where sweepParents continues; only it uses this
@@ -173,6 +174,7 @@ func New(o Options) *Service {
 	s.finishes.Flush, s.finishes.Gather = s.flushSaves, gatherSaves
 	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: maxRunningChores, Timeout: storeTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
 	s.defineChores()
+	s.witnesses.init()
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
 		Store: o.Store, Machine: &s.machine, Peers: o.Peers, Presence: o.Presence, Chores: s.chores, Launches: &s.stats.Launches,
 		Accepting: s.o.Accepting, NewToken: o.NewToken, Logger: s.o.Logger, LogFailure: s.logFailure, Now: s.o.Now,
@@ -181,6 +183,7 @@ func New(o Options) *Service {
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
 		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined,
+		Supersede: s.supersede, OnMissing: s.noteMissing,
 	})
 	s.conversations = conversation.New(conversationTasks{s}, conversation.Options{
 		Store: o.Store, Machine: &s.machine, Events: s.events, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,

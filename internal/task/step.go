@@ -122,6 +122,7 @@ func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *st
 		return s.rejection(err)
 	}
 	defer unlock()
+	save, _ := r.(*aetherv1.SaveStep) // only a step has an offset
 	var events []store.TaskEvent
 	_, rejected := s.request(ctx, id, update{
 		input: func(t *store.Task) (machine.Input, error) {
@@ -134,6 +135,7 @@ func (s *Service) record(ctx context.Context, c *Caller, r turnRequest, step *st
 		},
 		events:  func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
 		step:    step,
+		written: s.writtenBefore(r, save.GetOffset()),
 		current: step == nil, // a rejection would repeat the read of all events
 	})
 	return rejected

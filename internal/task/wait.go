@@ -167,3 +167,32 @@ func (s *Service) endWait(ctx context.Context, id string) (store.Task, error) {
 		events: func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
 	})
 }
+
+// readPage is the number of tasks that one query of readAll reads.
+const readPage = 500
+
+// readAll returns those of some tasks that exist, by id.
+func (s *Service) readAll(ctx context.Context, ids []string) (map[string]*store.Task, error) {
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	found := make(map[string]*store.Task, len(ids))
+	for page := range slices.Chunk(ids, readPage) {
+		tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: page}, store.TaskPage{}, len(page))
+		if err != nil {
+			return nil, err
+		}
+		for i := range tasks {
+			found[tasks[i].ID] = &tasks[i]
+		}
+	}
+	for _, id := range ids {
+		if found[id] != nil {
+			continue
+		}
+		if err := s.noteMissing(ctx, id); err != nil {
+			return nil, err
+		}
+	}
+	return found, nil
+}

@@ -23,6 +23,7 @@ var taskEventTests = []test{
 	{"UpdateWithEventsIsAtomic", updateWithEventsIsAtomic},
 	{"SavedOutputAndStepsAreAtomic", savedOutputAndStepsAreAtomic},
 	{"RestartRepeatsOutputBetweenItsStatuses", restartRepeatsOutputBetweenItsStatuses},
+	{"UpdateNeedsTheEventsOfItsTurn", updateNeedsTheEventsOfItsTurn},
 	{"EventPagesAreBounded", eventPagesAreBounded},
 	{"EventsExpireWithTheirTask", eventsExpireWithTheirTask},
 	{"CallKeysCountPerOwner", callKeysCountPerOwner},
@@ -157,6 +158,24 @@ func restartRepeatsOutputBetweenItsStatuses(t *testing.T, b *fixture) {
 	want := []store.TaskEvent{{Seq: 3, Kind: store.EventReset}, {Seq: 4, Kind: store.EventStatus, Name: "queued"}, {Seq: 6, Kind: store.EventStatus, Name: "waiting_input"}}
 	if diff := cmp.Diff(want, last, cmpopts.SortSlices(func(a, b store.TaskEvent) bool { return a.Seq < b.Seq })); err != nil || diff != "" {
 		t.Error(err, diff)
+	}
+}
+
+func updateNeedsTheEventsOfItsTurn(t *testing.T, b *fixture) {
+	var writes []*store.TaskWrite
+	for i, c := range []struct{ turn, written int64 }{{1, 2}, {1, 3}, {2, 1}, {2, 0}} {
+		id := fmt.Sprint(i)
+		b.createTask(task(i, id))
+		output := b.following(id, "the second event of turn 1")
+		output[0].Turn, output[0].Written = 1, 2
+		b.appendEvents(output)
+		writes = append(writes, &store.TaskWrite{Task: b.change(id, func(x *store.Task) { x.Turn = c.turn }), Written: c.written})
+	}
+	err := b.s.SaveTasks(t.Context(), writes)
+	for i, want := range []bool{true, false, false, true} {
+		if err != nil || writes[i].Done != want {
+			t.Errorf("write %d: done is %t: %v", i, writes[i].Done, err)
+		}
 	}
 }
 

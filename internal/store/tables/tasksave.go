@@ -84,9 +84,9 @@ type taskWrites map[string]*store.TaskWrite
 // writeSteps returns the statements that store writes with all their parts, and that set Done and Events.
 // ids is the order in which they lock the tasks.
 func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step {
-	var inserts, updates, launches Records
+	var inserts, launches Records
 	var first, transitions []store.TaskEvent
-	var joining, withOutput []*store.TaskWrite
+	var joining, updates, withOutput []*store.TaskWrite
 	for _, id := range ids {
 		w := ws[id]
 		w.Done, w.Events = false, slices.Clone(w.Output)
@@ -103,7 +103,7 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 		case task.IsActiveLaunch():
 			launches = append(launches, argsOf(updateColumns, task, writeID))
 		default:
-			updates = append(updates, argsOf(updateColumns, task, writeID))
+			updates = append(updates, w)
 		}
 		transitions = append(transitions, transitionOf(w)...)
 	}
@@ -111,7 +111,7 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 		t.joinSteps(joining, writeID, ws.markDone),
 		[]Step{
 			{insertTasks, len(inserts), ws.markDone, []any{inserts}},
-			{updateTasks, len(updates), ws.markDone, []any{updates}},
+			t.updateStep(updates, writeID, ws.markDone),
 			{updateLaunches, len(launches), ws.markDone, []any{launches}},
 		},
 		t.outputSteps(withOutput, writeID, ws.markDone),

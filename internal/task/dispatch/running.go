@@ -24,7 +24,8 @@ type quiet struct {
 }
 
 // listRunning sends each worker its tasks that have been quiet for quietRounds. If a restore
-// has brought an assignment back, it makes the next reconciliation send that assignment again.
+// has brought an assignment back, it makes the next reconciliation send that assignment again. A resumable
+// call does not wait for quietRounds, because that adoption ends the turn whose writes are lost.
 func (ws *workers) listRunning(holds []store.TaskHold) {
 	ws.mu.Lock()
 	defer ws.mu.Unlock()
@@ -40,13 +41,13 @@ func (ws *workers) listRunning(holds []store.TaskHold) {
 			*q = quiet{rev: h.Rev}
 		}
 		q.rounds++
+		if h.Rev < x.rev && (q.rounds >= quietRounds || q.rounds > 1 && x.row != nil && x.row.Replay.Resumable) {
+			x.announced = false // the store has gone back, perhaps to an assignment
+		}
 		if q.rounds < quietRounds || len(lists[w]) == maxListed {
 			continue
 		}
 		q.rounds = 0
-		if h.Rev < x.rev {
-			x.announced = false // the store has gone back, perhaps to an assignment
-		}
 		if h.RunningTurn == 0 || !w.WantsRunning {
 			continue
 		}

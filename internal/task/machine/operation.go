@@ -85,6 +85,9 @@ func (c *Change) transition(o *Operation, has Role) error {
 		if r.GetFinal() {
 			return c.move(Fail, cmp.Or(why, "it failed"))
 		}
+		if why == reasonNotRunning && has&Assignee != 0 {
+			return c.loseWorker(why)
+		}
 		return c.failAttemptAfter(cmp.Or(why, "it failed"), r.GetRetryAfterMs())
 	case aetherv1.TaskOperation_OP_TYPE_PAUSE:
 		if t.Launch != "" && t.State == store.TaskAssigned {

@@ -147,7 +147,7 @@ func (c *Change) AskAgain(question *store.TaskEvent) {
 			w.Reason = int32(aetherv1.WaitReason_WAIT_REASON_AUTHORITY)
 		}
 	}
-	w.TimeoutMS = timeoutAt(w.Timeout, c.now)
+	w.TimeoutMS, w.Token = timeoutAt(w.Timeout, c.now), ""
 	c.setWait(w)
 	releaseGate(t)
 	t.Turn++

@@ -194,7 +194,7 @@ func (w *Wait) HasCheckpoint() bool { return w != nil && (w.CheckpointBy != "" |
 func (c *Change) setWait(w *Wait) {
 	t := &c.Task
 	stored := *w
-	if t.IsCall() && (t.State == store.TaskWaitingInput || t.State == store.TaskWaitingAuthority) {
+	if w.Token == "" && t.IsCall() && (t.State == store.TaskWaitingInput || t.State == store.TaskWaitingAuthority) {
 		stored.Token = rand.Text()[:tokenLength]
 	}
 	t.Wait = stored.encode()

@@ -166,8 +166,8 @@ func (s *Service) number(ctx context.Context, t *store.Task, last *store.TaskEve
 		if uint64(next.Turn) != w.Turn {
 			next.Turn, next.Written = int64(w.Turn), 0
 		}
-		if w.Offset > uint64(next.Written) {
-			return nil, wireerr.New(wireerr.InvalidArgument, "offset is %d, but the turn has %d events", w.Offset, next.Written)
+		if err := CheckWritten(last, w.Turn, w.Offset); err != nil {
+			return nil, err
 		}
 		events = events[min(uint64(next.Written)-w.Offset, uint64(len(events))):]
 	}

@@ -90,7 +90,7 @@ func (f *Folded) add(e *store.TaskEvent, maxBytes int) bool {
 	if at > 0 {
 		previous = f.Events[at-1]
 	}
-	if Asks(e) && previous.GetKind() == aetherv1.StoredEvent_KIND_STATUS && previous.GetAttempt() < e.Attempt && bytes.Equal(previous.GetData(), e.Data) {
+	if Asks(e) && asksAgain(previous, Wire(e)) {
 		f.Events[at-1] = Wire(e)
 		return true
 	}
@@ -114,4 +114,13 @@ func (f *Folded) add(e *store.TaskEvent, maxBytes int) bool {
 	w.Seq, w.OriginSeq = seq, 0
 	f.Events = slices.Insert(f.Events, at, w)
 	return true
+}
+
+// asksAgain reports whether a question repeats the previous event, in a new attempt or after a reset.
+func asksAgain(previous, question *aetherv1.StoredEvent) bool {
+	if token := question.GetQuestionToken(); token != "" && token == previous.GetQuestionToken() {
+		return true
+	}
+	return previous.GetKind() == aetherv1.StoredEvent_KIND_STATUS && previous.GetAttempt() < question.GetAttempt() &&
+		bytes.Equal(previous.GetData(), question.GetData())
 }

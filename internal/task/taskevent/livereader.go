@@ -13,6 +13,7 @@ import (
 type liveReader struct {
 	// These are the fields of [aetherv1.LivePosition].
 	seq, resetSeq, repeatUntil uint64
+	atMS                       int64
 	ahead                      lead
 
 	// fence is the seq of the last event that may have ended a turn. Earlier pieces are void.
@@ -33,7 +34,7 @@ func newLiveReader(r *aetherv1.SubscribeTaskEvents) *liveReader {
 	}
 	p, seq := r.GetPosition(), startOf(r)
 	return &liveReader{
-		seq: seq, resetSeq: min(p.GetResetSeq(), seq), repeatUntil: p.GetRepeatUntil(), fence: int64(seq),
+		seq: seq, atMS: startTimeOf(r), resetSeq: min(p.GetResetSeq(), seq), repeatUntil: p.GetRepeatUntil(), fence: int64(seq),
 		ahead: lead{p.GetTurn(), p.GetEvent(), p.GetOffset(), p.GetShownSum(), p.GetStoredSum()},
 	}
 }
@@ -46,11 +47,19 @@ func startOf(r *aetherv1.SubscribeTaskEvents) uint64 {
 	return r.GetAfterSeq()
 }
 
+// startTimeOf returns the time of that event in Unix ms, or 0 if the subscriber does not know it.
+func startTimeOf(r *aetherv1.SubscribeTaskEvents) int64 {
+	if r.GetLive() && r.GetPosition() != nil {
+		return r.GetPosition().GetAtMs()
+	}
+	return r.GetAfterAtMs()
+}
+
 // stamp gives an event the current position.
 func (l *liveReader) stamp(e *aetherv1.StoredEvent) *aetherv1.StoredEvent {
 	a := l.ahead
 	e.Position = &aetherv1.LivePosition{
-		Seq: l.seq, ResetSeq: l.resetSeq, RepeatUntil: l.repeatUntil,
+		Seq: l.seq, AtMs: l.atMS, ResetSeq: l.resetSeq, RepeatUntil: l.repeatUntil,
 		Turn: a.turn, Event: a.event, Offset: a.offset, ShownSum: a.shownSum, StoredSum: a.storedSum,
 	}
 	return e
@@ -61,10 +70,10 @@ func (l *liveReader) stamp(e *aetherv1.StoredEvent) *aetherv1.StoredEvent {
 func (l *liveReader) pass(e *store.TaskEvent) (w *aetherv1.StoredEvent, rewound bool) {
 	shown, ok := l.ahead.confirm(e)
 	if !ok {
-		l.seq, l.repeatUntil, l.ahead = l.resetSeq, l.seq, lead{}
+		l.seq, l.atMS, l.repeatUntil, l.ahead = l.resetSeq, 0, l.seq, lead{}
 		return l.stamp(&aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_RESET, Attempt: e.Attempt, AtMs: e.At.UnixMilli()}), true
 	}
-	l.seq = uint64(e.Seq)
+	l.seq, l.atMS = uint64(e.Seq), e.At.UnixMilli()
 	repeated := l.seq <= l.repeatUntil
 	switch {
 	case e.Kind == store.EventReset:

@@ -22,78 +22,66 @@ func (s *Service) poll() {
 	all := s.hub.subscribers()
 	tasks := slices.AppendSeq(s.followers.followed(), maps.Keys(all))
 	slices.Sort(tasks)
+	var queued []*store.Task
 	for ids := range slices.Chunk(slices.Compact(tasks), pollPage) {
-		if err := s.pollTasks(ids, all); err != nil {
+		calls, err := s.pollTasks(ids, all)
+		if err != nil {
 			s.warn("reading subscribed tasks failed; retrying", err)
 			return
 		}
+		queued = append(queued, calls...)
 	}
+	s.explainQueues(queued, all)
 }
 
-// pollTasks is poll for some tasks.
-func (s *Service) pollTasks(ids []string, all map[string][]*subscription) error {
+// pollTasks is poll for some tasks. It returns the calls whose readers need a [QueueReason].
+func (s *Service) pollTasks(ids []string, all map[string][]*subscription) (queued []*store.Task, err error) {
 	ctx, cancel := context.WithTimeout(s.ctx, storeTimeout)
 	defer cancel()
 	tasks, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: ids}, store.TaskPage{}, len(ids))
 	if err != nil {
-		return err
+		return nil, err
 	}
 	slices.SortFunc(tasks, func(a, b store.Task) int { return a.ChangedAt.Compare(b.ChangedAt) })
-	visible := map[*subscription]int64{} // the ChangedAt of its task
+	visible := map[*subscription]int64{} // the revision of its task
+	found := make(map[string]bool, len(tasks))
 	for i := range tasks {
+		found[tasks[i].ID] = true
+		if s.needsReason(&tasks[i], all[tasks[i].ID]) {
+			queued = append(queued, &tasks[i])
+		}
 		s.followers.catchUp(&tasks[i])
 		for _, x := range all[tasks[i].ID] {
 			if x.allowed(&tasks[i]) {
-				visible[x] = tasks[i].ChangedAt.UnixMilli()
+				visible[x] = tasks[i].Rev
 			}
 		}
 	}
-	var idle []*subscription
+	for _, id := range ids {
+		if found[id] {
+			continue
+		}
+		if err := s.o.OnMissing(ctx, id); err != nil {
+			return nil, err
+		}
+	}
 	s.hub.mu.Lock()
+	defer s.hub.mu.Unlock()
 	for _, id := range ids {
 		for _, x := range all[id] {
-			if _, ok := visible[x]; !ok {
+			switch rev, ok := visible[x]; {
+			case !ok:
 				s.hub.fail(x, wireerr.New(wireerr.NotFound, "there is no such task"))
-			} else if x.idle {
+			case x.idle && x.polledRev == rev:
+				s.hub.readOn(x)
+			case x.idle:
+				x.polledRev = rev
 				s.hub.wake(x)
-				idle = append(idle, x)
 			}
 			x.idle = true
 		}
 	}
-	s.hub.mu.Unlock()
-	for _, x := range idle {
-		if ctx.Err() == nil && x.checked.Load() != visible[x] && s.checkCursor(ctx, x) {
-			x.checked.Store(visible[x])
-		}
-	}
-	return nil
-}
-
-// cursor identifies the last event that a subscription has passed.
-type cursor struct {
-	seq    int64
-	status string // empty for other kinds of event
-}
-
-func cursorAt(e *store.TaskEvent) *cursor {
-	if e.Kind != store.EventStatus {
-		return &cursor{seq: e.Seq}
-	}
-	return &cursor{e.Seq, e.Name}
-}
-
-// checkCursor ends a subscription that has read events which a restore of the database has removed.
-// It would otherwise miss the task's end. It reports false if the store failed.
-func (s *Service) checkCursor(ctx context.Context, x *subscription) bool {
-	at := x.cursor.Load()
-	last, err := s.Last(ctx, x.request.GetTaskId())
-	if err == nil && at.seq >= last.Seq && *at != *cursorAt(&last) {
-		s.hub.mu.Lock()
-		defer s.hub.mu.Unlock()
-		s.hub.fail(x, wireerr.New(wireerr.OutOfRange, "the database has lost event %d; read the task's events from the start", at.seq))
-	}
-	return err == nil
+	return queued, nil
 }
 
 // fail ends a subscription with an error. The caller holds h.mu.

@@ -25,9 +25,11 @@ const (
 // job is a subscription's pending work at the time it left the queue.
 type job struct {
 	*subscription
-	read   bool // it needs the store
-	events []store.TaskEvent
-	fail   *wireerr.Error
+	read    bool // it needs the store
+	events  []store.TaskEvent
+	fail    *wireerr.Error
+	verify  bool         // a read begins with the event at the cursor
+	explain *QueueReason // nil unless it is new
 }
 
 // serve is the one goroutine that moves cursors and calls sinks.
@@ -56,14 +58,14 @@ func (h *hub) take() []job {
 	defer h.mu.Unlock()
 	jobs := make([]job, 0, len(h.queue))
 	for _, x := range h.queue {
-		if !x.removed {
-			jobs = append(jobs, job{x, x.stale, x.fresh, x.failure})
+		if !x.removed && !x.repairing {
+			jobs = append(jobs, job{x, x.stale, x.fresh, x.failure, x.doubtful || x.fresh != nil, x.takeReason()})
 		}
 		if pieces := x.pieces.take(); x.live != nil {
 			x.live.pending.add(pieces...)
 		}
 		x.idle = x.idle && !x.stale && x.fresh == nil
-		x.queued, x.stale, x.fresh = false, false, nil
+		x.queued, x.stale, x.doubtful, x.fresh = false, false, false, nil
 	}
 	h.queue = nil
 	return jobs
@@ -75,7 +77,7 @@ func (h *hub) suspend(subs []*subscription) (suspended []*subscription) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	for _, x := range subs {
-		x.stale, x.fresh = true, nil
+		x.stale, x.doubtful, x.fresh = true, true, nil
 		if !x.queued {
 			x.queued = true
 			suspended = append(suspended, x)
@@ -96,6 +98,9 @@ func (s *Service) round(jobs []job) (later []*subscription, backoff time.Duratio
 	readers := map[store.TaskCursor][]*subscription{}
 	for _, j := range jobs {
 		x := j.subscription
+		if j.explain != nil {
+			s.sendReason(x, j.explain)
+		}
 		switch {
 		case j.fail != nil:
 			s.finish(x, &aetherv1.TaskEventBatch{
@@ -107,6 +112,9 @@ func (s *Service) round(jobs []job) (later []*subscription, backoff time.Duratio
 			s.deliver(x, store.TaskEventPage{Events: j.events})
 		default:
 			c := store.TaskCursor{TaskID: x.request.GetTaskId(), After: x.last.Seq}
+			if j.verify && c.After > 0 && !x.crowded {
+				c.After--
+			}
 			readers[c] = append(readers[c], x)
 			if len(readers[c]) == 1 {
 				cursors = append(cursors, c)
@@ -123,10 +131,14 @@ func (s *Service) round(jobs []job) (later []*subscription, backoff time.Duratio
 		}
 		for i, c := range part {
 			for _, x := range readers[c] {
-				if err == nil && x.sink.Ready() {
-					s.deliver(x, pages[i])
-				} else {
+				switch {
+				case err != nil || !x.sink.Ready():
 					later = append(later, x)
+				case c.After < x.last.Seq:
+					s.deliverVerified(x, pages[i])
+				default:
+					x.crowded = false
+					s.deliver(x, pages[i])
 				}
 			}
 		}
@@ -165,7 +177,6 @@ func (s *Service) deliver(x *subscription, page store.TaskEventPage) {
 			x.sent += uint64(store.TaskEventOverhead + len(w.GetName()) + len(w.GetData()))
 		}
 	}
-	x.cursor.Store(cursorAt(&x.last))
 	switch {
 	case !page.More && ends(&x.last):
 		b.End, b.Status = aetherv1.TaskEventBatch_END_TERMINAL, Wire(&x.last)
@@ -177,7 +188,7 @@ func (s *Service) deliver(x *subscription, page store.TaskEventPage) {
 		b.End = aetherv1.TaskEventBatch_END_LIMIT
 	case page.More:
 		s.hub.mu.Lock()
-		s.hub.wake(x)
+		s.hub.readOn(x)
 		s.hub.mu.Unlock()
 	}
 	if b.GetEnd() != aetherv1.TaskEventBatch_END_UNSPECIFIED {
@@ -190,9 +201,7 @@ func (s *Service) deliver(x *subscription, page store.TaskEventPage) {
 // pass moves the cursor to the next event, and returns what the subscriber gets of it, or nil. rewound
 // reports that the cursor has moved back instead; see [liveReader.pass].
 func (x *subscription) pass(e *store.TaskEvent) (w *aetherv1.StoredEvent, rewound bool) {
-	if x.last = *e; e.Kind != store.EventStatus {
-		x.last.Data = nil
-	}
+	x.moveTo(e)
 	switch {
 	case x.live != nil:
 		if w, rewound = x.live.pass(e); rewound {
@@ -202,6 +211,13 @@ func (x *subscription) pass(e *store.TaskEvent) (w *aetherv1.StoredEvent, rewoun
 		w = Wire(e)
 	}
 	return w, rewound
+}
+
+func (x *subscription) moveTo(e *store.TaskEvent) {
+	x.last = *e
+	if e.Kind != store.EventStatus {
+		x.last.Data = nil
+	}
 }
 
 // finish sends the last batch. It first removes the subscription, so that the client can reuse

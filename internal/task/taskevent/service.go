@@ -11,7 +11,8 @@
 // (follow.go) is the base protocol's subscription, which gets the transitions. A gateway sends its
 // writes (update.go) to the gateways that need them (watch.go). One poll covers lost notices.
 //
-// A live subscription also gets text before it is stored (live.go, livereader.go).
+// A live subscription also gets text before it is stored (live.go, livereader.go). A reader of events
+// that the database has lost gets a reset (lost.go).
 package taskevent
 
 import (
@@ -35,7 +36,7 @@ type Presence interface {
 // storage quota. Unless it fails, the caller calls done when the store has answered.
 type Reserve func(ctx context.Context, workspace string, bytes, total int64) (done func(), err error)
 
-// Options configure a [Service]. All but Reserve, HasRoom, OnRemote and OnReader are required.
+// Options configure a [Service]. Store, Presence, Logger and Now are required.
 type Options struct {
 	Store    store.Tasks
 	Presence Presence
@@ -48,8 +49,15 @@ type Options struct {
 	// OnRemote gets the transitions that other gateways store for the tasks of this one's workers, and
 	// some others, unless a notice is lost. It must not block.
 	OnRemote func(*Transition)
-	Logger   *slog.Logger
-	Now      func() time.Time
+	// Supersede stores the events of [Service.Superseding]. If it returns a [*wireerr.Error] or is nil, a
+	// reader of lost events gets ERR_OUT_OF_RANGE.
+	Supersede func(ctx context.Context, id string, seq int64) error
+	// OnMissing gets the id of a task that no longer exists, before its readers learn so.
+	OnMissing func(ctx context.Context, id string) error
+	// ExplainQueues returns why some calls are queued, by id. It may omit any of them.
+	ExplainQueues func(ctx context.Context, calls []*store.Task) map[string]QueueReason
+	Logger        *slog.Logger
+	Now           func() time.Time
 }
 
 // Service writes and streams task events on one gateway. It is safe for concurrent use, and
@@ -68,6 +76,7 @@ type Service struct {
 	followers  followers
 	watchers   watchers
 	restarting chan struct{} // a semaphore of maxRestarting
+	repairs    chan struct{} // a semaphore of maxRepairs
 }
 
 const (
@@ -92,7 +101,13 @@ func New(o Options) *Service {
 	if o.HasRoom == nil {
 		o.HasRoom = func(string, int64) bool { return true }
 	}
-	s := &Service{o: o, self: o.Presence.Self().ID, restarting: make(chan struct{}, maxRestarting)}
+	if o.Supersede == nil {
+		o.Supersede = func(_ context.Context, _ string, seq int64) error { return lostEvent(seq) }
+	}
+	if o.OnMissing == nil {
+		o.OnMissing = func(context.Context, string) error { return nil }
+	}
+	s := &Service{o: o, self: o.Presence.Self().ID, restarting: make(chan struct{}, maxRestarting), repairs: make(chan struct{}, maxRepairs)}
 	s.ctx, s.cancel = context.WithCancel(context.Background())
 	s.commits.Flush = s.flush
 	s.tails.init()

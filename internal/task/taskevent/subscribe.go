@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"sync"
-	"sync/atomic"
+	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -37,11 +37,10 @@ type subscription struct {
 	live    *liveReader // nil unless it is live; only the serving goroutine uses its fields
 
 	// Only the serving goroutine uses these.
-	last store.TaskEvent // the event at the cursor; only its Seq if it was not read
+	last store.TaskEvent // the event at the cursor; only its Seq and perhaps At if it was not read
 	sent uint64          // bytes
-
-	cursor  atomic.Pointer[cursor] // of last, for the poll
-	checked atomic.Int64           // the task's ChangedAt when the poll last compared the cursor with the store
+	// crowded reports that the next event does not fit into a page with the one at the cursor.
+	crowded bool
 
 	// hub.mu guards these.
 	queued  bool              // it is in hub.queue
@@ -51,7 +50,13 @@ type subscription struct {
 	failure *wireerr.Error // ends the subscription
 	idle    bool           // it was not served since the last poll
 	removed bool
-	parent  string // see [Service.Await]
+	// doubtful means that the next read verifies the cursor, and repairing that this has failed; see lost.go.
+	doubtful, repairing bool
+	polledRev           int64 // the task's revision at the last poll
+	// reason is why the call is queued. newReason reports that the subscriber does not have it yet.
+	reason    QueueReason
+	newReason bool
+	parent    string // see [Service.Await]
 }
 
 // hub holds the subscriptions of a gateway. Its lock is a leaf.
@@ -71,14 +76,16 @@ func (h *hub) init() {
 // Subscribe streams a task's events to a sink. last is an event from [Service.Last].
 // allowed reports whether the session may still read the task; the poll calls it.
 func (s *Service) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last store.TaskEvent, sink Sink, allowed func(*store.Task) bool) *wireerr.Error {
-	switch after := startOf(r); {
-	case after > uint64(last.Seq):
+	after, atMS := startOf(r), startTimeOf(r)
+	if after > uint64(last.Seq) && (atMS == 0 || after > uint64(last.Seq)+maxFilled) {
 		return wireerr.New(wireerr.OutOfRange, "after_seq is %d, but the task's last event is %d", after, last.Seq).
 			With("last_seq", strconv.FormatInt(last.Seq, 10))
-	case after < uint64(last.Seq) || last.Kind != store.EventStatus:
-		last = store.TaskEvent{Seq: int64(after)}
 	}
-	x, h := &subscription{session: session, request: r, sink: sink, allowed: allowed, last: last}, &s.hub
+	start := store.TaskEvent{Seq: int64(after)}
+	if atMS != 0 {
+		start.At = time.UnixMilli(atMS)
+	}
+	x, h := &subscription{session: session, request: r, sink: sink, allowed: allowed, last: start}, &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	err := h.add(x)
@@ -104,7 +111,6 @@ func (h *hub) add(x *subscription) *wireerr.Error {
 		return wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions to task events", maxSubscriptions).After(pollEvery)
 	}
 	x.live = newLiveReader(r)
-	x.cursor.Store(cursorAt(&x.last))
 	h.sessions.put(session, id, x)
 	h.tasks.put(r.GetTaskId(), x, struct{}{})
 	return nil
@@ -161,8 +167,15 @@ func (h *hub) offer(t *store.Task, events []store.TaskEvent) {
 	}
 }
 
-// wake makes a subscription read the store. The caller holds h.mu, as it does for enqueue and remove.
+// wake makes a subscription verify its cursor and read the store. The caller holds h.mu, as it does for
+// readOn, enqueue and remove.
 func (h *hub) wake(x *subscription) {
+	x.doubtful = true
+	h.readOn(x)
+}
+
+// readOn makes a subscription read the store.
+func (h *hub) readOn(x *subscription) {
 	x.stale, x.fresh = true, nil
 	h.enqueue(x)
 }

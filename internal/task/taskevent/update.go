@@ -24,6 +24,8 @@ type update struct {
 	Stored bool              `json:"stored,omitempty"`
 	Events []store.TaskEvent `json:"events,omitempty"`
 	Piece  *piece            `json:"piece,omitempty"`
+	// Invalid reports that the database has lost some of the events.
+	Invalid bool `json:"invalid,omitempty"`
 	// Assumed are the receiver's readers as the sender knows them. The receiver corrects them with a watch.
 	Assumed *readers `json:"assumed,omitempty"`
 }
@@ -166,6 +168,9 @@ func (s *Service) onUpdates(n presence.Notice) {
 
 // apply passes an update to this gateway's subscribers and followers. t is the task after it, or nil.
 func (s *Service) apply(u *update, t *store.Task) {
+	if u.Invalid {
+		s.tails.drop(u.ID)
+	}
 	if c := u.Transition; c != nil {
 		if _, h := s.tails.find(u.ID); h != nil && h.task.Rev < c.Rev {
 			s.tails.drop(u.ID)

@@ -125,8 +125,8 @@ export class Transcript {
     switch (e.kind) {
       case "status":
         if (e.status === "waiting_input" && e.question !== undefined) {
-          // A retry asks the open question again, with a new id.
-          if (this.status === "queued" && this.passages.at(-1)?.kind === "question") this.passages.pop();
+          // A retry asks the open question again, with a new id. So does the reset after lost commits.
+          if (["queued", "waiting_input"].includes(this.status) && this.passages.at(-1)?.kind === "question") this.passages.pop();
           this.passages.push({ ...passage("question", e.reason, e.question), asked: e.asked });
         }
         this.started ||= e.status === "running";

@@ -137,6 +137,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
         if (e.kind === "reset") this.#written = [];
         if (e.kind === "data" && e.files) this.#written = [...this.#written, ...e.files];
         this.#cursor.afterSeq = stored.seq || this.#cursor.afterSeq;
+        if (stored.seq) this.#cursor.afterAtMs = stored.atMs;
         if (stored.position) this.#cursor.position = stored.position;
         this.#status = e.status || this.#status;
         this.#text = e.kind === "reset" ? "" : this.#text + e.text;

@@ -27,6 +27,8 @@ const keepEarlyMs: number = 1000;
 /** Where a subscription begins. */
 export interface Cursor {
   afterSeq: bigint;
+  /** The time of that event, by which the gateway tells whether the database has lost it. */
+  afterAtMs?: bigint;
   live?: boolean;
   position?: LivePosition;
   /** The subscription from {@link Feeds.create}. Only the first read gets it. */

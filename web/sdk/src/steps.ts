@@ -112,7 +112,7 @@ export class Steps {
         step.ended = true;
       }
       if (step.wrote) await run.output.flush();
-      await run.request({ case: "saveStep", value: { ...run.fence, step: { name, ...result, ...spilled } } }, "callDone");
+      await run.request({ case: "saveStep", value: { ...run.fence, offset: run.output.offset, step: { name, ...result, ...spilled } } }, "callDone");
     } catch (e) {
       if (step.wrote && !step.signal.aborted) await run.output.withdraw({ step: name });
       throw e;

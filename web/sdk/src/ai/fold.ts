@@ -164,8 +164,9 @@ export class StreamFold {
     } else if (e.asked || ["input", "text", "data"].includes(e.kind)) {
       const { originSeq } = e;
       const last: LinkedEvent | undefined = events.at(-1);
-      // A retry asks the open question again, with a new id.
-      const repeats: boolean = e.asked !== undefined && last?.asked?.text === e.asked.text && last.attempt < e.attempt;
+      // A retry asks the open question again, with a new id. So does the reset after lost commits.
+      const sameToken: boolean = e.asked?.token !== undefined && e.asked.token === last?.asked?.token;
+      const repeats: boolean = e.asked !== undefined && last?.asked?.text === e.asked.text && (last.attempt < e.attempt || sameToken);
       if (repeats) events.pop();
       const at: number = originSeq === undefined ? events.length : events.findLastIndex((x: LinkedEvent): boolean => (x.originSeq ?? x.seq) <= originSeq) + 1;
       if (repeats || at < events.length) this.#fold = undefined;

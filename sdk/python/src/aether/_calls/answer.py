@@ -238,6 +238,7 @@ class Answer:
         self._files = Files(connection, end_user)
         self._end_user = end_user
         self._after = self._seq = after
+        self._at_ms = 0
         self._position = pb.LivePosition(seq=after) if live else None
         self._early = ""
         self._taken = 0
@@ -328,7 +329,12 @@ class Answer:
 
     def _batches(self) -> AsyncGenerator[pb.TaskEventBatch, None]:
         return self._feeds.read(
-            self.id, self._seq, end_user=self._end_user, position=self._position, early=self._early
+            self.id,
+            self._seq,
+            end_user=self._end_user,
+            position=self._position,
+            early=self._early,
+            after_at_ms=self._at_ms,
         )
 
     def _outcome(self, last: Event) -> AetherError | None:
@@ -363,7 +369,8 @@ class Answer:
 
     def _take(self, stored: pb.StoredEvent, files: Files | None) -> Event:
         event = Event._decode(stored, files)
-        self._seq = event.seq or self._seq
+        if event.seq:
+            self._seq, self._at_ms = event.seq, stored.at_ms
         self._position = self._position and position_after(stored)
         self._taken += 1
         self.status = event.status or self.status

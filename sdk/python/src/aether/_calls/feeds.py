@@ -103,6 +103,7 @@ class Feeds(Part):
         outline: bool = False,
         position: pb.LivePosition | None = None,
         early: str = "",
+        after_at_ms: int = 0,
     ) -> AsyncGenerator[pb.TaskEventBatch, None]:
         """Yields the batches after an event, once each. The last has the call's `status`.
 
@@ -110,6 +111,8 @@ class Feeds(Part):
             outline: Yield only the events that are already stored, without the output.
             position: Makes the reader live, from there.
             early: The subscription from `create`. Only the first reader gets it.
+            after_at_ms: The time of the event `after`, by which the gateway tells whether the
+                database has lost it.
         """
         fork.check()
         backoff = query_backoff()
@@ -127,8 +130,9 @@ class Feeds(Part):
             try:
                 if last is not None:
                     after, position = last.seq, position and position_after(last)
+                    after_at_ms = last.at_ms
                 if not subscribed:
-                    await _subscribe(feed, task_id, after, end_user, outline, position)
+                    await _subscribe(feed, task_id, after, after_at_ms, end_user, outline, position)
                 while feed.batches or feed.open:
                     if not feed.batches:
                         await feed.changed()
@@ -193,6 +197,7 @@ async def _subscribe(
     feed: _Feed,
     task_id: str,
     after: int,
+    after_at_ms: int,
     end_user: str,
     outline: bool,
     position: pb.LivePosition | None,
@@ -201,6 +206,7 @@ async def _subscribe(
         subscription_id=feed.id,
         task_id=task_id,
         after_seq=after,
+        after_at_ms=after_at_ms,
         until=_Subscribe.UNTIL_STORED if outline else _Subscribe.UNTIL_WAITING,
         skip_output=outline,
         omit_task=True,

@@ -180,7 +180,8 @@ class Steps:
             result = pb.CallStep(name=step.name, data=check.describe(error).encode(), failed=True)
         if step.source.wrote:
             await hold.output.flush()
-        await hold.request(pb.UpstreamMessage(save_step=pb.SaveStep(step=saved or result)))
+        save = pb.SaveStep(step=saved or result, offset=hold.output.offset)
+        await hold.request(pb.UpstreamMessage(save_step=save))
         if cause is None:
             return result
         failure = _failure(result)

@@ -1,0 +1,129 @@
+package task
+
+import (
+	"sync"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/base/fifo"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// maxWitnesses bounds the calls, and the children, that a gateway remembers. It forgets the oldest.
+const maxWitnesses = 1 << 15
+
+// witness is what this gateway has stored of a resumable call. The zero value proves nothing.
+type witness struct {
+	rev       int64
+	state     store.TaskState
+	changedAt time.Time
+	// seq is the last event, and written the number of events that the worker has appended in the turn.
+	turn, seq, written int64
+	// detached are the detached children of the turn. The size of a tree bounds them.
+	detached []string
+}
+
+// isAheadOf reports whether the database has lost the witnessed revision. The witness must have been taken
+// before the task was read. A task that has changed since the loss has continued without this gateway.
+func (w *witness) isAheadOf(t *store.Task) bool {
+	return !t.ChangedAt.After(w.changedAt) && (t.Rev < w.rev || t.Rev == w.rev && t.State != w.state)
+}
+
+// enter moves the witness to a turn, and reports false if that is an earlier one.
+func (w *witness) enter(turn int64) bool {
+	if turn > w.turn {
+		w.turn, w.written, w.detached = turn, 0, nil
+	}
+	return turn == w.turn
+}
+
+// callTurn names one turn of a call.
+type callTurn struct {
+	id   string
+	turn int64
+}
+
+// witnesses remembers this gateway's recent writes of resumable calls. Its lock is a leaf.
+type witnesses struct {
+	mu      sync.Mutex
+	calls   fifo.Map[string, witness]
+	parents fifo.Map[string, callTurn] // by child
+}
+
+func (ws *witnesses) init() {
+	ws.calls, ws.parents = fifo.New[string, witness](maxWitnesses), fifo.New[string, callTurn](maxWitnesses)
+}
+
+func (ws *witnesses) of(id string) witness {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	w, _ := ws.calls.Get(id)
+	return w
+}
+
+func (ws *witnesses) change(id string, change func(*witness)) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	w, _ := ws.calls.Get(id)
+	change(&w)
+	ws.calls.Put(id, w)
+}
+
+// noteWrite records a stored change. Concurrent changes may arrive in any order.
+func (ws *witnesses) noteWrite(write *store.TaskWrite) {
+	t := &write.Task
+	if !t.Replay.Resumable {
+		return
+	}
+	ws.change(t.ID, func(w *witness) {
+		if t.ChangedAt.After(w.changedAt) && (t.Rev <= w.rev || t.State != store.TaskRunning) {
+			*w = witness{} // its turn is over, and after a loss another one may get that number
+		}
+		if t.Rev <= w.rev {
+			return
+		}
+		w.enter(t.Turn)
+		w.rev, w.state, w.changedAt = t.Rev, t.State, t.ChangedAt
+		if n := len(write.Events); n > 0 {
+			w.seq = max(w.seq, write.Events[n-1].Seq)
+		}
+	})
+}
+
+// noteOutput records that a turn has a number of stored events, and that the call's last event is seq.
+func (ws *witnesses) noteOutput(at callTurn, written, seq int64) {
+	ws.change(at.id, func(w *witness) {
+		if w.enter(at.turn) {
+			w.written, w.seq = max(w.written, written), max(w.seq, seq)
+		}
+	})
+}
+
+// noteChild records a linked call that the current turn of its parent has made or found.
+func (ws *witnesses) noteChild(parent, child *store.Task) {
+	if child.Link == "" || parent == nil || !parent.Replay.Required {
+		return
+	}
+	at := callTurn{parent.ID, parent.Turn}
+	ws.change(parent.ID, func(w *witness) {
+		known, _ := ws.parents.Get(child.ID)
+		ws.parents.Put(child.ID, at)
+		if w.enter(at.turn) && known != at && child.Link == store.LinkDetached {
+			w.detached = append(w.detached, child.ID)
+		}
+	})
+}
+
+func (ws *witnesses) parentOf(child string) (callTurn, bool) {
+	ws.mu.Lock()
+	defer ws.mu.Unlock()
+	return ws.parents.Get(child)
+}
+
+// forget drops the witness of a call, unless it is that of a later turn.
+func (ws *witnesses) forget(at callTurn) {
+	ws.change(at.id, func(w *witness) {
+		if w.turn <= at.turn {
+			*w = witness{}
+		}
+	})
+}
