@@ -46,6 +46,8 @@ func TestCallCommandNamesItsQuestion(t *testing.T) {
 			run("--question: ", "--attach", id, "--question="+bad, "--text", "yes")
 		}
 		run("--question requires", "--attach", id, "--question", "3")
+		run("--question-token requires", "--attach", id, "--question-token", second[5], "--text", "yes")
+		run("ERR_STALE_QUESTION", "--attach", id, "--question", second[3], "--question-token", first[5], "--text", "yes")
 		run("no luck", append(second, "keep")...)
 
 		d.cli("tasks", "retry", id)

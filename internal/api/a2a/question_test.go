@@ -11,7 +11,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 )
 
-const questionKey = "aether.question"
+const questionKey, tokenKey = "aether.question", "aether.question_token"
 
 func replyTo(task *a2a.Task, question any, text string) *a2a.SendMessageRequest {
 	r := ask(text, task.ID)
@@ -27,9 +27,10 @@ func TestReplyNamesItsQuestion(t *testing.T) {
 		c := s.Client(binding, a2atest.Path, s.UserToken("ann", "shop"))
 		task := s.Send(c, ask("plan", ""))
 		first := task.Metadata[questionKey]
-		var second any
+		var second, token any
 		for event, err := range c.SendStreamingMessage(s.Ctx, replyTo(task, first, "plan")) {
 			second = a2atest.Must(event, err)(t).Meta()[questionKey]
+			token = event.Meta()[tokenKey]
 		}
 		for question, says := range map[any]string{first: "ERR_STALE_QUESTION", "one": questionKey, 0: questionKey, nil: questionKey, -1: questionKey, 1.5: questionKey} {
 			inRequest := ask("yes", task.ID)
@@ -49,6 +50,14 @@ func TestReplyNamesItsQuestion(t *testing.T) {
 		if open := a2atest.Must(c.GetTask(s.Ctx, &a2a.GetTaskRequest{ID: task.ID}))(t).Metadata[questionKey]; open == nil || open != second {
 			t.Errorf("the task has question %v, and its last update %v", open, second)
 		}
+		for wrong, says := range map[any]string{task.Metadata[tokenKey]: "ERR_STALE_QUESTION", "": tokenKey, 7: tokenKey} {
+			both.Metadata[tokenKey] = wrong
+			_, err = c.SendMessage(s.Ctx, both)
+			if err == nil || !strings.Contains(err.Error(), says) {
+				t.Errorf("a reply with the token %v: %v", wrong, err)
+			}
+		}
+		both.Metadata[tokenKey] = token
 		want(t, s.Send(c, both), a2a.TaskStateCompleted, "Planned. Planned. Ann owes nothing.", "")
 	}
 }

@@ -74,6 +74,10 @@ def test_reply_answers_the_question_that_the_script_saw(gateway):
                 phone.reply("yes", question=bad)
         (record,) = user.conversation("c")
         assert [m.question_id for m in record.messages if m.question] == [first, second]
+        tokens = [m.question_token for m in record.messages if m.question]
+        assert tokens == [phone.question_token, tab.question_token]
+        with pytest.raises(aether.StaleQuestion):
+            phone.reply("yes", question=second, question_token=phone.question_token)
         phone.reply("no", question=second)
         assert tab.text() == "kept"
 

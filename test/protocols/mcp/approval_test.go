@@ -61,6 +61,9 @@ func TestApproverReadsOnlyTheQuestionAndAnswersIt(t *testing.T) {
 	rejects(ann.call("ask", yes), "ERR_PERMISSION_DENIED")
 	rejects(boss.call("cancel_task", task), "ERR_NOT_FOUND")
 	rejects(boss.call("ask", arguments{"task_id": id, "message": "yes"}), "question_id")
+	yes["question_token"] = "that of a lost question"
+	rejects(boss.call("ask", yes), "ERR_STALE_QUESTION")
+	yes["question_token"] = asked.fields["question_token"]
 	boss.call("ask", yes).want(t, "working", "")
 	ann.call("get_task", task).want(t, "input_required", "[boss: yes]")
 	rejects(boss.call("ask", yes), "ERR_STALE_QUESTION")

@@ -187,10 +187,14 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     const chat = await open();
     await chat.sendMessage({ text: "mail" });
     for (const c of [chat, await open()]) {
-      const { questionId, callId: _, ...metadata } = c.lastMessage?.metadata ?? assert.fail("no metadata");
-      assert.ok(questionId);
+      const { questionId, questionToken, callId: _, ...metadata } = c.lastMessage?.metadata ?? assert.fail("no metadata");
+      assert.ok(questionId && questionToken);
       assert.deepEqual(metadata, { status: "waiting_input", choices: ["yes", "no"], questionData: { to: "all" } });
     }
+    const lost = await open();
+    Object.assign(lost.lastMessage?.metadata ?? {}, { questionToken: "that of a lost question" });
+    await lost.sendMessage({ text: "no" });
+    assert.match(String(lost.error), /closed or lost/);
     await chat.sendMessage({ text: "yes" });
     for (const c of [chat, await open()]) assert.deepEqual(c.lines, ["mail", "Draft.|Send? (waiting_input)", "yes", "yes (completed)"]);
   });
