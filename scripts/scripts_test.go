@@ -84,10 +84,10 @@ func TestDepsSaysWhatIsMissing(t *testing.T) {
 func TestTestStopsWithoutServers(t *testing.T) {
 	t.Parallel()
 	cmd := exec.Command("./test.sh", "./internal/base/version")
-	cmd.Env = []string{"PATH=" + bare(t, "sh", "id", "dirname", "env", "sed")}
+	cmd.Env = []string{"PATH=" + bare(t, "sh", "id", "dirname", "env", "sed", "mktemp", "mkdir", "rm", "date")}
 	out, err := cmd.CombinedOutput()
-	if err == nil {
-		t.Fatalf("succeeded:\n%s", out)
+	if err == nil || !strings.Contains(string(out), "rabbitmq-server") {
+		t.Fatalf("%v; want a failure that names the missing servers:\n%s", err, out)
 	}
 	if strings.Contains(string(out), "ok ") {
 		t.Errorf("ran tests:\n%s", out)

@@ -10,8 +10,41 @@
 #   scripts/test.sh -run Resume ./internal/router
 set -eu
 cd "$(dirname "$0")/.."
-if [ "${1:-}" = infra ]; then scripts/deps.sh infra; else scripts/deps.sh; fi
-scripts/npm.sh
+
+temp=$(mktemp -d)
+trap 'rm -rf "$temp"' EXIT
+trap 'exit 1' HUP INT TERM
+mkdir "$temp/running"
+
+# doing NAME COMMAND... runs a command, and lists its name in $temp/running meanwhile.
+doing() {
+	marker=$temp/running/$1 status=0
+	shift
+	: >"$marker"
+	"$@" || status=$?
+	rm -f "$marker"
+	return "$status"
+}
+
+# Names the running commands twice a minute, because a cold compile is silent for many minutes.
+# It ends within a second of the script, even if that is killed.
+report_progress() {
+	since=$(date +%s) ticks=0
+	while sleep 1 && [ -d "$temp" ] && kill -0 $$; do
+		ticks=$((ticks + 1))
+		[ $((ticks % 30)) = 0 ] || continue
+		running=$(ls -m -w 0 "$temp/running")
+		echo "==> after $(($(date +%s) - since)) s, running: ${running:-go}"
+	done
+}
+report_progress >&2 2>/dev/null &
+
+if [ "${1:-}" = infra ]; then
+	doing "installation of the servers" scripts/deps.sh infra
+else
+	doing "installation of the servers" scripts/deps.sh
+fi
+doing "installation of the npm packages" scripts/npm.sh
 
 # A developer's gateway settings must not reach the tests.
 for name in $(env | sed -n 's/^\(AETHER_[A-Za-z0-9_]*\)=.*/\1/p'); do
@@ -81,14 +114,14 @@ stage() {
 	name=$1 began=$(date +%s) result=passed
 	shift
 	echo "$name" | grep -qE -- "$stages" || return 0
-	"$@" || result=FAILED
+	doing "$name" "$@" || result=FAILED
 	printf '%5d s  %s: %s\n' $(($(date +%s) - began)) "$name" "$result" | tee -a "$temp/stages"
 }
 
 # Builds the gateway once for all suites that start it. Arguments go to `go build`.
 build_gateway() {
 	export AETHER_TEST_GATEWAY="$temp/gateway"
-	scripts/go.sh build -ldflags=-w -o "$AETHER_TEST_GATEWAY" "$@" ./cmd/gateway
+	doing "build of the gateway" scripts/go.sh build -ldflags=-w -o "$AETHER_TEST_GATEWAY" "$@" ./cmd/gateway
 }
 
 # Compiles first, so that the servers of the tests do not compete with the compiler.
@@ -159,9 +192,6 @@ measure() {
 	stage "$1" go_test -count=1 -v -parallel 2 -run "$3" "$2"
 }
 
-temp=$(mktemp -d)
-trap 'rm -rf "$temp"' EXIT
-trap 'exit 1' HUP INT TERM
 start=$(date +%s) stages=.
 
 # The slow suites run with -count=1, because the cache of results does not know which programs
