@@ -24,7 +24,7 @@ type follower interface {
 	wants(topic []byte) bool
 	// addressHash returns the [history.Hash] of its address. ok is false if it reads several.
 	addressHash() (address uint64, ok bool)
-	// take offers a message. It reports false if the follower is full.
+	// take offers a message, which is own if this gateway wrote it. It reports false if the follower is full.
 	take(v *envelope.View, position uint64, own bool) bool
 	// advance moves at over the messages of other addresses.
 	advance(position int64)
@@ -54,12 +54,14 @@ func (r *Router) CatchUp(in *delivery.Inbox) {
 // startCatchUp offers a follower the cached messages until it is full, joins the tail, or needs the
 // catch-up reader.
 func (p *partition) startCatchUp(f follower) {
-	if f.setFeeder(delivery.FedByPump) {
+	canBeFed := f.setFeeder(delivery.FedByPump)
+	if canBeFed {
 		p.catchUp(f)
 	}
 }
 
-// catchUp is startCatchUp for a caller that is already the feeder.
+// catchUp is startCatchUp for a caller that is already the feeder. Each round looks for the follower's
+// next messages in the cache of recent entries, or else in the offline cache, or else in the log.
 func (p *partition) catchUp(f follower) {
 	for {
 		p.mu.Lock()
@@ -72,30 +74,27 @@ func (p *partition) catchUp(f follower) {
 			raw, position, cached := p.offline.Next(f.indexed().key, at, p.r.nowMS())
 			p.mu.Unlock()
 			// An operator's policy on the broker may keep less than the configured retention.
-			if cached && planned && at+1 >= p.history.First() {
-				if p.offerCached(f, raw, position) {
-					continue
-				}
+			usable := cached && planned && at+1 >= p.history.First()
+			if !usable {
+				p.handToReader(f, planned)
+				return
+			}
+			taken := p.offerCached(f, raw, position)
+			if !taken {
 				f.fallBehind(position - 1)
 				return
 			}
-			switch {
-			case !f.setFeeder(delivery.FedByReader):
-			case planned:
-				p.readLog(f)
-			default:
-				p.r.spawn(func(ctx context.Context) { p.replan(ctx, f) })
-			}
-			return
+			continue
 		}
-		if address, ok := f.addressHash(); ok {
-			if upTo := p.cache.Skip(at, address); upTo > at {
-				f.advance(upTo)
+		if address, single := f.addressHash(); single {
+			endOfOthers := p.cache.Skip(at, address)
+			if endOfOthers > at {
+				f.advance(endOfOthers)
 				p.mu.Unlock()
 				continue
 			}
 		}
-		e, summary, more := p.cache.After(at)
+		entry, summary, more := p.cache.After(at)
 		if !more {
 			// From here on the tail delivers (delivery rule S1).
 			f.join()
@@ -104,12 +103,27 @@ func (p *partition) catchUp(f follower) {
 			return
 		}
 		p.mu.Unlock()
-		summary.Read(e)
-		if upTo, ok := p.offerEntry(f, e, nil); !ok {
+		summary.Read(entry)
+		upTo, tookAll := p.offerEntry(f, entry, nil) // the tail has classified its duplicates
+		if !tookAll {
 			f.fallBehind(upTo)
 			return
 		}
 	}
+}
+
+// handToReader lets the catch-up reader feed a follower from the log. Unless the follower's plan
+// says to read from its position, it first gets a new plan from the backlog index.
+func (p *partition) handToReader(f follower, planned bool) {
+	canBeFed := f.setFeeder(delivery.FedByReader)
+	if !canBeFed {
+		return
+	}
+	if planned {
+		p.readLog(f)
+		return
+	}
+	p.r.spawn(func(ctx context.Context) { p.replan(ctx, f) })
 }
 
 // offerCached offers a follower a message from the offline cache. It reports false if the follower
@@ -117,11 +131,12 @@ func (p *partition) catchUp(f follower) {
 func (p *partition) offerCached(f follower, raw []byte, position int64) bool {
 	var v envelope.View
 	_ = v.Parse(raw) // the tail has parsed it
-	if !f.take(&v, uint64(position), v.Origin == p.r.origin) {
-		return false
+	own := v.Origin == p.r.origin
+	taken := f.take(&v, uint64(position), own)
+	if taken {
+		f.advance(position)
 	}
-	f.advance(position)
-	return true
+	return taken
 }
 
 // offerEntry offers a follower its messages in an entry. If it reports false, the follower is full
@@ -137,21 +152,28 @@ func (p *partition) offerEntry(f follower, e streams.Entry, seen *dedup.Scanner)
 	malformed := false
 	for it.Next() {
 		position := int64(streams.At(e.Offset, it.Index()))
-		if position <= at && seen == nil {
+		offeredBefore := position <= at
+		if offeredBefore && seen == nil {
 			continue
 		}
-		if v.Parse(it.Bytes()) != nil {
-			malformed = malformed || position > at
+		if err := v.Parse(it.Bytes()); err != nil {
+			malformed = malformed || !offeredBefore
 			continue
 		}
 		if v.Kind > envelope.Progress || !f.wants(v.Topic) {
 			continue
 		}
 		own := v.Origin == p.r.origin
-		if dedup.Applies(&v) && p.skipDuplicate(f, &v, position, own, seen) || position <= at {
+		// The scanner must also see the messages that were offered before, to recognise their duplicates.
+		duplicate := false
+		if dedup.Applies(&v) {
+			duplicate = p.skipDuplicate(f, &v, position, own, seen)
+		}
+		if duplicate || offeredBefore {
 			continue
 		}
-		if !f.take(&v, uint64(position), own) {
+		taken := f.take(&v, uint64(position), own)
+		if !taken {
 			return position - 1, false
 		}
 	}
@@ -167,7 +189,11 @@ func (p *partition) offerEntry(f follower, e streams.Entry, seen *dedup.Scanner)
 // twin.
 func (p *partition) skipDuplicate(f follower, v *envelope.View, position int64, own bool, seen *dedup.Scanner) bool {
 	found := p.verdicts.At(position)
-	if seen != nil && seen.Duplicate(v, position) || f.indexed().plan.Load().Duplicate(position) {
+	seenBefore := false
+	if seen != nil {
+		seenBefore = seen.Duplicate(v, position) // it also remembers the message
+	}
+	if seenBefore || f.indexed().plan.Load().Duplicate(position) {
 		found.Duplicate = true
 	}
 	in, isInbox := f.(*feed)
@@ -201,14 +227,17 @@ func (p *partition) skipAhead(f follower) (at int64, read bool) {
 func (p *partition) replan(ctx context.Context, f follower) {
 	ctx, cancel := context.WithTimeout(ctx, p.r.lookupTimeout())
 	defer cancel()
-	c, at := f.indexed(), f.at()
-	if page, err := p.index.Lookup(ctx, c.key, at); err != nil || page.UpTo <= at {
-		c.plan.Store(p.index.Scan(at))
-	} else {
-		if in, ok := f.(*feed); ok && page.Gap.Reason != store.GapRecreated { // the rewind reports that
-			in.reportGap(&page)
-		}
-		c.plan.Store(page.Plan(p.r.deletedAt(c.key)))
+	place, at := f.indexed(), f.at()
+	page, err := p.index.Lookup(ctx, place.key, at)
+	if err != nil || page.UpTo <= at {
+		place.plan.Store(p.index.Scan(at))
+		p.catchUp(f)
+		return
 	}
+	in, isInbox := f.(*feed)
+	if isInbox && page.Gap.Reason != store.GapRecreated { // the rewind reports that
+		in.reportGap(&page)
+	}
+	place.plan.Store(page.Plan(p.r.deletedAt(place.key)))
 	p.catchUp(f)
 }
