@@ -1,10 +1,13 @@
 package join
 
 import (
+	"net/url"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/aether-gateway/gateway/internal/base/input"
 )
 
 // inherited are the only variables of Aether that a command gets. None holds or locates a secret.
@@ -19,6 +22,10 @@ var librarySecrets = regexp.MustCompile(`^(PG(PASSWORD|PASSFILE|SERVICEFILE|SSLK
 // secretReferences matches the parts of a setting in which a reference to a variable stands for a
 // secret: the whole value, the user information of a URL, and a password parameter.
 var secretReferences = regexp.MustCompile(`^\W*\$\{?\w+(:-[^}]*)?\}?\W*$|://[^/]*@|(?i:password)=[^&\s]*`)
+
+// awsKey are the variables of an AWS access key. They are withheld together, because AWS's libraries
+// fail on a part of a key instead of looking for another one.
+var awsKey = []string{"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"}
 
 // minSecret is the length from which a copy of a credential is no coincidence.
 const minSecret = 16
@@ -52,9 +59,34 @@ func CommandEnv(environ []string, credential string, pass []string) []string {
 			})
 		}
 	}
+	if secret, used := fileStoreSecret(environ); used {
+		for _, name := range awsKey {
+			withheld[name] = true
+		}
+		secrets = append(secrets, secret)
+	}
 	return slices.DeleteFunc(append([]string{}, environ...), func(entry string) bool {
 		name, value, _ := strings.Cut(entry, "=")
 		copies := func(secret string) bool { return len(secret) >= minSecret && strings.Contains(value, secret) }
 		return !slices.Contains(pass, name) && (withheld[name] || ofGateway && librarySecrets.MatchString(name) || slices.ContainsFunc(secrets, copies))
 	})
+}
+
+// fileStoreSecret returns the secret of the environment's AWS key, and whether the gateway's file store
+// uses that key. Otherwise the key is the command's own, such as for a model.
+func fileStoreSecret(env input.Env) (secret string, used bool) {
+	secret = env.Get("AWS_SECRET_ACCESS_KEY")
+	location, _ := env.Expand(env.Get("AETHER_FILES_URL")) // an unset reference stays as it is
+	if !strings.HasPrefix(strings.ToLower(location), "s3:") {
+		return secret, false
+	}
+	u, err := url.Parse(location)
+	switch {
+	case err != nil:
+		return secret, true
+	case u.User != nil:
+		password, _ := u.User.Password()
+		return secret, password == secret
+	}
+	return secret, !u.Query().Has("credentials")
 }
