@@ -26,5 +26,9 @@ func parseDirectoryURL(s string) (string, error) {
 	if !filepath.IsAbs(path) {
 		return "", errors.New("is neither an absolute path nor a URL; expected /DIRECTORY, file:///DIRECTORY or s3://BUCKET")
 	}
+	hasComment := strings.Contains(s, " #") || strings.Contains(s, "\t#")
+	if hasComment && !input.Exists(path) {
+		return "", errors.New("ends in a comment, which would be part of the directory's name; put the comment on a line of its own")
+	}
 	return (&url.URL{Scheme: schemeFile, Path: path}).String(), nil
 }

@@ -28,7 +28,7 @@ func parseURL(s string, schemes []string) (string, error) {
 		return "", errors.New("has several hosts; specify one, such as a DNS name or load balancer that reaches the active server")
 	}
 	u, err := ParseURL(s)
-	if err != nil {
+	if err != nil || mayHaveCutPassword(s) && strings.HasSuffix(u.Host, ":") {
 		return "", fmt.Errorf("is not a URL (not shown, it may contain a password); expected %s, with special characters in the password escaped with %%", urlForm(schemes[0]))
 	}
 	if !slices.Contains(schemes, u.Scheme) {
@@ -73,6 +73,14 @@ func cutHosts(s string) (before, hosts, after string) {
 	begin := len(s) - len(rest)
 	begin += strings.LastIndexByte(s[begin:end], '@') + 1
 	return s[:begin], s[begin:end], s[end:]
+}
+
+// mayHaveCutPassword reports whether a URL may have a password with an unescaped /, ? or #. A parser
+// takes the rest of such a password for the path, as in s3://KEY:/SECRET@BUCKET.
+func mayHaveCutPassword(s string) bool {
+	before, hosts, after := cutHosts(s)
+	_, authority, _ := strings.Cut(before+hosts, "://")
+	return strings.Contains(authority, ":") && strings.Contains(after, "@")
 }
 
 // ParseURL is [url.Parse] for URLs that may list several hosts, as those of PostgreSQL do. The
@@ -164,8 +172,11 @@ func checkRedis(u *url.URL) error {
 
 // urlForm returns the syntax of a scheme's URLs, for error messages.
 func urlForm(scheme string) string {
-	if scheme == schemeRedis {
+	switch scheme {
+	case schemeRedis:
 		return "redis://[USER:PASSWORD@]HOST:PORT[/DB]"
+	case "s3":
+		return "s3://[KEY:SECRET@]BUCKET[/PREFIX]"
 	}
 	return scheme + "://USER:PASSWORD@HOST:PORT/NAME"
 }
@@ -178,7 +189,7 @@ func RedactURL(s string) string {
 		return ""
 	}
 	u, err := ParseURL(s)
-	if err != nil || u.Opaque != "" || u.Host == "" && u.User == nil && !strings.HasPrefix(u.Path, "/") {
+	if err != nil || mayHaveCutPassword(s) || u.Opaque != "" || u.Host == "" && u.User == nil && !strings.HasPrefix(u.Path, "/") {
 		return "(unreadable, not shown)"
 	}
 	user := ""
