@@ -111,7 +111,7 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 	var positions *postgres.Store
 	err = w.until(ctx, onPostgres, func() (err error) {
 		if positions == nil {
-			if positions, err = openDatabase(ctx, cfg, b.boot.String()); err != nil {
+			if positions, err = openDatabase(ctx, cfg, b.boot.String(), log); err != nil {
 				return err
 			}
 			b.store = positions
@@ -166,9 +166,9 @@ func openServices(ctx context.Context, cfg *config.Config, log *slog.Logger, w *
 
 // openDatabase opens the database, and migrates it if that is configured. process is the
 // gateway's id in Redis.
-func openDatabase(ctx context.Context, cfg *config.Config, process string) (*postgres.Store, error) {
+func openDatabase(ctx context.Context, cfg *config.Config, process string, log *slog.Logger) (*postgres.Store, error) {
 	if cfg.Postgres.Migrate {
-		if err := postgres.Migrate(ctx, sessionURL(cfg)); err != nil {
+		if err := postgres.Migrate(ctx, sessionURL(cfg), log); err != nil {
 			return nil, err
 		}
 	}

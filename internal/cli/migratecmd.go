@@ -16,7 +16,7 @@ import (
 
 type migrateCmd struct {
 	Up     migrateUpCmd     `cmd:"" help:"Apply all pending migrations."`
-	Down   migrateDownCmd   `cmd:"" help:"Roll back the latest migration. This deletes data that the older schema cannot hold."`
+	Down   migrateDownCmd   `cmd:"" help:"Roll back the latest migration, while no gateway runs. This deletes data that the older schema cannot hold."`
 	Status migrateStatusCmd `cmd:"" help:"List the migrations and their status."`
 }
 
@@ -47,31 +47,25 @@ func (f *databaseFlags) url(p *program) (string, error) {
 	return sessionURL(cfg), err
 }
 
-func (f *databaseFlags) with(p *program, fn func(context.Context, *sql.DB) error) error {
+func (f *databaseFlags) with(p *program, fn func(ctx context.Context, url string, db *sql.DB) error) error {
 	url, err := f.url(p)
 	if err != nil {
 		return err
 	}
 	ctx, cancel := p.untilSignal()
 	defer cancel()
-	return postgres.WithDB(ctx, url, fn)
+	return postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error { return fn(ctx, url, db) })
 }
 
 type migrateUpCmd struct{ databaseFlags }
 
 func (c *migrateUpCmd) Run(p *program) error {
-	url, err := c.url(p)
-	if err != nil {
-		return err
-	}
-	ctx, cancel := p.untilSignal()
-	defer cancel()
-	return postgres.WithDB(ctx, url, func(ctx context.Context, db *sql.DB) error {
+	return c.with(p, func(ctx context.Context, url string, db *sql.DB) error {
 		before, err := applied(ctx, db)
 		if err != nil {
 			return err
 		}
-		if err := postgres.Migrate(ctx, url); err != nil {
+		if err := postgres.Migrate(ctx, url, newLogger(p.stderr, "info", "text")); err != nil {
 			return err
 		}
 		after, err := applied(ctx, db)
@@ -83,11 +77,25 @@ func (c *migrateUpCmd) Run(p *program) error {
 	})
 }
 
-type migrateDownCmd struct{ databaseFlags }
+type migrateDownCmd struct {
+	databaseFlags
+	To *int64 `placeholder:"VERSION" help:"Roll back all migrations above this schema version."`
+}
 
 func (c *migrateDownCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, db *sql.DB) error {
-		if err := migrate.Down(ctx, migrate.Postgres, db); err != nil {
+	return c.with(p, func(ctx context.Context, url string, db *sql.DB) error {
+		before, err := applied(ctx, db)
+		if err != nil {
+			return err
+		}
+		version := max(before.version-1, 0)
+		if c.To != nil {
+			version = *c.To
+		}
+		if version < 0 || version > before.version {
+			return fmt.Errorf("--to must be 0 to %d, the current schema version", before.version)
+		}
+		if err := postgres.Revert(ctx, url, version, newLogger(p.stderr, "info", "text")); err != nil {
 			return err
 		}
 		after, err := applied(ctx, db)
@@ -121,7 +129,7 @@ type migrateStatusCmd struct {
 }
 
 func (c *migrateStatusCmd) Run(p *program) error {
-	return c.with(p, func(ctx context.Context, db *sql.DB) error {
+	return c.with(p, func(ctx context.Context, _ string, db *sql.DB) error {
 		list, err := migrate.Status(ctx, migrate.Postgres, db)
 		if err != nil {
 			return err

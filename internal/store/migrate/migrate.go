@@ -10,6 +10,8 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
+	"slices"
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/store"
@@ -47,6 +49,11 @@ func Up(ctx context.Context, engine Engine, db *sql.DB) error {
 		return err
 	}
 	_, err = p.Up(ctx)
+	return upError(err)
+}
+
+// upError names the migration that failed. It returns nil for nil.
+func upError(err error) error {
 	if failed, ok := errors.AsType[*goose.PartialError](err); ok {
 		return fmt.Errorf("migration %d was not applied: %w", failed.Failed.Source.Version, failed.Err)
 	}
@@ -72,6 +79,36 @@ func Down(ctx context.Context, engine Engine, db *sql.DB) error {
 	}
 	if _, err := p.Down(ctx); err != nil {
 		return fmt.Errorf("migrate: down: %w", err)
+	}
+	return nil
+}
+
+// To applies or reverts migrations until the schema has a version, and logs each before it begins.
+// After an error, the earlier steps stay. The caller keeps other migrations from running meanwhile.
+func To(ctx context.Context, engine Engine, db *sql.DB, version int64, log *slog.Logger) error {
+	p, err := provider(engine, db)
+	if err != nil {
+		return err
+	}
+	all, err := Status(ctx, engine, db)
+	if err != nil {
+		return err
+	}
+	for _, m := range slices.Backward(all) {
+		if m.Version > version && !m.AppliedAt.IsZero() {
+			log.Info("reverting a migration", "name", m.Name)
+			if _, err := p.Down(ctx); err != nil {
+				return fmt.Errorf("migration %d was not reverted: %w", m.Version, err)
+			}
+		}
+	}
+	for _, m := range all {
+		if m.Version <= version && m.AppliedAt.IsZero() {
+			log.Info("applying a migration", "name", m.Name)
+			if _, err := p.UpTo(ctx, m.Version); err != nil {
+				return upError(err)
+			}
+		}
 	}
 	return nil
 }

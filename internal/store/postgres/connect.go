@@ -3,6 +3,7 @@ package postgres
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -23,7 +24,12 @@ var (
 	// ErrOtherDatabase reports that the two URLs of a store reach different tables.
 	ErrOtherDatabase = errors.New("postgres.url and postgres.direct_url reach different databases or schemas: " +
 		"name the same database in both, and choose a schema with ALTER ROLE ... SET search_path")
+	// ErrOldServer reports a server whose major version is below minServerVersion.
+	ErrOldServer = fmt.Errorf("the gateway needs PostgreSQL %d or newer", minServerVersion)
 )
+
+// minServerVersion is the first whose pg_terminate_backend can wait, as [GatewayLock] requires.
+const minServerVersion = 14
 
 // sessionSettings are set by a statement after the login, because PgBouncer rejects them as
 // startup parameters.
@@ -112,7 +118,11 @@ func (t *target) connect(ctx context.Context, name string) (*pgx.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err = t.requireSession(ctx, conn); err == nil {
+	err = requireVersion(conn)
+	if err == nil {
+		err = t.requireSession(ctx, conn)
+	}
+	if err == nil {
 		err = t.configure(ctx, conn)
 	}
 	if err != nil {
@@ -120,6 +130,17 @@ func (t *target) connect(ctx context.Context, name string) (*pgx.Conn, error) {
 		return nil, err
 	}
 	return conn, nil
+}
+
+// requireVersion returns [ErrOldServer] if the server has announced a version that is too old.
+func requireVersion(conn *pgx.Conn) error {
+	version := conn.PgConn().ParameterStatus("server_version")
+	var major int
+	_, err := fmt.Sscanf(version, "%d", &major)
+	if err == nil && major < minServerVersion {
+		return fmt.Errorf("%w, and the server has version %d", ErrOldServer, major)
+	}
+	return nil
 }
 
 // poolerRounds is how often requireSession compares server processes. Other clients of a busy pooler

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 	"errors"
+	"log/slog"
 	"sync"
 	"testing"
 	"time"
@@ -40,20 +41,20 @@ func TestMigrationFailsWhileAGatewayServes(t *testing.T) {
 	t.Parallel()
 	url := withTables(t).URL()
 	lock := lockShared(t, url)
-	if err := postgres.Migrate(t.Context(), url); err != nil {
+	if err := postgres.Migrate(t.Context(), url, slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatalf("without a pending migration: %v", err)
 	}
 	if err := postgres.WithDB(t.Context(), url, func(ctx context.Context, db *sql.DB) error { return migrate.Down(ctx, migrate.Postgres, db) }); err != nil {
 		t.Fatal(err)
 	}
-	if err := postgres.Migrate(t.Context(), url); !errors.Is(err, postgres.ErrEarlierRelease) || postgres.IsTransient(err) {
+	if err := postgres.Migrate(t.Context(), url, slog.New(slog.DiscardHandler)); !errors.Is(err, postgres.ErrEarlierRelease) || postgres.IsTransient(err) {
 		t.Fatalf("beside a gateway: %v", err)
 	}
 	_ = lock.Close()
 	var starting sync.WaitGroup
 	for range 3 {
 		starting.Go(func() {
-			if err := postgres.Migrate(t.Context(), url); err != nil {
+			if err := postgres.Migrate(t.Context(), url, slog.New(slog.DiscardHandler)); err != nil {
 				t.Errorf("several at once: %v", err)
 			}
 		})
@@ -84,7 +85,7 @@ func TestSchemasAreSeparateDeployments(t *testing.T) {
 	url := testservices.Postgres(t).URL()
 	execute(t, url, `create schema "it's"`)
 	for _, url := range []string{url, url + "&pool_max_conns=3&search_path=%22it's%22"} {
-		if err := postgres.Migrate(t.Context(), url); err != nil {
+		if err := postgres.Migrate(t.Context(), url, slog.New(slog.DiscardHandler)); err != nil {
 			t.Fatal(err)
 		}
 		lock, err := open(t, url, postgres.Options{}).LockSingleGateway(t.Context())

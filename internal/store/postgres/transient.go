@@ -41,12 +41,12 @@ var poolerRejections = []string{
 	"unsupported startup parameter", "transaction blocks not allowed",
 }
 
-// misconfigured reports whether the URLs do not suit the pooler that they name.
+// misconfigured reports whether the URLs do not suit the pooler or the server that they name.
 func misconfigured(err error) bool {
 	if pgErr, ok := errors.AsType[*pgconn.PgError](err); ok && pgErr.Code == poolerError {
 		return slices.ContainsFunc(poolerRejections, func(text string) bool { return strings.Contains(pgErr.Message, text) })
 	}
-	return errors.Is(err, ErrTransactionPooler) || errors.Is(err, ErrOtherDatabase)
+	return errors.Is(err, ErrTransactionPooler) || errors.Is(err, ErrOtherDatabase) || errors.Is(err, ErrOldServer)
 }
 
 // transientCode reports whether an error code's class is transient: connection, insufficient
