@@ -23,6 +23,8 @@ var settings = []struct{ key, pragma, set, want string }{
 	{"_foreign_keys", "foreign_keys", "1", "1"},
 	{"_journal_mode", "journal_mode", "WAL", "wal"},
 	{"_synchronous", "synchronous", "FULL", "2"},
+	// On macOS, a plain fsync leaves the data in the drive's cache. Other systems ignore this.
+	{"_pragma", "fullfsync", "fullfsync(1)", "1"},
 }
 
 // connector opens connections and verifies their settings.
@@ -33,7 +35,7 @@ func newPool(path string, readOnly bool, conns int) (*sql.DB, error) {
 	_, _ = sqlite.Fdatasync(true) // it fails on systems without that call, which keep fsync
 	query := url.Values{}
 	for _, s := range settings {
-		query.Set(s.key, s.set)
+		query.Add(s.key, s.set)
 	}
 	query.Set("_dqs", "0")       // a misspelled column is an error, not a string
 	query.Set("_defensive", "1") // no statement may corrupt the file

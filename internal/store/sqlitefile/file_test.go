@@ -18,7 +18,7 @@ import (
 func TestSettingsOnEveryConnection(t *testing.T) {
 	t.Parallel()
 	f, _ := withTable(t)
-	want := map[string]string{"journal_mode": "wal", "synchronous": "2", "foreign_keys": "1", "busy_timeout": "5000"}
+	want := map[string]string{"journal_mode": "wal", "synchronous": "2", "fullfsync": "1", "foreign_keys": "1", "busy_timeout": "5000"}
 	for name, value := range want {
 		var got string
 		if err := f.Read().QueryRow("pragma " + name).Scan(&got); err != nil {
