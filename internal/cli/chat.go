@@ -52,6 +52,9 @@ func signInProvider(entry *config.Provider) (*console.Provider, error) {
 	p := &console.Provider{
 		Name: cmp.Or(entry.Name, issuer.Hostname()), Issuer: entry.Issuer, ClientID: entry.ClientID, Audiences: entry.Audiences, Scopes: entry.Scopes,
 	}
+	if err := p.SetParameters(entry.SignInParameters); err != nil {
+		return nil, fmt.Errorf("sign_in_parameters: %w", err)
+	}
 	if entry.ClientSecretFile != "" {
 		if p.ClientSecret, err = readToken(entry.ClientSecretFile); err != nil {
 			return nil, fmt.Errorf("client_secret_file: %w", err)

@@ -28,6 +28,8 @@ type Provider struct {
 	JWKSURL, CAFile, TokenFile string
 	// ClientID enables the console's sign-in, and Name labels its button.
 	Name, ClientID, ClientSecretFile string
+	// SignInParameters are added to the sign-in's authorization request.
+	SignInParameters map[string][]string
 
 	Kinds []string
 	// UserNamespace is nil if the option is not set.
@@ -77,6 +79,7 @@ func (p *Provider) options() []option {
 		{"name", &p.Name},
 		{"client_id", &p.ClientID},
 		{"client_secret_file", &p.ClientSecretFile},
+		{"sign_in_parameters", &p.SignInParameters},
 		{"jwks_url", &p.JWKSURL},
 		{"ca_file", &p.CAFile},
 		{"token_file", &p.TokenFile},
@@ -146,16 +149,16 @@ func (f *fields) read(options []option) {
 	}
 }
 
-// conditions reads a mapping from claims to their accepted values.
+// conditions reads a mapping from names, such as those of claims, to their values.
 func (f *fields) conditions(name string) map[string][]string {
-	section := f.section(name, "claims with their values, such as {groups: engineering}")
+	section := f.section(name, "names with their values, such as {groups: engineering}")
 	if section == nil {
 		return nil
 	}
 	conditions := map[string][]string{}
 	for _, claim := range slices.Sorted(maps.Keys(section.values)) {
 		if printable(claim) != claim && len(claim) <= 80 || len(claim) > maxName {
-			f.fault(name, topology.UnknownValue, "has %s; expected the name of a claim", describe(claim))
+			f.fault(name, topology.UnknownValue, "has %s; expected the name of a claim or parameter", describe(claim))
 			continue
 		}
 		conditions[claim] = section.list(claim, "a value or a list of values")

@@ -40,7 +40,8 @@ type Provider struct {
 	Audiences, Scopes []string
 	TLS               *tls.Config // may be nil
 
-	cached atomic.Pointer[discovery]
+	parameters map[string]string // see SetParameters
+	cached     atomic.Pointer[discovery]
 }
 
 // discovery is the part of a provider's OpenID configuration that a sign-in needs.
@@ -112,30 +113,21 @@ func (p *Provider) config(d *discovery, origin string) *oauth2.Config {
 	return c
 }
 
-// resource returns the first audience that is a URL or a URN, or "".
-func (p *Provider) resource() string {
-	for _, a := range p.Audiences {
-		if scheme, _, ok := strings.Cut(a, ":"); ok && slices.Contains([]string{"https", "http", "urn"}, scheme) {
-			return a
-		}
-	}
-	return ""
-}
-
-// audience requests an access token for the resource. RFC 8707 and Auth0 name the parameter differently.
-func (p *Provider) audience() []oauth2.AuthCodeOption {
-	if r := p.resource(); r != "" {
-		return []oauth2.AuthCodeOption{oauth2.SetAuthURLParam("resource", r), oauth2.SetAuthURLParam("audience", r)}
-	}
-	return nil
-}
-
-// refresh redeems a refresh token. [oauth2.Config.TokenSource] cannot name the resource.
-func (p *Provider) refresh(ctx context.Context, at oauth2.Endpoint, token string) (*oauth2.Token, error) {
+// refresh redeems a refresh token. [oauth2.Config.TokenSource] cannot name the resource or the scopes.
+func (p *Provider) refresh(ctx context.Context, client *oauth2.Config, token string) (*oauth2.Token, error) {
 	params := url.Values{"grant_type": {"refresh_token"}, "refresh_token": {token}}
 	if r := p.resource(); r != "" {
 		params.Set("resource", r)
 	}
-	request := clientcredentials.Config{ClientID: p.ClientID, ClientSecret: p.ClientSecret, TokenURL: at.TokenURL, AuthStyle: at.AuthStyle, EndpointParams: params}
-	return request.Token(ctx)
+	request := clientcredentials.Config{
+		ClientID: p.ClientID, ClientSecret: p.ClientSecret, TokenURL: client.Endpoint.TokenURL, AuthStyle: client.Endpoint.AuthStyle,
+		Scopes: client.Scopes, EndpointParams: params,
+	}
+	tokens, err := request.Token(ctx)
+	// Some providers need the scopes. One that has granted only a part of them rejects the whole list.
+	if rejected, ok := errors.AsType[*oauth2.RetrieveError](err); ok && rejected.Response.StatusCode < http.StatusInternalServerError && rejected.ErrorCode != "invalid_grant" {
+		request.Scopes = nil
+		return request.Token(ctx)
+	}
+	return tokens, err
 }

@@ -138,20 +138,17 @@ func (q *signInRequest) perform(ctx context.Context, p *Provider, v Verifier, or
 	var tokens *oauth2.Token
 	switch {
 	case q.Refresh != "":
-		tokens, err = p.refresh(ctx, client.Endpoint, q.Refresh)
+		tokens, err = p.refresh(ctx, client, q.Refresh)
 	case q.Code == "":
 		state, verifier := rand.Text(), oauth2.GenerateVerifier()
-		options := append(p.audience(), oauth2.S256ChallengeOption(verifier))
-		if q.Prompt {
-			options = append(options, oauth2.SetAuthURLParam("prompt", "login"))
-		}
+		options := append(asOptions(p.authorizationParameters(q.Prompt)), oauth2.S256ChallengeOption(verifier))
 		return map[string]any{"url": client.AuthCodeURL(state, options...), "state": state, "verifier": verifier}, nil
 	case q.Verifier == "":
 		return nil, fmt.Errorf("%w: the PKCE verifier is missing", errDenied)
 	case q.Responder != p.Issuer && (q.Responder != "" || d.NamesIssuer):
 		return nil, fmt.Errorf("%w: the response is from another provider", errDenied)
 	default:
-		tokens, err = client.Exchange(ctx, q.Code, append(p.audience(), oauth2.VerifierOption(q.Verifier))...)
+		tokens, err = client.Exchange(ctx, q.Code, append(asOptions(p.tokenParameters()), oauth2.VerifierOption(q.Verifier))...)
 	}
 	if e, ok := errors.AsType[*oauth2.RetrieveError](err); ok {
 		// The error's own text has the response's body, which must stay out of the log.

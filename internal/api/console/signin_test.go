@@ -35,6 +35,15 @@ func mockProvider(w http.ResponseWriter, r *http.Request) {
 		_ = json.NewEncoder(w).Encode(map[string]string{"issuer": issuer, "authorization_endpoint": page, "token_endpoint": issuer + "/token"})
 		return
 	}
+	if token := r.FormValue("refresh_token"); token != "" { // it names the scopes that a refresh must have
+		response := map[string]string{"access_token": "good user"}
+		if token != "scope="+r.FormValue("scope") {
+			w.WriteHeader(http.StatusBadRequest)
+			response = map[string]string{"error": "invalid_scope"}
+		}
+		_ = json.NewEncoder(w).Encode(response)
+		return
+	}
 	access, id, ok := strings.Cut(r.FormValue("code"), ",")
 	if _, secret, _ := r.BasicAuth(); !ok || secret != "secret" {
 		w.WriteHeader(http.StatusBadRequest)
@@ -54,18 +63,20 @@ func TestSignIn(t *testing.T) {
 		status               int
 		want                 string
 	}{
-		"the beginning":       {own, "", `"code":""`, 200, "code_challenge_method=S256"},
-		"an access token":     {own, "", `"verifier":"v","code":"good user,good operator"`, 200, `"token":"good user"`},
-		"only an ID token":    {own, "", `"verifier":"v","code":"opaque,good user"`, 200, `"token":"good user"`},
-		"neither token":       {own, "", `"verifier":"v","code":"a,b"`, 403, "another audience"},
-		"an agent's token":    {own, "", `"verifier":"v","code":"good agent,"`, 403, "of kind agent"},
-		"a used code":         {own, "", `"verifier":"v","code":"used"`, 403, "invalid_grant"},
-		"no verifier":         {own, "", `"code":"good user,"`, 403, "PKCE"},
-		"another responder":   {own, "", `"verifier":"v","code":"good user,","iss":"x"`, 403, "another provider"},
-		"another origin":      {"http://other.example", "", `"code":""`, 403, "own page"},
-		"an unknown provider": {own, "/unknown", `"code":""`, 404, "client_id"},
-		"an unsafe endpoint":  {own, "/script", `"code":""`, 502, "unavailable"},
-		"a large request":     {own, "", `"code":"` + strings.Repeat("x", 17<<10) + `"`, 400, "malformed"},
+		"the beginning":        {own, "", `"code":""`, 200, "code_challenge_method=S256"},
+		"an access token":      {own, "", `"verifier":"v","code":"good user,good operator"`, 200, `"token":"good user"`},
+		"only an ID token":     {own, "", `"verifier":"v","code":"opaque,good user"`, 200, `"token":"good user"`},
+		"renewal with scopes":  {own, "", `"refresh":"scope=openid"`, 200, `"token":"good user"`},
+		"renewal without them": {own, "", `"refresh":"scope="`, 200, `"token":"good user"`},
+		"neither token":        {own, "", `"verifier":"v","code":"a,b"`, 403, "another audience"},
+		"an agent's token":     {own, "", `"verifier":"v","code":"good agent,"`, 403, "of kind agent"},
+		"a used code":          {own, "", `"verifier":"v","code":"used"`, 403, "invalid_grant"},
+		"no verifier":          {own, "", `"code":"good user,"`, 403, "PKCE"},
+		"another responder":    {own, "", `"verifier":"v","code":"good user,","iss":"x"`, 403, "another provider"},
+		"another origin":       {"http://other.example", "", `"code":""`, 403, "own page"},
+		"an unknown provider":  {own, "/unknown", `"code":""`, 404, "client_id"},
+		"an unsafe endpoint":   {own, "/script", `"code":""`, 502, "unavailable"},
+		"a large request":      {own, "", `"code":"` + strings.Repeat("x", 17<<10) + `"`, 400, "malformed"},
 	} {
 		s := console.NewSignIn(slog.New(slog.DiscardHandler))
 		s.Use(kindVerifier{}, []*console.Provider{{Issuer: server.URL, ClientID: "web", ClientSecret: "secret"}, {Issuer: server.URL + "/script"}})

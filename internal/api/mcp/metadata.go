@@ -3,6 +3,7 @@ package mcp
 import (
 	"encoding/json"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
@@ -47,8 +48,8 @@ func (m Metadata) serve(w http.ResponseWriter, r *http.Request, base string) {
 			"resource": base + resource, "resource_name": "Aether Gateway",
 			"authorization_servers": m.Issuers, "bearer_methods_supported": []string{"header"},
 		}
-		if len(m.Scopes) > 0 {
-			document["scopes_supported"] = m.Scopes
+		if scopes := resourceScopes(m.Scopes); len(scopes) > 0 {
+			document["scopes_supported"] = scopes
 		}
 		_ = json.NewEncoder(w).Encode(document) // fails only if the client has hung up
 	}
@@ -65,8 +66,15 @@ func (m Metadata) Challenge(r *http.Request, base string, lacks *auth.ScopeError
 	} else if r.Header.Get("Authorization") != "" {
 		challenge += `, error="invalid_token"`
 	}
+	scopes = resourceScopes(scopes)
 	if len(scopes) > 0 {
 		challenge += `, scope="` + strings.Join(scopes, " ") + `"`
 	}
 	return challenge
+}
+
+// resourceScopes omits offline_access. The gateway does not require a refresh token, and a client that
+// wants one asks for it itself.
+func resourceScopes(scopes []string) []string {
+	return slices.DeleteFunc(slices.Clone(scopes), func(scope string) bool { return scope == "offline_access" })
 }

@@ -35,7 +35,8 @@ func TestTheAssistantExampleInChromium(t *testing.T) {
 func startWithSignIn(t *testing.T) (g *gateway, issuer string) {
 	t.Helper()
 	issuer = startProvider(t)
-	const config = "auth: {providers: [{issuer: %q, audiences: [%q], scopes: [agents], name: Acme, client_id: console, claims: {workspaces: groups}}]}"
+	const config = "auth: {providers: [{issuer: %q, audiences: [%q], scopes: [agents, offline_access], sign_in_parameters: {prompt: consent}, " +
+		"name: Acme, client_id: console, claims: {workspaces: groups}}]}"
 	return startGateway(t, fmt.Sprintf(config, issuer, resource)), issuer
 }
 

@@ -29,7 +29,6 @@ const provider = new Provider(issuer, {
     },
   ],
   pkce: { required: () => true },
-  issueRefreshToken: (_, client) => client.grantTypeAllowed("refresh_token"),
   cookies: { keys: [randomBytes(32).toString("hex")] },
   jwks: { keys: [signingKey("RS256"), signingKey("PS256")] },
   features: {
