@@ -39,14 +39,33 @@ func examineFiles(ctx context.Context, r *report, b *backend, location string) {
 	ctx, cancel := context.WithTimeout(ctx, filesTimeout)
 	defer cancel()
 	bucket, isBucket := b.files.(*s3.Bucket)
-	switch err := probeFiles(ctx, b.files); {
-	case err != nil && isBucket:
+	err := probeFiles(ctx, b.files)
+	if err != nil && isBucket {
 		r.add(levelProblem, err.Error(), "check the bucket, endpoint, region and credentials of files.url; the gateway needs s3:PutObject, s3:GetObject and s3:DeleteObject")
-	case r.failed(err):
-	case isBucket && bucket.KeepsVersions(ctx):
-		r.add(levelWarning, "the bucket keeps versions, so expired and erased files remain in it", "suspend its versioning, or expire noncurrent versions with a lifecycle rule")
-	default:
-		r.ok("wrote, read and deleted a test file")
+		return
+	}
+	if r.failed(err) {
+		return
+	}
+	r.ok("wrote, read and deleted a test file")
+	if isBucket {
+		examineBucket(ctx, r, bucket)
+	}
+}
+
+// examineBucket checks how a working bucket treats the files that the gateway has deleted.
+func examineBucket(ctx context.Context, r *report, bucket *s3.Bucket) {
+	keeps, err := bucket.KeepsVersions(ctx)
+	if err != nil {
+		r.add(levelWarning, "cannot tell whether the bucket keeps versions of erased files: "+err.Error(), "allow s3:GetBucketVersioning")
+	} else if keeps {
+		r.add(levelWarning, "the bucket keeps versions, so expired and erased files remain in it", "expire noncurrent versions with a lifecycle rule")
+	}
+	content, err := bucket.Open(ctx, "doctor"+rand.Text(), 0)
+	if err == nil {
+		_ = content.Close()
+	} else if !errors.Is(err, blob.ErrNotFound) {
+		r.add(levelWarning, "the gateway cannot tell a missing file from an outage: "+err.Error(), "allow s3:ListBucket")
 	}
 }
 

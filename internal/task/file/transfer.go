@@ -1,6 +1,7 @@
 package file
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -102,7 +103,13 @@ func (t *Transfer) receive(r io.Reader, length int64) error {
 		return t.tooLong()
 	}
 	in := &incoming{t: t, r: r, sum: sha256.New(), renewed: t.s.o.Now()}
-	err := t.s.o.Blobs.Put(t.ctx, t.File.ID, in, t.File.Size)
+	var body io.Reader = in
+	if memory, ok := r.(*bytes.Reader); ok && int64(memory.Len()) == t.File.Size {
+		// The store gets a reader of its own, which it can rewind for a retry. The copy below hashes the bytes.
+		rewindable := *memory
+		body = &rewindable
+	}
+	err := t.s.o.Blobs.Put(t.ctx, t.File.ID, body, t.File.Size)
 	if err == nil {
 		_, err = io.Copy(io.Discard, in) // the body must end here
 	}

@@ -2,6 +2,7 @@
 package s3
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -16,6 +17,7 @@ import (
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	"github.com/minio/minio-go/v7/pkg/s3utils"
 
+	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/store/blob"
 )
 
@@ -26,11 +28,15 @@ type Bucket struct {
 	name, prefix string
 }
 
-var _ blob.Store = (*Bucket)(nil)
+var (
+	_ blob.Store     = (*Bucket)(nil)
+	_ blob.Versioned = (*Bucket)(nil)
+)
 
 // New returns the bucket at s3://[KEY:SECRET@]BUCKET[/PREFIX][?endpoint=URL&region=NAME&credentials=iam].
 // It makes no request, and its errors contain no secret. The caller closes the bucket.
-func New(location string, getenv func(string) string) (*Bucket, error) {
+func New(location string, rawEnv func(string) string) (*Bucket, error) {
+	getenv := func(name string) string { return input.Unquote(rawEnv(name)) }
 	u, err := url.Parse(location)
 	if err != nil || s3utils.CheckValidBucketName(u.Host) != nil || u.Port() != "" {
 		return nil, errors.New("must name a bucket, as in s3://BUCKET/PREFIX?endpoint=https://HOST:PORT")
@@ -88,7 +94,12 @@ func (b *Bucket) Close() error {
 // Put implements [blob.Store]. It uses one request, which needs no buffer for a part and leaves no parts
 // after a crash.
 func (b *Bucket) Put(ctx context.Context, id string, r io.Reader, size int64) error {
-	_, err := b.client.Client.PutObject(ctx, b.name, path.Join(b.prefix, id), io.LimitReader(r, size), size, minio.PutObjectOptions{DisableMultipart: true})
+	body := io.LimitReader(r, size)
+	if memory, ok := r.(*bytes.Reader); ok {
+		// The library retries a request only if it can rewind the body.
+		body = io.NewSectionReader(memory, memory.Size()-int64(memory.Len()), size)
+	}
+	_, err := b.client.Client.PutObject(ctx, b.name, path.Join(b.prefix, id), body, size, minio.PutObjectOptions{DisableMultipart: true})
 	return classify(err)
 }
 
@@ -118,10 +129,11 @@ func (b *Bucket) Delete(ctx context.Context, id string) error {
 	return err
 }
 
-// KeepsVersions reports whether the bucket is known to keep the bytes of deleted objects.
-func (b *Bucket) KeepsVersions(ctx context.Context) bool {
+// KeepsVersions implements [blob.Versioned]. A bucket whose versioning is suspended still keeps the
+// objects that were written before.
+func (b *Bucket) KeepsVersions(ctx context.Context) (bool, error) {
 	versioning, err := b.client.GetBucketVersioning(ctx, b.name)
-	return err == nil && versioning.Enabled()
+	return versioning.Enabled() || versioning.Suspended(), err
 }
 
 func classify(err error) error {

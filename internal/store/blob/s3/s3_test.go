@@ -1,9 +1,12 @@
 package s3
 
 import (
+	"bytes"
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"strings"
+	"sync/atomic"
 	"testing"
 )
 
@@ -31,7 +34,49 @@ func TestServerThatIgnoresRangesAndKeepsVersions(t *testing.T) {
 	if got, err := io.ReadAll(content); string(got) != "ef" {
 		t.Errorf("the download continues with %q, %v", got, err)
 	}
-	if !b.KeepsVersions(t.Context()) {
+	if keeps, err := b.KeepsVersions(t.Context()); !keeps || err != nil {
 		t.Error("the versioning is not reported")
+	}
+}
+
+func TestUploadFromMemoryIsRetried(t *testing.T) {
+	var requests atomic.Int32
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		if !bytes.Contains(body, []byte("the content")) {
+			t.Errorf("the body is %q", body)
+		}
+		if requests.Add(1) == 1 {
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
+	}))
+	defer server.Close()
+	b, err := New("s3://key:secret@files?region=r&endpoint="+server.URL, func(string) string { return "" })
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer b.Close()
+	content := bytes.NewReader([]byte("the content"))
+	if err := b.Put(t.Context(), "a", content, content.Size()); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestVariablesMayHaveQuotesAndCarriageReturns(t *testing.T) {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if got := r.Header.Get("Authorization"); !strings.Contains(got, "Credential=key/") || !strings.Contains(got, "/north/") {
+			t.Errorf("the request is signed with %s", got)
+		}
+		w.WriteHeader(http.StatusNoContent)
+	}))
+	defer server.Close()
+	env := map[string]string{"AWS_ACCESS_KEY_ID": `"key"`, "AWS_SECRET_ACCESS_KEY": "secret\r", "AWS_REGION": "'north'\r"}
+	b, err := New("s3://files?endpoint="+server.URL, func(name string) string { return env[name] })
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer b.Close()
+	if err := b.Delete(t.Context(), "a"); err != nil {
+		t.Error(err)
 	}
 }
