@@ -50,8 +50,7 @@ func seaweedBucket(t *testing.T) (string, func() int) {
 	testservices.StartDaemon(t, testservices.DaemonOptions{Program: strings.TrimSpace(string(program)), Args: args, Port: port, Files: map[string]string{
 		"s3.json": `{"identities": [{"name": "test", "credentials": [{"accessKey": "key", "secretKey": "password"}], "actions": ["Admin"]}]}`,
 	}})
-	s3, err := minio.New(loopback(port), &minio.Options{Creds: credentials.NewStaticV4("key", "password", ""), Region: "us-east-1", Transport: &http.Transport{DisableKeepAlives: true}})
-	must(t, err)
+	s3 := seaweedClient(t, loopback(port))
 	eventually(t, "the bucket", func() bool { return s3.MakeBucket(t.Context(), "files", minio.MakeBucketOptions{}) == nil })
 	return "s3://key:password@files/calls?endpoint=http://" + loopback(port), func() (n int) {
 		for object := range s3.ListObjects(bounded(t), "files", minio.ListObjectsOptions{Recursive: true}) {
@@ -61,6 +60,13 @@ func seaweedBucket(t *testing.T) (string, func() int) {
 		}
 		return n
 	}
+}
+
+func seaweedClient(t *testing.T, addr string) *minio.Client {
+	t.Helper()
+	s3, err := minio.New(addr, &minio.Options{Creds: credentials.NewStaticV4("key", "password", ""), Region: "us-east-1", Transport: &http.Transport{DisableKeepAlives: true}})
+	must(t, err)
+	return s3
 }
 
 // memory returns a field of the process's status, in bytes.

@@ -91,7 +91,11 @@ func TestErasureWithS3ContinuesAfterCrashes(t *testing.T) {
 	}
 
 	operator := d.operator(g)
-	wantText(t, "the report", operator.run(0, "users", "erase", "ann", "--yes"), "erased us::ann", "freed pages")
+	report := operator.run(0, "users", "erase", "ann", "--yes")
+	wantText(t, "the report", report, "erased us::ann", "freed pages")
+	if strings.Contains(report, "noncurrent versions") {
+		t.Errorf("the bucket has no versions, but the report says:\n%s", report)
+	}
 	if got := [...]int{objects(), rows("files"), rows("tasks"), rows("kv")}; got != [...]int{2, 2, 1, 1} {
 		t.Errorf("the objects, files, calls and keys number %v; want only the other user's", got)
 	}
@@ -106,4 +110,8 @@ func TestErasureWithS3ContinuesAfterCrashes(t *testing.T) {
 	_, err = client.Connect(bounded(t), client.Options{Addr: g.grpc, Identity: client.User("ann", "2"), APIKey: annKey})
 	wantText(t, "a connection with the erased user's key", fmt.Sprint(err), "ERR_UNAUTHENTICATED")
 	d.connect(client.Options{Addr: g.grpc, Identity: client.User("anna", "2"), APIKey: annaKey})
+
+	_, server, _ := strings.Cut(bucket, "http://")
+	must(t, seaweedClient(t, server).EnableVersioning(bounded(t), "files"))
+	wantText(t, "the report for a versioned bucket", operator.run(0, "users", "erase", "anna", "--yes"), "noncurrent versions")
 }

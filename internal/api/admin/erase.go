@@ -91,7 +91,7 @@ func (s *Service) EraseUser(ctx context.Context, r *adminv1.EraseUserRequest) (*
 	if err != nil {
 		s.o.Logger.Warn("erased data remains in the database's freed pages", "error", err)
 	}
-	return &adminv1.EraseUserResponse{Erased: erased, Remaining: s.remaining(p, scrubbed)}, nil
+	return &adminv1.EraseUserResponse{Erased: erased, Remaining: s.remaining(ctx, p, scrubbed)}, nil
 }
 
 // erase keeps no progress: each step finds its data in the store, so a repetition finishes the erasure.
@@ -213,7 +213,7 @@ func (s *Service) purgeDeadLetters(ctx context.Context, f deadletter.Filter) err
 }
 
 // remaining lists the data that an erasure leaves.
-func (s *Service) remaining(p person, scrubbed bool) []*adminv1.RemainingData {
+func (s *Service) remaining(ctx context.Context, p person, scrubbed bool) []*adminv1.RemainingData {
 	retained := func(what string, retention time.Duration) *adminv1.RemainingData {
 		if retention <= 0 {
 			return &adminv1.RemainingData{What: what, Until: "no time limit"}
@@ -225,6 +225,10 @@ func (s *Service) remaining(p person, scrubbed bool) []*adminv1.RemainingData {
 		list = append(list, retained("bytes of the user's messages in the broker's log, undeliverable", s.o.LogRetention),
 			retained("revoked API keys and grants", trust.KeepKeys), retained("the user id in the revocation, ended memberships, positions and rules", 0),
 			&adminv1.RemainingData{What: "active launches that the user triggered", Until: "they end, and expire or you repeat the erasure"})
+	}
+	versionsRemain := s.o.Files.MayKeepVersions(ctx)
+	if versionsRemain {
+		list = append(list, &adminv1.RemainingData{What: "noncurrent versions of the user's files, if the bucket has any", Until: "you or a lifecycle rule delete them"})
 	}
 	if !scrubbed {
 		list = append(list, &adminv1.RemainingData{What: "freed pages and the write-ahead log of the database", Until: "the database reuses them"})

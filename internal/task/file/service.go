@@ -157,6 +157,19 @@ func (s *Service) Erase(ctx context.Context, uploader string) (int, error) {
 	return own + released, s.failure(err)
 }
 
+// MayKeepVersions reports whether the bytes of erased files may remain in the store. It is true for a
+// bucket that does not say.
+func (s *Service) MayKeepVersions(ctx context.Context) bool {
+	versioned, ok := s.o.Blobs.(blob.Versioned)
+	if !ok {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
+	defer cancel()
+	keeps, err := versioned.KeepsVersions(ctx)
+	return keeps || err != nil
+}
+
 // maxFailures is how many files a sweep may fail to delete before it gives up. One such file thus
 // blocks no others.
 const maxFailures = 8
