@@ -70,7 +70,7 @@ func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t
 	parent, rejected := s.heldParent(ctx, c, p, t.Workspace)
 	if rejected != nil {
 		if link == store.LinkPlain && rejected.Code != wireerr.Unavailable {
-			return nil, nil
+			return nil, s.keepApart(ctx, c, p.GetTaskId(), t)
 		}
 		return nil, rejected
 	}
@@ -87,6 +87,18 @@ func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t
 	t.Spec = spec.Encode()
 	s.actor(c).Own(t, parent)
 	return parent, nil
+}
+
+// keepApart applies [machine.Actor.KeepApart] to a plain call that gets no link.
+func (s *Service) keepApart(ctx context.Context, c *Caller, parentID string, t *store.Task) *wireerr.Error {
+	if t.ContextID == "" {
+		return nil
+	}
+	parent, found, err := s.o.Store.Task(ctx, parentID)
+	if found {
+		s.actor(c).KeepApart(t, &parent)
+	}
+	return s.rejection(err)
 }
 
 // heldParent reads the parent of a new call in a workspace, and checks that the caller holds its turn.

@@ -81,10 +81,35 @@ func (a Actor) Own(t, parent *store.Task) {
 	if pool := a.group(); pool != "" && parent.Mode == store.TaskPool {
 		t.Owner = pool // another worker may run the parent's next turn
 	}
-	// An identity's plain call stays in the conversation that the identity can read by its context id.
-	if a.Owner() != a.self() || t.Link != store.LinkPlain {
-		t.ConversationOwner = t.Owner + rootCallerMark + t.RootCaller
+	// An identity's plain call stays in the conversation that the identity can read by its context id, if
+	// the identity has chosen that id.
+	if a.Owner() != a.self() || t.Link != store.LinkPlain || forwardsContext(t, parent) {
+		t.ConversationOwner = t.Owner + rootCallerMark + servedCaller(parent)
 	}
+}
+
+// KeepApart sets the conversation of a handler's plain call that gets no link, because its parent's turn has
+// ended or is in another workspace. Only the actor can add calls to that conversation, so it need not hold the parent.
+func (a Actor) KeepApart(t, parent *store.Task) {
+	servesCalls := a.Principal.Kind != acl.Service && a.group() != ""
+	if servesCalls && parent.IsCall() && forwardsContext(t, parent) {
+		t.ConversationOwner = a.Identity + rootCallerMark + servedCaller(parent)
+	}
+}
+
+// forwardsContext reports whether a call has its parent's context id. Another caller may have chosen the same id.
+func forwardsContext(t, parent *store.Task) bool {
+	return t.ContextID != "" && t.ContextID == parent.ContextID
+}
+
+// servedCaller returns the root caller for whom a call runs. After [Actor.KeepApart], only its conversation
+// names that caller.
+func servedCaller(t *store.Task) string {
+	name, caller, found := strings.Cut(t.ConversationOwner, rootCallerMark)
+	if found && !strings.Contains(name, store.EndUserMark) { // an end user's name may have spaces
+		return caller
+	}
+	return t.RootCaller
 }
 
 // EndUserOf returns the end user for whom a service has made a call, or "".
