@@ -33,7 +33,8 @@ type StateWrite struct {
 // CallState stores the private state of threads. A call without a context id is a thread by itself.
 //
 // A call sees its own writes, and below them those of the calls that had completed when it first
-// used the state. The writes of other calls stay private, and those of a replaced call are deleted.
+// used the state. The writes of other calls stay private, and those of a replaced call are deleted. So are
+// those of a call that was retried after its end, if they would undo the writes of others.
 type CallState interface {
 	// ReadState returns up to limit entries as a call sees them, in the order of their keys. Those after
 	// the first have at most maxBytes. It returns [ErrNotFound] if the call does not exist.

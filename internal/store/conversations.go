@@ -82,6 +82,9 @@ var ErrNotJoined = errors.New("store: the call needs the lock of its conversatio
 // MaxReplaced bounds the calls that one call replaces.
 const MaxReplaced = 1000
 
+// MaxReplacedBelow bounds the descendants of those calls that have a context id.
+const MaxReplacedBelow = 10_000
+
 // ThreadView is what a decision about a thread needs to know.
 type ThreadView struct {
 	// Default is the target's default; empty means parallel.
@@ -96,6 +99,17 @@ type ThreadView struct {
 	// Replaced has the call that New replaces and the later calls of the conversation, to any target.
 	// It is empty if the conversation has no such call, and has at most MaxReplaced+1 calls.
 	Replaced []Task
+	// Below has the descendants of those calls that are in other conversations, newest first. It omits
+	// detached calls with their descendants, and has at most MaxReplacedBelow+1 calls. The transaction has
+	// locked their conversations.
+	Below []Descendant
+}
+
+// Descendant is a call of [ThreadView.Below].
+type Descendant struct {
+	Task
+	// Next is the id of the call that follows it in its conversation, or empty.
+	Next string
 }
 
 // ThreadDecision returns the writes that a view calls for. The write of a new call is the first. It
@@ -107,7 +121,8 @@ type Conversations interface {
 	// CreateCall locks a call's conversation, and stores all writes of decide or none. It raises the
 	// call's CreatedAt if necessary, so that the calls of a conversation are in the order of their
 	// commits. If the call's id or idempotency key exists, it stores nothing and returns one write
-	// with the existing task, which is Done if it has the call's id.
+	// with the existing task, which is Done if it has the call's id. It deletes the state of the calls that
+	// get [GateReplaced].
 	CreateCall(ctx context.Context, c NewCall, decide ThreadDecision) ([]*TaskWrite, error)
 	// ChangeThread is CreateCall without a new call. It does nothing unless a call of the thread is blocked.
 	ChangeThread(ctx context.Context, th Thread, decide ThreadDecision) ([]*TaskWrite, error)

@@ -24,6 +24,8 @@ var conversationTests = []test{
 	{"ListConversations", listConversations},
 	{"PinHistory", pinHistory},
 	{"CallState", callState},
+	{"StateOfARetriedCall", stateOfARetriedCall},
+	{"DescendantsOfReplacedCalls", descendantsOfReplacedCalls},
 	{"CallStateLimit", callStateLimit},
 	{"ExpireConversations", expireConversations},
 }

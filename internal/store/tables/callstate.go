@@ -38,10 +38,20 @@ const (
 		values ($1, $2, $3, $4, $5, $6, $7, ` + pending + `, $8, $9, $10)`
 
 	lockVersion      = `select state_version from conversations where ` + isConversation
-	completedWriters = `select id from tasks where state = 'completed' and id in
+	completedWriters = `select id, attempt from tasks where state = 'completed' and id in
 		(select task_id from call_state where ` + isConversation + ` and version = ` + pending + `) order by ended_at, id`
 	commitWrites = `update call_state set version = $2 where task_id = $1 and version = ` + pending
 	setVersion   = `update conversations set state_version = $4 where ` + isConversation
+
+	// isOutdated finds a write n that a call c has not seen, if c was retried after its end. Only a write of the same
+	// key counts if the two calls run in parallel or are in one tree, because such calls expect to be merged.
+	isOutdated = `select 1 from tasks c where id = $1
+		and exists (select 1 from task_events where task_id = $1 and kind = 'status' and name in ('failed', 'cancelled', 'rejected'))
+		and exists (select 1 from call_state n where n.workspace = c.workspace and n.owner = c.conversation_owner and n.context_id = c.context_id
+			and n.implementation = c.implementation and n.target = c.target
+			and n.version > (select base from call_state_bases where task_id = $1) and n.version < ` + pending + `
+			and (exists (select 1 from call_state where task_id = $1 and key = n.key)
+				or c.gate <> '' and not exists (select 1 from tasks where id = n.task_id and tree_id = c.tree_id)))`
 
 	// No call can replace an expired one, so the versions below its writes are needed no more.
 	deleteHidden = `delete from call_state as s where ` + isConversation + ` and exists (select 1 from call_state n
@@ -108,17 +118,19 @@ func (t *Tables) commitState(w Writer, key store.ConversationKey) (version int64
 	if found, err := one(w, lockVersion+t.o.ForUpdate, keyArgs(key), &version); err != nil || !found {
 		return 0, err
 	}
-	var writers []string
+	var writers []stateWriter
 	err = w.Query(completedWriters, keyArgs(key), func(scan Scan) error {
-		writers = append(writers, "")
-		return scan(&writers[len(writers)-1])
+		var call stateWriter
+		err := scan(&call.id, &call.attempt)
+		writers = append(writers, call)
+		return err
 	})
 	if err != nil || len(writers) == 0 {
 		return version, err
 	}
-	for _, id := range writers {
+	for _, call := range writers {
 		version++
-		if _, err := w.Exec(commitWrites, id, version); err != nil {
+		if err := call.commit(w, version); err != nil {
 			return 0, err
 		}
 	}
@@ -126,12 +138,30 @@ func (t *Tables) commitState(w Writer, key store.ConversationKey) (version int64
 	return version, err
 }
 
-// deleteStateOf deletes all writes of some calls.
-func deleteStateOf(w Writer, calls []store.Task) error {
-	ids := make([]string, len(calls))
-	for i := range calls {
-		ids[i] = calls[i].ID
+// stateWriter is a completed call with pending writes.
+type stateWriter struct {
+	id      string
+	attempt int64
+}
+
+// commit gives the call's writes a version. It deletes them instead if they would undo the turns that
+// completed between the call's failure and its retry.
+func (call stateWriter) commit(w Writer, version int64) error {
+	if call.attempt > 1 {
+		outdated, err := one(w, isOutdated, []any{call.id}, new(int64))
+		if err != nil {
+			return err
+		}
+		if outdated {
+			return deleteStateOf(w, call.id)
+		}
 	}
+	_, err := w.Exec(commitWrites, call.id, version)
+	return err
+}
+
+// deleteStateOf deletes all writes of some calls.
+func deleteStateOf(w Writer, ids ...string) error {
 	_, err := w.Bulk(deleteWrites, len(ids), nil, ids)
 	return err
 }

@@ -46,10 +46,6 @@ const (
 	blockedThreads = `select ` + threadColumns + ` from tasks where ` + isBlocked + ` and (` + threadColumns + `) > ($1, $2, $3, $4, $5)
 		order by ` + threadColumns + ` limit $6`
 
-	// retitle follows the replacement of all calls.
-	retitle = `update conversations set title = $5 where ` + isConversation + ` and renamed = 0
-		and not exists (select 1 from tasks where ` + ofConversation + ` and gate <> 'replaced' and id <> $4)`
-
 	// gateWindow is how many calls of each gate a view has. The admitted calls are one line of
 	// ancestors, and nestedWindow covers them.
 	gateWindow, nestedWindow = 32, 128
@@ -69,8 +65,6 @@ var (
 	// selectNested leaves the rest of the thread's key to the caller, so that it reads the index of roots.
 	selectNested = selectTasks + `where root_id = $1 and root_id <> id and context_id = $2 and gate = 'queue'
 		order by created_at, id limit ` + strconv.Itoa(nestedWindow)
-	selectReplaced = selectTasks + `where ` + ofConversation + ` and gate <> 'replaced'
-		and (created_at, id) >= ((select created_at from tasks where id = $4), $4) order by created_at, id limit ` + strconv.Itoa(store.MaxReplaced+1)
 )
 
 func openWindow(condition string, limit int) string {
@@ -116,16 +110,13 @@ func (t *Tables) CreateCall(ctx context.Context, c store.NewCall, decide store.T
 		if call.State == store.TaskQueued {
 			call.Gate = cmp.Or(call.Gate, view.Default)
 		}
-		if err := readForNewCall(w, view, c.Replaces); err != nil {
+		if err := t.readForNewCall(w, view, c.Replaces); err != nil {
 			return err
 		}
 		if writes, err = t.applyDecision(w, view, decide); err != nil || len(view.Replaced) == 0 {
 			return err
 		}
-		if _, err := w.Exec(retitle, keyArgs(call.Thread().ConversationKey, call.ID, c.Title)...); err != nil {
-			return err
-		}
-		return deleteStateOf(w, view.Replaced)
+		return clearReplaced(w, &c, writes)
 	})
 	if err != nil && !errors.Is(err, errCallExists) {
 		return nil, err
@@ -146,14 +137,11 @@ func existingCall(r Reader, call *store.Task, byID bool) (existing store.Task, f
 }
 
 // readForNewCall completes the view of a new call.
-func readForNewCall(r Reader, view *store.ThreadView, replaces string) (err error) {
+func (t *Tables) readForNewCall(r Reader, view *store.ThreadView, replaces string) error {
 	th := view.New.Thread()
 	if replaces != "" {
-		if view.Replaced, err = readTasks(r, selectReplaced, keyArgs(th.ConversationKey, replaces)...); err != nil {
+		if err := t.readReplaced(r, view, replaces); err != nil {
 			return err
-		}
-		if len(view.Replaced) > 0 && view.Replaced[0].ID != replaces {
-			view.Replaced = nil
 		}
 	}
 	if view.New.Gate == "" {

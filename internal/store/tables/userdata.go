@@ -78,7 +78,7 @@ func (t *Tables) RemoveTraces(ctx context.Context, call *store.Task) error {
 		if _, err := w.Exec(clearTitle, keyArgs(call.Thread().ConversationKey, []byte{})...); err != nil {
 			return err
 		}
-		return deleteStateOf(w, []store.Task{*call})
+		return deleteStateOf(w, call.ID)
 	})
 }
 

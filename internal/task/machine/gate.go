@@ -145,7 +145,7 @@ func (m *Machine) Arrange(view *store.ThreadView, now time.Time) ([]*Change, err
 			calls = append(calls, verdictOf(t, view.Default))
 		}
 	}
-	stored := slices.Concat(replaced, calls)
+	stored := slices.Concat(replaced, replacedBelow(view), calls)
 	if view.New != nil {
 		calls = append(calls, verdictOf(view.New, ""))
 	}
@@ -200,6 +200,8 @@ func replacedBy(view *store.ThreadView) ([]*verdict, error) {
 		return nil, wireerr.New(wireerr.NotFound, "replaces: the conversation has no such call")
 	case len(view.Replaced) > store.MaxReplaced:
 		return nil, wireerr.New(wireerr.CallLimit, "replaces: a call can replace at most %d calls", store.MaxReplaced)
+	case len(view.Below) > store.MaxReplacedBelow:
+		return nil, wireerr.New(wireerr.CallLimit, "replaces: the replaced calls can have at most %d descendants in conversations", store.MaxReplacedBelow)
 	}
 	all := make([]*verdict, len(view.Replaced))
 	for i := range view.Replaced {
@@ -210,6 +212,19 @@ func replacedBy(view *store.ThreadView) ([]*verdict, error) {
 		all[i] = &verdict{call: t, gate: store.GateReplaced, end: Cancel, why: "a later call replaced it"}
 	}
 	return all, nil
+}
+
+// replacedBelow returns the verdicts on the descendants of the replaced calls. A descendant stays if a later
+// call of its conversation does, because that one has built on it.
+func replacedBelow(view *store.ThreadView) (verdicts []*verdict) {
+	replaced := map[string]bool{}
+	for i := range view.Below {
+		if d := &view.Below[i]; d.Next == "" || replaced[d.Next] {
+			replaced[d.ID] = true
+			verdicts = append(verdicts, &verdict{call: &d.Task, gate: store.GateReplaced, end: Cancel, why: "a later call replaced its ancestor"})
+		}
+	}
+	return verdicts
 }
 
 // interrupt cancels the calls before each interrupting one, which then waits like any other. If the
