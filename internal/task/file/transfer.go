@@ -93,9 +93,29 @@ func (t *Transfer) Receive(r io.Reader, length int64) (*aetherv1.FileRef, error)
 	if err := t.receive(r, length); err != nil {
 		_, failed := t.s.expire(context.WithoutCancel(t.ctx), t.File.ID, true)
 		_ = t.s.failure(failed) // a sweep repeats it
+		if rejected, ok := errors.AsType[*wireerr.Error](err); failed != nil && ok && rejected.Code == wireerr.Unavailable {
+			_ = t.s.failure(t.refund()) // otherwise that sweep frees the quota
+		}
 		return nil, err
 	}
 	return Ref(t.File, ""), nil
+}
+
+// refund frees the quota of an upload that the file store could neither take nor delete. A handler
+// retries throughout such an outage, and would fill its workspace. An empty row remains for the sweep.
+func (t *Transfer) refund() error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(t.ctx), storeTimeout)
+	defer cancel()
+	expired, err := t.s.find(ctx, store.FileQuery{ID: t.File.ID, State: store.FileExpired})
+	if expired == nil {
+		return err
+	}
+	err = t.s.o.Store.RemoveFile(ctx, expired.ID)
+	if err != nil {
+		return err
+	}
+	expired.Size = 0
+	return t.s.o.Store.AddFile(ctx, *expired, "")
 }
 
 func (t *Transfer) receive(r io.Reader, length int64) error {
