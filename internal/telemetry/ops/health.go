@@ -34,6 +34,12 @@ type Result struct {
 	Err  error // nil if it passed
 }
 
+// Dependency returns the first word of the name, which all checks of one dependency share.
+func (r Result) Dependency() string {
+	name, _, _ := strings.Cut(r.Name, " ")
+	return name
+}
+
 // Health tracks whether a gateway is ready: it has started, every check passes, and it is not
 // shutting down. It is safe for concurrent use. The zero value is usable and reports "starting".
 type Health struct {

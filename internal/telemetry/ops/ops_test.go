@@ -192,3 +192,25 @@ func TestServer(t *testing.T) {
 		t.Error("still serving")
 	}
 }
+
+func TestAProbeCanExcludeAllPartitionsOfTheLog(t *testing.T) {
+	t.Parallel()
+	h := &Health{}
+	for _, name := range []string{"log partition 0", "log partition 1"} {
+		h.Register(name, func(context.Context) error { return errors.New("away") })
+	}
+	want := func(query string, code int) {
+		t.Helper()
+		w := get(Operators(h, fakeMetrics), "GET", "/readyz"+query)
+		if w.Code != code {
+			t.Errorf("%q: status %d, want %d", query, w.Code, code)
+		}
+	}
+	want("?exclude=log", 503)
+	h.Serving()
+	want("", 503)
+	want("?exclude=log+partition+0", 503)
+	want("?exclude=postgres&exclude=log", 200)
+	h.Drain()
+	want("?exclude=log", 503)
+}

@@ -92,9 +92,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # Connected browsers keep working through a database outage only if the pod stays in the Service.
+          # Connected browsers outlast a database outage, and calls a broker outage, only if the pod stays in the Service.
           readinessProbe:
-            httpGet: {path: "/readyz?exclude=postgres", port: ops}
+            httpGet: {path: "/readyz?exclude=postgres&exclude=log", port: ops}
             periodSeconds: 5
             timeoutSeconds: 4
             failureThreshold: 2
