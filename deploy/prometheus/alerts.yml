@@ -114,6 +114,13 @@ groups:
         annotations:
           summary: Calls wait for a worker for more than a minute.
           description: "`gateway calls list --state queued` shows the reasons."
+      - alert: AetherWorkerUnresponsive
+        expr: sum by (job, namespace) (aether_calls_unresponsive) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: A worker holds calls, but its event loop does not run.
+          description: The gateway's log names the unresponsive worker. Restart it to move its calls.
       - alert: AetherFirstTokenSlow
         expr: histogram_quantile(0.95, sum by (job, namespace, le) (rate(aether_call_first_token_seconds_bucket[10m]))) > 30
         for: 5m

@@ -202,6 +202,8 @@ tests:
       - {series: 'aether_calls_ended_total{job="a", outcome="failed"}', values: 0+10x20}
       - {series: 'aether_calls_ended_total{job="a", outcome="completed"}', values: 0+90x20}
       - {series: 'aether_calls_queued_oldest_age_seconds{job="a"}', values: 90x20}
+      - {series: 'aether_calls_unresponsive{job="a"}', values: 1x20}
+      - {series: 'aether_calls_unresponsive{job="healthy"}', values: 0x20}
       - {series: 'aether_call_first_token_seconds_bucket{job="a", le="30"}', values: 0+50x20}
       - {series: 'aether_call_first_token_seconds_bucket{job="a", le="60"}', values: 0+100x20}
       - {series: 'aether_call_first_token_seconds_bucket{job="a", le="+Inf"}', values: 0+100x20}
@@ -228,6 +230,14 @@ tests:
             exp_annotations:
               summary: Calls wait for a worker for more than a minute.
               description: "`gateway calls list --state queued` shows the reasons."
+      - {alertname: AetherWorkerUnresponsive, eval_time: 1m}
+      - alertname: AetherWorkerUnresponsive
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: A worker holds calls, but its event loop does not run.
+              description: The gateway's log names the unresponsive worker. Restart it to move its calls.
       - {alertname: AetherFirstTokenSlow, eval_time: 4m}
       - alertname: AetherFirstTokenSlow
         eval_time: 10m

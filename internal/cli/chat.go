@@ -2,28 +2,15 @@ package cli
 
 import (
 	"cmp"
-	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"net/http"
 	"net/url"
 
 	"github.com/aether-gateway/gateway/internal/api/console"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/config"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 )
-
-// mountChat adds the routes of the console's sign-in and of its list of agents.
-func (g *running) mountChat(services map[string]http.Handler) {
-	g.signIn = console.NewSignIn(g.log)
-	services[console.SignInPath] = g.signIn
-	// The frontend admits no request before the core exists.
-	services[console.AgentsPath] = console.Agents(g.frontend, func(ctx context.Context, workspace string) ([]address.Address, error) {
-		return g.core.Load().Targets(ctx, workspace)
-	})
-}
 
 // signInProviders returns the providers at which the console is a client. It contacts none of them.
 func signInProviders(cfg *config.Config) (providers []*console.Provider, problems config.Problems) {

@@ -122,7 +122,7 @@ func (d *devMode) openConsole(g *running) (link string, err error) {
 	if err != nil {
 		return "", err
 	}
-	code, _, err := g.codes.Keep(console.Credentials{Operator: operator, User: user})
+	code, _, err := g.routes.Codes.Keep(console.Credentials{Operator: operator, User: user})
 	if err != nil {
 		return "", err
 	}

@@ -18,7 +18,7 @@ func partitionCheck(n int) string { return fmt.Sprintf("%s partition %d", logChe
 func dependenciesUp(results []ops.Result) map[string]bool {
 	up := map[string]bool{}
 	for _, r := range results {
-		name, _, _ := strings.Cut(r.Name, " ")
+		name := r.Dependency()
 		was, known := up[name]
 		up[name] = r.Err == nil && (was || !known)
 	}

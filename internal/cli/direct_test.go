@@ -1,39 +1,12 @@
 package cli
 
 import (
-	"crypto/tls"
 	"net"
-	"net/http"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/cluster/direct"
 	"github.com/aether-gateway/gateway/internal/cluster/presence/redis"
-	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
-
-func TestDirectConnectionsAreNeverLessEncryptedThanRedis(t *testing.T) {
-	t.Parallel()
-	for _, c := range []struct {
-		url      string
-		tls      *tls.Config
-		on, want bool
-	}{
-		{"redis://r", nil, true, true},
-		{"rediss://r", new(tls.Config), true, true},
-		{"redis://r", new(tls.Config), true, true},
-		{"rediss://r", nil, true, false},
-		{"REDISS://r", nil, true, false},
-		{"redis://r", nil, false, false},
-		{"", nil, true, false},
-	} {
-		g, services := &running{cfg: new(config.Config), tls: c.tls}, map[string]http.Handler{}
-		g.cfg.Redis.URL, g.cfg.Proxy.Direct = c.url, c.on
-		if g.mountDirect(services); (g.direct != nil) != c.want || (services[direct.Path] != nil) != c.want {
-			t.Errorf("%+v: the port is %v", c, g.direct)
-		}
-	}
-}
 
 func TestAWildcardPortIsOfferedAtTheAddressTowardsRedis(t *testing.T) {
 	t.Parallel()

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"net"
 	"net/http"
 	"slices"
 	"strings"
@@ -27,6 +26,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/server"
 	"github.com/aether-gateway/gateway/internal/config"
+	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
@@ -97,8 +97,8 @@ func TestEveryRouteIsGuarded(t *testing.T) {
 	g := launchGuarded(t)
 	cfg := &config.Config{}
 	cfg.Proxy.Direct, cfg.Redis.URL = true, "redis://unused"
-	wiring := &running{cfg: cfg, log: slog.New(slog.DiscardHandler), httpAddr: &net.TCPAddr{}}
-	for route := range wiring.routes() {
+	wiring := gateway.NewRoutes(gateway.RoutesOptions{Config: cfg, Logger: slog.New(slog.DiscardHandler), ListenerURL: "http://localhost"})
+	for route := range wiring.Handlers {
 		if slices.Contains(server.WebPaths, route) { // TestEveryRPCIsGuarded checks their methods
 			continue
 		}

@@ -14,20 +14,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/aether-gateway/gateway/internal/api/a2a"
-	"github.com/aether-gateway/gateway/internal/api/console"
-	"github.com/aether-gateway/gateway/internal/api/httpapi"
-	"github.com/aether-gateway/gateway/internal/api/server"
 	"github.com/aether-gateway/gateway/internal/auth/tlsfile"
 	"github.com/aether-gateway/gateway/internal/base/version"
-	"github.com/aether-gateway/gateway/internal/cluster/direct"
 	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/config"
 	"github.com/aether-gateway/gateway/internal/gateway"
 	"github.com/aether-gateway/gateway/internal/router"
-	"github.com/aether-gateway/gateway/internal/router/delivery/fairqueue"
-	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
 	"github.com/aether-gateway/gateway/internal/telemetry/ops"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
@@ -48,11 +41,7 @@ type running struct {
 	core     atomic.Pointer[gateway.Gateway] // nil until the backend is open
 	tracer   *tracing.Tracer                 // nil without tracing
 	servers  []*ops.Server
-	web      *server.Web
-	frontend *httpapi.Frontend
-	signIn   *console.SignIn
-	codes    *console.Codes
-	direct   *direct.Port // nil: HTTP calls reach other gateways through Redis
+	routes   *gateway.Routes
 	grpcAddr net.Addr
 	httpAddr net.Addr
 	opsAddr  net.Addr // nil if that port is disabled
@@ -76,34 +65,21 @@ func startHTTP(cfg *config.Config, log *slog.Logger, w *waits, l *listeners, t *
 	g.health.OnChange = g.readyChanged
 	g.health.Hide(secrets(cfg)...)
 	w.show(g.health)
+	g.routes = gateway.NewRoutes(gateway.RoutesOptions{
+		Config: cfg, Logger: log, TLS: g.tls != nil, DirectAddress: g.directAddress,
+		ListenerURL: webURL(dialable(g.httpAddr), "", g.tls != nil),
+	})
 	handler := metrics.Handler(version.Version(), g.counts)
-	routes := ops.Public(g.health, handler, cfg.Mode == config.Dev, g.routes())
+	routes := ops.Public(g.health, handler, cfg.Mode == config.Dev, g.routes.Handlers)
 	if cfg.Mode == config.Dev {
-		routes = g.withDemand(routes)
+		routes = g.routes.WithDemand(routes)
 	}
 	g.serveHTTP(public, routes)
 	if l.ops != nil {
 		g.opsAddr = l.ops.Addr()
-		g.serveHTTP(l.ops, g.withDemand(ops.Operators(g.health, handler)))
+		g.serveHTTP(l.ops, g.routes.WithDemand(ops.Operators(g.health, handler)))
 	}
 	return g
-}
-
-// routes makes the services of the HTTP port, by path. TestEveryRouteIsGuarded checks each.
-func (g *running) routes() map[string]http.Handler {
-	g.web = newWeb(g.cfg)
-	g.frontend = newFrontend(g.cfg, g.httpAddr, g.web)
-	g.codes = &console.Codes{}
-	services := map[string]http.Handler{"/": console.New(g.codes), a2a.Path: a2a.New(g.frontend, g.log)}
-	for _, path := range server.WebPaths {
-		services[path] = g.web
-	}
-	services[file.Path] = http.HandlerFunc(g.web.ServeFiles)
-	services[httpapi.UploadPath] = http.HandlerFunc(g.frontend.ServeUpload)
-	g.mountChat(services)
-	g.mountMCP(services)
-	g.mountDirect(services)
-	return services
 }
 
 // start builds a gateway on its backend and waits until it can serve. Earlier clients get a
@@ -111,7 +87,7 @@ func (g *running) routes() map[string]http.Handler {
 func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *credentials) error {
 	cfg, log := g.cfg, g.log
 	g.backend = b
-	g.signIn.Use(c.verifier, c.signIn)
+	g.routes.SignIn.Use(c.verifier, c.signIn)
 	for _, name := range slices.Sorted(maps.Keys(b.checks)) {
 		g.health.Register(name, b.checks[name])
 	}
@@ -121,9 +97,9 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	g.tracer = openTracer(ctx, cfg, log)
 	o := gateway.Configured(cfg)
 	o.Driver, o.Store, o.Presence, o.Boot, o.FileStore = b.driver, b.store, b.presence, b.boot, b.files
-	o.Verifier, o.TLS, o.Direct, o.Frontend = c.verifier, g.tls, g.direct, g.frontend
+	o.Verifier, o.TLS, o.Direct, o.Frontend = c.verifier, g.tls, g.routes.Direct, g.routes.Frontend
 	o.Name, o.Version, o.Logger, o.Tracer, o.State = instanceID(cfg), version.Version(), log, g.tracer, g.state
-	o.Console = &consoleAccess{codes: g.codes, addr: g.httpAddr, tls: g.tls != nil}
+	o.Console = &consoleAccess{codes: g.routes.Codes, addr: g.httpAddr, tls: g.tls != nil}
 	core := gateway.New(o)
 	g.core.Store(core)
 	g.health.Unregister(logCheck)
@@ -135,8 +111,7 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 		_ = lis.Close()
 		return err
 	}
-	g.codes.Join(core.Peers)
-	g.web.Use(core.Server)
+	g.routes.Use(core)
 	g.watchers.Go(func() {
 		if err := core.Serve(lis); err != nil {
 			g.failed <- fmt.Errorf("the gRPC port stopped serving: %w", err)
@@ -148,15 +123,6 @@ func (g *running) start(ctx context.Context, b *backend, lis net.Listener, c *cr
 	g.health.Serving()
 	g.health.Ready(ctx)
 	return nil
-}
-
-// newWeb returns the gRPC-Web server.
-func newWeb(cfg *config.Config) *server.Web {
-	o := server.WebOptions{LocalOrigins: cfg.Mode == config.Dev, WriteTimeout: cfg.Session.WriteTimeout}
-	for _, origin := range cfg.HTTP.Origins {
-		o.Origins = append(o.Origins, string(origin))
-	}
-	return server.NewWeb(o)
 }
 
 // join announces the gateway to its peers.
@@ -251,75 +217,14 @@ func (g *running) recheck() {
 	}
 }
 
-// counts reads the counters of all parts.
+// counts adds the health of the process to the counters of the gateway.
 func (g *running) counts() metrics.Counts {
-	core := g.core.Load()
-	if core == nil {
-		return metrics.Counts{Up: dependenciesUp(g.health.Last())}
+	var c metrics.Counts
+	if core := g.core.Load(); core != nil {
+		c = core.Counts()
 	}
-	s, r, log := core.Sessions.Stats(), core.Router.Stats(), core.Router.Health()
-	forwarded := core.Forwarder.Stats()
-	limited := core.Limits.Throttled()
-	done, failed := core.Admin.Actions()
-	recorded := core.Audit.Stats()
-	routes, rings := core.Router.Broadcasts().FairQueues(), core.Router.Broadcasts().Rings()
-	c := metrics.Counts{
-		RouteEvicted: byClass(&routes.Evicted), RouteOversize: byClass(&routes.Oversize), RouteStarved: routes.Starved.Load(),
-		RoutePrincipals: routes.Principals.Load(), RouteBytes: routes.Bytes.Load(),
-		RingLagged: rings.Lagged.Load(), RingMessages: rings.Messages.Load(), RingBytes: rings.Bytes.Load(),
-		Refusals: core.Sessions.Refusals(), ActionsDone: done, ActionsFailed: failed,
-		AuditEvents: recorded.Recorded, AuditOverflowed: recorded.Overflowed, AuditFailures: recorded.Failures,
-		Ready: g.ready.Load(), Sessions: core.Sessions.Count(), BrowserStreams: core.Server.BrowserStreams(), BrowserSends: s.Uploads.Load(), BrowserSendsFailed: s.UploadsFailed.Load(),
-		Up: dependenciesUp(g.health.Last()), Unwritable: log.Unwritable, Unreadable: log.Unreadable,
-		Connects: s.Connects.Load(), Refused: s.Refused.Load(), Ended: s.Ended.Load(), SlowReaders: s.SlowReaders.Load(),
-		OverAdmission: s.OverAdmission.Load(), OverSessionLimit: s.OverSessionLimit.Load(), RateLimited: limited[:], AuthThrottled: s.AuthThrottled.Load(), Resumed: s.Resumed.Load(), TakenOver: s.TakenOver.Load(), Superseded: s.Superseded.Load(), Fenced: s.Fenced.Load(),
-		Reauthenticated: s.Reauthenticated.Load(), ReauthenticationsRefused: s.ReauthenticationsRefused.Load(),
-		CredentialsExpired: s.CredentialsExpired.Load(), CredentialsRevoked: s.CredentialsRevoked.Load(),
-		Stored: r.Stored.Load(), Duplicates: r.Duplicates.Load(), RefusedSends: r.Rejected.Load(), Failed: r.Failed.Load(),
-		Live: r.Live.Load(), Shared: r.Shared.Load(), Redelivered: r.Redelivered.Load(), Expired: r.Expired.Load(), GivenUp: r.Exhausted.Load(), QueueDropped: r.QueueDropped.Load(), Polls: core.Router.Outcomes().Len(),
-		CatchUps: r.CatchUps.Load(), PositionsCommitted: r.Commits.Load(), CommitFailures: r.CommitFailures.Load() + forwarded.CommitFailures.Load(),
-		DamagedEntries: r.DamagedEntries.Load(), DamagedEnvelopes: r.DamagedEnvelopes.Load(),
-		Segments: r.Segments.Load(), IndexFailures: r.IndexFailures.Load(), DeadLetters: r.DeadLetters.Load(),
-		IndexLag: core.Router.Inspector().IndexLag(), BufferBytes: core.Buffers.Used(), BufferLimit: core.Buffers.Limit(),
-		Forwarded: forwarded.Forwarded.Load(), ForwardsRefused: forwarded.Rejected.Load(),
-	}
-	countDeployment(&c, core.Census, core.Quota.Limit())
-	proxied := core.Proxy.Stats()
-	c.ProxyCompleted, c.ProxyCancelled, c.ProxyFailed = proxied.Completed.Load(), proxied.Cancelled.Load(), proxied.Failed.Load()
-	c.ProxyCalls, c.ProxyBytes = core.Proxy.Load()
-	c.ProxyConnections = core.Proxy.Connections()
-	if t := core.Tasks; t != nil {
-		x := t.Stats()
-		c.Tasks = loaded(&x.Created, &x.Assigned, &x.Completed, &x.Failed, &x.Cancelled, &x.Rejected, &x.Retried)
-		c.EndedCalls = loaded(&x.Calls.Completed, &x.Calls.Failed, &x.Calls.Cancelled)
-		c.FirstToken.Count, c.FirstToken.Sum, c.FirstToken.Buckets = x.FirstToken.Histogram()
-	}
-	if o := core.Orchestration; o != nil {
-		x, l := o.Stats(), &core.Tasks.Stats().Launches
-		c.Starts = loaded(&x.Triggered, &x.Started, &x.OverBudget, &l.Assigned, &l.Arrived, &l.Retried, &l.Failed)
-	}
-	if k := core.KV; k != nil {
-		x := k.Stats()
-		c.Keys = loaded(&x.Reads, &x.Lists, &x.Changes, &x.Purges, &x.Checkpoints, &x.Refused, &x.Failed)
-	}
+	c.Ready, c.Up = g.ready.Load(), dependenciesUp(g.health.Last())
 	return c
-}
-
-// loaded reads counters.
-func loaded(list ...*atomic.Uint64) []uint64 {
-	all := make([]uint64, len(list))
-	for i, x := range list {
-		all[i] = x.Load()
-	}
-	return all
-}
-
-func byClass(counters *[fairqueue.Classes]atomic.Uint64) []uint64 {
-	list := make([]uint64, len(counters))
-	for class := range counters {
-		list[class] = counters[class].Load()
-	}
-	return list
 }
 
 // healthJob runs the checks, so that the log, the metrics and the gRPC health service stay current

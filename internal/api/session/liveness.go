@@ -27,6 +27,7 @@ const (
 type liveness struct {
 	secret   string // of the pulse ticket; empty if the client has promised nothing
 	enforced bool   // silence ends the session
+	logged   bool   // the log has the present silence; only the manager's clock uses it
 
 	lastFrame atomic.Int64
 	lastPulse atomic.Int64
@@ -69,6 +70,26 @@ func (s *Session) silentSince(uptime int64) bool {
 // unresponsive reports whether the worker has stopped sending the frames that it promised.
 func (s *Session) unresponsive() bool {
 	return s.liveness.secret != "" && s.silentSince(s.liveness.lastFrame.Load())
+}
+
+// logUnresponsive names a worker once in each silence, because the metrics only count it.
+func (s *Session) logUnresponsive() {
+	unresponsive := s.unresponsive()
+	if unresponsive && !s.liveness.logged {
+		s.m.o.Logger.Warn("a worker is unresponsive", "identity", s.identity, "peer", s.st.Peer(), "calls", s.worker.Calls())
+	}
+	s.liveness.logged = unresponsive
+}
+
+// Unresponsive counts the workers whose event loop does not run, and the calls that they hold.
+func (m *Manager) Unresponsive() (workers, calls int) {
+	for _, s := range m.all() {
+		if s.unresponsive() {
+			workers++
+			calls += s.worker.Calls()
+		}
+	}
+	return workers, calls
 }
 
 // frozen reports whether the worker's whole process has stopped, and not only its event loop.

@@ -415,6 +415,7 @@ func (s *Session) check() {
 	if s.endIfExpired(now) || s.endIfLeaseLost() || s.endIfWorkspaceLost() {
 		return
 	}
+	s.logUnresponsive()
 	if s.frozen() {
 		s.endFrozen()
 		return

@@ -208,6 +208,21 @@ func (ws *workers) hasSibling(w *Worker) bool {
 	return false
 }
 
+// Calls returns the number of calls that the worker holds. A nil worker has none.
+func (w *Worker) Calls() (n int) {
+	if w == nil || w.d == nil {
+		return 0
+	}
+	w.d.workers.mu.Lock()
+	defer w.d.workers.mu.Unlock()
+	for _, x := range w.slots {
+		if x.lane == laneCalls {
+			n++
+		}
+	}
+	return n
+}
+
 // Leave stops the assignment of tasks to the worker. It does not block.
 // [Worker.Release] must follow.
 func (w *Worker) Leave() {

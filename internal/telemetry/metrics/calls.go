@@ -46,6 +46,18 @@ var callTable = []metric{
 		Family{Name: "aether_calls_ended_total", Type: "counter", Help: "Calls that this gateway has ended.", Label: "outcome", Values: callOutcomes},
 		each(callOutcomes, func(c *Counts) []uint64 { return c.EndedCalls }),
 	},
+	{
+		Family{Name: "aether_calls_unresponsive", Type: "gauge", Help: "Calls that this gateway's unresponsive workers hold."},
+		numbers(func(c *Counts) uint64 { return uint64(c.UnresponsiveCalls) }),
+	},
+	{
+		Family{Name: "aether_workers_unresponsive", Type: "gauge", Help: "Connected workers whose event loop has stopped sending heartbeats."},
+		numbers(func(c *Counts) uint64 { return uint64(c.UnresponsiveWorkers) }),
+	},
+	{
+		Family{Name: "aether_workers_frozen_total", Type: "counter", Help: "Sessions that ended because their worker showed no sign of life."},
+		numbers(func(c *Counts) uint64 { return c.FrozenWorkers }),
+	},
 }
 
 // openCalls returns a value that has no series while the count fails.

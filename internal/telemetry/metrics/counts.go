@@ -37,6 +37,10 @@ type Counts struct {
 	Connects, Refused, Ended, SlowReaders          uint64 // sessions
 	OverAdmission, AuthThrottled, OverSessionLimit uint64 // connections
 	Resumed, TakenOver, Superseded, Fenced         uint64 // sessions, by lease event
+	// The workers whose event loop does not run now, and the calls that they hold.
+	UnresponsiveWorkers, UnresponsiveCalls int
+	// FrozenWorkers counts the sessions that ended for lack of a proof of life.
+	FrozenWorkers uint64
 	// Sessions, by credential event.
 	Reauthenticated, ReauthenticationsRefused, CredentialsExpired, CredentialsRevoked uint64
 

@@ -96,6 +96,20 @@ func TestAHandlerWaitsForTheFileStore(t *testing.T) {
 	})
 }
 
+func TestTheRetriesOfAnUploadDoNotFillTheQuota(t *testing.T) {
+	inShop(t, func(t *testing.T, s *shop) {
+		s.Files.Refuse(true)
+		s.replica("first", func(_ context.Context, _ *world.Host, call *client.Call) error {
+			return call.WriteData("report", "application/pdf", make([]byte, large))
+		})
+		s.call()
+		time.Sleep(30 * time.Second)
+		if used := s.Gateways[0].Core().Counts().Storage.All["files"]; used == 0 || used >= 2*large {
+			t.Errorf("the tries to upload %d bytes are charged with %d", large, used)
+		}
+	})
+}
+
 func TestStopEndsTheWaitForTheFileStore(t *testing.T) {
 	inShop(t, func(t *testing.T, s *shop) {
 		s.Files.Refuse(true)

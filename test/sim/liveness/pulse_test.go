@@ -85,3 +85,30 @@ func TestAWrongPulseTicketIsRejected(t *testing.T) {
 		}
 	})
 }
+
+func TestABlockedWorkerKeepsItsCallAndAGaugeShowsIt(t *testing.T) {
+	inShop(t, func(t *testing.T, s *shop) {
+		stream, ack := s.silentWorker(aetherv1.Liveness_LIVENESS_ENFORCED)
+		serve := &aetherv1.ServeCalls{RequestId: "serve", Concurrency: 4}
+		s.must(stream.Send(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_ServeCalls{ServeCalls: serve}}))
+		answer := s.call()
+		time.Sleep(time.Second)
+		claim := &aetherv1.TaskOperation{RequestId: "claim", Op: aetherv1.TaskOperation_OP_TYPE_CLAIM, TaskId: answer.ID, Turn: 1}
+		s.must(stream.Send(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_TaskOp{TaskOp: claim}}))
+		expectGauges := func(want int) {
+			t.Helper()
+			c := s.Gateways[0].Core().Counts()
+			if c.UnresponsiveWorkers != want || c.UnresponsiveCalls != want {
+				t.Errorf("the gauges show %d workers and %d calls, want %d", c.UnresponsiveWorkers, c.UnresponsiveCalls, want)
+			}
+		}
+		for range 6 {
+			time.Sleep(10 * time.Second)
+			s.must(s.pulse(s.Gateways[1], ack.GetPulseTicket()))
+		}
+		expectGauges(1)
+		s.must(stream.Send(&aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_Heartbeat{Heartbeat: &aetherv1.Heartbeat{}}}))
+		time.Sleep(time.Second)
+		expectGauges(0)
+	})
+}

@@ -1,4 +1,4 @@
-package cli
+package gateway
 
 import (
 	"context"
@@ -11,30 +11,31 @@ import (
 
 const demandTimeout = 5 * time.Second
 
-// withDemand adds the demand of pools, for autoscalers, to the handler of a port that serves the metrics.
-func (g *running) withDemand(others http.Handler) http.Handler {
+// WithDemand adds the demand of pools, for autoscalers, to the handler of a port that serves the metrics.
+func (r *Routes) WithDemand(others http.Handler) http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("/", others)
-	mux.HandleFunc("GET /demand/{workspace}/{implementation}", g.serveDemand)
+	mux.HandleFunc("GET /demand/{workspace}/{implementation}", r.serveDemand)
 	return mux
 }
 
 // serveDemand fails if the demand is unknown, because a zero would stop the pool's workers.
-func (g *running) serveDemand(w http.ResponseWriter, r *http.Request) {
-	pool, err := address.TaskBroadcast(r.PathValue("workspace"), r.PathValue("implementation"))
+func (r *Routes) serveDemand(w http.ResponseWriter, request *http.Request) {
+	pool, err := address.TaskBroadcast(request.PathValue("workspace"), request.PathValue("implementation"))
 	if err != nil {
 		http.Error(w, err.Error(), http.StatusBadRequest)
 		return
 	}
-	if !g.ready.Load() {
+	core := r.core.Load()
+	if core == nil || !core.accepting() {
 		http.Error(w, "the gateway is not ready", http.StatusServiceUnavailable)
 		return
 	}
-	ctx, cancel := context.WithTimeout(r.Context(), demandTimeout)
+	ctx, cancel := context.WithTimeout(request.Context(), demandTimeout)
 	defer cancel()
-	demand, err := g.core.Load().Orchestration.Demand(ctx, pool)
+	demand, err := core.Orchestration.Demand(ctx, pool)
 	if err != nil {
-		g.log.Warn("counting the demand of a pool failed", "pool", pool, "error", err)
+		r.o.Logger.Warn("counting the demand of a pool failed", "pool", pool, "error", err)
 		http.Error(w, "the demand cannot be counted now", http.StatusServiceUnavailable)
 		return
 	}

@@ -1,0 +1,145 @@
+package gateway
+
+import (
+	"context"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/api/admin/census"
+	"github.com/aether-gateway/gateway/internal/router/delivery/fairqueue"
+	"github.com/aether-gateway/gateway/internal/telemetry/metrics"
+)
+
+// Counts reads the counters of all parts. The caller adds the results of its health checks.
+func (g *Gateway) Counts() metrics.Counts {
+	var c metrics.Counts
+	g.countSessions(&c)
+	g.countMessages(&c)
+	g.countBroadcasts(&c)
+	g.countServices(&c)
+	countDeployment(&c, g.Census, g.Quota.Limit())
+	return c
+}
+
+func (g *Gateway) countSessions(c *metrics.Counts) {
+	s, limited := g.Sessions.Stats(), g.Limits.Throttled()
+	c.Sessions, c.Refusals, c.RateLimited = g.Sessions.Count(), g.Sessions.Refusals(), limited[:]
+	c.BufferBytes, c.BufferLimit = g.Buffers.Used(), g.Buffers.Limit()
+	c.BrowserStreams, c.BrowserSends, c.BrowserSendsFailed = g.Server.BrowserStreams(), s.Uploads.Load(), s.UploadsFailed.Load()
+	c.Connects, c.Refused, c.Ended, c.SlowReaders = s.Connects.Load(), s.Refused.Load(), s.Ended.Load(), s.SlowReaders.Load()
+	c.OverAdmission, c.OverSessionLimit, c.AuthThrottled = s.OverAdmission.Load(), s.OverSessionLimit.Load(), s.AuthThrottled.Load()
+	c.Resumed, c.TakenOver, c.Superseded, c.Fenced = s.Resumed.Load(), s.TakenOver.Load(), s.Superseded.Load(), s.Fenced.Load()
+	c.Reauthenticated, c.ReauthenticationsRefused = s.Reauthenticated.Load(), s.ReauthenticationsRefused.Load()
+	c.CredentialsExpired, c.CredentialsRevoked = s.CredentialsExpired.Load(), s.CredentialsRevoked.Load()
+	c.UnresponsiveWorkers, c.UnresponsiveCalls = g.Sessions.Unresponsive()
+	c.FrozenWorkers = s.Frozen.Load()
+}
+
+func (g *Gateway) countMessages(c *metrics.Counts) {
+	r, log, forwarded := g.Router.Stats(), g.Router.Health(), g.Forwarder.Stats()
+	c.Unwritable, c.Unreadable = log.Unwritable, log.Unreadable
+	c.Stored, c.Duplicates, c.RefusedSends, c.Failed = r.Stored.Load(), r.Duplicates.Load(), r.Rejected.Load(), r.Failed.Load()
+	c.Live, c.Shared, c.Redelivered, c.Expired = r.Live.Load(), r.Shared.Load(), r.Redelivered.Load(), r.Expired.Load()
+	c.GivenUp, c.QueueDropped, c.DeadLetters = r.Exhausted.Load(), r.QueueDropped.Load(), r.DeadLetters.Load()
+	c.Polls, c.CatchUps = g.Router.Outcomes().Len(), r.CatchUps.Load()
+	c.PositionsCommitted, c.CommitFailures = r.Commits.Load(), r.CommitFailures.Load()+forwarded.CommitFailures.Load()
+	c.DamagedEntries, c.DamagedEnvelopes = r.DamagedEntries.Load(), r.DamagedEnvelopes.Load()
+	c.Segments, c.IndexFailures, c.IndexLag = r.Segments.Load(), r.IndexFailures.Load(), g.Router.Inspector().IndexLag()
+	c.Forwarded, c.ForwardsRefused = forwarded.Forwarded.Load(), forwarded.Rejected.Load()
+}
+
+func (g *Gateway) countBroadcasts(c *metrics.Counts) {
+	routes, rings := g.Router.Broadcasts().FairQueues(), g.Router.Broadcasts().Rings()
+	c.RouteEvicted, c.RouteOversize = byClass(&routes.Evicted), byClass(&routes.Oversize)
+	c.RouteStarved, c.RoutePrincipals, c.RouteBytes = routes.Starved.Load(), routes.Principals.Load(), routes.Bytes.Load()
+	c.RingLagged, c.RingMessages, c.RingBytes = rings.Lagged.Load(), rings.Messages.Load(), rings.Bytes.Load()
+}
+
+func (g *Gateway) countServices(c *metrics.Counts) {
+	recorded, proxied := g.Audit.Stats(), g.Proxy.Stats()
+	c.ActionsDone, c.ActionsFailed = g.Admin.Actions()
+	c.AuditEvents, c.AuditOverflowed, c.AuditFailures = recorded.Recorded, recorded.Overflowed, recorded.Failures
+	c.ProxyCompleted, c.ProxyCancelled, c.ProxyFailed = proxied.Completed.Load(), proxied.Cancelled.Load(), proxied.Failed.Load()
+	c.ProxyCalls, c.ProxyBytes = g.Proxy.Load()
+	c.ProxyConnections = g.Proxy.Connections()
+	if t := g.Tasks; t != nil {
+		x := t.Stats()
+		c.Tasks = loaded(&x.Created, &x.Assigned, &x.Completed, &x.Failed, &x.Cancelled, &x.Rejected, &x.Retried)
+		c.EndedCalls = loaded(&x.Calls.Completed, &x.Calls.Failed, &x.Calls.Cancelled)
+		c.FirstToken.Count, c.FirstToken.Sum, c.FirstToken.Buckets = x.FirstToken.Histogram()
+	}
+	if o := g.Orchestration; o != nil {
+		x, l := o.Stats(), &g.Tasks.Stats().Launches
+		c.Starts = loaded(&x.Triggered, &x.Started, &x.OverBudget, &l.Assigned, &l.Arrived, &l.Retried, &l.Failed)
+	}
+	if k := g.KV; k != nil {
+		x := k.Stats()
+		c.Keys = loaded(&x.Reads, &x.Lists, &x.Changes, &x.Purges, &x.Checkpoints, &x.Refused, &x.Failed)
+	}
+}
+
+// loaded reads counters.
+func loaded(list ...*atomic.Uint64) []uint64 {
+	all := make([]uint64, len(list))
+	for i, x := range list {
+		all[i] = x.Load()
+	}
+	return all
+}
+
+func byClass(counters *[fairqueue.Classes]atomic.Uint64) []uint64 {
+	list := make([]uint64, len(counters))
+	for class := range counters {
+		list[class] = counters[class].Load()
+	}
+	return list
+}
+
+// scrapeTimeout bounds how long a scrape waits for the counts of the deployment. A slower count
+// serves the next scrape.
+const scrapeTimeout = 2 * time.Second
+
+// countDeployment sets the gauges of the whole deployment.
+func countDeployment(c *metrics.Counts, from *census.Census, quota int64) {
+	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
+	defer cancel()
+	waiting := func(t census.Total) *metrics.Waiting {
+		if t.Err != nil {
+			return nil
+		}
+		w := &metrics.Waiting{Items: t.Items, Queues: t.Queues}
+		if t.OldestMS > 0 {
+			w.Age = max(t.At.Sub(time.UnixMilli(t.OldestMS)), 0)
+		}
+		return w
+	}
+	var counts sync.WaitGroup
+	defer counts.Wait()
+	counts.Go(func() { c.Storage = countStorage(ctx, from, quota) })
+	t := from.Totals(ctx)
+	c.Backlog, c.QueuedTasks, c.HeldDeadLetters = waiting(t.Backlog), waiting(t.Tasks), waiting(t.DeadLetters)
+	if n := t.Calls; n != nil {
+		c.OpenCalls = &metrics.OpenCalls{Running: n.Running, Queued: n.Queued, Waiting: n.Waiting, Age: waiting(census.Total{At: time.Now(), OldestMS: n.OldestMS}).Age}
+	}
+}
+
+// countStorage returns nil if the count fails.
+func countStorage(ctx context.Context, from *census.Census, quota int64) *metrics.Storage {
+	all, _, err := from.Storage(ctx)
+	if err != nil {
+		return nil
+	}
+	s, most := &metrics.Storage{Quota: quota, All: map[string]int64{}}, int64(0)
+	for _, usage := range all {
+		byKind := map[string]int64{}
+		for kind, bytes := range usage {
+			byKind[string(kind)] = bytes
+			s.All[string(kind)] += bytes
+		}
+		if total := usage.Total(); total > most {
+			s.Fullest, most = byKind, total
+		}
+	}
+	return s
+}
