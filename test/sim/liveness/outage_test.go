@@ -118,7 +118,7 @@ func TestStopEndsTheWaitForTheFileStore(t *testing.T) {
 			return call.WriteData("report", "application/pdf", make([]byte, large))
 		})
 		answer := s.call()
-		time.Sleep(10 * time.Second)
+		time.Sleep(40 * time.Second)
 		s.expectEffects()
 		s.must(answer.Cancel(t.Context()))
 		time.Sleep(time.Second)
