@@ -2,6 +2,7 @@ package task_test
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -298,4 +299,30 @@ func TestCallThatAPoolsWorkerHasRejectedBlocksNoOther(t *testing.T) {
 		ann.call("tb::w::echo", "first", "second")
 		d.server(d.b, echo, oneAtATime()).wantRun("first", "second")
 	})
+}
+
+// slowSaves is a store whose writes of tasks take 100 ms.
+type slowSaves struct{ promptStore }
+
+type promptStore = store.Tasks
+
+func (s slowSaves) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
+	time.Sleep(100 * time.Millisecond)
+	return s.promptStore.SaveTasks(ctx, writes)
+}
+
+func TestPageOfAQueueIsAssignedAtOnce(t *testing.T) {
+	t.Parallel()
+	for _, to := range []string{echo, echoPool} {
+		t.Run(to, func(t *testing.T) {
+			withDispatching(t, func(o *task.Options) { o.Store = slowSaves{o.Store} }, func(t *testing.T, d *dispatching) {
+				d.caller(d.b, "ann").call(to, make([]string, 60)...)
+				w := d.server(d.a, echo, &aetherv1.ServeCalls{Concurrency: 50})
+				time.Sleep(350 * time.Millisecond)
+				if n := len(w.Assignments); n != 50 {
+					t.Errorf("the worker got %d calls in the time of three writes", n)
+				}
+			})
+		})
+	}
 }
