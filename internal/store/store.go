@@ -87,6 +87,8 @@ type Store interface {
 	Tasks
 	KV
 	Files
+	// Shares returns how much work of each kind the engine takes at once.
+	Shares() Shares
 	// Ping checks that the engine responds.
 	Ping(ctx context.Context) error
 	// Close releases the engine's connections.

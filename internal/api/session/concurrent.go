@@ -14,8 +14,6 @@ const (
 	// further ones are throttled. A worker has one append in flight for each call.
 	maxConcurrent      = 2048
 	maxConcurrentBytes = 8 << 20
-	// maxConcurrentJobs is how many of them may compete with other sessions for the store.
-	maxConcurrentJobs = 4
 )
 
 // concurrent counts a session's requests that need no order. The zero value is idle.
@@ -23,14 +21,14 @@ type concurrent struct {
 	mu     sync.Mutex
 	ctx    context.Context // ends with end; nil until the first request
 	cancel context.CancelFunc
-	jobs   chan struct{} // a semaphore of maxConcurrentJobs
+	jobs   *permit.Pool // for those that compete with other sessions for the store
 	n      int
 	bytes  int
 	idle   chan struct{} // closed when n becomes 0; nil while it is 0
 }
 
-// enter counts a request, and reports false if there are too many.
-func (c *concurrent) enter(parent context.Context, size int) bool {
+// enter counts a request, and reports false if there are too many. The first request sets the number of permits.
+func (c *concurrent) enter(parent context.Context, size, permits int) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.n >= maxConcurrent || c.n > 0 && c.bytes+size > maxConcurrentBytes {
@@ -38,7 +36,7 @@ func (c *concurrent) enter(parent context.Context, size int) bool {
 	}
 	if c.ctx == nil {
 		c.ctx, c.cancel = context.WithCancel(parent)
-		c.jobs = make(chan struct{}, maxConcurrentJobs)
+		c.jobs = permit.NewPool(permits)
 	}
 	if c.n == 0 {
 		c.idle = make(chan struct{})
@@ -96,7 +94,8 @@ func (s *frameHandler) concurrently(size int, needsPermits bool, do func(context
 	if err != nil {
 		return err
 	}
-	if !c.enter(s.st.Context(), size) {
+	entered := c.enter(s.st.Context(), size, s.m.o.Shares.Session())
+	if !entered {
 		s.free(size)
 		return wireerr.New(wireerr.RateLimited, "too many requests in flight; the limit is %d requests and %d bytes", maxConcurrent, maxConcurrentBytes).After(jobRetry)
 	}
@@ -111,18 +110,17 @@ func (s *frameHandler) concurrently(size int, needsPermits bool, do func(context
 			s.guard(func() { do(ctx) })
 			return
 		}
-		p := &permits{of: []chan struct{}{c.jobs}}
-		defer p.release()
-		acquired := p.acquire(c.ctx)
-		if s.unread.awaitShare(c.ctx); !acquired || s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost() {
+		var permits permit.Request
+		defer permits.Release()
+		acquired := permits.Acquire(c.ctx, c.jobs)
+		s.unread.awaitShare(c.ctx)
+		if !acquired || s.endIfExpired(s.m.o.Now()) || s.endIfLeaseLost() {
 			return
 		}
 		ctx, cancel := context.WithTimeout(c.ctx, jobTimeout)
 		defer cancel()
-		p.of = append(p.of, s.m.jobPermits)
-		resume := func() { p.acquire(ctx) } // without a permit the request runs with an ended context
-		resume()
-		s.guard(func() { do(permit.WithYield(ctx, func() func() { p.release(); return resume })) })
+		permits.Acquire(ctx, s.m.jobPermits) // without a permit the request runs with an ended context
+		s.guard(func() { do(permits.Context(ctx)) })
 	})
 	return nil
 }
@@ -151,34 +149,4 @@ func (m *Manager) spawn(request func()) {
 			}
 		}
 	})
-}
-
-// permits lists the semaphores of one request. All requests acquire them in the same order, which
-// prevents deadlock.
-type permits struct {
-	of   []chan struct{}
-	held int
-}
-
-// acquire takes the missing permits, and reports false if ctx ends first.
-func (p *permits) acquire(ctx context.Context) bool {
-	for ; p.held < len(p.of); p.held++ {
-		select {
-		case p.of[p.held] <- struct{}{}:
-			continue
-		default:
-		}
-		select {
-		case p.of[p.held] <- struct{}{}:
-		case <-ctx.Done():
-			return false
-		}
-	}
-	return true
-}
-
-func (p *permits) release() {
-	for ; p.held > 0; p.held-- {
-		<-p.of[p.held-1]
-	}
 }

@@ -13,12 +13,14 @@ import (
 	"github.com/aether-gateway/gateway/internal/acl/limits"
 	"github.com/aether-gateway/gateway/internal/api/proxy"
 	"github.com/aether-gateway/gateway/internal/auth"
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/cluster/presence"
 	"github.com/aether-gateway/gateway/internal/cluster/rpc"
 	"github.com/aether-gateway/gateway/internal/kv"
 	"github.com/aether-gateway/gateway/internal/router"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/router/locate"
+	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
@@ -81,6 +83,8 @@ type Options struct {
 	Audit *audit.Recorder
 	// Tasks serves task requests; nil rejects them.
 	Tasks Tasks
+	// Shares bounds the requests that use the store at once.
+	Shares store.Shares
 	// Workers checks progress reports on tasks; nil rejects them.
 	Workers Workers
 	// Launchers serves the reports of launchers; nil rejects them.
@@ -162,7 +166,7 @@ type Manager struct {
 	wg            sync.WaitGroup
 	refusals      refusals
 	statusPermits chan struct{} // a semaphore of maxStatusLookups
-	jobPermits    chan struct{} // a semaphore of maxRunningJobs
+	jobPermits    *permit.Pool  // for the requests that use the store
 	spare         chan func()   // unbuffered; see spawn
 	largeFrames   largeFrames
 	pulsePermits  chan struct{} // a semaphore of maxRelayedPulses
@@ -201,7 +205,7 @@ type Stats struct {
 // NewManager returns a manager, which must be closed.
 func NewManager(o Options) *Manager {
 	o = o.withDefaults()
-	m := &Manager{o: o, admission: newAdmission(o.AdmissionRate, o.Now), stop: make(chan struct{}), statusPermits: make(chan struct{}, maxStatusLookups), jobPermits: make(chan struct{}, maxRunningJobs), spare: make(chan func()), refusals: newRefusals(), sessions: map[string]*Session{}}
+	m := &Manager{o: o, admission: newAdmission(o.AdmissionRate, o.Now), stop: make(chan struct{}), statusPermits: make(chan struct{}, maxStatusLookups), jobPermits: permit.NewPool(o.Shares.Requests()), spare: make(chan func()), refusals: newRefusals(), sessions: map[string]*Session{}}
 	o.Router.Workspaces().OnLoss(m.onWorkspaceLoss)
 	if o.Peers != nil {
 		m.pulsePermits = make(chan struct{}, maxRelayedPulses)

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -14,9 +15,6 @@ const (
 	// empty queue accepts a single larger job.
 	maxJobs     = 128
 	maxJobBytes = 4 << 20
-	// maxRunningJobs bounds the running jobs of all sessions. It is below the store's number of
-	// connections, so that the message path always finds one.
-	maxRunningJobs = 5
 	// jobTimeout bounds a job, including its wait for the gateway's permit.
 	jobTimeout = 5 * time.Second
 	// maxUnread bounds a client's unread responses, in bytes. Above it, the session's next job
@@ -207,13 +205,11 @@ func (s *Session) runJobs(ctx context.Context) {
 func (s *Session) runJob(ctx context.Context, do func(context.Context)) bool {
 	ctx, cancel := context.WithTimeout(ctx, jobTimeout)
 	defer cancel()
-	select {
-	case s.m.jobPermits <- struct{}{}:
-		defer func() { <-s.m.jobPermits }()
-		if ctx.Err() == nil && s.unread.crowded() {
-			return false
-		}
-	case <-ctx.Done():
+	var permits permit.Request
+	defer permits.Release()
+	permits.Acquire(ctx, s.m.jobPermits)
+	if ctx.Err() == nil && s.unread.crowded() {
+		return false
 	}
 	do(ctx)
 	return true

@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/router/delivery"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -21,11 +22,13 @@ type still struct {
 
 func (s still) Context() context.Context { return s.ctx }
 
+const maxRunningJobs = 5
+
 // worker returns a session that only runs jobs, and a function that ends its stream.
 func worker(t *testing.T) (*Session, context.CancelFunc) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
-	m := &Manager{o: Options{Now: time.Now, Logger: slog.New(slog.DiscardHandler)}, jobPermits: make(chan struct{}, maxRunningJobs)}
+	m := &Manager{o: Options{Now: time.Now, Logger: slog.New(slog.DiscardHandler)}, jobPermits: permit.NewPool(maxRunningJobs)}
 	s := &Session{m: m, st: still{ctx: ctx}, box: delivery.NewMailbox(delivery.Options{}), ended: make(chan struct{})}
 	s.lifetime.held.Store(&heldCredential{expires: forever, warning: forever})
 	t.Cleanup(func() {

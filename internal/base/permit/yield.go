@@ -1,4 +1,3 @@
-// Package permit bounds the requests that use a scarce resource at once, such as the connections of a database.
 package permit
 
 import "context"

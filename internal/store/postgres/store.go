@@ -34,7 +34,7 @@ type Options struct {
 }
 
 const (
-	defaultConns   = 8
+	defaultConns   = store.DefaultConnections
 	defaultTimeout = 5 * time.Second
 )
 
@@ -112,7 +112,7 @@ func Open(ctx context.Context, url string, o Options) (*Store, error) {
 	}
 	s.secret = newSecret(config.ConnConfig, s.direct.pool.ConnConfig)
 	s.listener.s = s
-	s.Tables = tables.New(database{s}, tables.Options{Now: o.Now, ForUpdate: " for update", WritableWith: true, Lateral: true, Scans: scans{database{s}}})
+	s.Tables = tables.New(database{s}, tables.Options{Now: o.Now, ForUpdate: " for update", WritableWith: true, Lateral: true, Scans: scans{database{s}}, Connections: int(o.MaxConns)})
 	s.pool, err = pgxpool.NewWithConfig(ctx, config)
 	if err != nil {
 		return nil, s.secret.wrap("open", err)

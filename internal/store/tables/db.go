@@ -121,6 +121,8 @@ type Options struct {
 	Lateral bool
 	// Scans runs the reads that may take [store.ScanTimeout]. It is nil for an engine without a timeout.
 	Scans DB
+	// Connections is [store.Shares.Connections].
+	Connections int
 }
 
 // Tables implements the interfaces of package store on a [DB]. It is safe for
@@ -227,3 +229,6 @@ func signalIfChanged(w Writer, changed int64, err error, subject store.Subject) 
 	}
 	return w.Changed(subject)
 }
+
+// Shares implements [store.Store].
+func (t *Tables) Shares() store.Shares { return store.Shares{Connections: t.o.Connections} }
