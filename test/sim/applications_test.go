@@ -91,6 +91,7 @@ func (l *applications) handle(ctx context.Context, p *process, c *client.Call) (
 		l.violate("a handler gets the request and the user at the root", "%s got %q of %q", p.Name, c.Text, c.User)
 		return nil
 	}
+	l.turns.begin(c)
 	l.tally.add("runs of resumable handlers", 1)
 	p.note("begins %s (%s), attempt %d", plan.key, c.ID, c.Attempt)
 	defer func() {
@@ -173,7 +174,8 @@ func (l *applications) follow(p *process, t *tree) {
 	switch code := client.CodeOf(err); {
 	case !p.Alive() || errors.Is(err, client.ErrClosed):
 		return
-	case err != nil && code != client.CodeCallFailed && code != client.CodeCallCancelled && !l.timeline.rolledBack(t.created, time.Now()):
+	case code == client.CodeNotFound && l.timeline.rolledBack(t.created, time.Now()):
+	case err != nil && code != client.CodeCallFailed && code != client.CodeCallCancelled:
 		l.violate("a reader gets a call to its end", "%s in %s: %v", p.Name, t.key, err)
 	}
 	l.update(func() { t.read = true })
@@ -184,7 +186,7 @@ func (l *applications) readTree(ctx context.Context, p *process, t *tree, answer
 		text, err := answer.Text(ctx)
 		asks := client.CodeOf(err) == client.CodeNeedsInput
 		exact := text == t.text() || asks && strings.HasPrefix(t.text(), text)
-		if (err == nil || asks) && !exact && !l.timeline.rolledBack(t.created, time.Now()) {
+		if (err == nil || asks) && !exact {
 			l.violate("the text equals that of an undisturbed run", "%s has %q (%v), want %q", p.Name, text, err, t.text())
 		}
 		problem, _ := errors.AsType[*client.Error](err)

@@ -28,25 +28,31 @@ type faultKind struct {
 
 const aGateway = "gateway"
 
-// clientFaults is injected by the clients' supervisors.
-const clientFaults = "client"
+// The clients' supervisors inject these kinds.
+const clientFaults, clientFreezes = "client", "freeze"
 
 var faultKinds = map[string]faultKind{
 	"kill":     {aGateway, func(f *fault) { f.restart(f.gateway.Kill) }},
 	"stop":     {aGateway, func(f *fault) { f.restart(f.stopGateway) }},
 	"stall":    {aGateway, (*fault).stallGateway},
+	"hang":     {aGateway, lasting(40*time.Second, 70*time.Second, (*fault).stallGateway)},
 	"reset":    {aGateway, (*fault).resetConnections},
 	"slow":     {aGateway, (*fault).slowBackends},
 	"broker":   {"log", (*fault).breakBroker},
+	"nolog":    {"log", lasting(time.Minute, 2*time.Minute, (*fault).breakBroker)},
 	"confirms": {"log", (*fault).loseConfirmations},
 	"logend":   {"log", func(f *fault) { f.loseLogEnd(false) }},
 	"power":    {"log", func(f *fault) { f.loseLogEnd(true) }},
 	"store":    {"store", func(f *fault) { f.failStore(oneOf(f.dice, world.StoreRefuses, world.StoreHangs)) }},
 	"commits":  {"store", func(f *fault) { f.failStore(world.StoreLosesReplies) }},
 	"restore":  {"backup", (*fault).restoreDatabase},
+	"failover": {"backup", lasting(time.Second, 5*time.Second, (*fault).restoreDatabase)},
+	"files":    {"files", (*fault).breakFileStore},
+	"blocked":  {"replica", (*fault).blockReplica},
 	"redis":    {"redis", (*fault).breakRedis},
 
-	clientFaults: {},
+	clientFaults:  {},
+	clientFreezes: {},
 }
 
 // fault is one injection.
@@ -54,20 +60,31 @@ type fault struct {
 	*run
 	dice    *rand.Rand
 	gateway *world.Gateway
+	kind    string
+	// duration is 0 if the kind has no range of its own.
+	duration time.Duration
+}
+
+// lasting gives a kind of fault its own range of durations.
+func lasting(least, most time.Duration, inject func(*fault)) func(*fault) {
+	return func(f *fault) {
+		f.duration = least + upTo(f.dice, most-least)
+		inject(f)
+	}
 }
 
 // injectFaults starts faults until the storm ends. They come in bursts, so that some overlap and
 // others are followed by a calm period, in which the time limits apply.
 func (r *run) injectFaults() {
 	d := r.dice("faults")
-	kinds := slices.DeleteFunc(slices.Clone(r.plan.faults), func(kind string) bool { return kind == clientFaults })
+	kinds := slices.DeleteFunc(slices.Clone(r.plan.faults), func(kind string) bool { return faultKinds[kind].inject == nil })
 	var occupied sync.Map
 	for world.Sleep(r.storm, upTo(d, oneOf(d, time.Second, 5*time.Second, 5*time.Second, 40*time.Second))) {
 		if len(kinds) == 0 {
 			continue
 		}
 		name := oneOf(d, kinds...)
-		kind, f := faultKinds[name], &fault{run: r, dice: rand.New(rand.NewPCG(d.Uint64(), 0)), gateway: oneOf(d, r.w.Gateways...)}
+		kind, f := faultKinds[name], &fault{run: r, kind: name, dice: rand.New(rand.NewPCG(d.Uint64(), 0)), gateway: oneOf(d, r.w.Gateways...)}
 		part := kind.uses
 		if part == aGateway {
 			part = f.gateway.Name
@@ -92,12 +109,16 @@ func (r *run) countFault(kind string) {
 
 // last waits for the duration of a fault. The choices lie on both sides of the product's timeouts.
 func (f *fault) last() {
+	if f.duration > 0 {
+		time.Sleep(f.duration)
+		return
+	}
 	time.Sleep(upTo(f.dice, oneOf(f.dice, 300*time.Millisecond, 3*time.Second, 8*time.Second, 8*time.Second, 40*time.Second)))
 }
 
 // during keeps a switch on for the duration of a fault.
 func (f *fault) during(recovery time.Duration, set func(on bool)) {
-	end := f.timeline.disturb(everyone)
+	end := f.timeline.disturbBy(f.kind, everyone)
 	set(true)
 	f.last()
 	set(false)
@@ -164,6 +185,13 @@ func (f *fault) breakBroker() {
 			log.Drop()
 		}
 	})
+}
+
+// breakFileStore suspends no time limit, because only a step that stores a file waits for it.
+func (f *fault) breakFileStore() {
+	f.w.Files.Refuse(true)
+	f.last()
+	f.w.Files.Refuse(false)
 }
 
 // loseConfirmations lets the broker store entries whose confirmations come late or never.

@@ -146,7 +146,9 @@ func (x performance) perform(ctx context.Context, a action) (output string, err 
 
 // step runs a step that writes words slowly, and returns its name or an error.
 func (x performance) step(ctx context.Context, name string, failure error, words ...string) (string, error) {
+	x.p.AwaitThaw()
 	return client.RunStep(ctx, x.call, name, func(ctx context.Context, c *client.Call) (string, error) {
+		x.checkHeld(x.p, x.call, name)
 		x.checkStep(name)
 		d := x.dice(x.p.Name + name)
 		for _, word := range append(words, "") {
@@ -161,8 +163,7 @@ func (x performance) step(ctx context.Context, name string, failure error, words
 	})
 }
 
-// checkStep checks a step that begins. A worker that has lost its call and does not know it yet may
-// still begin one.
+// checkStep checks a step that begins. A worker that has only just lost its call may still begin one.
 func (x performance) checkStep(name string) {
 	x.tally.add("steps", 1)
 	steps, err := x.w.Database.Store().CallSteps(context.Background(), store.StepQuery{TaskID: x.call.ID, First: name, Last: name})

@@ -27,6 +27,8 @@ type program struct {
 	recovery time.Duration
 	// pause bounds the time between two processes.
 	pause time.Duration
+	// steady programs have no faults of their own, and keep their first process.
+	steady bool
 	// options returns the options of a process. Its handlers may use p.client after p.connected.
 	options func(p *process) client.Options
 	// main runs after the client has connected. It may be nil.
@@ -40,6 +42,20 @@ type process struct {
 	client *client.Client
 	// connected is closed when client is set.
 	connected chan struct{}
+	steady    bool
+	// freezeNow asks the supervisor for a freeze.
+	freezeNow chan struct{}
+}
+
+// inviteFreeze freezes the process, if it may have that fault now.
+func (p *process) inviteFreeze() {
+	if p.steady || !slices.Contains(p.run.plan.faults, clientFreezes) {
+		return
+	}
+	select {
+	case p.freezeNow <- struct{}{}:
+	default:
+	}
 }
 
 // note adds an event to the trace.
@@ -56,7 +72,10 @@ func (r *run) supervise(prog program) {
 	r.clients.Go(func() {
 		d, recovery := r.dice(prog.name), time.Second
 		for n := 1; r.ctx.Err() == nil; n++ {
-			p := &process{Host: r.w.Host(fmt.Sprint(prog.name, ".", n)), run: r, connected: make(chan struct{})}
+			p := &process{
+				Host: r.w.Host(fmt.Sprint(prog.name, ".", n)), run: r, steady: prog.steady,
+				connected: make(chan struct{}), freezeNow: make(chan struct{}),
+			}
 			stop := context.AfterFunc(r.ctx, p.Crash)
 			if p.connect(d, prog.options(p)) {
 				absent(recovery)
@@ -101,13 +120,19 @@ func (p *process) live(d *rand.Rand, prog program) (absent func(time.Duration), 
 	if slices.Contains(r.plan.faults, clientFaults) {
 		ends = []string{"close", "crash", "vanish", "stall", "reset"}
 	}
+	if slices.Contains(r.plan.faults, clientFreezes) {
+		ends = append(ends, "freeze")
+	}
 	for {
+		how := oneOf(d, ends...)
 		var due <-chan time.Time
-		if r.storm.Err() == nil {
+		if r.storm.Err() == nil && !p.steady {
 			due = time.After(upTo(d, oneOf(d, 10*time.Second, stormTime, 3*stormTime)))
 		}
 		select {
 		case <-due:
+		case <-p.freezeNow:
+			how = "freeze"
 		case <-p.client.Done():
 			if p.Alive() {
 				r.violate("an SDK client outlives every fault", "%s ended: %v", p.Name, p.client.Err())
@@ -117,7 +142,7 @@ func (p *process) live(d *rand.Rand, prog program) (absent func(time.Duration), 
 		if r.storm.Err() != nil {
 			continue
 		}
-		how, end := oneOf(d, ends...), r.timeline.disturb(prog.scope)
+		end := r.timeline.disturb(prog.scope)
 		p.note("FAULT %s", how)
 		if how != "close" {
 			r.countFault("client " + how)
@@ -141,6 +166,12 @@ func (p *process) live(d *rand.Rand, prog program) (absent func(time.Duration), 
 			p.Stall(true)
 			world.Sleep(r.ctx, upTo(d, oneOf(d, 3*time.Second, 40*time.Second)))
 			p.Stall(false)
+		case "freeze":
+			// The longest ones outlast the session and the grace window.
+			p.Freeze(true)
+			world.Sleep(r.ctx, upTo(d, oneOf(d, 20*time.Second, 80*time.Second)))
+			p.note("thaws")
+			p.Freeze(false)
 		case "reset":
 			p.ResetConnections()
 		}

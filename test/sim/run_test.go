@@ -36,6 +36,7 @@ type workload interface {
 
 var workloads = map[string]func(*run) workload{
 	"messages": newMessages, "probes": newProbes, "tasks": newTasks, "calls": newCalls, "applications": newApplications, "bursts": newBursts,
+	"orders": newOrders, "wide": newWideTrees,
 }
 
 // plan is what a seed has chosen for a run.
@@ -44,11 +45,13 @@ type plan struct {
 	// cacheBytes is the size of a partition's cache. A small one makes receivers read the log.
 	cacheBytes        int
 	faults, workloads []string
+	// proxy puts a load balancer that answers pings between the clients and the gateways.
+	proxy bool
 }
 
 func (p plan) String() string {
-	return fmt.Sprintf("%d gateways, %d partitions, a cache of %d bytes, faults %s, workloads %s",
-		p.gateways, p.partitions, p.cacheBytes, strings.Join(p.faults, ","), strings.Join(p.workloads, ","))
+	return fmt.Sprintf("%d gateways, proxy %t, %d partitions, a cache of %d bytes, faults %s, workloads %s",
+		p.gateways, p.proxy, p.partitions, p.cacheBytes, strings.Join(p.faults, ","), strings.Join(p.workloads, ","))
 }
 
 // run is one deployment under one schedule of faults.
@@ -58,6 +61,7 @@ type run struct {
 	tally    *tally
 	trace    trace
 	timeline timeline
+	turns    turns
 
 	t *testing.T
 	w *world.World
@@ -78,6 +82,7 @@ func newRun(seed uint64, all *tally) *run {
 		// A run with few kinds of fault reaches states that a run with all kinds leaves too soon.
 		faults:    someOf(d, slices.Sorted(maps.Keys(faultKinds)), oneOf(d, 0.15, 0.35, 0.8), *faultsFlag),
 		workloads: someOf(d, slices.Sorted(maps.Keys(workloads)), 0.65, *workloadsFlag),
+		proxy:     d.IntN(2) == 0,
 	}
 	if seed%8 == 0 && seed > usualRuns {
 		r.plan.gateways = 6 // a gateway then compares only some others for a pool's call
@@ -90,7 +95,7 @@ func (r *run) run(t *testing.T) {
 	began := time.Now()
 	r.w = world.New(t, world.Options{
 		Gateways: r.plan.gateways, Logger: r.trace.logger(), Settings: map[string]string{"streams.partitions": fmt.Sprint(r.plan.partitions)},
-		Tune: func(o *gateway.Options) { o.CacheBytes = r.plan.cacheBytes },
+		Proxy: r.plan.proxy, Tune: func(o *gateway.Options) { o.CacheBytes = r.plan.cacheBytes },
 	})
 	var endStorm, endWork, end context.CancelFunc
 	r.ctx, end = context.WithCancel(context.Background())

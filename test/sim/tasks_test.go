@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -169,6 +170,16 @@ func (r *run) openTasks(among func(store.Task) bool) []store.Task {
 		r.t.Fatal(err)
 	}
 	return slices.DeleteFunc(open, func(t store.Task) bool { return !among(t) })
+}
+
+// openCalls returns a page of the calls to an implementation that have not ended.
+func (r *run) openCalls(implementation string) []store.Task {
+	filter := store.TaskFilter{Active: true, Implementation: implementation}
+	open, err := r.w.Database.Store().Tasks(context.Background(), filter, store.TaskPage{}, task.MaxPage)
+	if err != nil {
+		r.t.Error(err)
+	}
+	return open
 }
 
 func (r *run) storedTask(id string) (t store.Task, found bool) {

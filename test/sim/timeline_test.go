@@ -23,7 +23,9 @@ var forever = time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC)
 // disturbance lasts from the start of a fault to the end of the time in which the product must
 // recover from it.
 type disturbance struct {
-	scope    string
+	scope string
+	// cause is the kind of fault, if a check must know it.
+	cause    string
 	from, to time.Time
 }
 
@@ -51,7 +53,12 @@ type timeline struct {
 
 // disturb begins a disturbance. end ends its fault; the disturbance lasts for the recovery time more.
 func (l *timeline) disturb(scope string) (end func(recovery time.Duration)) {
-	d := &disturbance{scope: scope, from: time.Now(), to: forever}
+	return l.disturbBy("", scope)
+}
+
+// disturbBy is disturb with a cause.
+func (l *timeline) disturbBy(cause, scope string) (end func(recovery time.Duration)) {
+	d := &disturbance{scope: scope, cause: cause, from: time.Now(), to: forever}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.disturbances = append(l.disturbances, d)
@@ -72,6 +79,18 @@ func (l *timeline) count(from, to time.Time, scopes ...string) (n int) {
 		}
 	}
 	return n
+}
+
+// causes returns the cause of each disturbance of everyone that overlaps a period.
+func (l *timeline) causes(from, to time.Time) (causes []string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, d := range l.disturbances {
+		if d.scope == everyone && !d.from.After(to) && d.to.After(from) {
+			causes = append(causes, d.cause)
+		}
+	}
+	return causes
 }
 
 // calm reports whether a period is free of disturbances of everyone and of the scopes.

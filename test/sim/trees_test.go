@@ -64,8 +64,8 @@ func (l *applications) check() {
 		}
 		stored, found := l.storedTask(t.id)
 		switch {
-		case l.timeline.rolledBack(t.created, time.Now()):
-			l.tally.add("trees: rolled back by a restore", 1)
+		case !found && l.timeline.rolledBack(t.created, time.Now()):
+			l.tally.add("trees: lost in a restore", 1)
 		case !found:
 			l.violate("a stored call is kept", "%s (%s)", t.key, t.id)
 		case stored.State.Over():
