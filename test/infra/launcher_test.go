@@ -28,12 +28,18 @@ async def main():
 asyncio.run(main())
 `
 
-func TestLauncherWithTLSAndAnAPIKey(t *testing.T) {
-	begin(t)
+// installPython returns an interpreter that has the SDK's dependencies.
+func installPython(t *testing.T) string {
 	install := exec.CommandContext(t.Context(), "../../scripts/python.sh", "install")
 	install.Stderr = t.Output()
 	python, err := install.Output()
 	must(t, err)
+	return strings.TrimSpace(string(python))
+}
+
+func TestLauncherWithTLSAndAnAPIKey(t *testing.T) {
+	begin(t)
+	python := installPython(t)
 	sdk, err := filepath.Abs("../../sdk/python/src")
 	must(t, err)
 	certs, pool := newCertificates(t), "tb::"+workspace+"::planner"
@@ -50,7 +56,7 @@ func TestLauncherWithTLSAndAnAPIKey(t *testing.T) {
 
 	launcher := testservices.StartDaemon(t, testservices.DaemonOptions{
 		Program: testservices.Gateway(t), Env: []string{"AETHER_TOKEN=" + key, "PYTHONPATH=" + sdk},
-		Args: []string{"run", "--addr", a.grpc, "--ca", certs.ca, "--timeout", "1m", "--as", pool, "--", strings.TrimSpace(string(python)), "-c", crashingReplica},
+		Args: []string{"run", "--addr", a.grpc, "--ca", certs.ca, "--timeout", "1m", "--as", pool, "--", python, "-c", crashingReplica},
 	})
 	notes, err := caller.Upload(bounded(t), client.Upload{Content: strings.NewReader("the notes")})
 	must(t, err)
