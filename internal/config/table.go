@@ -387,7 +387,7 @@ var table = []Key{
 	},
 	{
 		Name: "session.heartbeat_interval", Type: TypeDuration, Default: "15s", Min: int64(100 * time.Millisecond), Max: seconds(600),
-		Doc:   "How long a connection may be idle before the gateway sends a heartbeat.",
+		Doc:   "How long a connection may be idle before the gateway sends a heartbeat. [Workers get a shorter interval](liveness.md#a-frozen-gateway).",
 		field: func(c *Config) any { return &c.Session.HeartbeatInterval },
 	},
 	{
