@@ -111,7 +111,7 @@ func (s *Service) SubscribeEvents(ctx context.Context, c *Caller, r *aetherv1.Su
 	if err != nil {
 		return nil, s.rejection(err)
 	}
-	if err := s.events.Subscribe(c.Session, r, last, sink, s.readableBy(c)); err != nil {
+	if err := s.events.Subscribe(c.Session, waitingParent(c, r, t), r, last, sink, s.readableBy(c)); err != nil {
 		return nil, err
 	}
 	if r.GetUntil() != aetherv1.SubscribeTaskEvents_UNTIL_STORED {
@@ -133,8 +133,16 @@ func (s *Service) readableBy(c *Caller) func(*store.Task) bool {
 	return func(t *store.Task) bool { return s.roles(c, t) != 0 }
 }
 
+// waitingParent returns the call whose handler waits while a subscription lasts, or "".
+func waitingParent(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task) string {
+	if c.Worker == nil || r.GetUntil() == aetherv1.SubscribeTaskEvents_UNTIL_STORED {
+		return ""
+	}
+	return linkedParent(t)
+}
+
 func (s *Service) subscribed(c *Caller, r *aetherv1.SubscribeTaskEvents, t *store.Task, last int64) *aetherv1.SubscribeTaskEventsResponse {
-	if t.Link != "" && c.Worker != nil && r.GetUntil() != aetherv1.SubscribeTaskEvents_UNTIL_STORED {
+	if waitingParent(c, r, t) != "" {
 		s.events.Await(c.Session, r.GetSubscriptionId(), t.ParentID)
 		c.Worker.BeginWait(t)
 	}

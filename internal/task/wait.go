@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"google.golang.org/protobuf/proto"
@@ -13,7 +14,8 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// maxCycleSearch bounds the tasks that the search for a dependency cycle reads.
+// maxCycleSearch bounds the tasks that the search for a dependency cycle reads, unless a tree may
+// have more.
 const maxCycleSearch = 1000
 
 // pauseAsWait returns the WAIT_FOR that a worker means by a PAUSE with a reason to wait. It returns
@@ -38,7 +40,7 @@ func (s *Service) pauseAsWait(ctx context.Context, c *Caller, op *aetherv1.TaskO
 // prepareWait validates a WAIT_FOR, sets its Wait, and stores the task's dependencies and approvers.
 func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operation) (err *wireerr.Error) {
 	op := in.Request
-	if in.Wait, err = machine.WaitOf(op.GetWaitSpec(), s.o.Now()); err != nil {
+	if in.Wait, err = machine.WaitOf(op.GetWaitSpec(), s.o.MaxTreeCalls, s.o.Now()); err != nil {
 		return err
 	}
 	w, q := in.Wait, op.GetWaitSpec().GetQuestion()
@@ -52,19 +54,7 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 	if denied := s.roles(c, t).Permits(op.GetOp()); denied != nil {
 		return denied
 	}
-	for _, id := range w.DependsOn {
-		if id == t.ID {
-			return wireerr.New(wireerr.InvalidArgument, "a task cannot wait for itself")
-		}
-		other, err := s.visible(ctx, c, id)
-		if err == nil && w.Child != nil {
-			err = s.copyQuestion(ctx, c, in, other)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	if err := s.checkCycle(ctx, t.ID, w.DependsOn); err != nil {
+	if err := s.checkDependencies(ctx, c, in); err != nil {
 		return err
 	}
 	on := slices.Clone(w.DependsOn)
@@ -82,36 +72,56 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 	return s.rejection(s.o.Store.WaitTask(ctx, t.ID, on))
 }
 
+// checkDependencies rejects a wait for a task that the caller may not see, and one that would never end.
+func (s *Service) checkDependencies(ctx context.Context, c *Caller, in *machine.Operation) *wireerr.Error {
+	id, on := in.Request.GetTaskId(), in.Wait.DependsOn
+	switch {
+	case slices.Contains(on, id):
+		return wireerr.New(wireerr.InvalidArgument, "a task cannot wait for itself")
+	case slices.Contains(on, ""):
+		return wireerr.New(wireerr.InvalidArgument, "wait_spec: depends_on has an empty id")
+	}
+	found, err := s.readAll(ctx, on)
+	if err != nil && !errors.Is(err, store.ErrText) {
+		return s.storeError(err)
+	}
+	if slices.ContainsFunc(on, func(other string) bool { return found[other] == nil || s.roles(c, found[other]) == 0 }) {
+		return machine.NoTask()
+	}
+	if child := in.Wait.Child; child != nil {
+		if err := s.copyQuestion(ctx, c, in, found[child.ID]); err != nil {
+			return err
+		}
+	}
+	return s.checkCycle(ctx, id, found)
+}
+
 // checkCycle rejects a wait whose dependencies wait for the task itself, directly or
 // indirectly.
-func (s *Service) checkCycle(ctx context.Context, id string, on []string) *wireerr.Error {
-	seen := map[string]bool{}
-	for next := on; len(next) > 0; {
-		var level []string
-		for _, other := range next {
-			if seen[other] {
+func (s *Service) checkCycle(ctx context.Context, id string, level map[string]*store.Task) *wireerr.Error {
+	for seen := map[string]bool{}; len(level) > 0; {
+		var next []string
+		for _, t := range level {
+			if t.State != store.TaskWaitingDependency {
 				continue
 			}
-			seen[other] = true
-			if len(seen) > maxCycleSearch {
-				return wireerr.New(wireerr.InvalidArgument, "too many tasks wait for each other")
-			}
-			t, ok, err := s.o.Store.Task(ctx, other)
-			if err != nil {
-				return s.storeError(err)
-			}
-			w := machine.DecodeWait(t.Wait)
-			if !ok || w == nil || t.State != store.TaskWaitingDependency {
-				continue
-			}
-			for _, awaited := range w.DependsOn {
-				if awaited == id {
-					return wireerr.New(wireerr.InvalidArgument, "wait_spec: the dependencies form a cycle")
+			for _, awaited := range machine.Dependencies(t) {
+				if !seen[awaited] {
+					seen[awaited], next = true, append(next, awaited)
 				}
 			}
-			level = append(level, w.DependsOn...)
 		}
-		next = level
+		switch {
+		case seen[id]:
+			return wireerr.New(wireerr.InvalidArgument, "wait_spec: the dependencies form a cycle")
+		case len(seen) > max(maxCycleSearch, s.o.MaxTreeCalls):
+			return wireerr.New(wireerr.InvalidArgument, "too many tasks wait for each other")
+		}
+		var err error
+		level, err = s.readAll(ctx, next)
+		if err != nil {
+			return s.storeError(err)
+		}
 	}
 	return nil
 }
@@ -159,16 +169,26 @@ func (s *Service) endWait(ctx context.Context, id string) (store.Task, error) {
 			if len(on) == 0 {
 				return nil, machine.ErrUnchanged
 			}
-			// A dependency that no longer exists has ended and expired.
-			open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: on, Active: true}, store.TaskPage{}, len(on))
-			open = slices.DeleteFunc(open, func(other store.Task) bool { return t.Replay.Required && other.Phase() == store.PhaseAsking })
-			return machine.DependenciesRead{Open: len(open)}, err
+			open, err := s.countOpen(ctx, t, on)
+			return machine.DependenciesRead{Open: open}, err
 		},
 		events: func(*store.Task) ([]store.TaskEvent, error) { return events, nil },
 	})
 }
 
-// readPage is the number of tasks that one query of readAll reads.
+// countOpen returns [machine.DependenciesRead.Open]. A dependency that no longer exists has ended and expired.
+func (s *Service) countOpen(ctx context.Context, t *store.Task, on []string) (n int, err error) {
+	for page := range slices.Chunk(on, readPage) {
+		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: page, Active: true}, store.TaskPage{}, len(page))
+		if err != nil {
+			return 0, err
+		}
+		n += len(slices.DeleteFunc(open, func(other store.Task) bool { return t.Replay.Required && other.Phase() == store.PhaseAsking }))
+	}
+	return n, nil
+}
+
+// readPage is the number of ids in one query.
 const readPage = 500
 
 // readAll returns those of some tasks that exist, by id.

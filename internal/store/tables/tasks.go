@@ -25,7 +25,6 @@ var (
 const (
 	selectPayload = `select payload from tasks where id = $1`
 
-	insertWait    = `insert into task_waits (task, awaited) values ($1, $2) on conflict do nothing`
 	deleteWaits   = `delete from task_waits where task = $1`
 	selectWaiters = `select task from task_waits where awaited = $1 and task > $2 order by task limit $3`
 
@@ -156,6 +155,11 @@ func (t *Tables) raiseTasks(ctx context.Context, what string, b *Bulk, numbers m
 	return nil
 }
 
+var insertWaits = &Bulk{
+	Row:  `insert into task_waits (awaited, task) values ($1, $2) on conflict do nothing`,
+	Rows: `insert into task_waits (awaited, task) select unnest($1::text[]), $2::text on conflict do nothing`,
+}
+
 // WaitTask implements [store.Tasks].
 func (t *Tables) WaitTask(ctx context.Context, id string, on []string) error {
 	if err := checkTexts(append([]string{id}, on...)...); err != nil {
@@ -165,12 +169,7 @@ func (t *Tables) WaitTask(ctx context.Context, id string, on []string) error {
 		if _, err := w.Exec(deleteWaits, id); err != nil {
 			return err
 		}
-		for _, awaited := range on {
-			if _, err := w.Exec(insertWait, id, awaited); err != nil {
-				return err
-			}
-		}
-		return nil
+		return w.Pipeline(Step{insertWaits, len(on), nil, []any{on, id}})
 	})
 }
 

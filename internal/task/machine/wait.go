@@ -98,8 +98,8 @@ var waitEvents = map[aetherv1.WaitReason]Event{
 	aetherv1.WaitReason_WAIT_REASON_HIBERNATION: Hibernate,
 }
 
-// WaitOf validates and converts a WaitSpec.
-func WaitOf(p *aetherv1.WaitSpec, now time.Time) (*Wait, *wireerr.Error) {
+// WaitOf validates and converts a WaitSpec. It may depend on all calls of a tree of the size treeCalls.
+func WaitOf(p *aetherv1.WaitSpec, treeCalls int, now time.Time) (*Wait, *wireerr.Error) {
 	bad := func(format string, args ...any) (*Wait, *wireerr.Error) {
 		return nil, wireerr.New(wireerr.InvalidArgument, "wait_spec: "+format, args...)
 	}
@@ -112,8 +112,8 @@ func WaitOf(p *aetherv1.WaitSpec, now time.Time) (*Wait, *wireerr.Error) {
 		return bad("timeout_ms must be 0 to %d", maxWait.Milliseconds())
 	case p.GetScheduledWakeUnixMs() < 0 || p.GetScheduledWakeUnixMs() > latest:
 		return bad("scheduled_wake_unix_ms must be at most %d days ahead", int(math.Round(maxWait.Hours()/24)))
-	case len(p.GetDependsOn()) > maxDependsOn:
-		return bad("depends_on has %d entries; the limit is %d", len(p.GetDependsOn()), maxDependsOn)
+	case len(p.GetDependsOn()) > max(maxDependsOn, treeCalls):
+		return bad("depends_on has %d entries; the limit is %d", len(p.GetDependsOn()), max(maxDependsOn, treeCalls))
 	case p.GetReason() == aetherv1.WaitReason_WAIT_REASON_DEPENDENCY && len(p.GetDependsOn()) == 0:
 		return bad("depends_on is empty")
 	case len(h.GetWakeEventTypes()) > maxDependsOn:
@@ -200,7 +200,10 @@ func (c *Change) setWait(w *Wait) {
 	t.Wait = stored.encode()
 	t.DueAt = wakeAt(t, c.now)
 	if w.journaled() || stored.Token != "" || w.HasCheckpoint() || t.IsCall() && w.Timeout > 0 {
-		t.StatusWait = t.Wait
+		if len(stored.DependsOn) > maxDependsOn {
+			stored.DependsOn = nil // a copy for each child that ends would fill the call's history
+		}
+		t.StatusWait = stored.encode()
 	}
 }
 

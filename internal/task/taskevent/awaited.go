@@ -9,6 +9,28 @@ func (s *Service) Await(session, subscriptionID, parent string) {
 	defer h.mu.Unlock()
 	if x := h.sessions[session][subscriptionID]; x != nil {
 		x.parent = parent
+		h.tryExempt(x)
+	}
+}
+
+// mayExempt reports whether a subscription reads a linked call for which its session has no exempt one.
+// The caller holds h.mu, as it does for tryExempt.
+func (h *hub) mayExempt(x *subscription) bool {
+	if x.parent == "" {
+		return false
+	}
+	for other := range h.tasks[x.request.GetTaskId()] {
+		if other.session == x.session && other.exempt {
+			return false
+		}
+	}
+	return true
+}
+
+func (h *hub) tryExempt(x *subscription) {
+	if h.mayExempt(x) {
+		x.exempt = true
+		h.exempt[x.session]++
 	}
 }
 

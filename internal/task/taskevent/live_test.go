@@ -33,7 +33,7 @@ func (c *cluster) readLive(s *Service, r *request) *liveSink {
 	last, err := s.Last(c.t.Context(), "a")
 	wantCode(c.t, err, "")
 	r.TaskId, r.SubscriptionId, r.Live = "a", "1", true
-	wantCode(c.t, s.Subscribe("live", r, last, k, k.allowed), "")
+	wantCode(c.t, s.Subscribe("live", "", r, last, k, k.allowed), "")
 	s.Join("a", "here")
 	synctest.Wait()
 	return k

@@ -13,7 +13,9 @@ import (
 )
 
 const (
-	// maxSubscriptions bounds the subscriptions of a session; further ones are rejected.
+	// maxSubscriptions bounds the subscriptions of a session; further ones are rejected. The first one
+	// to each linked call does not count, or parents could take all that their children need. The limit of
+	// open tasks bounds those.
 	maxSubscriptions = 1024
 	maxID            = 128
 	// maxFresh is how many events of different writes a subscription keeps in memory.
@@ -57,6 +59,7 @@ type subscription struct {
 	reason    QueueReason
 	newReason bool
 	parent    string // see [Service.Await]
+	exempt    bool   // it counts in hub.exempt
 }
 
 // hub holds the subscriptions of a gateway. Its lock is a leaf.
@@ -64,6 +67,7 @@ type hub struct {
 	mu       sync.Mutex
 	sessions index[string, *subscription]   // by session and subscription id
 	tasks    index[*subscription, struct{}] // by task id
+	exempt   map[string]int                 // by session: the subscriptions that maxSubscriptions does not count
 	expected map[string]*expected           // by task id
 	queue    []*subscription                // to be served; each at most once
 	work     chan struct{}                  // signals that queue is not empty
@@ -71,11 +75,13 @@ type hub struct {
 
 func (h *hub) init() {
 	h.expected, h.work = map[string]*expected{}, make(chan struct{}, 1)
+	h.exempt = map[string]int{}
 }
 
 // Subscribe streams a task's events to a sink. last is an event from [Service.Last].
-// allowed reports whether the session may still read the task; the poll calls it.
-func (s *Service) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, last store.TaskEvent, sink Sink, allowed func(*store.Task) bool) *wireerr.Error {
+// allowed reports whether the session may still read the task; the poll calls it. parent is as
+// for [Service.Await], or empty.
+func (s *Service) Subscribe(session, parent string, r *aetherv1.SubscribeTaskEvents, last store.TaskEvent, sink Sink, allowed func(*store.Task) bool) *wireerr.Error {
 	after, atMS := startOf(r), startTimeOf(r)
 	if after > uint64(last.Seq) && (atMS == 0 || after > uint64(last.Seq)+maxFilled) {
 		return wireerr.New(wireerr.OutOfRange, "after_seq is %d, but the task's last event is %d", after, last.Seq).
@@ -85,7 +91,7 @@ func (s *Service) Subscribe(session string, r *aetherv1.SubscribeTaskEvents, las
 	if atMS != 0 {
 		start.At = time.UnixMilli(atMS)
 	}
-	x, h := &subscription{session: session, request: r, sink: sink, allowed: allowed, last: start}, &s.hub
+	x, h := &subscription{session: session, parent: parent, request: r, sink: sink, allowed: allowed, last: start}, &s.hub
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	err := h.add(x)
@@ -107,10 +113,11 @@ func (h *hub) add(x *subscription) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "until %d is unknown", r.GetUntil())
 	case own[id] != nil:
 		return wireerr.New(wireerr.InvalidArgument, "a subscription with that id already exists")
-	case len(own) >= maxSubscriptions:
+	case len(own)-h.exempt[session] >= maxSubscriptions && !h.mayExempt(x):
 		return wireerr.New(wireerr.RateLimited, "a session may have %d subscriptions to task events", maxSubscriptions).After(pollEvery)
 	}
 	x.live = newLiveReader(r)
+	h.tryExempt(x)
 	h.sessions.put(session, id, x)
 	h.tasks.put(r.GetTaskId(), x, struct{}{})
 	return nil
@@ -197,6 +204,12 @@ func (h *hub) remove(x *subscription) {
 		return
 	}
 	x.removed = true
+	if x.exempt {
+		h.exempt[x.session]--
+		if h.exempt[x.session] == 0 {
+			delete(h.exempt, x.session)
+		}
+	}
 	h.tasks.remove(x.request.GetTaskId(), x)
 	h.sessions.remove(x.session, x.request.GetSubscriptionId())
 }

@@ -40,7 +40,7 @@ func (c *cluster) trySubscribe(s *Service, r *request, k *sink) *wireerr.Error {
 		c.t.Fatal(err)
 	}
 	r.TaskId = "a"
-	return s.Subscribe("reader", r, last, k, k.allowed)
+	return s.Subscribe("reader", "", r, last, k, k.allowed)
 }
 
 // subscribe subscribes to "a" in the session "reader".
