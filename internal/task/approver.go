@@ -26,7 +26,7 @@ func (s *Service) Approval(ctx context.Context, c *Caller, id string, question u
 	if err != nil {
 		return nil, s.rejection(err)
 	}
-	if !s.machine.Approves(s.actor(c), t, machine.QuestionOf(e.Detail.Wait)) {
+	if !taskevent.Asks(&e) || !s.machine.Approves(s.actor(c), t, machine.QuestionOf(e.Detail.Wait)) {
 		return nil, machine.NoTask()
 	}
 	x := &Snapshot{

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
@@ -41,6 +42,31 @@ func (s *Service) copyQuestion(ctx context.Context, c *Caller, in *machine.Opera
 		if below.Child != nil {
 			w.Child.Asker = below.Child.Asker
 		}
+	}
+	return nil
+}
+
+// timeQuestion precedes a WAIT_FOR. It holds the time of a question that the call's parent has yet to pass
+// up, and starts that of a descendant's question which goes no further. Approvers see a question at once.
+func (s *Service) timeQuestion(ctx context.Context, t *store.Task, in *machine.Operation) error {
+	w := in.Wait
+	if w.Reason != int32(aetherv1.WaitReason_WAIT_REASON_INPUT) || w.Question.Restricted() || in.Overtaken {
+		return nil
+	}
+	goesUp := false
+	if t.Link == store.LinkChild {
+		parent, err := s.read(ctx, t.ParentID)
+		if err != nil {
+			return ignoreNotFound(err)
+		}
+		goesUp = parent.Replay.Required
+	}
+	switch {
+	case goesUp && w.Child == nil && w.Timeout > 0:
+		w.HoldTimeout(s.o.Now())
+	case !goesUp && w.Child != nil:
+		_, err := s.Change(ctx, w.Child.Asker, machine.QuestionShown{})
+		return ignoreNotFound(err)
 	}
 	return nil
 }

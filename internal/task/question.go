@@ -88,7 +88,7 @@ func (s *Service) readQuestions(ctx context.Context, t *store.Task, in *machine.
 	in.Questions = machine.Questions{}
 	var e store.TaskEvent
 	switch r := in.Request; {
-	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, in.By.Principal.Kind != acl.User && s.machine.Roles(in.By, t) == 0:
+	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, in.By.Principal.Kind != acl.User && s.machine.Roles(in.By, t) == 0 && !machine.AsksRootCaller(t):
 	case r.GetQuestion() != 0:
 		e, err = s.openQuestion(ctx, t.ID)
 		in.Questions.Open = uint64(e.Seq)

@@ -21,13 +21,16 @@ import (
 // approverKey is the dependency under which a call that waits for an approver is stored.
 func approverKey(user string) string { return "us::" + user }
 
+// rootCallerKey is the same for a call that [machine.AsksRootCaller].
+func rootCallerKey(owner string) string { return "root " + owner }
+
 // ListQuestions returns a page of the open questions that the caller may answer.
 func (s *Service) ListQuestions(ctx context.Context, c *Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error) {
 	if len(r.GetPageToken()) > maxID || len(r.GetWorkspace()) > machine.MaxText {
 		return nil, wireerr.New(wireerr.InvalidArgument, "page_token or workspace is too long")
 	}
 	a, limit := s.actor(c), int(min(cmp.Or(r.GetLimit(), conversation.DefaultPage), conversation.MaxPage))
-	filters := []store.TaskFilter{{Owner: a.Owner()}}
+	filters := []store.TaskFilter{{Owner: a.Owner()}, {Awaits: rootCallerKey(a.Owner())}}
 	if c.Principal.Kind == acl.User {
 		filters = append(filters, store.TaskFilter{Awaits: approverKey(c.Principal.Address.UserID())})
 	}
@@ -70,19 +73,35 @@ func (s *Service) questionFor(ctx context.Context, a machine.Actor, t *store.Tas
 		return nil, ignoreNotFound(err)
 	}
 	own, q := t.Owner == a.Owner() && s.machine.Roles(a, t)&machine.Creator != 0, machine.QuestionOf(event.Detail.Wait)
-	if q.Restricted() && !s.machine.Approves(a, t, q) || !q.Restricted() && !own {
+	if (q.Restricted() || !own) && !s.machine.Approves(a, t, q) {
 		return nil, nil
 	}
 	open := &aetherv1.OpenQuestion{TaskId: t.ID, Event: taskevent.Wire(&event), Target: machine.QueueAddress(t), Workspace: t.Workspace}
 	if own {
 		open.ContextId = t.ContextID
 	} else if t.RootCaller == a.Owner() {
-		root, err := s.read(ctx, t.TreeID)
-		if child := machine.AskedFor(&root); ignoreNotFound(err) != nil || child != nil && child.Asker == t.ID {
+		above, err := s.listedAbove(ctx, t)
+		if err != nil || above {
 			return nil, err
 		}
 	}
 	return open, nil
+}
+
+// listedAbove reports whether the root's caller gets the question of a call at one of its ancestors.
+func (s *Service) listedAbove(ctx context.Context, t *store.Task) (bool, error) {
+	asker := t.ID
+	if child := machine.AskedFor(t); child != nil {
+		asker = child.Asker
+	}
+	ancestors, err := s.readAll(ctx, machine.SpecOf(t).Ancestors)
+	for _, above := range ancestors {
+		child := machine.AskedFor(above)
+		if child != nil && child.Asker == asker && (above.Link == "" || machine.AsksRootCaller(above)) {
+			return true, nil
+		}
+	}
+	return false, err
 }
 
 func ignoreNotFound(err error) error {

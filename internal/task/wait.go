@@ -61,13 +61,16 @@ func (s *Service) prepareWait(ctx context.Context, c *Caller, in *machine.Operat
 	for _, user := range q.GetApprovers() {
 		on = append(on, approverKey(user))
 	}
-	if len(on) == 0 {
-		return nil
+	if w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_INPUT) && machine.AsksRootCaller(t) {
+		on = append(on, rootCallerKey(t.RootCaller))
 	}
 	// The dependencies are stored before the transition, so that no end of one is missed. A former
 	// worker must not replace those of a later wait.
 	if op.GetTurn() != 0 && op.GetTurn() != uint64(t.Turn) {
 		return nil // the machine rejects the operation
+	}
+	if err := s.timeQuestion(ctx, t, in); err != nil || len(on) == 0 {
+		return s.rejection(err)
 	}
 	return s.rejection(s.o.Store.WaitTask(ctx, t.ID, on))
 }

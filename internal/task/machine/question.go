@@ -181,10 +181,15 @@ func (m *Machine) mayReach(p *acl.Principal, user, workspace string) error {
 }
 
 // Approves reports whether an actor is an approver of a task's question, and may still act in its
-// workspace. A rule that denies task:manage also denies this.
+// workspace. A rule that denies task:manage also denies this. If a question that [AsksRootCaller] has no
+// approvers, that caller counts as one.
 func (m *Machine) Approves(a Actor, t *store.Task, q *Question) bool {
 	p := a.Principal
-	if !q.Restricted() || p.Kind != acl.User || !slices.Contains(q.Approvers, p.Address.UserID()) || !acl.CoversWorkspace(p, t.Workspace) {
+	asked := t.RootCaller == a.Owner() && AsksRootCaller(t)
+	if q.Restricted() {
+		asked = p.Kind == acl.User && slices.Contains(q.Approvers, p.Address.UserID())
+	}
+	if !asked || !acl.CoversWorkspace(p, t.Workspace) {
 		return false
 	}
 	if m.Creator != nil {

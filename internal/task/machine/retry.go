@@ -148,6 +148,9 @@ func (c *Change) AskAgain(question *store.TaskEvent) {
 		}
 	}
 	w.TimeoutMS, w.Token = timeoutAt(w.Timeout, c.now), ""
+	if w.Unseen {
+		w.HoldTimeout(c.now)
+	}
 	c.setWait(w)
 	releaseGate(t)
 	t.Turn++

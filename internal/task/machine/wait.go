@@ -39,6 +39,8 @@ type Wait struct {
 	// Token tells the question of a call from another one with the same id. An id is the seq of an event, which
 	// a database uses again after it has lost commits.
 	Token string `json:"token,omitempty"`
+	// Unseen reports that the time of the question has not started; see [Wait.HoldTimeout].
+	Unseen bool `json:"unseen,omitempty"`
 }
 
 func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }
