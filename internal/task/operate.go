@@ -104,9 +104,21 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	return s.request(ctx, op.GetTaskId(), update{
 		written: s.writtenBeforeEnd(op),
 		cached:  s.cachedTask(op),
-		input:   func(t *store.Task) (machine.Input, error) { return in, s.readQuestions(ctx, t, in) },
-		events:  func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, in, t) },
+		input: func(t *store.Task) (machine.Input, error) {
+			return in, cmp.Or(s.readQuestions(ctx, t, in), s.readWroteState(ctx, t, in))
+		},
+		events: func(t *store.Task) ([]store.TaskEvent, error) { return s.eventsOf(ctx, in, t) },
 	})
+}
+
+// readWroteState sets [machine.Operation.WroteState] if the operation needs it.
+func (s *Service) readWroteState(ctx context.Context, t *store.Task, in *machine.Operation) error {
+	if in.Request.GetOp() != aetherv1.TaskOperation_OP_TYPE_COMPLETE || !t.InConversation() || s.machine.Roles(in.By, t).Finishes() {
+		return nil
+	}
+	written, err := s.o.Store.WrittenState(ctx, t.ID, "", 1)
+	in.WroteState = len(written) > 0
+	return err
 }
 
 // cachedTask is [Service.cachedCall] for the first claim or the completion of another task. The cache may

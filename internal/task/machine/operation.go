@@ -28,6 +28,9 @@ type Operation struct {
 	// Questions must be set for a RESUME. It must have been read after the task: every question
 	// and every reply changes the task's revision, so the write fails if it is out of date.
 	Questions Questions
+	// WroteState reports that the call has changed its conversation's state. It is needed for a COMPLETE
+	// unless the actor [Role.Finishes] calls.
+	WroteState bool
 }
 
 func (o *Operation) apply(c *Change) error {
@@ -80,6 +83,9 @@ func (c *Change) transition(o *Operation, has Role) error {
 	case aetherv1.TaskOperation_OP_TYPE_CANCEL:
 		return c.move(Cancel, why)
 	case aetherv1.TaskOperation_OP_TYPE_COMPLETE:
+		if denied := mayComplete(t, has, o.WroteState); denied != nil {
+			return denied
+		}
 		return c.move(Complete, why)
 	case aetherv1.TaskOperation_OP_TYPE_FAIL:
 		if r.GetFinal() {

@@ -47,6 +47,18 @@ func (r Role) Permits(op aetherv1.TaskOperation_OpType) *wireerr.Error {
 	return wireerr.New(wireerr.PermissionDenied, "only the task's worker or an operator may do this")
 }
 
+// Finishes reports whether one of the roles may complete any call.
+func (r Role) Finishes() bool { return r&(Assignee|Manager) != 0 }
+
+// mayComplete keeps a caller from completing a call in the middle of its handler, which would commit
+// half of its changes to the conversation's state.
+func mayComplete(t *store.Task, has Role, wroteState bool) *wireerr.Error {
+	if has.Finishes() || t.State.Over() || !t.Replay.Resumable && !wroteState {
+		return nil
+	}
+	return wireerr.New(wireerr.PermissionDenied, "only its worker or an operator may complete a call that is resumable or has changed its state; cancel it instead")
+}
+
 // staysOpen reports whether the task, or its successor, is open after a transition that returned err.
 func (c *Change) staysOpen(err error) bool {
 	return errors.Is(err, ErrFinal) || err == nil && !c.Task.State.Over()
