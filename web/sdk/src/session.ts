@@ -448,7 +448,13 @@ export class Session {
 
   /** Returns an own upload, or a file of the call `callId`. Any other is ERR_NOT_FOUND. */
   async file(id: string, options: EndUserOptions & { callId?: string } = {}): Promise<StoredFile> {
-    return new Files(this.#rpc, endUserOf(options)).find(id, options.callId ?? "", options);
+    return new Files(this.#rpc, this.endUserForLookup(options)).find(id, options.callId ?? "", options);
+  }
+
+  /** Without an end user, a service finds the data of all. So `endUser: visitor?.id` must not pass for an omitted option. */
+  private endUserForLookup(options: EndUserOptions): string {
+    const isExplicit: boolean = "service" in this.s.identity && "endUser" in options;
+    return endUserOf(isExplicit ? { endUser: options.endUser ?? "" } : options);
   }
 
   private drainOnSigterm(): void {
@@ -460,7 +466,7 @@ export class Session {
    * begins with its first event, or after the event `afterSeq`; reading throws ERR_OUT_OF_RANGE if that is beyond the end.
    */
   async attach(taskId: string, options: EndUserOptions & Pick<AskOptions, "live"> & { afterSeq?: number } = {}): Promise<Answer> {
-    const endUser = endUserOf(options);
+    const endUser = this.endUserForLookup(options);
     const answer = new Answer(taskId, this.#rpc, this.#feeds, { afterSeq: options.afterSeq, live: options.live, endUser });
     if (endUser && !this.#rpc.apps) throw unsupported(appsExtension);
     const { task } = await this.taskQuery({ op: TaskQuery_OpType.GET, taskId }, options);

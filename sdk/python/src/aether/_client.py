@@ -22,6 +22,7 @@ from ._calls.conversation import (
     read_conversation,
     scope,
 )
+from ._calls.enduser import OMITTED, EndUsers
 from ._calls.event import Content
 from ._calls.feeds import Feeds
 from ._calls.files import File, Files, StoredFile
@@ -83,6 +84,7 @@ class Client:
         receiver = Receiver(connection, self._sender, self._requests)
         self._consumer = Consumer(connection, receiver)
         self._scope = Scope(connection, receiver)
+        self._end_users = EndUsers(self._connection.identity)
         self._feeds = Feeds(connection)
         self._server = Server(connection, self._feeds)
         self._http = HTTPCalls(connection)
@@ -178,17 +180,21 @@ class Client:
         launches it if its implementation is registered. Only `Answer.cancel` or a `deadline` stops
         it. In a handler it inherits the user and the trace context; `Call.call` makes a child.
         """
+        if "end_user" in options:
+            self._end_users.for_scope("call", options["end_user"])
         return await make_call(self._connection, self._feeds, to, content, options)
 
     async def attach(
-        self, call_id: str, *, after: int = 0, end_user: str = "", live: bool = False
+        self, call_id: str, *, after: int = 0, end_user: str = OMITTED, live: bool = False
     ) -> Answer:
         """Returns the answer of an earlier call, from the event after the `seq` in `after`.
 
-        With `end_user`, the call of another end user is `NotFound`. `live` is as for `call`.
+        With `end_user`, the call of another end user is `NotFound`, and a service must not pass an
+        empty one. `live` is as for `call`.
         """
         check.integer("after", after, 0, check.MAX_INT64)
-        if check.text("end_user", end_user, check.MAX_NAME):
+        end_user = self._end_users.for_lookup("attach", end_user)
+        if end_user:
             check.text("the task id", call_id, check.MAX_ID)
             async for _ in self._feeds.read(call_id, 0, end_user=end_user, outline=True):
                 pass
@@ -196,41 +202,48 @@ class Client:
             await self.tasks.get(call_id)
         return Answer(self._connection, self._feeds, call_id, after, end_user, live=live)
 
-    async def upload(self, file: File, *, workspace: str = "", end_user: str = "") -> StoredFile:
+    async def upload(
+        self, file: File, *, workspace: str = "", end_user: str = OMITTED
+    ) -> StoredFile:
         """Stores a file for later calls. It expires after an hour unless a call contains it."""
+        end_user = self._end_users.for_scope("upload", end_user)
         if not isinstance(file, File):
             raise InvalidArgument(f"upload takes an aether.File, not {type(file).__name__}")
         files = Files(self._connection, scope(workspace, end_user)["end_user"])
         return StoredFile(await files.store(file, workspace), files)
 
-    async def file(self, file_id: str, *, call_id: str = "", end_user: str = "") -> StoredFile:
+    async def file(self, file_id: str, *, call_id: str = "", end_user: str = OMITTED) -> StoredFile:
         """Returns an own upload, or a file of the call `call_id`. Any other is `NotFound`."""
-        check.text("end_user", end_user, check.MAX_NAME)
+        end_user = self._end_users.for_lookup("file", end_user)
         return await Files(self._connection, end_user).find(file_id, call_id)
 
-    def questions(self, *, workspace: str = "", end_user: str = "") -> AsyncIterator[Question]:
+    def questions(self, *, workspace: str = "", end_user: str = OMITTED) -> AsyncIterator[Question]:
         """Iterates over the open questions that this principal may answer, newest call first."""
+        end_user = self._end_users.for_scope("questions", end_user)
         return list_questions(self._connection, pb.ListQuestions(**scope(workspace, end_user)))
 
     def conversation(
-        self, context_id: str, *, workspace: str = "", end_user: str = ""
+        self, context_id: str, *, workspace: str = "", end_user: str = OMITTED
     ) -> AsyncIterator[CallRecord]:
         """Iterates over this principal's calls in a conversation, newest first."""
+        end_user = self._end_users.for_scope("conversation", end_user)
         check.text("context_id", context_id, check.MAX_NAME, required=True)
         request = pb.ConversationQuery(context_id=context_id, **scope(workspace, end_user))
         return read_conversation(self._connection, request)
 
     def conversations(
-        self, *, workspace: str = "", end_user: str = ""
+        self, *, workspace: str = "", end_user: str = OMITTED
     ) -> AsyncIterator[Conversation[Question]]:
         """Iterates over this principal's conversations, last used first."""
+        end_user = self._end_users.for_scope("conversations", end_user)
         request = pb.ListConversations(**scope(workspace, end_user))
         return list_conversations(self._connection, request)
 
     async def rename_conversation(
-        self, context_id: str, title: str, *, workspace: str = "", end_user: str = ""
+        self, context_id: str, title: str, *, workspace: str = "", end_user: str = OMITTED
     ) -> None:
         """Sets the title of a conversation, or raises `NotFound`."""
+        end_user = self._end_users.for_scope("rename_conversation", end_user)
         rename = pb.ConversationOperation(
             op=pb.ConversationOperation.OP_TYPE_RENAME,
             title=check.text("title", title, check.MAX_NAME),
@@ -239,9 +252,10 @@ class Client:
         await change_conversation(self._connection, rename, context_id)
 
     async def delete_conversation(
-        self, context_id: str, *, workspace: str = "", end_user: str = ""
+        self, context_id: str, *, workspace: str = "", end_user: str = OMITTED
     ) -> None:
         """Cancels a conversation's open calls, and erases its calls, their trees and its state."""
+        end_user = self._end_users.for_scope("delete_conversation", end_user)
         delete = pb.ConversationOperation(
             op=pb.ConversationOperation.OP_TYPE_DELETE, **scope(workspace, end_user)
         )

@@ -24,6 +24,7 @@ from ._base.bridge import Bridge, View, iterates, waits
 from ._calls import answer as _answer
 from ._calls import question as _question
 from ._calls.conversation import CallRecord, Conversation
+from ._calls.enduser import OMITTED
 from ._calls.event import Content
 from ._calls.files import File
 from ._connection.options import Options
@@ -210,33 +211,33 @@ class Client(View[_client.Client]):
         return Answer(self._bridge.wait(self._target.call(to, content, **options)), self._bridge)
 
     def attach(
-        self, call_id: str, *, after: int = 0, end_user: str = "", live: bool = False
+        self, call_id: str, *, after: int = 0, end_user: str = OMITTED, live: bool = False
     ) -> Answer:
         answer = self._bridge.wait(
             self._target.attach(call_id, after=after, end_user=end_user, live=live)
         )
         return Answer(answer, self._bridge)
 
-    def upload(self, file: File, *, workspace: str = "", end_user: str = "") -> StoredFile:
+    def upload(self, file: File, *, workspace: str = "", end_user: str = OMITTED) -> StoredFile:
         stored = self._target.upload(file, workspace=workspace, end_user=end_user)
         return StoredFile(self._bridge.wait(stored), self._bridge)
 
-    def file(self, file_id: str, *, call_id: str = "", end_user: str = "") -> StoredFile:
+    def file(self, file_id: str, *, call_id: str = "", end_user: str = OMITTED) -> StoredFile:
         found = self._target.file(file_id, call_id=call_id, end_user=end_user)
         return StoredFile(self._bridge.wait(found), self._bridge)
 
     def conversation(
-        self, context_id: str, *, workspace: str = "", end_user: str = ""
+        self, context_id: str, *, workspace: str = "", end_user: str = OMITTED
     ) -> Iterator[CallRecord]:
         found = self._target.conversation(context_id, workspace=workspace, end_user=end_user)
         return (with_blocking_files(call, self._bridge) for call in self._bridge.iterate(found))
 
-    def questions(self, *, workspace: str = "", end_user: str = "") -> Iterator[Question]:
+    def questions(self, *, workspace: str = "", end_user: str = OMITTED) -> Iterator[Question]:
         found = self._target.questions(workspace=workspace, end_user=end_user)
         return (Question(question, self._bridge) for question in self._bridge.iterate(found))
 
     def conversations(
-        self, *, workspace: str = "", end_user: str = ""
+        self, *, workspace: str = "", end_user: str = OMITTED
     ) -> Iterator[Conversation[Question]]:
         def view(item: Conversation[Any]) -> Conversation[Question]:
             question = item.question and Question(item.question, self._bridge)
