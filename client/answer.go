@@ -55,7 +55,7 @@ func (c *Client) Attach(ctx context.Context, id string, opts ...AttachOption) (*
 }
 
 // Answer reads the stored output of a call. It needs no closing.
-// Cancel, Question and the Reply methods are safe for concurrent use; the other
+// Cancel, Question, QueueReason and the Reply methods are safe for concurrent use; the other
 // methods belong to one goroutine at a time.
 type Answer struct {
 	// ID is the call's task id.
@@ -74,6 +74,7 @@ type Answer struct {
 	text      strings.Builder
 	files     []*File
 	question  atomic.Pointer[questionName] // the last that was read
+	queued    atomic.Pointer[string]       // see QueueReason
 	early     atomic.Pointer[feed]         // the subscription that began with the call, until it is read
 	expiry    *time.Timer                  // of early
 }
@@ -144,6 +145,9 @@ func (a *Answer) note(e *AnswerEvent) {
 	}
 	if e.Kind == EventData {
 		a.files = append(a.files, e.Files...)
+	}
+	if e.Kind == EventStatus && e.Status != TaskQueued {
+		a.queued.Store(nil)
 	}
 	a.text.WriteString(e.Text)
 	a.noteQuestion(e)

@@ -26,7 +26,7 @@ func (fs *feeds) openEarly(l *link, r *aetherv1.CallRequest, live bool) *feed {
 		return nil
 	}
 	f := fs.add(l)
-	r.Subscribe = &aetherv1.CallSubscription{SubscriptionId: f.id, MaxBytes: earlyBytes, Live: live}
+	r.Subscribe = &aetherv1.CallSubscription{SubscriptionId: f.id, MaxBytes: earlyBytes, Live: live, ExplainQueue: true}
 	return f
 }
 

@@ -31,6 +31,8 @@ type feed struct {
 type feeds struct {
 	mu sync.Mutex
 	by map[string]*feed
+	// unknown has the reasons of unknown targets that were logged; it is emptied at maxUnknown.
+	unknown map[string]bool
 }
 
 func (fs *feeds) open(l *link) *feed {
@@ -176,7 +178,7 @@ func (a *Answer) subscribe(ctx context.Context, after uint64) (f *feed, err erro
 			return &aetherv1.UpstreamMessage{Payload: &aetherv1.UpstreamMessage_SubscribeTaskEvents{SubscribeTaskEvents: &aetherv1.SubscribeTaskEvents{
 				RequestId: request, SubscriptionId: id, TaskId: a.ID, AfterSeq: after, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
 				MaxBytes: feedBytes, OmitTask: true, EndUser: a.endUser, Live: a.live, Position: a.position,
-				AfterAtMs: a.passed.timeOf(after),
+				AfterAtMs: a.passed.timeOf(after), ExplainQueue: true,
 			}}}
 		},
 		trying: trying, idempotent: always, patient: true, extension: callExtension(a.endUser != ""),
@@ -198,6 +200,7 @@ func (a *Answer) readFeed(ctx context.Context, after uint64, yield func(*aetherv
 			return nil, gaveUp("the answer has not ended", ctx.Err())
 		}
 		for _, b := range a.c.feeds.take(f) {
+			a.noteQueueReason(b)
 			for _, e := range b.GetEvents() {
 				if !yield(e) {
 					return nil, nil

@@ -51,11 +51,20 @@ func (c *tasksListCmd) Run(p *program) error {
 	})
 }
 
+// reasonOf returns why a call is queued, and the reason of a task's last transition.
+func reasonOf(t *adminv1.Task) string {
+	if t.GetQueueReason() != "" && t.GetError() != "" {
+		return t.GetError() + "; " + t.GetQueueReason()
+	}
+	return t.GetError() + t.GetQueueReason()
+}
+
 func printTasks(p *program, output string, list []*adminv1.Task) error {
 	return table(p, output, list, []string{"TASK", "TYPE", "STATUS", "WORKSPACE", "FOR", "BY", "CREATOR", "ATTEMPT", "CREATED", "REASON"}, func(t *adminv1.Task) []string {
 		return []string{
 			t.GetTaskId(), t.GetTaskType(), t.GetStatus(), t.GetWorkspace(), t.GetTargetTopic(), t.GetAssignedTo(), t.GetCreatorActorId(),
-			fmt.Sprintf("%d/%d", t.GetAttempt(), t.GetMaxAttempts()), time.Unix(t.GetCreatedAt(), 0).UTC().Format(time.RFC3339), t.GetError(),
+			fmt.Sprintf("%d/%d", t.GetAttempt(), t.GetMaxAttempts()), time.Unix(t.GetCreatedAt(), 0).UTC().Format(time.RFC3339),
+			reasonOf(t),
 		}
 	})
 }

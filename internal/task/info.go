@@ -8,6 +8,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 )
 
 // statuses maps the stored states to those of the protocol.
@@ -90,4 +91,14 @@ func (s *Service) explain(ctx context.Context, explainer *dispatch.Explainer, t 
 		info.Error = t.Reason
 	}
 	return info
+}
+
+// explainQueues is [taskevent.Options.ExplainQueues].
+func (s *Service) explainQueues(ctx context.Context, calls []*store.Task) map[string]taskevent.QueueReason {
+	explainer, reasons := s.dispatcher.Explainer(false), make(map[string]taskevent.QueueReason, len(calls))
+	for _, t := range calls {
+		text := explainer.Reason(ctx, t)
+		reasons[t.ID] = taskevent.QueueReason{Text: text, Unknown: dispatch.TargetUnknown(t, text)}
+	}
+	return reasons
 }

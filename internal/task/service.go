@@ -183,7 +183,7 @@ func New(o Options) *Service {
 	s.events = taskevent.New(taskevent.Options{
 		Store: o.Store, Presence: o.Presence, Reserve: o.Reserve, HasRoom: o.HasRoom, Logger: s.o.Logger, Now: s.o.Now,
 		OnRemote: s.dispatcher.ObserveRemote, OnReader: s.dispatcher.ReaderJoined,
-		Supersede: s.supersede, OnMissing: s.noteMissing,
+		Supersede: s.supersede, OnMissing: s.noteMissing, ExplainQueues: s.explainQueues,
 	})
 	s.conversations = conversation.New(conversationTasks{s}, conversation.Options{
 		Store: o.Store, Machine: &s.machine, Events: s.events, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,

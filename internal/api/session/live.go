@@ -26,7 +26,7 @@ func (s *frameHandler) showOutput(r *aetherv1.LiveOutput) {
 func (s *frameHandler) subscribeCreated(c *task.Caller, id string, r *aetherv1.CallSubscription) bool {
 	response := s.m.o.Tasks.SubscribeNew(c, &aetherv1.SubscribeTaskEvents{
 		SubscriptionId: r.GetSubscriptionId(), TaskId: id, Until: aetherv1.SubscribeTaskEvents_UNTIL_WAITING,
-		MaxBytes: r.GetMaxBytes(), Live: r.GetLive(), OmitTask: true,
+		MaxBytes: r.GetMaxBytes(), Live: r.GetLive(), ExplainQueue: r.GetExplainQueue(), OmitTask: true,
 	}, eventSink{s.Session})
 	if s.hasEnded() {
 		s.m.o.Tasks.Forget(s.id) // the subscription may have been added after the teardown

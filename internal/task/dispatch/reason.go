@@ -21,6 +21,13 @@ const (
 	maxExplained   = 32
 )
 
+const isUnknown = " is unknown: it is not registered, and no such worker has connected"
+
+// TargetUnknown reports whether a reason from [Explainer.Reason] says that nothing has the call's address.
+func TargetUnknown(t *store.Task, reason string) bool {
+	return reason == machine.QueueAddress(t)+isUnknown
+}
+
 // Reason returns why a call has not started, or "" if it is not a queued call. It does not block.
 func (d *Dispatcher) Reason(t *store.Task) string {
 	switch {
@@ -118,7 +125,7 @@ func (d *Dispatcher) lookUpReason(ctx context.Context, t *store.Task) (string, e
 		if known, err := d.o.Store.KnownWorker(ctx, identitiesFor(t)); err != nil {
 			return "", err
 		} else if !known {
-			return to + " is unknown: it is not registered, and no such worker has connected", nil
+			return to + isUnknown, nil
 		}
 	}
 	return d.describeWorkers(t, o), nil

@@ -46,6 +46,13 @@ export interface AnswerEvent {
   readonly files?: readonly StoredFile[];
 }
 
+/** The options of reading an answer. */
+export interface ReadOptions {
+  signal?: AbortSignal;
+  /** Gets the reason why the call has not started, after a few seconds and whenever it changes. */
+  onQueued?: (reason: string) => void;
+}
+
 /** Converts a stored event. */
 export function eventOf(e: StoredEvent, files?: Files): AnswerEvent {
   const status: boolean = e.kind === Kind.STATUS;
@@ -127,8 +134,9 @@ export class Answer implements AsyncIterable<AnswerEvent> {
    * CLIENT_CALL_CANCELLED with the reason as the message, or an {@link InputRequired} with the question. It waits
    * while the call sleeps. `signal` stops the reading with its reason; the call continues.
    */
-  async *events(options: { signal?: AbortSignal } = {}): AsyncGenerator<AnswerEvent, void> {
+  async *events(options: ReadOptions = {}): AsyncGenerator<AnswerEvent, void> {
     for await (const batch of this.feeds.read(this.id, this.#endUser, () => this.#cursor, options.signal)) {
+      if (batch.queueReason) options.onQueued?.(batch.queueReason);
       for (const stored of batch.events) {
         options.signal?.throwIfAborted();
         const pending: Promise<void> | undefined = this.received(stored, batch);
@@ -167,7 +175,7 @@ export class Answer implements AsyncIterable<AnswerEvent> {
   }
 
   /** Reads the remaining events, and returns the whole valid main output. It throws as {@link events}. */
-  async text(options: { signal?: AbortSignal } = {}): Promise<string> {
+  async text(options: ReadOptions = {}): Promise<string> {
     const events: AsyncGenerator<AnswerEvent, void> = this.events(options);
     while (!(await events.next()).done);
     return this.#text;

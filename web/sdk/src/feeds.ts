@@ -23,6 +23,8 @@ const maxEarly: number = 256;
 const earlyBytes: bigint = 64n << 10n;
 /** How long such a subscription waits for its reader. */
 const keepEarlyMs: number = 1000;
+/** The unknown targets that a session remembers having logged. */
+const maxUnknown: number = 256;
 
 /** Where a subscription begins. */
 export interface Cursor {
@@ -50,6 +52,7 @@ interface Feed {
 /** A session's subscriptions to task events. */
 export class Feeds {
   readonly #open = new Map<string, Feed>();
+  readonly #unknown = new Set<string>();
   #opened: number = 0;
 
   constructor(
@@ -62,6 +65,7 @@ export class Feeds {
     const feed: Feed | undefined = this.#open.get(batch.subscriptionId);
     if (feed) {
       feed.ended = batch.end !== End.UNSPECIFIED;
+      if (batch.targetUnknown) this.logUnknown(batch);
       feed.batches.push(batch);
       feed.waker.wake();
     }
@@ -69,6 +73,14 @@ export class Feeds {
     // Its reader left before the response.
     if (!feed && batch.end === End.UNSPECIFIED) this.unsubscribe(link, batch.subscriptionId);
     return true;
+  }
+
+  /** An unknown target is usually a typing error, so the session logs it, once for each address. */
+  private logUnknown({ taskId, queueReason }: TaskEventBatch): void {
+    if (this.#unknown.has(queueReason)) return;
+    if (this.#unknown.size === maxUnknown) this.#unknown.clear();
+    this.#unknown.add(queueReason);
+    console.warn(`aether: call ${taskId} waits; check its address: ${queueReason}`);
   }
 
   /** A session has ended, and its subscriptions with it. */
@@ -88,7 +100,7 @@ export class Feeds {
       // To the gateway, a subscription to a linked call means that its parent waits.
       feed = this.#open.size < maxEarly && !call.parent && link.supports(liveExtension) ? this.open() : undefined;
       if (feed) feed.link = link;
-      call.subscribe = feed && create(CallSubscriptionSchema, { subscriptionId: feed.id, maxBytes: earlyBytes, live });
+      call.subscribe = feed && create(CallSubscriptionSchema, { subscriptionId: feed.id, maxBytes: earlyBytes, live, explainQueue: true });
       return true;
     };
     try {
@@ -154,7 +166,7 @@ export class Feeds {
       return false;
     };
     try {
-      const value = { subscriptionId: feed.id, taskId, endUser, ...cursor, omitTask: true, until: Until.WAITING, maxBytes: feedBytes };
+      const value = { subscriptionId: feed.id, taskId, endUser, ...cursor, omitTask: true, explainQueue: true, until: Until.WAITING, maxBytes: feedBytes };
       await this.rpc.request({ case: "subscribeTaskEvents", value }, "subscribeTaskEvents", { ...options, repeat });
       return feed;
     } catch (e) {

@@ -79,6 +79,10 @@ class Answer(View[_answer.Answer]):
         return self._target.status
 
     @property
+    def queue_reason(self) -> str:
+        return self._target.queue_reason
+
+    @property
     def question(self) -> int:
         return self._target.question
 

@@ -212,6 +212,7 @@ class Answer:
         status: The status as of the last event that was read; None before the first.
         question: The id of the last question that was read; 0 before the first.
         question_token: The token of that question; see `InputRequired.token`.
+        queue_reason: Why the call has not started, once a reader has waited for a few seconds.
         files: The valid files from `Call.write_file`, as far as the answer was read.
     """
 
@@ -230,6 +231,7 @@ class Answer:
     ) -> None:
         self.id = call_id
         self.status: TaskStatus | None = None
+        self.queue_reason = ""
         self.question = 0
         self.question_token = ""
         self.files: list[StoredFile] = []
@@ -254,6 +256,7 @@ class Answer:
             taken = self._taken
             async with contextlib.aclosing(self._batches()) as batches:
                 async for batch in batches:
+                    self.queue_reason = batch.queue_reason
                     for stored in batch.events[:]:
                         if self._observe is not None:
                             await self._observe(stored)

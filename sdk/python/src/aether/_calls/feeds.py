@@ -3,6 +3,7 @@
 import asyncio
 import collections
 import itertools
+import logging
 from collections.abc import AsyncGenerator
 
 from .. import proto as pb
@@ -14,6 +15,8 @@ from .._connection.query import ask, query, query_backoff, require
 from .._connection.session import APPS, CALLS, LIVE
 from ..errors import AetherError, UnknownOutcome
 
+log = logging.getLogger("aether")
+
 WINDOW = 1 << 20
 """The bytes of events per subscription. It bounds the memory of a slow reader."""
 
@@ -23,6 +26,9 @@ _MAX_EARLY = 256
 _EARLY_WINDOW = 64 << 10
 _KEEP_EARLY = 0.5
 """The seconds for which the subscription of a new call waits for its reader, at least."""
+
+_MAX_UNKNOWN = 256
+"""The unknown targets that a client remembers having logged."""
 
 _Batch = pb.TaskEventBatch
 _LAST = (_Batch.END_TERMINAL, _Batch.END_WAITING, _Batch.END_STORED)
@@ -67,6 +73,7 @@ class Feeds(Part):
         self._early: dict[str, _Feed] = {}
         """The subscriptions that began with their calls and have no reader yet."""
         self._expiring = False
+        self._unknown: collections.deque[str] = collections.deque(maxlen=_MAX_UNKNOWN)
         connection.routes["task_event_batch"] = self._on_batch
 
     async def create(
@@ -81,6 +88,7 @@ class Feeds(Part):
             feed = self._open(link)
             wanted = frame.create_task.call.subscribe
             wanted.subscription_id, wanted.max_bytes, wanted.live = feed.id, _EARLY_WINDOW, live
+            wanted.explain_queue = True
         try:
             response = await query(self._connection, frame, idempotent=True, requires=requires)
             subscribed = response.subscribed and link is self._connection.link
@@ -180,6 +188,9 @@ class Feeds(Part):
             feed.wake()
 
     def _on_batch(self, link: Link, batch: pb.TaskEventBatch) -> None:
+        if batch.target_unknown and batch.queue_reason not in self._unknown:
+            self._unknown.append(batch.queue_reason)
+            log.warning("call %s waits; check its address: %s", batch.task_id, batch.queue_reason)
         if feed := self._feeds.get(batch.subscription_id):
             feed.batches.append(batch)
             feed.open = not batch.end
@@ -210,6 +221,7 @@ async def _subscribe(
         until=_Subscribe.UNTIL_STORED if outline else _Subscribe.UNTIL_WAITING,
         skip_output=outline,
         omit_task=True,
+        explain_queue=True,
         end_user=end_user,
         max_bytes=WINDOW,
         live=position is not None,
