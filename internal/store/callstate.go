@@ -39,8 +39,8 @@ type CallState interface {
 	// ReadState returns up to limit entries as a call sees them, in the order of their keys. Those after
 	// the first have at most maxBytes. It returns [ErrNotFound] if the call does not exist.
 	ReadState(ctx context.Context, call *Task, r StateRange, limit, maxBytes int) (entries []StateEntry, more bool, err error)
-	// WrittenState is [Reports.WrittenState].
-	WrittenState(ctx context.Context, id, after string, limit int) ([]StateEntry, error)
+	// HasDraftState reports whether a call has writes that its completion would commit.
+	HasDraftState(ctx context.Context, id string) (bool, error)
 	// WriteState stores a write of a call, unless allowed returns an error for the stored call. The call
 	// cannot change in between. A write beyond [MaxStateKeys] or [MaxStateBytes] is [ErrFull].
 	WriteState(ctx context.Context, call *Task, w StateWrite, allowed func(*Task) error) error

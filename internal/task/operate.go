@@ -116,8 +116,8 @@ func (s *Service) readWroteState(ctx context.Context, t *store.Task, in *machine
 	if in.Request.GetOp() != aetherv1.TaskOperation_OP_TYPE_COMPLETE || !t.InConversation() || s.machine.Roles(in.By, t).Finishes() {
 		return nil
 	}
-	written, err := s.o.Store.WrittenState(ctx, t.ID, "", 1)
-	in.WroteState = len(written) > 0
+	wrote, err := s.o.Store.HasDraftState(ctx, t.ID)
+	in.WroteState = wrote
 	return err
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/pagetoken"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -26,6 +27,8 @@ type Snapshot struct {
 	// Offline reports that the one agent for which the call is queued is not connected. Launchable
 	// reports that the gateway launches it.
 	Offline, Launchable bool
+	// QueueReason says why a call has been queued for some seconds. Only [Service.Outline] sets it.
+	QueueReason string
 
 	// Request and Events are as in a ConversationEntry. The events are folded up to LastSeq.
 	Request *aetherv1.StoredEvent
@@ -74,7 +77,11 @@ func (s *Service) Outline(ctx context.Context, c *Caller, id string) (*Snapshot,
 	if !t.IsCall() {
 		return nil, machine.NoTask()
 	}
-	return s.outline(t), nil
+	x := s.outline(t)
+	if taskevent.LongQueued(t, s.o.Now()) {
+		x.QueueReason = s.dispatcher.Explainer(false).Reason(ctx, t)
+	}
+	return x, nil
 }
 
 func (s *Service) outline(t *store.Task) *Snapshot {

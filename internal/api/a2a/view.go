@@ -69,6 +69,8 @@ func (v *view) task(historyLength *int) *a2a.Task {
 		reason = "The agent is starting."
 	case v.call.Offline:
 		reason = "The agent is offline. The task waits for it."
+	case reason == "" && v.call.QueueReason != "":
+		reason = "The task is queued: " + v.call.QueueReason + "."
 	}
 	history := v.History
 	if historyLength != nil {

@@ -37,7 +37,7 @@ type taskView struct {
 	QuestionData  string            `json:"question_data,omitempty" jsonschema:"The details of that question, usually as JSON."`
 	Choices       []string          `json:"choices,omitempty" jsonschema:"The only answers that the question accepts."`
 	Approvers     []string          `json:"approvers,omitempty" jsonschema:"The only users who may answer the question."`
-	Reason        string            `json:"reason,omitempty" jsonschema:"Why the task has failed or was rejected or cancelled."`
+	Reason        string            `json:"reason,omitempty" jsonschema:"Why the task is queued, has failed, or was rejected or cancelled."`
 	Next          string            `json:"next,omitempty" jsonschema:"What to do next."`
 }
 
@@ -52,6 +52,7 @@ func show(call *httpapi.Call) (*sdk.CallToolResult, taskView) {
 	switch {
 	case call.Phase == store.PhaseSubmitted:
 		view.State, view.Next = "submitted", "The agent has not begun; it may be offline or starting. "+poll
+		view.Reason = call.QueueReason
 	case call.Phase == store.PhaseWorking:
 		view.State, view.Next = "working", "The agent is still working. "+poll
 	case call.Phase == store.PhaseAsking:

@@ -284,3 +284,14 @@ func (v *stateView) write(w Writer, write store.StateWrite) error {
 	_, err = w.Exec(insertPending, threadArgs(v.thread, v.call, write.Key, flag(write.Delete), write.Size(), write.Value)...)
 	return err
 }
+
+const selectDraft = `select key from call_state where task_id = $1 and version = ` + pending + ` limit 1`
+
+// HasDraftState implements [store.CallState].
+func (t *Tables) HasDraftState(ctx context.Context, id string) (bool, error) {
+	if err := checkTexts(id); err != nil {
+		return false, err
+	}
+	keys, err := readRows(ctx, t, "look for the state of a call", selectDraft, []any{id}, func(key *string) []any { return []any{key} })
+	return len(keys) > 0, err
+}

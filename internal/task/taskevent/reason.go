@@ -20,11 +20,15 @@ type QueueReason struct {
 	Unknown bool
 }
 
+// LongQueued reports whether a call has been queued for so long that its readers get the reason.
+func LongQueued(t *store.Task, now time.Time) bool {
+	return t.IsCall() && t.State == store.TaskQueued && now.Sub(t.ChangedAt) >= explainAfter
+}
+
 func (x *subscription) wantsReason() bool { return x.request.GetExplainQueue() }
 
 func (s *Service) needsReason(t *store.Task, readers []*subscription) bool {
-	return t.IsCall() && t.State == store.TaskQueued && s.o.Now().Sub(t.ChangedAt) >= explainAfter &&
-		slices.ContainsFunc(readers, (*subscription).wantsReason)
+	return LongQueued(t, s.o.Now()) && slices.ContainsFunc(readers, (*subscription).wantsReason)
 }
 
 // explainQueues queues the reasons of calls for the readers that do not have them.

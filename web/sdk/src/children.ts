@@ -91,7 +91,7 @@ class ChildAnswer extends Answer {
     const branch = run.life.branch(options.signal);
     if (!inStep) run.reading.set(branch, child.id);
     try {
-      yield* super.events({ signal: branch.signal });
+      yield* super.events({ ...options, signal: branch.signal });
       child.settled = true;
       return;
     } catch (e) {

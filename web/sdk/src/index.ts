@@ -9,7 +9,7 @@ export type { AgentIdentity, ConnectOptions, ServiceIdentity, TokenProvider, Tok
 export { AetherError } from "./errors.js";
 export type { AetherErrorInit, ClientCode } from "./errors.js";
 export { Answer } from "./answer.js";
-export type { AnswerEvent } from "./answer.js";
+export type { AnswerEvent, ReadOptions } from "./answer.js";
 export type { Content } from "./content.js";
 export type { AskOptions, EndUserOptions, Priority, WhenBusy } from "./create.js";
 export type { CallRecord, ChatMessage, ConversationPage } from "./history.js";

@@ -207,3 +207,15 @@ describe("calls", { concurrency: 8, timeout: 120_000 }, () => {
     assert.deepEqual([frank.sessionId, worker.sessionId], ids);
   });
 });
+
+test("a reader learns that its target is unknown, and the session logs that once", { timeout: 120_000 }, async (t) => {
+  const warn = t.mock.method(console, "warn", () => undefined);
+  const session: Session = await user("typist");
+  const read = async (): Promise<void> => {
+    const answer: Answer = await session.call("tb::demo::lba", "hello");
+    const reading = new AbortController();
+    await assert.rejects(answer.text({ signal: reading.signal, onQueued: (reason) => reading.abort(new Error(reason)) }), /tb::demo::lba is unknown/);
+  };
+  await Promise.all([read(), read()]);
+  assert.equal(warn.mock.calls.filter((c) => String(c.arguments).includes("tb::demo::lba")).length, 1);
+});

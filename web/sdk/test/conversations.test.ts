@@ -97,6 +97,10 @@ describe("conversations", { concurrency: 8, timeout: 120_000 }, () => {
     const answer: Answer = await one.call(agent.address, "Hello", { contextId: "chat", endUser: "ann" });
     await assert.rejects((await two.attach(answer.id, ann)).text(), { message: "ann?" });
     await assert.rejects(two.attach(answer.id, bob), { code: "ERR_NOT_FOUND" });
+    for (const endUser of ["", undefined, null] as string[]) {
+      await assert.rejects(two.attach(answer.id, { endUser }), { code: "ERR_INVALID_ARGUMENT", message: /endUser/ });
+      await assert.rejects(two.file("id", { endUser }), { code: "ERR_INVALID_ARGUMENT", message: /endUser/ });
+    }
     assert.deepEqual([await collect(two.conversations(bob)), await collect(two.questions(bob))], [[], []]);
     await two.renameConversation("chat", "Trip", ann);
     const [listed] = await collect(two.conversations(ann));
