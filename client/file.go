@@ -7,11 +7,10 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"mime"
-	"path"
 	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/wire/media"
 )
 
 // File is a file that the gateway has. Attaching it to another call copies nothing. It is safe for
@@ -59,7 +58,7 @@ func (x transfers) store(ctx context.Context, u Upload) (*File, error) {
 	if x.workspace = u.Workspace; u.Content == nil {
 		return nil, refused(CodeInvalidArgument, "the upload has no Content")
 	}
-	ref, err := x.upload(ctx, u.Name, cmp.Or(u.MediaType, mime.TypeByExtension(path.Ext(u.Name)), mediaBytes), u.Content)
+	ref, err := x.upload(ctx, u.Name, cmp.Or(u.MediaType, media.TypeByName(u.Name)), u.Content)
 	if err != nil {
 		return nil, err
 	}

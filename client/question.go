@@ -16,7 +16,7 @@ import (
 
 // The gateway's bounds for a question: the bytes of its data, and the number of its choices and
 // of its approvers.
-const maxQuestionData, maxQuestionList = 64 << 10, 64
+const maxQuestionData, maxQuestionList = 256 << 10, 64
 
 // AskOption changes a question of [Call.Ask].
 type AskOption func(*asking)
@@ -27,7 +27,7 @@ type asking struct {
 	timeoutMS          int64
 }
 
-// AskData adds a value as JSON, at most 64 KiB, for example the details of an action to approve.
+// AskData adds a value as JSON, at most 256 KiB, for example the details of an action to approve.
 func AskData(v any) AskOption { return func(a *asking) { a.data = v } }
 
 // AskChoices makes the gateway reject any other reply; the question then stays open.
@@ -55,6 +55,8 @@ type Reply struct {
 	// By is who replied: a user id, or the identity of another principal.
 	By    string
 	Files []*File
+	// Note is the comment on a choice, from a JSON reply such as {"choice": "deny", "note": "Later."}.
+	Note string
 }
 
 // Ask asks the caller a question, and holds no worker until the reply. It needs [ServeResumable].
@@ -85,7 +87,7 @@ func (call *Call) Ask(ctx context.Context, text string, opts ...AskOption) (Repl
 		return Reply{}, &Error{Code: CodeQuestionExpired, Message: "the question got no reply in time"}
 	}
 	in, err := call.transfers().event(ctx, reply)
-	return Reply{Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files}, err
+	return Reply{Text: textOf(in.MediaType, in.Data), Data: in.Data, MediaType: in.MediaType, By: in.By, Files: in.Files, Note: reply.GetNote()}, err
 }
 
 func (a *asking) waitSpec(text string) (*aetherv1.WaitSpec, *Error) {

@@ -3,16 +3,12 @@ package cli
 import (
 	"cmp"
 	"context"
-	"encoding/json"
-	"fmt"
 	"strings"
 
-	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
 
 	adminv1 "github.com/aether-gateway/gateway/gen/aether/admin/v1"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 )
@@ -98,29 +94,4 @@ func (c *agentsRemoveCmd) Run(p *program) error {
 		}
 		return table(p, c.Output, []*adminv1.RemoveCardRequest{request}, []string{"REMOVED"}, func(*adminv1.RemoveCardRequest) []string { return []string{c.Address} })
 	})
-}
-
-// readCard reads an operator's card from a JSON file. Its input schema may be an object.
-func readCard(path string) (*aetherv1.AgentCard, error) {
-	text, err := input.ReadText(path, 1<<20)
-	if err != nil {
-		return nil, fmt.Errorf("--card: %w", err)
-	}
-	var fields map[string]json.RawMessage
-	if err := json.Unmarshal(text, &fields); err != nil {
-		return nil, fmt.Errorf("--card: %s is not a JSON object: %w", path, err)
-	}
-	for _, name := range []string{"input_schema", "inputSchema"} {
-		if schema := string(fields[name]); strings.HasPrefix(schema, "{") {
-			fields[name], _ = json.Marshal(schema) // a string always encodes
-		}
-	}
-	read := &aetherv1.AgentCard{}
-	if text, err = json.Marshal(fields); err == nil {
-		err = protojson.Unmarshal(text, read)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("--card: %s: %w", path, err)
-	}
-	return read, nil
 }

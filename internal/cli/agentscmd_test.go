@@ -32,9 +32,11 @@ func agentCommands(t *testing.T, dir string) {
 	}
 	write(`{"name": "Poet", "skills": [{"id": "poem"}], "inputSchema": {"type": "string"}}`)
 	succeed(t, nil, "impl", "register", "--impl", "poet", "--card", file, "--data-dir", dir, "--timeout", "60s")
+	write(`{"name": "Poet", "url": "http://host/", "defaultInputModes": ["text/plain"], "skills": [{"id": "poem", "tags": ["poem"]}],
+		"capabilities": {"streaming": true, "extensions": [{"uri": "urn:aether:input-schema", "params": {"schema": {"type": "string"}}}]}}`)
 	succeed(t, nil, "impl", "register", "--impl", "poet", "--workspace", "demo", "--card", file, "--data-dir", dir, "--timeout", "60s")
 	rows := rowsOf(t, dir, "agents", "list")
-	if len(rows) != 2 || rows[1]["address"] != "tb::demo::poet" || !strings.HasSuffix(fmt.Sprint(rows[1]["url"]), "/a2a/tb/demo/poet/") ||
+	if len(rows) != 2 || !strings.Contains(fmt.Sprint(rows[0]["card"]), `"type"`) || rows[1]["address"] != "tb::demo::poet" || !strings.HasSuffix(fmt.Sprint(rows[1]["url"]), "/a2a/tb/demo/poet/") ||
 		!strings.Contains(fmt.Sprint(rows[1]["card"]), `"type"`) {
 		t.Errorf("listed: %v", rows)
 	}

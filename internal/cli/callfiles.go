@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strings"
 	"time"
 
 	"github.com/aether-gateway/gateway/client"
@@ -46,7 +47,7 @@ func (c *callCmd) discardFiles(ctx context.Context) {
 	}
 }
 
-var notInFileName = regexp.MustCompile(`[^\pL\pN._-]+`)
+var notInFileName = regexp.MustCompile(`[^\pL\pM\pN._-]+`)
 
 // showFiles saves the files of an answer or gets their links, and lists them on standard error.
 func (c *callCmd) showFiles(ctx context.Context, p *program, files []*client.File) (err error) {
@@ -55,7 +56,7 @@ func (c *callCmd) showFiles(ctx context.Context, p *program, files []*client.Fil
 		if c.SaveFiles == "" {
 			place, err = f.Link(ctx)
 		} else {
-			name := notInFileName.ReplaceAllString(f.Name[max(len(f.Name)-200, 0):], "_")
+			name := notInFileName.ReplaceAllString(strings.ToValidUTF8(f.Name[max(len(f.Name)-200, 0):], ""), "_")
 			place = filepath.Join(input.Path(c.SaveFiles), fmt.Sprintf("%d-%s", i+1, name))
 			err = saveFile(ctx, f, place)
 		}

@@ -124,7 +124,7 @@ func (s *Service) place(c *Caller, scope aetherv1.KVOperation_Scope, workspace, 
 	case scopeGlobalExclusive, scopeWorkspaceExclusive:
 		sp.Owner = c.Identity
 	case scopeUser, scopeUserWorkspace, scopeUserShared, scopeUserWorkspaceShared:
-		if address.ValidSegment(user) != nil {
+		if address.ValidSegment(user) != nil && !store.IsCallerKeyOwner(user) {
 			return place{}, wireerr.New(wireerr.InvalidArgument, "user_id must name the user of this scope")
 		}
 		sp.Owner = user

@@ -62,6 +62,9 @@ type EventDetail struct {
 	// By is the principal that gave an input, and Operation the digest of its operation id.
 	By        string `json:"by,omitempty"`
 	Operation string `json:"operation,omitempty"`
+	// Note and Decision came with an input that selects a choice.
+	Note     string `json:"note,omitempty"`
+	Decision string `json:"decision,omitempty"`
 	// Wait is the [Task.Wait] of a status, if readers or the journal need it.
 	Wait string `json:"wait,omitempty"`
 	// Files describes the event's files, in the encoding of package file.
@@ -90,7 +93,7 @@ func DecodeEventDetail(text string) (EventDetail, error) {
 // Size returns what an event adds to [TaskEvent.Bytes].
 func (e *TaskEvent) Size() int64 {
 	d := &e.Detail
-	return int64(TaskEventOverhead + len(e.Name) + len(e.MediaType) + len(e.Data) + len(d.Step) + len(d.Child) + len(d.Wait) + len(d.Files))
+	return int64(TaskEventOverhead + len(e.Name) + len(e.MediaType) + len(e.Data) + len(d.Step) + len(d.Child) + len(d.Wait) + len(d.Files) + len(d.Note) + len(d.Decision))
 }
 
 // Repeated returns output as it follows a reset again, without a number.

@@ -1,6 +1,7 @@
 package task
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -49,6 +50,7 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType, ConversationScope: machine.ConversationScope(t)}
 	a.User, a.EndUser, a.Traceparent, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, spec.Traceparent, unixMilli(t.DeadlineAt), linkedParent(t)
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
+	a.KeyOwner = store.KeyOwner(cmp.Or(t.RootCaller, t.Owner, t.Creator))
 	a.Files = file.Decode(spec.Files, t.ID)
 	if t.Turn == 1 || a.GetResumable() {
 		return a, nil

@@ -68,8 +68,12 @@ func replays(step *store.CallStep, t *store.Task) bool {
 	return !step.Failed || step.Attempt == t.Attempt
 }
 
-// VoidOutput withdraws the output of a step without a result, or that which was relayed from a child.
+// VoidOutput withdraws the output of a step without a result, that which was relayed from a child, or
+// the main text of any steps.
 func (s *Service) VoidOutput(ctx context.Context, c *Caller, r *aetherv1.VoidOutput) *wireerr.Error {
+	if len(r.GetTextOfSteps()) > 0 {
+		return s.voidText(ctx, c, r)
+	}
 	if (r.GetStep() == "") == (r.GetChildId() == "") {
 		return wireerr.New(wireerr.InvalidArgument, "set either step or child_id")
 	}
@@ -80,6 +84,24 @@ func (s *Service) VoidOutput(ctx context.Context, c *Caller, r *aetherv1.VoidOut
 		return d.Step == r.GetStep() && !succeeded[d.Step]
 	})
 	return err
+}
+
+func (s *Service) voidText(ctx context.Context, c *Caller, r *aetherv1.VoidOutput) *wireerr.Error {
+	steps := r.GetTextOfSteps()
+	if r.GetStep() != "" || r.GetChildId() != "" || len(steps) > machine.MaxSteps || slices.Contains(steps, "") {
+		return wireerr.New(wireerr.InvalidArgument, "text_of_steps takes at most %d names, and neither step nor child_id", machine.MaxSteps)
+	}
+	return s.record(ctx, c, r, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
+		j, err := s.journal(ctx, t.ID)
+		if err != nil {
+			return nil, err
+		}
+		events := s.events.VoidText(j, steps)
+		if events == nil {
+			return nil, machine.ErrUnchanged
+		}
+		return events, nil
+	})
 }
 
 // voidOutput withdraws output of a call that the caller holds, and returns the remaining journal. void

@@ -96,7 +96,7 @@ func TestOnlyTheSameFilesMakeAReplyARetry(t *testing.T) {
 
 func TestLongNameOfAFilePartIsShortened(t *testing.T) {
 	g, _ := start(t, echo)
-	task := g.Send(g.As("ann"), withPart("look", "", a2a.Part{Content: a2a.Raw("a"), Filename: strings.Repeat("写", 100) + ".jpeg"}))
+	task := g.Send(g.As("ann"), withPart("look", "", a2a.Part{Content: a2a.Raw("a"), Filename: strings.Repeat("写", 400) + ".jpeg"}))
 	wantText(t, task.Artifacts[0].Parts[1].Filename, "写.jpeg")
 }
 

@@ -133,10 +133,10 @@ func TestCallListsFilesOnANewLine(t *testing.T) {
 	own(t, dev, func(t *testing.T, d *deployment) {
 		agent := d.connect(client.Options{Identity: d.agent("a")}).serve(t, func(ctx context.Context, call *client.Call) error {
 			_, err := call.WriteString("hi")
-			return errors.Join(err, call.WriteFile(ctx, client.Upload{Name: "a.txt", Content: strings.NewReader("a")}))
+			return errors.Join(err, call.WriteFile(ctx, client.Upload{Name: "हिंदी.txt", Content: strings.NewReader("a")}))
 		})
 		out, errs, _ := d.cliAs(d.token(d.agent("b")), "call", "--to", agent.Address(), "--text", "x", "--save-files", "out")
-		if out != "hi" || !strings.Contains(errs, "\n\nfile ") { // the first newline ends the call's id
+		if out != "hi" || !strings.Contains(errs, "\n\nfile ") || !strings.Contains(errs, "1-हिंदी.txt") { // the first newline ends the call's id
 			t.Errorf("standard output is %q, and standard error %q", out, errs)
 		}
 	}, nil)

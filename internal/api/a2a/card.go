@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -159,4 +160,34 @@ func describe(stored *aetherv1.AgentCard) *a2a.AgentCard {
 		}}
 	}
 	return c
+}
+
+// ParseCard returns what an operator can set from an A2A card of either version, such as one that the
+// gateway has served. The gateway has its own URLs, capabilities and security.
+func ParseCard(document []byte) (*aetherv1.AgentCard, error) {
+	var c struct {
+		Name, Description, Version            string
+		DefaultInputModes, DefaultOutputModes []string
+		Skills                                []*aetherv1.AgentSkill
+		Capabilities                          struct {
+			Extensions []struct {
+				URI    string
+				Params struct{ Schema json.RawMessage }
+			}
+		}
+	}
+	if err := json.Unmarshal(document, &c); err != nil {
+		return nil, err
+	}
+	parsed := &aetherv1.AgentCard{Name: c.Name, Description: c.Description, Version: c.Version, Skills: c.Skills, OutputModes: c.DefaultOutputModes}
+	// The gateway serves this default for an agent that accepts every type.
+	if !slices.Equal(c.DefaultInputModes, []string{"text/plain"}) {
+		parsed.InputModes = c.DefaultInputModes
+	}
+	for _, extension := range c.Capabilities.Extensions {
+		if extension.URI == schemaExtension {
+			parsed.InputSchema = string(extension.Params.Schema)
+		}
+	}
+	return parsed, nil
 }

@@ -10,6 +10,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/wire/media"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
@@ -21,7 +22,8 @@ func (x *agentRequest) attachFiles(in *httpapi.Input, m *a2a.Message) {
 	for _, p := range m.Parts {
 		switch content := p.Content.(type) {
 		case a2a.Raw:
-			files = append(files, httpapi.File{Name: shortName(p.Filename), MediaType: transcript.MediaType(p), Data: content})
+			mediaType := media.WithCharset(transcript.MediaType(p), p.MediaType)
+			files = append(files, httpapi.File{Name: shortName(p.Filename), MediaType: mediaType, Data: content})
 		case a2a.Text:
 			texts++
 		}
@@ -37,7 +39,7 @@ func (x *agentRequest) attachFiles(in *httpapi.Input, m *a2a.Message) {
 
 // shortName returns the end of a name that is too long for a file. A2A sets no limit.
 func shortName(name string) string {
-	return strings.ToValidUTF8(name[max(len(name)-file.MaxLabel, 0):], "")
+	return strings.ToValidUTF8(name[max(len(name)-file.MaxName, 0):], "")
 }
 
 // takeUploads removes the parts that name uploads from a message, and returns them as attachments.

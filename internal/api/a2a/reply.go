@@ -11,6 +11,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 )
 
@@ -99,6 +100,6 @@ func (x *agentRequest) firstDelivery(ctx context.Context, id a2a.TaskID, in http
 			return sameFiles(in, files[1:]) &&
 				(transcript.Embeds("", in.Data, files[0]) || in.MediaType == transcript.RequestType && x.caller.MatchContent(ctx, e, sameParts))
 		}
-		return sameFiles(in, files) && sameParts(e)
+		return sameFiles(in, files) && (sameParts(e) || machine.StoredAs(in.Data, e))
 	})
 }

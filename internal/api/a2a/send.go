@@ -100,6 +100,11 @@ func (x *agentRequest) inputForAgent(ctx context.Context, r *a2a.SendMessageRequ
 		return httpapi.Input{}, x.failed(err)
 	}
 	joined := agent.Card.GetProtocol() == aetherv1.AgentCard_PROTOCOL_A2A
+	if !joined {
+		if err := decodeDataURLs(r.Message); err != nil {
+			return httpapi.Input{}, err
+		}
+	}
 	if modes := agent.Card.GetInputModes(); len(modes) > 0 && !joined { // a joined server decides itself
 		if err := x.labelUploads(ctx, r.Message); err != nil {
 			return httpapi.Input{}, x.failed(err)

@@ -152,6 +152,7 @@ func (s *Server) dispatch(w http.ResponseWriter, r *http.Request, target address
 	version := versionOf(r)
 	r.Header.Set(a2a.SvcParamVersion, string(version))
 	r.Header.Add("Accept", "application/json") // so that an error before a stream's first event is a plain response
+	acceptAnyBase64(r, x.isREST, version == a2av0.Version)
 	switch {
 	case rest != "" && version != a2a.Version:
 		writeError(w, false, http.StatusBadRequest, a2a.NewError(a2a.ErrVersionNotSupported, fmt.Sprintf("HTTP+JSON is not served in version %.16q; %s", version, versionHint)))

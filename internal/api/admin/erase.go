@@ -115,13 +115,13 @@ func (s *Service) erase(ctx context.Context, p person, erased *adminv1.UserData)
 	if err := s.o.Tasks.EraseReplicaOutput(ctx); err != nil {
 		return err
 	}
+	if erased.Keys, err = s.o.Store.PurgeKV(ctx, store.KeyOwner(p.caller)); err != nil {
+		return err
+	}
 	if err := s.o.Store.ForgetCaller(ctx, p.caller); err != nil || p.endUser {
 		return err
 	}
 	if erased.Memberships, err = s.o.Store.RemoveMemberships(ctx, p.name); err != nil {
-		return err
-	}
-	if erased.Keys, err = s.o.Store.PurgeKV(ctx, p.name); err != nil {
 		return err
 	}
 	// The second revocation covers the messages that were sent while the first one spread.

@@ -61,9 +61,9 @@ func (s *Service) ExportUser(r *adminv1.ExportUserRequest, stream grpc.ServerStr
 	defer cancel()
 	defer context.AfterFunc(s.closing, cancel)()
 	x := &export{Service: s, person: p, stream: stream, internal: r.GetInternal(), seenFiles: map[string]bool{}}
-	parts := []func(context.Context) error{x.writeCalls, x.writeConversations, x.writeFiles}
+	parts := []func(context.Context) error{x.writeCalls, x.writeConversations, x.writeFiles, x.writeKeys}
 	if !p.endUser {
-		parts = append(parts, x.writeKeys, x.writeAccess)
+		parts = append(parts, x.writeAccess)
 	}
 	x.counts, err = s.userData(ctx, p)
 	for i := 0; i < len(parts) && err == nil; i++ {
@@ -137,6 +137,9 @@ func (x *export) writeCall(ctx context.Context, t *store.Task) error {
 		r := record{"kind": kinds[e.GetKind().String()], "name": e.GetName(), "media_type": e.GetMediaType(), "at": time.UnixMilli(e.GetAtMs()).UTC()}
 		if q := e.GetQuestion(); q != nil {
 			r["choices"], r["data"] = q.GetChoices(), record{"media_type": q.GetMediaType()}.with(q.GetData())
+		}
+		if e.GetNote()+e.GetDecision() != "" {
+			r["note"], r["decision"] = e.GetNote(), e.GetDecision()
 		}
 		if len(e.GetFiles()) > 0 {
 			r["files"] = e.GetFiles()
@@ -239,7 +242,7 @@ func (x *export) writeFiles(ctx context.Context) error {
 func (x *export) writeKeys(ctx context.Context) error {
 	x.begin("keys.jsonl")
 	for after := (store.OwnedKey{}); ; {
-		keys, err := x.o.Store.OwnedKeys(ctx, x.name, after, exportValues)
+		keys, err := x.o.Store.OwnedKeys(ctx, store.KeyOwner(x.caller), after, exportValues)
 		for _, after = range keys {
 			x.line(record{"workspace": after.Workspace, "implementation": after.Implementation, "key": after.Key}.with(after.Value))
 			x.counts.Keys++

@@ -132,10 +132,14 @@ func (r *fileReader) complete(ctx context.Context, e *aetherv1.StoredEvent) (*ae
 	r.inlined += size
 	whole := proto.CloneOf(e) // subscribers may share an event
 	whole.MediaType, whole.Data = ref.GetMediaType(), make([]byte, size)
-	if err := r.read(ctx, ref.GetId(), whole.GetData()); IsNotFound(err) {
-		return e, nil // its link reports the loss, and the rest of the call stays readable
-	} else if err != nil || !r.hold(r.c.charge.costOf(whole)-size) {
-		return e, err
+	err := r.read(ctx, ref.GetId(), whole.GetData())
+	if err != nil {
+		// Its link reports the error, and the rest of the call stays readable. A bucket may report a
+		// lost object as forbidden.
+		return e, nil //nolint:nilerr // the link replaces the bytes
+	}
+	if !r.hold(r.c.charge.costOf(whole) - size) {
+		return e, nil
 	}
 	return whole, nil
 }
@@ -150,13 +154,11 @@ func (r *fileReader) hold(bytes int64) bool {
 
 func (r *fileReader) read(ctx context.Context, id string, into []byte) error {
 	content, err := r.c.s.Files.Open(ctx, id)
-	if err == nil {
-		defer content.Close()
-		_, err = io.ReadFull(content, into)
+	if err != nil {
+		return err
 	}
-	if err != nil && !IsNotFound(err) {
-		return wireerr.New(wireerr.Unavailable, "the file %s cannot be read from the file store", id).Because(err)
-	}
+	defer content.Close()
+	_, err = io.ReadFull(content, into)
 	return err
 }
 

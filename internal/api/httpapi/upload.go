@@ -1,20 +1,19 @@
 package httpapi
 
 import (
-	"cmp"
 	"context"
 	"encoding/hex"
 	"encoding/json"
 	"io"
 	"mime"
 	"net/http"
-	"path"
 	"strings"
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/media"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -61,7 +60,7 @@ func (c *Caller) receive(w http.ResponseWriter, r *http.Request, name string) (*
 	case essence == "multipart/form-data":
 		return nil, wireerr.New(wireerr.InvalidArgument, "the body of an upload must be the bytes of the file, not a form")
 	case essence == "", essence == "application/x-www-form-urlencoded": // the default of curl and urllib
-		mediaType = cmp.Or(mime.TypeByExtension(path.Ext(name)), "application/octet-stream")
+		mediaType = media.TypeByName(name)
 	}
 	control := http.NewResponseController(w)
 	_ = control.SetWriteDeadline(time.Time{})

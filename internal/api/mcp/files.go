@@ -2,13 +2,13 @@ package mcp
 
 import (
 	"cmp"
-	"encoding/base64"
 	"strings"
 
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/wire/media"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -32,7 +32,7 @@ func decodeFiles(inputs []fileInput) (files []httpapi.File, err error) {
 		case f.URI != "":
 			return nil, wireerr.New(wireerr.InvalidArgument, "files[%d].uri must come from an upload to %sWORKSPACE/NAME; the gateway fetches no URL", i, httpapi.UploadPath)
 		}
-		data, err := base64.StdEncoding.DecodeString(*f.Data)
+		data, err := media.DecodeBase64(*f.Data)
 		if err != nil {
 			return nil, wireerr.New(wireerr.InvalidArgument, "files[%d].data is not base64", i)
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/wire/media"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -125,7 +126,7 @@ func writeFileHeader(rw http.ResponseWriter, f *store.File, offset int64) {
 		}
 		return r
 	}, cmp.Or(f.Name, "file"))
-	h.Set("Content-Type", mediaType)
+	h.Set("Content-Type", media.WithCharset(mediaType, f.MediaType))
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
 	h.Set("Content-Length", strconv.FormatInt(f.Size-offset, 10))
 	h.Set("Content-Security-Policy", "sandbox; default-src 'none'")

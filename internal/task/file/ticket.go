@@ -26,8 +26,10 @@ const (
 	Path = "/files/"
 	// TicketLifetime is how long a ticket can start a transfer.
 	TicketLifetime = 10 * time.Minute
-	// MaxLabel bounds the name and the media type of a file, in bytes.
-	MaxLabel = 256
+	// MaxName bounds the name of a file, in bytes. File systems allow 255 characters of any script.
+	MaxName = 1024
+	// maxMediaType bounds its media type, in bytes.
+	maxMediaType = 256
 
 	idBytes = 16
 )
@@ -64,8 +66,8 @@ func (s *Service) Announce(ctx context.Context, workspace, uploader string, r *a
 		return nil, errNoStore()
 	case r.GetSize() > uint64(s.o.MaxSize):
 		return nil, tooLarge(s.o.MaxSize, "the file has %d bytes; the limit is %d (files.max_size)")
-	case len(r.GetName()) > MaxLabel || len(r.GetMediaType()) > MaxLabel:
-		return nil, wireerr.New(wireerr.InvalidArgument, "the name and the media type of a file must have at most %d bytes", MaxLabel)
+	case len(r.GetName()) > MaxName || len(r.GetMediaType()) > maxMediaType:
+		return nil, wireerr.New(wireerr.InvalidArgument, "the name of a file must have at most %d bytes, and its media type %d", MaxName, maxMediaType)
 	}
 	now := s.o.Now()
 	f := store.File{

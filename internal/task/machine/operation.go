@@ -31,6 +31,8 @@ type Operation struct {
 	// WroteState reports that the call has changed its conversation's state. It is needed for a COMPLETE
 	// unless the actor [Role.Finishes] calls.
 	WroteState bool
+	// Selection is set by the machine when it accepts a reply to a question with choices.
+	Selection *Selection
 }
 
 func (o *Operation) apply(c *Change) error {

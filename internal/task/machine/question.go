@@ -15,7 +15,7 @@ import (
 // Limits of a question.
 const (
 	// MaxQuestionData is the size of its data, in bytes.
-	MaxQuestionData = 64 << 10
+	MaxQuestionData = 256 << 10
 	maxChoices      = 64
 	maxApprovers    = 64
 	maxWaitKey      = 128
@@ -31,6 +31,8 @@ type Question struct {
 	Data      []byte   `json:"data,omitempty"`
 	Choices   []string `json:"choices,omitempty"`
 	Approvers []string `json:"approvers,omitempty"`
+	// Decisions has the choice for each type of JSON decision.
+	Decisions map[string]string `json:"decisions,omitempty"`
 }
 
 // Wire returns the question as clients see it; nil for nil.
@@ -38,7 +40,7 @@ func (q *Question) Wire() *aetherv1.Question {
 	if q == nil {
 		return nil
 	}
-	return &aetherv1.Question{MediaType: q.MediaType, Data: q.Data, Choices: q.Choices, Approvers: q.Approvers}
+	return &aetherv1.Question{MediaType: q.MediaType, Data: q.Data, Choices: q.Choices, Approvers: q.Approvers, Decisions: q.Decisions}
 }
 
 // QuestionOf returns the question of a stored wait, or nil.
@@ -112,6 +114,8 @@ func (w *Wait) addApplication(p *aetherv1.WaitSpec, now time.Time) *wireerr.Erro
 		return bad("wait_spec: key or child_id is too long")
 	case len(q.GetChoices()) > maxChoices || slices.ContainsFunc(q.GetChoices(), func(c string) bool { return c == "" || len(c) > MaxText }):
 		return bad("a question has at most %d choices, each of 1 to %d bytes", maxChoices, MaxText)
+	case !validDecisions(q):
+		return bad("a question has at most %d decisions, each with a name of 1 to %d bytes and one of the choices", maxChoices, MaxText)
 	case len(q.GetApprovers()) > maxApprovers:
 		return bad("the question has %d approvers; the limit is %d", len(q.GetApprovers()), maxApprovers)
 	}
@@ -121,7 +125,7 @@ func (w *Wait) addApplication(p *aetherv1.WaitSpec, now time.Time) *wireerr.Erro
 		}
 	}
 	if len(q.GetData())+len(q.GetMediaType())+len(q.GetChoices())+len(q.GetApprovers()) > 0 {
-		w.Question = &Question{q.GetMediaType(), q.GetData(), q.GetChoices(), q.GetApprovers()}
+		w.Question = &Question{q.GetMediaType(), q.GetData(), q.GetChoices(), q.GetApprovers(), q.GetDecisions()}
 	}
 	switch w.Key = p.GetKey(); {
 	case p.GetChildId() != "":
@@ -250,18 +254,14 @@ func (c *Change) resume(o *Operation, why string) error {
 	return c.move(Resume, why)
 }
 
-// accepts checks a reply against the approvers and the choices of the open question.
+// accepts checks a reply against the approvers and the choices of the open question, and sets o.Selection.
 func (c *Change) accepts(o *Operation, q *Question) error {
-	reply := o.Request.GetEvents()[0]
-	essence, _, _ := strings.Cut(reply.GetMediaType(), ";")
-	isText := essence == "" || strings.EqualFold(strings.TrimSpace(essence), "text/plain")
-	switch {
-	case q.Restricted() && !c.m.Approves(o.By, c.Before, q):
+	if q.Restricted() && !c.m.Approves(o.By, c.Before, q) {
 		return wireerr.New(wireerr.PermissionDenied, "only an approver may reply: %s", strings.Join(q.Approvers, ", "))
-	case len(q.Choices) > 0 && (!isText || !slices.Contains(q.Choices, string(reply.GetData()))):
-		return wireerr.New(wireerr.InvalidArgument, "the reply must be one of the choices %q", q.Choices)
 	}
-	return nil
+	var err error
+	o.Selection, err = q.Select(o.Request.GetEvents()[0])
+	return err
 }
 
 // PassedReply is the reply that an ancestor has accepted for the question of this call.

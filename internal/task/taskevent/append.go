@@ -8,6 +8,7 @@ import (
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
@@ -20,6 +21,8 @@ type Write struct {
 	Events       []*aetherv1.StoredEvent
 	// By and Operation describe a caller's input; see [store.EventDetail].
 	By, Operation string
+	// Selection, if set, replaces the content of that input.
+	Selection *machine.Selection
 	// Transition is the size of what an operation without events stores, in bytes.
 	Transition int
 }
@@ -181,6 +184,10 @@ func (s *Service) number(ctx context.Context, t *store.Task, last *store.TaskEve
 		next.Detail = store.EventDetail{By: w.By, Operation: w.Operation}
 		if w.Turn != 0 {
 			next.Detail = store.EventDetail{Step: e.GetStep(), Child: e.GetChildId(), ChildSeq: int64(e.GetChildSeq())}
+		}
+		if chosen := w.Selection; chosen != nil && chosen.Choice != string(next.Data) {
+			next.MediaType, next.Data = "", []byte(chosen.Choice)
+			next.Detail.Note, next.Detail.Decision = chosen.Note, chosen.Decision
 		}
 		next.Detail.Files = file.Encode(e.GetFiles())
 		next.Seq++

@@ -122,9 +122,22 @@ func appendRepeated(list []store.TaskEvent, e *store.TaskEvent, previous int64) 
 
 // Void removes output from the journal. It returns the numbered events that tell readers so: a reset
 // and the remaining output. It returns nil if no output is void.
-func (s *Service) Void(j *Journal, void func(*store.EventDetail) bool) (events []store.TaskEvent) {
+func (s *Service) Void(j *Journal, void func(*store.EventDetail) bool) []store.TaskEvent {
+	return s.void(j, func(e store.TaskEvent) bool { return void(&e.Detail) })
+}
+
+// VoidText is [Service.Void] for the main text of some steps.
+func (s *Service) VoidText(j *Journal, steps []string) []store.TaskEvent {
+	steps = slices.Sorted(slices.Values(steps))
+	return s.void(j, func(e store.TaskEvent) bool {
+		_, named := slices.BinarySearch(steps, e.Detail.Step)
+		return named && e.Kind == store.EventText && e.Name == ""
+	})
+}
+
+func (s *Service) void(j *Journal, isVoid func(store.TaskEvent) bool) (events []store.TaskEvent) {
 	before := len(j.Output)
-	j.Output = slices.DeleteFunc(j.Output, func(e store.TaskEvent) bool { return void(&e.Detail) })
+	j.Output = slices.DeleteFunc(j.Output, isVoid)
 	if len(j.Output) == before {
 		return nil
 	}

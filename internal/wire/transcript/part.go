@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
+
+	"github.com/aether-gateway/gateway/internal/wire/media"
 )
 
 // The media types with a meaning of their own.
@@ -51,7 +53,7 @@ func Encode(p *a2a.Part) (mediaType string, data []byte, err error) {
 		if mediaType = MediaType(p); slices.Contains([]string{jsonType, urlType, RequestType, NoteType}, mediaType) {
 			mediaType = bytesType // the bytes must not be interpreted
 		}
-		return mediaType, content, nil
+		return media.WithCharset(mediaType, p.MediaType), content, nil
 	}
 	data, err = json.Marshal(p.Data())
 	return jsonType, data, err

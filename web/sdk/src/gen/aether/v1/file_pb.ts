@@ -123,7 +123,7 @@ export type FileRef = Message<"aether.v1.FileRef"> & {
   taskId: string;
 
   /**
-   * Text of at most 256 bytes, without NUL. It is no path.
+   * Text of at most 1,024 bytes, without NUL. It is no path.
    *
    * @generated from field: string name = 3;
    */
