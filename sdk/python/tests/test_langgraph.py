@@ -228,15 +228,18 @@ async def test_long_tool_result_is_reported_in_part(world):
     assert (len(report["result"]) <= 1 << 16, text) == (True, "Done.")
 
 
-async def test_text_before_an_interrupt_is_shown_and_not_doubled(world):
+@pytest.mark.parametrize(
+    ("options", "text"), [({"nodes": ["review"]}, "Draft.\n\nyes"), ({}, "yes")]
+)
+async def test_text_before_an_interrupt_is_shown_and_not_doubled(world, options, text):
     def review(state):
         saying("Draft.")(state)
         return {"messages": [("ai", interrupt({"question": "Good?", "choices": ["yes"]}))]}
 
-    _, _, answer = await start(world, chain(review=review))
+    _, _, answer = await start(world, chain(review=review), **options)
     assert ((await asked(answer)).message, answer.partial_text) == ("Good?", "Draft.")
     await answer.reply("yes")
-    assert await answer.text() == "Draft.\n\nyes"
+    assert await answer.text() == text
 
 
 async def test_review_of_the_middleware_and_a_breakpoint(world):

@@ -1,10 +1,11 @@
 """Values of any size in a conversation's state."""
 
 import hashlib
+import json
 import re
 import uuid
 from collections.abc import Iterable, Iterator
-from typing import Self
+from typing import Any, Self
 
 from .._worker.call import Call
 
@@ -92,6 +93,26 @@ class Records:
             chunk = data[start : start + self._limit]
             key = _SHARED + hashlib.sha256(chunk).hexdigest() if shared else _OWN + uuid.uuid4().hex
             yield key, chunk
+
+
+class Notes:
+    """JSON values that the turns of one call share. The notes of a later call replace them."""
+
+    _NAME = "notes"
+
+    def __init__(self, records: Records, call_id: str) -> None:
+        self._records = records
+        self._call_id = call_id
+        stored = json.loads(records[self._NAME]) if self._NAME in records else {}
+        self._values: dict[str, Any] = stored.get(call_id, {})
+
+    def get(self, key: str) -> Any:
+        return self._values.get(key)
+
+    async def set(self, key: str, value: object) -> None:
+        if value != self.get(key):
+            self._values[key] = value
+            await self._records.put(self._NAME, json.dumps({self._call_id: self._values}).encode())
 
 
 def digest(*parts: object) -> str:

@@ -1,25 +1,21 @@
 """Turns a call's request into a model's input."""
 
-import dataclasses
+import asyncio
+import base64
 import hashlib
 import json
+from typing import Any
 
 from .._messages.message import Drop
 from .._worker.call import Call
+from .content import Attachment, interpret
 
 MAX_ATTACHED = 32 << 20
 """The bytes of one request's files. They become part of the state, which holds 64 MiB."""
 
 
-@dataclasses.dataclass(frozen=True, slots=True)
-class Attachment:
-    name: str
-    media_type: str
-    data: bytes
-
-
 async def read_request(call: Call) -> list[str | Attachment]:
-    """Returns the content and the files. Text and JSON become text, which every model accepts."""
+    """Returns the content and the files, as text or as attachments that models can read."""
     files = call.files
     if sum(file.size for file in files) > MAX_ATTACHED:
         raise Drop(f"the agent accepts at most {MAX_ATTACHED >> 20} MiB of files in a request")
@@ -27,20 +23,36 @@ async def read_request(call: Call) -> list[str | Attachment]:
     # An A2A request repeats its files in the content.
     if call.media_type == "application/a2a+json":
         others = (p for p in call.json()["message"]["parts"] if not files or "raw" not in p)
-        parts += [p.get("text", p.get("url") or json.dumps(p.get("data", p))) for p in others]
+        parts += [await _read_a2a_part(part) for part in others]
     elif not files or (call.data and hashlib.sha256(call.data).hexdigest() != files[0].sha256):
-        text = _text(call.media_type or "text/plain", call.data)
-        parts.append(Attachment("request", call.media_type, call.data) if text is None else text)
+        parts.append(await _read_content(call))
     for file in files:
-        data = await file.read()
-        if (text := _text(file.media_type, data)) is None:
-            parts.append(Attachment(file.name, file.media_type, data))
-        else:
-            parts.append(f"The file {file.name!r}:\n{text}")
+        parts.append(await _read_file(file.name, file.media_type, await file.read()))
     return parts
 
 
-def _text(media_type: str, data: bytes) -> str | None:
-    essence = media_type.partition(";")[0].strip().lower()
-    readable = essence.startswith("text/") or essence.endswith(("/json", "+json"))
-    return data.decode(errors="replace") if readable else None
+async def _read_content(call: Call) -> str | Attachment:
+    if not call.media_type:
+        return call.text
+    return _for_model(await asyncio.to_thread(interpret, "request", call.media_type, call.data))
+
+
+async def _read_a2a_part(part: dict[str, Any]) -> str | Attachment:
+    if "raw" in part:
+        data = base64.urlsafe_b64decode(part["raw"] + "==")
+        return await _read_file(part.get("filename", ""), part.get("mediaType", ""), data)
+    if "text" in part:
+        return str(part["text"])
+    return part.get("url") or json.dumps(part.get("data", part), ensure_ascii=False)
+
+
+async def _read_file(name: str, media_type: str, data: bytes) -> str | Attachment:
+    content = await asyncio.to_thread(interpret, name, media_type, data)
+    return f"The file {name!r}:\n{content}" if isinstance(content, str) else _for_model(content)
+
+
+def _for_model(content: str | Attachment) -> str | Attachment:
+    if isinstance(content, str) or content.readable:
+        return content
+    facts = f"{content.media_type}, {len(content.data)} bytes"
+    return f"The file {content.name!r} ({facts}) is attached, but you cannot read its format."

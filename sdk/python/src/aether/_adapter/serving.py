@@ -1,4 +1,4 @@
-"""The options, the main loop and the questions of an adapter."""
+"""The options and the main loop of an adapter."""
 
 import asyncio
 import inspect
@@ -10,20 +10,14 @@ from pydantic_core import to_json
 
 from .._base import checks as check
 from .._calls.answer import WhenBusy
-from .._calls.question import Reply, build_question
+from .._calls.question import build_question
 from .._client import Client, connect
 from .._connection.card import Card
 from .._worker.call import Call
 from .._worker.turn import CallHandler
 from ..errors import InvalidArgument
-from .records import digest
 
 _MAX_REPORT = 64 << 10
-
-APPROVE, DENY = "approve", "deny"
-
-SEPARATOR = "\n\n"
-"""Stands between the texts of two model responses in the main output."""
 
 
 class AdapterOptions(TypedDict, total=False):
@@ -33,6 +27,8 @@ class AdapterOptions(TypedDict, total=False):
     """Returns the framework's input. The default is a user message with the text and the files."""
     approvers: Sequence[str]
     """The ids of the only users who may reply to questions. The default is the caller."""
+    stream: bool
+    """False shows no text or reasoning before the agent has ended, so its guards see it first."""
     concurrency: int
     attempts: int
     when_busy: WhenBusy | None
@@ -76,34 +72,6 @@ def excerpt(value: object) -> Any:
     value = jsonable(value)
     text = value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
     return value if len(text.encode()) <= _MAX_REPORT else check.diagnostic(text, _MAX_REPORT)
-
-
-async def ask(
-    call: Call,
-    occasion: str,
-    options: AdapterOptions,
-    text: str,
-    data: object = None,
-    choices: Sequence[str] | None = None,
-) -> Reply:
-    """As `Call.ask`, but the reply is valid only for one occasion.
-
-    A framework that continues from a checkpoint skips its earlier questions. An equal question
-    would otherwise get the reply to one of those.
-    """
-    spec = build_question(text, data, choices, options.get("approvers"), None)
-    spec.key = digest(occasion, spec.key)
-    return await call._ask(spec, text)
-
-
-async def approve(
-    call: Call, occasion: str, tool_call: dict[str, Any], options: AdapterOptions, text: str = ""
-) -> bool:
-    """Asks whether a tool call, with `id`, `name` and `arguments`, may run."""
-    text = text or f"Run the tool {tool_call['name']}?"
-    data = {"tool_call": jsonable(tool_call)}
-    reply = await ask(call, occasion, options, text, data, [APPROVE, DENY])
-    return reply.text == APPROVE
 
 
 def as_output(value: object) -> object:

@@ -20,6 +20,7 @@ from .transfer import Transfers
 FileSource: TypeAlias = str | os.PathLike[str] | bytes | bytearray | memoryview | BinaryIO
 
 _MAX_FILES = 32
+_MAX_FILE_NAME = 1024
 
 
 class File:
@@ -38,7 +39,7 @@ class File:
                 raise InvalidArgument("a File takes a path, bytes, or a seekable binary file")
             if isinstance(path := getattr(source, "name", None), str):
                 name = name or Path(path).name
-        self.name = check.text("the file's name", name or "", check.MAX_NAME)
+        self.name = check.text("the file's name", name or "", _MAX_FILE_NAME)
         guessed, compression = mimetypes.guess_type(f"/{self.name}")
         default = guessed if guessed and not compression else "application/octet-stream"
         self.media_type = check.text("media_type", media_type or default, check.MAX_NAME)

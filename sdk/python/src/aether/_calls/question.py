@@ -19,8 +19,8 @@ from .answer import send_reply
 from .event import JSON, Content, decode_value, encode_value, text_of
 from .files import Attachment, Files, StoredFile
 
-_MAX_DATA = 64 << 10
-_MAX_ITEMS = 64
+_MAX_DATA = 256 << 10
+MAX_ITEMS = 64
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
@@ -30,6 +30,7 @@ class Reply:
     Attributes:
         text: The content, if it is text.
         by: The id of the user who replied, or the identity of another principal.
+        note: The comment on a choice, from a reply such as `{"choice": "deny", "note": "Later."}`.
     """
 
     text: str
@@ -37,6 +38,8 @@ class Reply:
     media_type: str
     by: str
     files: tuple[StoredFile, ...] = ()
+    note: str = ""
+    _decision: str = dataclasses.field(default="", repr=False)
 
     def json(self) -> Any:
         """Parses `data` as JSON."""
@@ -50,6 +53,8 @@ class Reply:
             event.media_type,
             event.by,
             files.wrap(event.files),
+            event.note,
+            event.decision,
         )
 
 
@@ -152,7 +157,7 @@ def _items(name: str, values: Iterable[str] | None) -> list[str]:
         return []
     items = check.texts(name, values, check.MAX_NAME)
     # On the wire an empty list means no restriction, so it would let the caller approve.
-    if not 1 <= len(items) <= _MAX_ITEMS:
-        raise InvalidArgument(f"{name} must be None or have 1 to {_MAX_ITEMS} items")
+    if not 1 <= len(items) <= MAX_ITEMS:
+        raise InvalidArgument(f"{name} must be None or have 1 to {MAX_ITEMS} items")
     # The order of a set differs between processes, and would change the question on a replay.
     return sorted(items) if isinstance(values, set | frozenset) else items

@@ -10,7 +10,8 @@ from typing import Unpack
 
 try:
     from langchain_core.tools import BaseTool, StructuredTool, ToolException
-    from langgraph.pregel import Pregel
+
+    from ._options import GraphSource, Options, check_source
 except ModuleNotFoundError as error:
     error.add_note("Install the SDK with its extra: aether-gateway[langgraph]")
     raise
@@ -21,22 +22,22 @@ from .._adapter.serving import register, run_until_stopped
 from .._client import Client
 from .._connection.card import Card
 from ..errors import CallFailed, InvalidArgument
-from ._graph import Graph, Options, answer, running
+from ._graph import answer, running
 from ._nodes import Nodes
 
 __all__ = ["Options", "run", "serve", "tool"]
 
 
-def run(graph: Graph, *, card: Card | None = None, **options: Unpack[Options]) -> None:
+def run(graph: GraphSource, *, card: Card | None = None, **options: Unpack[Options]) -> None:
     """Connects with the environment's address, identity and token, and serves until SIGTERM."""
-    _check(graph, options)
+    check_source(graph, options)
     run_until_stopped(lambda client: serve(client, graph, **options), card or Card())
 
 
-def serve(client: Client, graph: Graph, **options: Unpack[Options]) -> None:
-    """Answers the client's calls with a compiled graph, whose own checkpointer is not used."""
-    _check(graph, options)
-    register(client, functools.partial(answer, graph, options), options, Options)
+def serve(client: Client, graph: GraphSource, **options: Unpack[Options]) -> None:
+    """Answers the client's calls with a graph or a factory. Its own checkpointer is not used."""
+    check_source(graph, options)
+    register(client, functools.partial(answer, client, graph, options), options, Options)
 
 
 def tool(address: str, *, name: str = "", description: str = "", files: bool = False) -> BaseTool:
@@ -75,19 +76,3 @@ def _running() -> Nodes:
     if nodes := running.get():
         return nodes
     raise InvalidArgument("this tool works only in a graph that aether.langgraph serves")
-
-
-def _check(graph: Graph, options: Options) -> None:
-    if not isinstance(graph, Pregel):
-        raise InvalidArgument(f"expected the result of compile(), not a {type(graph).__name__}")
-    inner = [g for _, g in graph.get_subgraphs(recurse=True) if isinstance(g, Pregel)]
-    if graph.interrupt_after_nodes or any(
-        g.interrupt_before_nodes or g.interrupt_after_nodes for g in inner
-    ):
-        raise InvalidArgument(
-            "use interrupt() in place of interrupt_after or a subgraph's interrupt_before"
-        )
-    if isinstance(chosen := options.get("nodes", ()), str):
-        raise InvalidArgument("nodes must be a list of names, not a str")
-    if unknown := set(chosen).difference(*(g.nodes for g in (graph, *inner))):
-        raise InvalidArgument(f"the graph has no node {min(unknown)!r}")

@@ -3,46 +3,44 @@
 import base64
 import contextlib
 import contextvars
-from collections.abc import Callable, Collection
-from typing import Any, TypeAlias
+from typing import Any
 
 from langchain_core.messages import HumanMessage
 from langchain_core.runnables import RunnableConfig
 from langchain_core.runnables.config import merge_configs
-from langgraph.pregel import Pregel
+from langgraph.channels import LastValue
+from langgraph.graph.state import CompiledStateGraph
 from langgraph.types import Command, StateSnapshot
 
-from .._adapter.records import Records
-from .._adapter.request import Attachment, read_request
-from .._adapter.serving import APPROVE, DENY, SEPARATOR, AdapterOptions, as_output, ask, resolve
+from .._adapter.answer import SEPARATOR
+from .._adapter.content import Attachment
+from .._adapter.questions import APPROVE, DENY, Questions
+from .._adapter.records import Notes, Records
+from .._adapter.request import read_request
+from .._adapter.serving import resolve
+from .._client import Client
 from .._messages.message import Drop
 from .._worker.call import Call
-from ._interrupts import collect_replies
+from ._interrupts import Interrupts
+from ._messages import chat_of
 from ._nodes import NodeCall, Nodes, NodeSaver
-from ._reporter import Reporter, as_message
-
-Graph: TypeAlias = Pregel[Any, Any, Any, Any]
+from ._options import Graph, GraphSource, Options, open_graph
+from ._reporter import Reporter
+from ._result import mark_earlier, write_result
+from ._review import Denials
+from ._runtime import default_context, runtime_config
+from ._speech import Speaker
+from ._store import Store
 
 running = contextvars.ContextVar[Nodes | None]("nodes", default=None)
 
 _CALL = "aether_call"
 """The metadata key of the call that wrote a checkpoint."""
+_EARLIER = "earlier"
+"""The note with the messages that precede the call's answer. Release 0.3.0 wrote none."""
 
 
-class Options(AdapterOptions, total=False):
-    """The keyword arguments of `run` and `serve`."""
-
-    context: Any
-    """The graph's runtime context, or a function of the call that returns it."""
-    config: RunnableConfig | Callable[[Call], Any]
-    """Further configuration, such as `recursion_limit`, or a function of the call."""
-    nodes: Collection[str]
-    """The nodes whose text is the answer, with their subgraphs. The default is all nodes."""
-    output: Callable[[Any], Any]
-    """Returns the end of the answer from the graph's output. Then only `nodes` stream."""
-
-
-async def answer(graph: Graph, options: Options, call: Call) -> object:
+async def answer(client: Client, source: GraphSource, options: Options, call: Call) -> object:
     nodes = Nodes(call)
     running.set(nodes)
     inner = NodeCall(call, nodes.current)
@@ -50,13 +48,37 @@ async def answer(graph: Graph, options: Options, call: Call) -> object:
     # Callers choose context ids, so only a call's id is safe as a key in the graph's own stores.
     if "thread" not in records:
         await records.put("thread", call.id.encode())
+    config = merge_configs(await resolve(options.get("config"), inner), _thread(records))
+    async with open_graph(source, config, options) as graph:
+        store = graph.store
+        if store is None:
+            store = Store(client, call, shared=options.get("shared_store", False))
+        return await _run(graph.copy({"store": store}), config, options, nodes, records)
+
+
+def _thread(records: Records) -> RunnableConfig:
+    return {"configurable": {"thread_id": records["thread"].decode()}}
+
+
+async def _run(
+    graph: Graph, config: RunnableConfig, options: Options, nodes: Nodes, records: Records
+) -> object:
+    call, thread = nodes.call, _thread(records)
+    inner = NodeCall(call, nodes.current)
     saver = NodeSaver(records, getattr(graph.checkpointer, "serde", None), nodes)
     graph = graph.copy({"checkpointer": saver})
-    reporter = Reporter(nodes, options.get("nodes", () if "output" in options else None))
-    thread: RunnableConfig = {"configurable": {"thread_id": records["thread"].decode()}}
-    own: RunnableConfig = {"callbacks": [reporter], "metadata": {_CALL: call.id}}
-    config = merge_configs(await resolve(options.get("config"), inner), thread, own)
+    state = await graph.aget_state(thread, subgraphs=True)
     context = await resolve(options.get("context"), inner)
+    if context is None:
+        context = default_context(graph)
+
+    notes = Notes(records, call.id)
+    denials = Denials(notes)
+    speaker = Speaker(nodes, streams=options.get("stream", True))
+    answering = options.get("nodes", () if "output" in options else None)
+    reporter = Reporter(nodes, speaker, answering, state.values)
+    own: RunnableConfig = {"callbacks": [denials, reporter], "metadata": {_CALL: call.id}}
+    config = merge_configs(config, own, runtime_config(graph, context, reporter.write_custom))
 
     async def advance(value: Any) -> StateSnapshot:
         # The mode makes the models stream. The reporter gets their tokens.
@@ -76,31 +98,50 @@ async def answer(graph: Graph, options: Options, call: Call) -> object:
             await nodes.stop()
         return await graph.aget_state(thread, subgraphs=True)
 
-    state = await graph.aget_state(thread, subgraphs=True)
     if (state.metadata or {}).get(_CALL) != call.id:
         mapped = "input" in options
-        state = await advance(
-            await (resolve(options["input"], inner) if mapped else _input(graph, call))
-        )
+        request = await (resolve(options["input"], inner) if mapped else _input(graph, call))
+        await notes.set(_EARLIER, _earlier(graph, state, request))
+        state = await advance(request)
+    earlier = notes.get(_EARLIER)
+    questions = Questions(call, options)
+    interrupts = Interrupts(questions, denials, old_call=earlier is None)
     while state.tasks:
-        await _pass_breakpoint(graph, state, call, options)
-        replies = await collect_replies(call, state, saver.answered_interrupts(), options)
+        await _pass_breakpoint(graph, state, questions)
+        replies = await interrupts.collect_replies(state, saver.answered_interrupts())
         state = await advance(Command(resume=replies) if replies else None)
-    return await _result(graph, state.values, options, reporter.has_text)
+    return await write_result(call, _output(graph, state), earlier, speaker.said(), options)
+
+
+def _earlier(graph: Graph, state: StateSnapshot, request: object) -> list[str]:
+    stored = chat_of(state.values) or []
+    channel = graph.channels.get("messages")
+    if channel is None or isinstance(channel, LastValue):
+        # The run replaces these messages, so an equal text in its output is a new one.
+        stored = [message for message in stored if message.id]
+    return mark_earlier(stored) + mark_earlier(chat_of(request) or [])
 
 
 async def _input(graph: Graph, call: Call) -> object:
-    if "messages" not in graph.channels:
+    if not _takes_messages(graph):
         try:
             if (value := call.json()) is not None:
                 return value
         except ValueError:
             pass
-        raise Drop("the graph has no `messages`, so it needs a JSON request or the option `input`")
+        raise Drop(
+            "the graph takes no `messages`, so it needs a JSON request or the option `input`"
+        )
     parts = await read_request(call)
     texts = [part for part in parts if isinstance(part, str)]
     content: Any = SEPARATOR.join(texts) if len(texts) == len(parts) else list(map(_block, parts))
     return {"messages": [HumanMessage(content, id=call.id)]}
+
+
+def _takes_messages(graph: Graph) -> bool:
+    if isinstance(graph, CompiledStateGraph):
+        return "messages" in graph.builder.schemas[graph.builder.input_schema]
+    return "messages" in graph.channels
 
 
 def _block(part: str | Attachment) -> dict[str, Any]:
@@ -113,31 +154,20 @@ def _block(part: str | Attachment) -> dict[str, Any]:
     return {"type": "file", **block, "extras": {"filename": part.name}}
 
 
-async def _pass_breakpoint(
-    graph: Graph, state: StateSnapshot, call: Call, options: Options
-) -> None:
+async def _pass_breakpoint(graph: Graph, state: StateSnapshot, questions: Questions) -> None:
     """Asks before the nodes of `interrupt_before`. A run without input would pass them."""
     stops = graph.interrupt_before_nodes
     names = {task.name for task in state.tasks if stops == "*" or task.name in stops}
     if listed := ", ".join(sorted(names)):
         occasion = state.config["configurable"]["checkpoint_id"]
         text = f"Continue with {listed}?"
-        reply = await ask(call, occasion, options, text, None, [APPROVE, DENY])
+        reply = await questions.ask(occasion, text, choices=[APPROVE, DENY])
         if reply.text != APPROVE:
             raise Drop(f"{reply.by} denied {listed}")
 
 
-async def _result(graph: Graph, values: Any, options: Options, has_text: bool) -> object:
-    """Returns what the nodes have not written. Private channels are not part of it."""
-    if isinstance(values, dict) and not isinstance(graph.output_channels, str):
-        values = {key: value for key, value in values.items() if key in graph.output_channels}
-    if "output" in options:
-        return as_output(await resolve(options["output"], values))
-    if not isinstance(values, dict) or "messages" not in values:
-        return None if has_text else as_output(values)
-    if (structured := values.get("structured_response")) is not None:
-        return as_output(structured)
-    if has_text or "nodes" in options or not values["messages"]:
-        return None
-    last = as_message(values["messages"][-1])  # A tool with return_direct, or a cached node.
-    return str(last.text) if last and last.type in ("ai", "tool") else None
+def _output(graph: Graph, state: StateSnapshot) -> Any:
+    """Returns the state without its private channels."""
+    if isinstance(state.values, dict) and not isinstance(graph.output_channels, str):
+        return {key: value for key, value in state.values.items() if key in graph.output_channels}
+    return state.values

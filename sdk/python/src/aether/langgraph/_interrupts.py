@@ -1,25 +1,98 @@
 """Turns a graph's interrupts into questions."""
 
 import contextlib
+import functools
+import json
 from collections.abc import Iterator
 from typing import Any
 
 from langgraph.types import Interrupt, StateSnapshot
 
-from .._adapter.serving import APPROVE, DENY, AdapterOptions, approve, ask, jsonable
-from .._calls.event import decode_value
-from .._worker.call import Call
+from .._adapter.questions import Approval, Questions, value_of
+from .._adapter.serving import jsonable
+from .._base.checks import MAX_NAME
+from .._calls.question import MAX_ITEMS
+from ._review import CHOICES, Denials, allowed_by, read_decision
 
 
-async def collect_replies(
-    call: Call, state: StateSnapshot, answered: set[str], options: AdapterOptions
-) -> dict[str, Any]:
-    """Asks about each pending interrupt, and returns the values that resume them, by id."""
-    return {
-        i.id: await _reply(call, i, values, options)
-        for i, values in _pending(state)
-        if i.id not in answered
-    }
+class Interrupts:
+    """`old_call` keeps the questions of release 0.3.0, so that their stored replies match."""
+
+    def __init__(self, questions: Questions, denials: Denials, *, old_call: bool) -> None:
+        self._questions = questions
+        self._denials = denials
+        self._old_call = old_call
+
+    async def collect_replies(self, state: StateSnapshot, answered: set[str]) -> dict[str, Any]:
+        """Asks about each pending interrupt, and returns the values that resume them, by id."""
+        return {
+            interrupt.id: await self._reply(interrupt, values)
+            for interrupt, values in _pending(state)
+            if interrupt.id not in answered
+        }
+
+    async def _reply(self, interrupt: Interrupt[Any], values: Any) -> Any:
+        data = jsonable(interrupt.value)
+        match data:
+            case {"tool_call": {"name": str()} as action}:
+                tool_call = _tool_call(action, values, interrupt.id, set())
+                approval = Approval(tool_call, _text_of(data), {} if self._old_call else data)
+                return await self._questions.approve(interrupt.id, approval, lambda r: r.text)
+            case {"action_requests": list(actions), "review_configs": list(configs)}:
+                return await self._review_all(interrupt.id, actions, configs, values)
+            case {"type": "tool_approval", "tool_call_id": tool_id, "name": name, "args": args} if (
+                not self._old_call
+            ):
+                tool_call = {"id": tool_id, "name": name, "arguments": args}
+                config = {"allowed_decisions": list(allowed_by(interrupt.response_schema))}
+                return await self._review(interrupt.id, tool_call, data, config)
+        return await self._ask(interrupt, data)
+
+    async def _ask(self, interrupt: Interrupt[Any], data: Any) -> Any:
+        text = _text_of(data) or "The agent needs input."
+        choices = data.get("choices") if isinstance(data, dict) else None
+        labels = _labels(choices)
+        shown = None if isinstance(data, str) else data
+        reply = await self._questions.ask(interrupt.id, text, shown, labels)
+        if choices and labels:
+            choice = choices[labels.index(reply.text)]
+            if not isinstance(choice, str):
+                return choice
+        schema = interrupt.response_schema
+        if isinstance(schema, dict):
+            if schema.get("type") != "string":
+                with contextlib.suppress(ValueError):
+                    return reply.json()
+        elif not choices and reply.text.strip().lower() == "false":
+            return False  # As a text, it would pass `if interrupt("Pay?")`.
+        return value_of(reply)
+
+    async def _review_all(
+        self, occasion: str, actions: list[Any], configs: list[Any], values: Any
+    ) -> dict[str, Any]:
+        decisions, used = [], set[str]()
+        by_tool = {config.get("action_name"): config for config in configs}
+        for index, action in enumerate(actions):
+            tool_call = _tool_call(action, values, f"{occasion}-{index}", used)
+            used.add(tool_call["id"])
+            config = by_tool.get(action["name"], {})
+            decisions.append(await self._review(occasion, tool_call, action, config))
+        return {"decisions": decisions}
+
+    async def _review(
+        self, occasion: str, tool_call: dict[str, Any], action: Any, config: dict[str, Any]
+    ) -> Any:
+        """Returns a decision for HumanInTheLoopMiddleware."""
+        allowed = [kind for kind in config.get("allowed_decisions", CHOICES) if kind in CHOICES]
+        approval = Approval(tool_call)
+        if not self._old_call:
+            details = {key: value for key, value in config.items() if key != "action_name"}
+            decisions = {kind: CHOICES[kind] for kind in allowed}
+            approval = Approval(tool_call, action.get("description", ""), details, decisions)
+        read = functools.partial(read_decision, tool_call, allowed)
+        decision = await self._questions.approve(occasion, approval, read)
+        await self._denials.record(tool_call, decision)
+        return decision
 
 
 def _pending(state: StateSnapshot) -> Iterator[tuple[Interrupt[Any], Any]]:
@@ -35,45 +108,27 @@ def _pending(state: StateSnapshot) -> Iterator[tuple[Interrupt[Any], Any]]:
                 yield interrupt, state.values
 
 
-async def _reply(
-    call: Call, interrupt: Interrupt[Any], values: Any, options: AdapterOptions
-) -> Any:
-    text, data, choices = "The agent needs input.", jsonable(interrupt.value), None
-    if isinstance(data, str):
-        text, data = data or text, None
-    elif isinstance(data, dict):
-        texts = (data.get(key) for key in ("question", "message", "text"))
-        given = next((t for t in texts if isinstance(t, str)), "")
-        match data:
-            case {"tool_call": {"name": str()} as action}:
-                tool_call = _tool_call(action, values, interrupt.id, set())
-                return (
-                    APPROVE
-                    if await approve(call, interrupt.id, tool_call, options, given)
-                    else DENY
-                )
-            case {"action_requests": list(actions), "review_configs": _}:
-                return await _review(call, interrupt.id, actions, values, options)
-        text, choices = given or text, data.get("choices")
-    reply = await ask(call, interrupt.id, options, text, data, choices)
-    schema = interrupt.response_schema
-    if isinstance(schema, dict) and schema.get("type") != "string":
-        with contextlib.suppress(ValueError):
-            return reply.json()
-    return decode_value(reply.media_type, reply.data) if reply.media_type else reply.text
+def _text_of(data: object) -> str:
+    keys = ("question", "message", "text")
+    candidates = [data.get(key) for key in keys] if isinstance(data, dict) else [data]
+    return next((text for text in candidates if isinstance(text, str)), "")
 
 
-async def _review(
-    call: Call, occasion: str, actions: list[Any], values: Any, options: AdapterOptions
-) -> dict[str, Any]:
-    """Answers LangChain's HumanInTheLoopMiddleware."""
-    decisions, used = [], set[str]()
-    for index, action in enumerate(actions):
-        tool_call = _tool_call(action, values, f"{occasion}-{index}", used)
-        used.add(tool_call["id"])
-        approved = await approve(call, occasion, tool_call, options)
-        decisions.append({"type": "approve" if approved else "reject"})
-    return {"decisions": decisions}
+def _labels(choices: object) -> list[str] | None:
+    """Returns the text that selects each choice, or None if the question takes any reply."""
+    if not isinstance(choices, list) or not 1 <= len(choices) <= MAX_ITEMS:
+        return None
+    labels = [_label(choice) for choice in choices]
+    distinct = labels == choices or len(set(labels)) == len(labels)
+    fit = all(1 <= len(label.encode()) <= MAX_NAME for label in labels)
+    return labels if distinct and fit else None
+
+
+def _label(choice: object) -> str:
+    if isinstance(choice, dict):
+        keys = ("label", "title", "name", "value", "id")
+        choice = next((choice[key] for key in keys if key in choice), choice)
+    return choice if isinstance(choice, str) else json.dumps(choice, ensure_ascii=False)
 
 
 def _tool_call(action: Any, values: Any, default_id: str, used: set[str]) -> dict[str, Any]:

@@ -77,7 +77,7 @@ class Nodes:
         """By task id."""
         stored = [step for step in self.steps._stored.values() if step.name.startswith(_STEP)]
         self.finished = {step.name for step in stored}
-        self._reported: set[str] = {key for step in stored for key in json.loads(step.data)}
+        self._reported = {step.name: set[str](json.loads(step.data)) for step in stored}
         self._tasks: set[asyncio.Task[Any]] = set()
 
     def find(self, metadata: dict[str, Any] | None) -> Node | None:
@@ -89,10 +89,13 @@ class Nodes:
                 return node
         raise InvalidArgument("only a running node can write output or call an agent")
 
-    def reported(self) -> Iterator[str]:
-        yield from self._reported
+    def reported_by_step(self) -> Iterator[tuple[str, set[str]]]:
+        yield from self._reported.items()
         for node in self.open.values():
-            yield from node.reported
+            yield node.step.name, node.reported
+
+    def has_reported(self, fingerprint: str) -> bool:
+        return any(fingerprint in reported for _, reported in self.reported_by_step())
 
     def begin(self, name: str, task_id: str, parent: Node | None) -> Node:
         """Opens a node, and withdraws the output of its earlier run."""
@@ -196,7 +199,7 @@ class Nodes:
         step = pb.CallStep(name=name, media_type=JSON, data=data)
         await hold.request(pb.UpstreamMessage(save_step=pb.SaveStep(step=step)))
         self.finished.add(name)
-        self._reported |= node.reported
+        self._reported.setdefault(name, set()).update(node.reported)
 
     async def _void(self, nodes: list[Node]) -> None:
         await _written(nodes)

@@ -1,26 +1,30 @@
 """Turns the callbacks of a graph into the output of its nodes."""
 
 import asyncio
+import collections
 import dataclasses
 import functools
-from collections.abc import Callable, Collection, Iterator
+import json
+from collections.abc import Callable, Collection
 from typing import Any
 from uuid import UUID
 
 from langchain_core.callbacks import BaseCallbackHandler
-from langchain_core.messages import AIMessage, BaseMessage, ToolMessage, convert_to_messages
+from langchain_core.messages import AIMessage, BaseMessage, ToolMessage
 from langchain_core.outputs import LLMResult
+from langgraph.config import get_config
 from langgraph.constants import START, TAG_NOSTREAM
 from langgraph.errors import ParentCommand
-from langgraph.types import Command
-from pydantic import BaseModel
 
 from .._adapter.records import digest
-from .._adapter.serving import SEPARATOR, excerpt
+from .._adapter.serving import excerpt, jsonable
+from .._calls.event import JSON
+from ._messages import as_message, find_messages, is_spoken
 from ._nodes import Node, Nodes, task_id_of
+from ._speech import Speaker, Speech, reasoning_of
 
-_TEXT = "text"
-"""The fingerprint of a node that has written to the main output."""
+_ABANDONED = AIMessage("")
+"""Stands for the message of a model that neither ended nor failed."""
 
 
 @dataclasses.dataclass(slots=True)
@@ -33,7 +37,7 @@ class _Run:
     """The messages in the input, by id. It is None unless the run is the node itself."""
     model: str = ""
     quiet: bool = False
-    pieces: asyncio.Queue[tuple[str, str] | None] | None = None
+    speech: Speech | None = None
 
 
 def _in_loop(method: Callable[..., None]) -> Callable[..., None]:
@@ -55,17 +59,28 @@ class Reporter(BaseCallbackHandler):
     run_inline = True
     raise_error = True
 
-    def __init__(self, nodes: Nodes, answering: Collection[str] | None) -> None:
+    def __init__(
+        self, nodes: Nodes, speaker: Speaker, answering: Collection[str] | None, state: object
+    ) -> None:
         self.loop = asyncio.get_running_loop()
         self._nodes = nodes
         self._answering = answering
         self._runs: dict[UUID | None, _Run] = {}
-        self._speaking = asyncio.Lock()
-        """Keeps the tokens of concurrent models apart."""
+        self._speaker = speaker
+        self._stored = _by_identity(state)
+        self._internal: set[str] = set()
+        """The digests of the texts that got no preview. They appear only if the result has them."""
 
-    @property
-    def has_text(self) -> bool:
-        return _TEXT in self._nodes.reported()
+    def write_custom(self, value: object) -> None:
+        """The graph's stream writer. A plain node calls it from its thread."""
+        content = json.dumps(jsonable(value), ensure_ascii=False)
+        self._write_custom(get_config().get("metadata"), content)
+
+    @_in_loop
+    def _write_custom(self, metadata: dict[str, Any] | None, content: str) -> None:
+        if node := self._nodes.find(metadata):
+            write = node.writer.write_data
+            self._nodes.write(node, lambda: write(content, name="custom", media_type=JSON))
 
     @_in_loop
     def on_chain_start(self, serialized: Any, inputs: Any, **run: Any) -> None:
@@ -76,7 +91,7 @@ class Reporter(BaseCallbackHandler):
             parent = self._runs.get(run.get("parent_run_id"))
             self._nodes.begin(name, task_id_of(metadata), parent.node if parent else None)
         if (own := self._enter(run)) and begins:
-            own.given = {_identity(message): message for message in _messages(inputs)}
+            own.given = _by_identity(inputs)
 
     @_in_loop
     def on_chain_end(self, outputs: Any, **run: Any) -> None:
@@ -98,7 +113,7 @@ class Reporter(BaseCallbackHandler):
     def on_chat_model_start(self, serialized: Any, messages: Any, **run: Any) -> None:
         if own := self._enter(run):
             own.model = run["metadata"].get("ls_model_name") or "unknown"
-            own.quiet = TAG_NOSTREAM in (run.get("tags") or ())
+            own.quiet = _is_internal(run)
 
     @_in_loop
     def on_llm_new_token(self, token: Any, *, chunk: Any = None, **run: Any) -> None:
@@ -111,20 +126,23 @@ class Reporter(BaseCallbackHandler):
             return
         first = next((g for generations in response.generations for g in generations), None)
         if isinstance(message := getattr(first, "message", None), AIMessage):
-            if own.pieces is None:
+            if own.speech is None:
                 self._say(own, message)
-            if own.pieces is not None:
+            if own.speech is not None:
                 self._is_new(own.node, "text", str(message.text))
+            if own.quiet:
+                self._internal.add(digest(str(message.text)))
             if usage := message.usage_metadata:
                 model = message.response_metadata.get("model_name") or own.model
                 counts = usage["input_tokens"], usage["output_tokens"]
                 self._nodes.write(own.node, lambda: own.node.writer.usage(model, *counts))
-        _end_speech(own)
+        _end_speech(own, message)
 
     @_in_loop
     def on_llm_error(self, error: BaseException, **run: Any) -> None:
         if own := self._runs.pop(run["run_id"], None):
-            _end_speech(own)
+            # A node that stops reading a stream may still use its beginning.
+            _end_speech(own, None if isinstance(error, Exception) else _ABANDONED)
 
     def _enter(self, run: dict[str, Any]) -> _Run | None:
         if node := self._nodes.find(run.get("metadata")):
@@ -139,11 +157,14 @@ class Reporter(BaseCallbackHandler):
         node = run.node
         # A model that the node has abandoned reports no end.
         for run_id in [key for key, other in self._runs.items() if other.node is node]:
-            _end_speech(self._runs.pop(run_id))
-        for item in _messages(outputs):
-            message = None if _identity(item) in run.given else as_message(item)
+            _end_speech(self._runs.pop(run_id), _ABANDONED)
+        # A hand-over returns the whole history, although its own input had none of it.
+        outer = [r.given for r in self._runs.values() if r.given and r.node in node.lineage]
+        known = collections.ChainMap(run.given, *outer, self._stored)
+        for key, item in find_messages(outputs):
+            message = None if _identity(item) in known else as_message(item)
             if isinstance(message, AIMessage):
-                self._report_response(run, message)
+                self._report_response(run, message, private=key not in ("", "messages"))
             elif isinstance(message, ToolMessage) and message.tool_call_id:
                 failed = message.status == "error"
                 outcome = (
@@ -151,11 +172,13 @@ class Reporter(BaseCallbackHandler):
                 )
                 self._once(node, node.writer.tool_result, message.tool_call_id, **outcome)
 
-    def _report_response(self, run: _Run, message: AIMessage) -> None:
+    def _report_response(self, run: _Run, message: AIMessage, *, private: bool) -> None:
         node = run.node
-        if message.text and self._answers(run) and self._is_new(node, "text", str(message.text)):
-            self._say(run, message)
-            _end_speech(run)
+        if is_spoken(message) and self._answers(run):
+            new = self._is_new(node, "text", str(message.text))
+            internal = private or digest(str(message.text)) in self._internal
+            if new:
+                self._speaker.say(node, message, shown=not internal or bool(self._answering))
         for use in message.tool_calls:
             if use["id"]:
                 fields = {"name": use["name"], "arguments": excerpt(use["args"])}
@@ -167,7 +190,7 @@ class Reporter(BaseCallbackHandler):
 
     def _is_new(self, node: Node, kind: str, content: str) -> bool:
         fingerprint = digest(node.lineage[0].task_id, kind, content)
-        new = fingerprint not in self._nodes.reported()
+        new = not self._nodes.has_reported(fingerprint)
         node.reported.add(fingerprint)
         return new
 
@@ -176,67 +199,32 @@ class Reporter(BaseCallbackHandler):
         chosen = names is None or any(node.name in names for node in run.node.lineage)
         return chosen and not run.in_tool and not run.quiet
 
-    def _say(self, run: _Run, message: BaseMessage) -> None:
-        if not self._answers(run):
-            return
-        blocks = message.content_blocks
-        reasoning = "".join(b.get("reasoning", "") for b in blocks if b["type"] == "reasoning")
-        for name, text in (("reasoning", reasoning), ("", str(message.text))):
-            if text:
-                if run.pieces is None:
-                    run.pieces = asyncio.Queue()
-                    self._nodes.write(
-                        run.node, functools.partial(self._speak, run.node, run.pieces)
-                    )
-                run.pieces.put_nowait((name, text))
-
-    async def _speak(self, node: Node, pieces: asyncio.Queue[tuple[str, str] | None]) -> None:
-        async with self._speaking:
-            separator = SEPARATOR if self.has_text else ""
-            while piece := await pieces.get():
-                name, text = piece
-                if not name:
-                    text, separator = separator + text, ""
-                    node.reported.add(_TEXT)
-                await node.writer.write(text, name=name)
+    def _say(self, run: _Run, piece: BaseMessage) -> None:
+        if run.speech is None and self._answers(run) and (piece.text or reasoning_of(piece)):
+            run.speech = self._speaker.begin(run.node)
+        if run.speech is not None:
+            run.speech.pieces.put_nowait(piece)
 
 
-def as_message(item: Any) -> BaseMessage | None:
-    try:
-        return convert_to_messages([item])[0]
-    except (KeyError, NotImplementedError, TypeError, ValueError):
-        return None
+def _is_internal(run: dict[str, Any]) -> bool:
+    """Whether a model's text is for the program: structured output, a summary, or `nostream`."""
+    response_format = (run.get("invocation_params") or {}).get("response_format")
+    return bool(
+        {TAG_NOSTREAM, "langsmith:nostream"}.intersection(run.get("tags") or ())
+        or (run.get("options") or {}).get("ls_structured_output_format")
+        or response_format not in (None, {"type": "text"})
+        or run["metadata"].get("lc_internal_call")
+    )
 
 
-def _end_speech(run: _Run) -> None:
-    if run.pieces is not None:
-        run.pieces.put_nowait(None)
-        run.pieces = None
+def _end_speech(run: _Run, message: BaseMessage | None) -> None:
+    if run.speech is not None:
+        run.speech.end(message)
 
 
 def _identity(message: object) -> object:
     return getattr(message, "id", None) or id(message)
 
 
-def _messages(value: Any, depth: int = 5) -> Iterator[object]:
-    """Finds the messages in a state or an update. Below `messages` they may be dicts or tuples."""
-    if isinstance(value, BaseMessage):
-        yield value
-    elif not depth:
-        return
-    elif isinstance(value, Command):
-        yield from _messages(value.update, depth - 1)
-    elif isinstance(value, list | tuple):
-        for item in value:
-            yield from _messages(item, depth - 1)
-    elif isinstance(value, dict):
-        for key, item in value.items():
-            if key == "messages" and isinstance(item, list | tuple | dict):
-                yield from item if isinstance(item, list) else [item]
-            else:
-                yield from _messages(item, depth - 1)
-    elif isinstance(value, BaseModel):
-        yield from _messages(dict(value), depth)
-    elif dataclasses.is_dataclass(value):
-        fields = dataclasses.fields(value)
-        yield from _messages({f.name: getattr(value, f.name, None) for f in fields}, depth)
+def _by_identity(state: object) -> dict[object, object]:
+    return {_identity(message): message for _, message in find_messages(state)}

@@ -10,7 +10,7 @@ from types import UnionType
 from typing import Any, Union, Unpack, get_args, get_origin
 
 try:
-    from pydantic_ai import Agent, BinaryContent, Tool
+    from pydantic_ai import Agent, AgentRunResult, BinaryContent, ModelResponse, Tool
     from pydantic_ai.conversation import Conversation
     from pydantic_ai.durable_exec import replay_scope
     from pydantic_ai.exceptions import ToolFailed
@@ -20,11 +20,12 @@ except ModuleNotFoundError as error:
     error.add_note("Install the SDK with its extra: aether-gateway[pydantic-ai]")
     raise
 
+from .._adapter.answer import settle
 from .._adapter.delegate import Delegate
-from .._adapter.records import Records
+from .._adapter.questions import Questions
+from .._adapter.records import Notes, Records
 from .._adapter.request import read_request
 from .._adapter.serving import (
-    SEPARATOR,
     AdapterOptions,
     as_output,
     register,
@@ -35,7 +36,10 @@ from .._client import Client
 from .._connection.card import Card
 from .._worker.call import Call
 from ..errors import CallFailed, InvalidArgument
+from ._approvals import Approvals
 from ._durability import Durability, Journal, running
+from ._models import with_fallbacks
+from ._previews import Previews
 from ._reporter import Reporter
 from ._store import Store
 
@@ -53,21 +57,21 @@ class Options(AdapterOptions, total=False):
     output: Callable[[Any], Any]
     """Returns the answer from the agent's output. The model's text then does not stream."""
     models: Mapping[str, Model]
-    """Further model objects that the agent uses, such as those of a `ModelFallback`, by name."""
+    """Further model objects that the agent selects while it runs, by name."""
     usage_limits: UsageLimits
     """The limits of one call."""
 
 
 def run(agent: Agent[Any, Any], *, card: Card | None = None, **options: Unpack[Options]) -> None:
     """Connects with the environment's address, identity and token, and serves until SIGTERM."""
-    _check(agent)
+    _check(agent, options)
     card = card or Card(description=agent.description or "")
     run_until_stopped(lambda client: serve(client, agent, **options), card)
 
 
 def serve(client: Client, agent: Agent[Any, Any], **options: Unpack[Options]) -> None:
     """Answers the client's calls with an agent. Each of its toolsets needs an `id`."""
-    _check(agent)
+    _check(agent, options)
     register(client, functools.partial(_answer, agent, options), options, Options)
 
 
@@ -91,20 +95,24 @@ def tool(address: str, *, name: str = "", description: str = "", files: bool = F
     return Tool(call_agent, name=delegate.name, description=delegate.description, durable=False)
 
 
-def _check(agent: Agent[Any, Any]) -> None:
+def _check(agent: Agent[Any, Any], options: Options) -> None:
     if not isinstance(agent, Agent):
         raise InvalidArgument(f"expected a pydantic_ai.Agent, not a {type(agent).__name__}")
-    Durability(name=_NAME).for_agent(agent)  # Raises for an agent that no call could run.
+    _engine(agent, options).for_agent(agent)  # Raises for an agent that no call could run.
+
+
+def _engine(agent: Agent[Any, Any], options: Options) -> Durability:
+    return Durability(name=_NAME, models=with_fallbacks(agent, options.get("models", {})))
 
 
 async def _answer(agent: Agent[Any, Any], options: Options, call: Call) -> object:
-    journal = Journal(call)
+    speaks, streams = "output" not in options and _speaks(agent), options.get("stream", True)
+    previews = Previews(call, text=speaks and streams, reasoning=streams)
+    journal = Journal(call, previews)
     running.set(journal)
-    reporter = Reporter(journal, options, streams="output" not in options and _streams(agent))
-    engine = Durability(
-        name=_NAME, models=options.get("models"), event_stream_handler=reporter.write_tokens
-    )
-    store = Store(await Records(call, "pydantic_ai/").load(), call.id)
+    records = await Records(call, "pydantic_ai/").load()
+    approvals = Approvals(journal, Questions(call, options), Notes(records, call.id))
+    store = Store(records, call.id)
     conversation = await store.load(store.conversation_id) or Conversation(
         conversation_id=store.conversation_id
     )
@@ -116,19 +124,31 @@ async def _answer(agent: Agent[Any, Any], options: Options, call: Call) -> objec
             run_id=call.id,
             deps=await resolve(options.get("deps"), call),
             usage_limits=options.get("usage_limits"),
-            capabilities=[reporter, engine],
+            capabilities=[Reporter(journal, previews), approvals, _engine(agent, options)],
             infer_name=False,
         )
     await store.save(result)
     output = (
         await resolve(options["output"], result.output) if "output" in options else result.output
     )
-    if isinstance(output, str) and reporter.last_text:
-        return None if reporter.last_text.endswith(output) else SEPARATOR + output
-    return as_output(output)
+    texts = _remarks(result) if speaks else []
+    answer = as_output(output)
+    if isinstance(answer, str):
+        texts.append(answer)
+        answer = None
+    await settle(call, previews.shown, texts)
+    return answer
 
 
-def _streams(agent: Agent[Any, Any]) -> bool:
+def _remarks(result: AgentRunResult[Any]) -> list[str]:
+    """Returns the texts beside tool calls. Any other text is the output, or was rejected."""
+    responses = [m for m in result.new_messages() if isinstance(m, ModelResponse)]
+    if isinstance(result.output, str):
+        responses = responses[:-1]
+    return [response.text or "" for response in responses if response.tool_calls]
+
+
+def _speaks(agent: Agent[Any, Any]) -> bool:
     """Whether the model's text is the output. A validator may reject or change the text."""
     kinds: Any = agent.output_type
     accepted = kinds if isinstance(kinds, list | tuple) else (kinds,)

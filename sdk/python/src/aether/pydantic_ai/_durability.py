@@ -12,9 +12,10 @@ from pydantic_ai.durable_exec import (
     BaseDurabilityCapability,
     DurabilityEngineSpec,
     DurableOperationId,
-    EventStreamHandlerId,
     JournalCallableOperationBackend,
+    ModelRequestId,
     RoleBasedOperationConfig,
+    ToolsetCallToolId,
     record_durable_unit,
 )
 from pydantic_ai.exceptions import ModelAPIError, ModelHTTPError, UserError
@@ -23,21 +24,76 @@ from .._adapter.records import digest
 from .._journal.steps import current_step
 from .._worker.call import Call
 from ..errors import StepFailed
+from ._previews import Previews
+from ._usage import Delegates
+
+_NOTE = "aether"
+"""The adapter's own member in the result of a step. Pydantic AI ignores it."""
 
 
 class Journal:
     """Names the steps of one turn."""
 
-    def __init__(self, call: Call) -> None:
+    def __init__(self, call: Call, previews: Previews | None = None) -> None:
         self.call = call
-        self._counts = collections.Counter[str]()
+        self.counts = collections.defaultdict[str | None, collections.Counter[str]](
+            collections.Counter
+        )
+        """The number of steps with each prefix, by tool call id."""
+        self.old_round = False
+        """Release 0.3.0 has stored the last response, so its questions and steps keep that form."""
+        self._previews = previews or Previews(call, text=False, reasoning=False)
+        self._delegates = Delegates(call)
+
+    async def model_step(
+        self, name: str, tool_call_id: str | None, body: Callable[[], Awaitable[Any]]
+    ) -> object:
+        step = self._next_name(name, tool_call_id)
+
+        async def request() -> object:
+            self._previews.begin(step)
+            result = await body()
+            return result | {_NOTE: {"preview": self._previews.written()}}
+
+        result = await self._run(step, request)
+        self.old_round = _NOTE not in result
+        if self.old_round:
+            self._previews.add_old(step, result.get("response", result))
+        else:
+            self._previews.add(step, result[_NOTE]["preview"])
+        return result
+
+    async def tool_step(
+        self, name: str, ctx: RunContext[Any], body: Callable[[], Awaitable[Any]]
+    ) -> object:
+        executed = False
+
+        async def use_tool() -> object:
+            nonlocal executed
+            executed = True
+            with self._delegates.watching(ctx.usage):
+                result = await body()
+                used = await self._delegates.report(ctx.usage)
+            return result | {_NOTE: {"usage": used}} if used else result
+
+        result = await self._run(self._next_name(name, ctx.tool_call_id), use_tool)
+        if _NOTE in result and not executed:
+            self._delegates.restore(ctx.usage, result[_NOTE]["usage"])
+        return result
 
     async def step(
         self, name: str, tool_call_id: str | None, body: Callable[[], Awaitable[object]]
     ) -> object:
+        return await self._run(self._next_name(name, tool_call_id), body)
+
+    def _next_name(self, name: str, tool_call_id: str | None) -> str:
         """Concurrent tool calls start in any order, so each counts its own steps."""
         prefix = f"{name.encode()[-160:].decode(errors='ignore')} {digest(name, tool_call_id)[:16]}"
-        self._counts[prefix] += 1
+        counts = self.counts[tool_call_id]
+        counts[prefix] += 1
+        return f"{prefix} {counts[prefix]}"
+
+    async def _run(self, step: str, body: Callable[[], Awaitable[object]]) -> Any:
         executed = False
 
         async def perform() -> object:
@@ -46,7 +102,7 @@ class Journal:
             return await body()
 
         try:
-            return await self.call.step(f"{prefix} {self._counts[prefix]}", perform)
+            return await self.call.step(step, perform)
         except StepFailed as failure:
             error = failure.__cause__ or _rebuild(failure)
         finally:
@@ -68,11 +124,15 @@ class _Backend(JournalCallableOperationBackend[None]):
         config: None,
     ) -> object:
         journal = _journal()
-        # The adapter's event handler acts only on tokens, which arrive inside a model's step.
-        if journal is None or isinstance(operation_id, EventStreamHandlerId):
+        if journal is None:
             return await body()
-        ids = (part.tool_call_id for part in cache_key if isinstance(part, RunContext))
-        return await journal.step(name, next(ids, None), body)
+        ctx = next((part for part in cache_key if isinstance(part, RunContext)), None)
+        tool_call_id = ctx.tool_call_id if ctx else None
+        if isinstance(operation_id, ModelRequestId):
+            return await journal.model_step(name, tool_call_id, body)
+        if ctx and isinstance(operation_id, ToolsetCallToolId):
+            return await journal.tool_step(name, ctx, body)
+        return await journal.step(name, tool_call_id, body)
 
 
 class Durability(BaseDurabilityCapability[Any]):
@@ -91,9 +151,7 @@ class Durability(BaseDurabilityCapability[Any]):
 
     def get_durable_operation_backend(self) -> _Backend:
         config = RoleBasedOperationConfig(model=None, event=None, capability=None, tool=None)
-        return _Backend(
-            agent_name=self.name, default_model_id=self._default_model_id, config=config
-        )
+        return _Backend(agent_name=self.name, default_model_id=self.default_model_id, config=config)
 
 
 def _journal() -> Journal | None:

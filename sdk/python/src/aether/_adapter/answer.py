@@ -1,0 +1,72 @@
+"""Makes the main output equal to an agent's result. Until then, the streamed text is a preview."""
+
+import dataclasses
+import itertools
+import logging
+from collections.abc import Collection, Sequence
+
+from .. import proto as pb
+from .._worker.call import Call
+from ..errors import InvalidArgument
+from .records import digest
+
+log = logging.getLogger("aether")
+
+SEPARATOR = "\n\n"
+"""Stands between the texts of two model responses in the main output."""
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Preview:
+    """A text that a step has written to the main output."""
+
+    step: str
+    text_digest: str
+    """Empty if the text is unknown, because release 0.3.0 has written it."""
+    separated: bool
+    """A separator precedes the text."""
+
+
+async def settle(
+    call: Call, previews: Sequence[Preview], texts: Sequence[str], *, follows_text: bool = False
+) -> None:
+    """Keeps the previews with which `texts` begin, withdraws the others, and writes the rest.
+
+    Args:
+        follows_text: The output has further text, which stays.
+    """
+    texts = [text for text in texts if text]
+    stray_separator = bool(previews) and previews[0].separated and not follows_text
+    kept = 0 if stray_separator else _count_correct(previews, texts)
+    missing = texts[kept:]
+    withdrawn = await withdraw_text(call, {preview.step for preview in previews[kept:]})
+    if not withdrawn:
+        kept = len(previews)
+        shown = {preview.text_digest for preview in previews}
+        missing = [text for text in missing if shown.isdisjoint(("", digest(text)))]
+    if missing:
+        separator = SEPARATOR if kept or follows_text else ""
+        await call.write(separator + SEPARATOR.join(missing))
+
+
+async def withdraw_text(call: Call, steps: Collection[str]) -> bool:
+    """Withdraws the main text of steps. Returns False if the gateway is too old for that."""
+    if not steps:
+        return True
+    await call._hold.output.flush()
+    request = pb.VoidOutput(text_of_steps=sorted(steps))
+    try:
+        await call._hold.request(pb.UpstreamMessage(void_output=request))
+    except InvalidArgument:
+        log.warning("call %s keeps text that the agent has discarded; upgrade the gateway", call.id)
+        return False
+    return True
+
+
+def _count_correct(previews: Sequence[Preview], texts: Sequence[str]) -> int:
+    matches = (p.text_digest == digest(text) for p, text in zip(previews, texts, strict=False))
+    count = sum(itertools.takewhile(bool, matches))
+    # The gateway withdraws all text of a step, which may include a correct preview.
+    while {p.step for p in previews[:count]} & {p.step for p in previews[count:]}:
+        count -= 1
+    return count

@@ -1,0 +1,95 @@
+"""An adapter's questions, and the approval of tool calls."""
+
+import dataclasses
+import json
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from pydantic import ValidationError
+
+from .._base import checks as check
+from .._calls.event import decode_value
+from .._calls.question import Reply, build_question
+from .._worker.call import Call
+from .records import digest
+from .serving import AdapterOptions, jsonable
+
+APPROVE, DENY = "approve", "deny"
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Approval:
+    """A framework's request to approve a tool call."""
+
+    tool_call: dict[str, Any]
+    """Has `id`, `name` and `arguments`."""
+    text: str = ""
+    details: Mapping[str, Any] = dataclasses.field(default_factory=dict)
+    """The other members of the question's data."""
+    decisions: Mapping[str, str] = dataclasses.field(default_factory=dict)
+    """The choice for each type of JSON decision that the framework takes."""
+
+
+class Questions:
+    """Asks the questions of one call."""
+
+    def __init__(self, call: Call, options: AdapterOptions) -> None:
+        self._call = call
+        self._approvers = options.get("approvers")
+
+    async def ask(
+        self,
+        occasion: str,
+        text: str,
+        data: object = None,
+        choices: Sequence[str] | None = None,
+        decisions: Mapping[str, str] | None = None,
+    ) -> Reply:
+        """As `Call.ask`, but the reply is valid only for one occasion.
+
+        A framework that continues from a checkpoint skips its earlier questions. An equal question
+        would otherwise get the reply to one of those.
+        """
+        if len(text.encode()) > check.MAX_REASON:
+            data = {"question": text} if data is None else data
+            text = check.diagnostic(text, check.MAX_REASON)
+        spec = build_question(text, data, choices, self._approvers, None)
+        spec.key = digest(occasion, spec.key)
+        if decisions:
+            spec.question.decisions.update(decisions)
+            # An older worker would take an edit for an approval. With this key, it asks again.
+            spec.key = digest(spec.key, sorted(decisions.items()))
+        return await self._call._ask(spec, text)
+
+    async def approve(self, occasion: str, approval: Approval, read: Callable[[Reply], Any]) -> Any:
+        """Returns the framework's decision. Asks again while `read` raises a ValueError."""
+        question = approval.text or f"Run the tool {approval.tool_call['name']}?"
+        data = jsonable({**approval.details, "tool_call": approval.tool_call})
+        if approval.decisions:
+            data["reads_note"] = True  # A chat then sends a typed message as the note of a denial.
+        text, current, mistakes = question, occasion, 0
+        while True:
+            reply = await self.ask(current, text, data, [APPROVE, DENY], approval.decisions)
+            try:
+                return read(reply)
+            except ValueError as error:
+                mistakes += 1
+                text = f"The reply is not valid: {_describe(error)}.\n\n{question}"
+                current = f"{occasion} {mistakes}"
+
+
+def decision_of(reply: Reply) -> Any:
+    """Returns the JSON decision of a reply, or None for a plain choice."""
+    return json.loads(reply._decision) if reply._decision else None
+
+
+def value_of(reply: Reply) -> Any:
+    """Returns the content of a reply as text, JSON or bytes."""
+    return decode_value(reply.media_type, reply.data) if reply.media_type else reply.text
+
+
+def _describe(error: ValueError) -> str:
+    if not isinstance(error, ValidationError):
+        return str(error)
+    first = error.errors()[0]
+    return f"{'.'.join(map(str, first['loc']))}: {first['msg']}"

@@ -1,0 +1,61 @@
+"""Finds the messages in a graph's states and updates."""
+
+import dataclasses
+from collections.abc import Iterator
+from typing import Any
+
+from langchain_core.messages import BaseMessage, convert_to_messages
+from langgraph.types import Command
+from pydantic import BaseModel
+
+
+def as_message(item: Any) -> BaseMessage | None:
+    try:
+        return convert_to_messages([item])[0]
+    except (KeyError, NotImplementedError, TypeError, ValueError):
+        return None
+
+
+def is_spoken(message: BaseMessage) -> bool:
+    """Whether it is an assistant's text, and not langgraph-supervisor's notice of a hand-over."""
+    by_assistant = (
+        message.type in ("ai", "AIMessageChunk") or getattr(message, "role", "") == "assistant"
+    )
+    is_notice = message.response_metadata.get("__is_handoff_back")
+    return by_assistant and bool(message.text) and not is_notice
+
+
+def chat_of(value: Any) -> list[BaseMessage] | None:
+    """Returns the messages of a graph's input or output, or None if it is no chat."""
+    if isinstance(value, BaseMessage):
+        return [value]
+    if isinstance(value, list):
+        return value if value and all(isinstance(item, BaseMessage) for item in value) else None
+    items = value.get("messages") if isinstance(value, dict) else getattr(value, "messages", None)
+    if items is None:
+        return None
+    return list(filter(None, map(as_message, items if isinstance(items, list) else [items])))
+
+
+def find_messages(value: Any, key: str = "", depth: int = 5) -> Iterator[tuple[str, object]]:
+    """Yields each message with its key. Below `messages` they may be dicts or tuples."""
+    if isinstance(value, BaseMessage):
+        yield key, value
+    elif not depth:
+        return
+    elif isinstance(value, Command):
+        yield from find_messages(value.update, key, depth - 1)
+    elif key == "messages" and isinstance(value, list | tuple | dict):
+        for item in value if isinstance(value, list) else [value]:
+            yield key, item
+    elif isinstance(value, list | tuple):
+        for item in value:
+            yield from find_messages(item, key, depth - 1)
+    elif isinstance(value, dict):
+        for name, item in value.items():
+            yield from find_messages(item, name, depth - 1)
+    elif isinstance(value, BaseModel):
+        yield from find_messages(dict(value), "", depth)
+    elif dataclasses.is_dataclass(value):
+        fields = {f.name: getattr(value, f.name, None) for f in dataclasses.fields(value)}
+        yield from find_messages(fields, "", depth)

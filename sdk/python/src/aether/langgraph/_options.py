@@ -1,0 +1,94 @@
+"""The arguments of `run` and `serve`: a graph or its factory, and the options."""
+
+import contextlib
+import inspect
+from collections.abc import AsyncIterator, Callable, Collection
+from typing import Any, TypeAlias
+
+from langchain_core.runnables import RunnableConfig
+from langgraph.graph import StateGraph
+from langgraph.pregel import Pregel
+
+from .._adapter.serving import AdapterOptions
+from .._worker.call import Call
+from ..errors import InvalidArgument
+
+Graph: TypeAlias = Pregel[Any, Any, Any, Any]
+
+GraphSource: TypeAlias = Graph | Callable[[], Any] | Callable[[RunnableConfig], Any]
+"""A graph, or a factory that builds one for each turn. It may be async, or a context manager."""
+
+
+class Options(AdapterOptions, total=False):
+    """The keyword arguments of `run` and `serve`."""
+
+    context: Any
+    """The graph's runtime context, or a function of the call that returns it."""
+    config: RunnableConfig | Callable[[Call], Any]
+    """Further configuration, such as `recursion_limit`, or a function of the call."""
+    nodes: Collection[str]
+    """The nodes whose text is the answer, with their subgraphs. The default is all nodes."""
+    output: Callable[[Any], Any]
+    """Returns the end of the answer from the graph's output. Then only `nodes` stream."""
+    shared_store: bool
+    """All callers in the workspace share the store that the adapter gives a graph without one."""
+
+
+def check_source(source: GraphSource, options: Options) -> None:
+    """Rejects what no call could run. The graph of a factory is checked when it is built."""
+    if isinstance(options.get("nodes"), str):
+        raise InvalidArgument("nodes must be a list of names, not a str")
+    if callable(source):
+        _config_parameter(source)
+    else:
+        _check_graph(source, options)
+
+
+@contextlib.asynccontextmanager
+async def open_graph(
+    source: GraphSource, config: RunnableConfig, options: Options
+) -> AsyncIterator[Graph]:
+    if isinstance(source, Pregel):
+        yield source
+        return
+    factory: Callable[..., Any] = source
+    name = _config_parameter(factory)
+    built = factory(**{name: config}) if name else factory()
+    async with contextlib.AsyncExitStack() as stack:
+        if inspect.isawaitable(built):
+            built = await built
+        if isinstance(built, contextlib.AbstractAsyncContextManager):
+            built = await stack.enter_async_context(built)
+        elif isinstance(built, contextlib.AbstractContextManager):
+            built = stack.enter_context(built)
+        graph = built.compile() if isinstance(built, StateGraph) else built
+        _check_graph(graph, options)
+        yield graph
+
+
+def _config_parameter(factory: Callable[..., Any]) -> str:
+    """Returns the name of the parameter that takes the configuration, or ""."""
+    wanted = [
+        p
+        for p in inspect.signature(factory).parameters.values()
+        if p.kind not in (p.VAR_POSITIONAL, p.VAR_KEYWORD)
+        and (p.default is p.empty or p.name == "config")
+    ]
+    if len(wanted) > 1 or any("Runtime" in str(p.annotation) for p in wanted):
+        names = ", ".join(p.name for p in wanted)
+        raise InvalidArgument(f"a graph factory takes a RunnableConfig or nothing, not ({names})")
+    return wanted[0].name if wanted else ""
+
+
+def _check_graph(graph: object, options: Options) -> None:
+    if not isinstance(graph, Pregel):
+        raise InvalidArgument(f"expected the result of compile(), not a {type(graph).__name__}")
+    inner = [g for _, g in graph.get_subgraphs(recurse=True) if isinstance(g, Pregel)]
+    if graph.interrupt_after_nodes or any(
+        g.interrupt_before_nodes or g.interrupt_after_nodes for g in inner
+    ):
+        raise InvalidArgument(
+            "use interrupt() in place of interrupt_after or a subgraph's interrupt_before"
+        )
+    if unknown := set(options.get("nodes", ())).difference(*(g.nodes for g in (graph, *inner))):
+        raise InvalidArgument(f"the graph has no node {min(unknown)!r}")

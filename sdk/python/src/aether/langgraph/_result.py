@@ -1,0 +1,108 @@
+"""Takes a call's answer from the output of its graph."""
+
+import collections
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from langchain_core.messages import BaseMessage
+
+from .._adapter.answer import settle
+from .._adapter.records import digest
+from .._adapter.serving import as_output, jsonable, resolve
+from .._worker.call import Call
+from ._messages import chat_of, is_spoken
+from ._options import Options
+from ._speech import Said
+
+
+def mark_earlier(messages: Sequence[BaseMessage]) -> list[str]:
+    """Returns the marks by which `write_result` tells these messages from new ones."""
+    return [_mark(m) for m in messages if is_spoken(m) or m is messages[-1]]
+
+
+async def write_result(
+    call: Call, output: Any, earlier: list[str] | None, said: list[Said], options: Options
+) -> object:
+    """Corrects the main text, and returns the rest of the answer."""
+    chat = chat_of(output)
+    new = _new_messages(chat or [], call.id, earlier)
+    structured = output.get("structured_response") if isinstance(output, dict) else None
+    if "nodes" in options or "output" in options:
+        has_text = await _settle_chosen(call, said, new, output)
+        if "output" in options:
+            return as_output(await resolve(options["output"], output))
+        return as_output(output if chat is None and not has_text else structured)
+    previews = [s.preview for s in said if s.shown]
+    if chat is None:
+        result = as_output(output)
+        if isinstance(result, str):
+            await settle(call, previews, [result])
+            return None
+        await settle(call, previews, _among_values(said, output))
+        return result
+    texts = [str(message.text) for message in new if is_spoken(message)]
+    if new and new[-1].type == "tool" and structured is None:  # The tool has return_direct.
+        texts.append(str(new[-1].text))
+    await settle(call, previews, texts or _among_values(said, output))
+    return as_output(structured)
+
+
+def _new_messages(
+    chat: list[BaseMessage], request_id: str, earlier: list[str] | None
+) -> list[BaseMessage]:
+    """`earlier` is None for a call that release 0.3.0 began."""
+    requests = [i for i, message in enumerate(chat) if message.id == request_id]
+    if not requests and earlier is None:
+        requests = [i for i, message in enumerate(chat) if message.type == "human"]
+    old = collections.Counter(earlier)
+    if requests:
+        return [m for m in chat[requests[-1] + 1 :] if not m.id or _mark(m) not in old]
+    new = []
+    for message in chat:
+        # A reducer gives an id to a message of the input that had none.
+        mark = _mark(message) if _mark(message) in old else _text_mark(message)
+        if old[mark]:
+            old[mark] -= 1
+        else:
+            new.append(message)
+    return new
+
+
+def _mark(message: BaseMessage) -> str:
+    return digest(message.id)[:12] if message.id else _text_mark(message)
+
+
+def _text_mark(message: BaseMessage) -> str:
+    return digest(message.type, str(message.text))[:12]
+
+
+async def _settle_chosen(call: Call, said: list[Said], new: list[BaseMessage], output: Any) -> bool:
+    """Gives the chosen nodes' texts their last form. Returns whether the answer has text."""
+    by_id = {message.id: index for index, message in enumerate(new) if message.id}
+    by_text = {digest(str(message.text)): index for index, message in enumerate(new)}
+    places = {s: by_id.get(s.message_id, by_text.get(s.text_digest)) for s in said}
+    # The author has chosen these texts, although the graph does not keep them as messages.
+    staying = {s.step for s in said if s.shown and places[s] is None}
+    others = [s for s in said if not (s.shown and s.step in staying)]
+    chosen = {places[s] for s in others}
+    texts = [str(message.text) for index, message in enumerate(new) if index in chosen]
+    texts = texts or _among_values(others, output)
+    await settle(call, [s.preview for s in others if s.shown], texts, follows_text=bool(staying))
+    return bool(texts or staying)
+
+
+def _among_values(said: Iterable[Said], output: Any) -> list[str]:
+    """Returns the texts of the nodes that are values of the output, beside its messages."""
+    if isinstance(output, dict):
+        output = {key: value for key, value in output.items() if key != "messages"}
+    values = {digest(text.strip()): text for text in _strings(jsonable(output))}
+    digests = dict.fromkeys(s.trimmed_digest for s in said)
+    return [values[key] for key in digests if key in values]
+
+
+def _strings(value: object) -> Iterator[str]:
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, dict | list):
+        for item in value.values() if isinstance(value, dict) else value:
+            yield from _strings(item)

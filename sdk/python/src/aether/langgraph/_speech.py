@@ -1,0 +1,145 @@
+"""Streams the texts of a graph's nodes as previews, and notes each in its node's step."""
+
+import asyncio
+import dataclasses
+import itertools
+import json
+import weakref
+
+from langchain_core.messages import BaseMessage
+
+from .._adapter.answer import SEPARATOR, Preview, withdraw_text
+from .._adapter.records import digest
+from ._nodes import Node, Nodes
+
+_TEXT = "text"
+"""The fingerprint of a node that has written to the main output."""
+_SAID = "said "
+"""Begins the fingerprint that holds a `Said`."""
+
+
+@dataclasses.dataclass(frozen=True, order=True, slots=True)
+class Said:
+    """A text of a node. The fields are stored in this order."""
+
+    position: int
+    step: str
+    shown: bool
+    separated: bool = False
+    text_digest: str = ""
+    trimmed_digest: str = ""
+    message_id: str = ""
+
+    @property
+    def preview(self) -> Preview:
+        return Preview(self.step, self.text_digest, self.separated)
+
+
+class Speech:
+    """A message whose pieces are arriving."""
+
+    def __init__(self, *, shown: bool) -> None:
+        self.shown = shown
+        self.message: BaseMessage | None = None
+        self.pieces = asyncio.Queue[BaseMessage | None]()
+
+    def end(self, message: BaseMessage | None) -> None:
+        """Takes the whole message, or None if its model has failed."""
+        self.message = message
+        self.pieces.put_nowait(None)
+
+
+class Speaker:
+    """Writes one message at a time, which keeps the tokens of concurrent models apart."""
+
+    def __init__(self, nodes: Nodes, *, streams: bool) -> None:
+        self._nodes = nodes
+        self._streams = streams
+        self._speaking = asyncio.Lock()
+        self._positions = itertools.count(max((s.position for s in self.said()), default=0) + 1)
+        self._written = weakref.WeakKeyDictionary[Node, list[tuple[Said, str]]]()
+
+    def said(self) -> list[Said]:
+        """Returns the valid texts of all turns, in the order of the output."""
+        found: list[Said] = []
+        for step, fingerprints in self._nodes.reported_by_step():
+            notes = [f.removeprefix(_SAID) for f in fingerprints if f.startswith(_SAID)]
+            found += (Said(*json.loads(note)) for note in notes)
+            if not notes and _TEXT in fingerprints:  # Release 0.3.0 noted nothing else.
+                found.append(Said(0, step, shown=True))
+        return sorted(found)
+
+    def begin(self, node: Node, *, shown: bool = True) -> Speech:
+        speech = Speech(shown=shown and self._streams)
+        self._nodes.write(node, lambda: self._speak(node, speech))
+        return speech
+
+    def say(self, node: Node, message: BaseMessage, *, shown: bool) -> None:
+        speech = self.begin(node, shown=shown)
+        speech.pieces.put_nowait(message)
+        speech.end(message)
+
+    async def _speak(self, node: Node, speech: Speech) -> None:
+        async with self._speaking:
+            separator = self._separator()
+            text = ""
+            while piece := await speech.pieces.get():
+                if speech.shown:
+                    await _write_piece(node, piece, "" if text else separator)
+                text += piece.text
+            if not text:
+                return
+            if speech.message is None:
+                discarded = not speech.shown or await self._withdraw_last(node)
+                if discarded:
+                    return
+            said = Said(
+                position=next(self._positions),
+                step=node.step.name,
+                shown=speech.shown,
+                separated=bool(separator),
+                text_digest=digest(text),
+                trimmed_digest=digest(text.strip()),
+                message_id=getattr(speech.message, "id", None) or "",
+            )
+            self._note(node, said, text)
+
+    async def _withdraw_last(self, node: Node) -> bool:
+        """Withdraws all text of a node, and writes its complete messages again."""
+        withdrawn = await withdraw_text(self._nodes.call, [node.step.name])
+        if not withdrawn:
+            return False
+        node.reported.discard(_TEXT)
+        for said, text in self._written.pop(node, []):
+            node.reported.discard(_fingerprint(said))
+            separator = self._separator()
+            await node.writer.write(separator + text)
+            position = next(self._positions)
+            moved = dataclasses.replace(said, position=position, separated=bool(separator))
+            self._note(node, moved, text)
+        return True
+
+    def _separator(self) -> str:
+        return SEPARATOR if self._nodes.has_reported(_TEXT) else ""
+
+    def _note(self, node: Node, said: Said, text: str) -> None:
+        node.reported.add(_fingerprint(said))
+        if said.shown:
+            node.reported.add(_TEXT)
+            self._written.setdefault(node, []).append((said, text))
+
+
+def reasoning_of(message: BaseMessage) -> str:
+    blocks = message.content_blocks
+    return "".join(block.get("reasoning", "") for block in blocks if block["type"] == "reasoning")
+
+
+async def _write_piece(node: Node, piece: BaseMessage, separator: str) -> None:
+    if reasoning := reasoning_of(piece):
+        await node.writer.write(reasoning, name="reasoning")
+    if piece.text:
+        await node.writer.write(separator + piece.text)
+
+
+def _fingerprint(said: Said) -> str:
+    return _SAID + json.dumps(dataclasses.astuple(said))

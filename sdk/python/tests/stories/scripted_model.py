@@ -1,0 +1,111 @@
+"""A scripted model behind OpenAI's chat completions API."""
+
+import contextlib
+import dataclasses
+import json
+import re
+import threading
+import uuid
+from collections.abc import Callable, Iterator, Sequence
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import Any
+
+Json = dict[str, Any]
+
+_USAGE = {"prompt_tokens": 10, "completion_tokens": 1, "total_tokens": 11}
+_ERROR = {"error": {"message": "overloaded", "type": "server_error", "code": "server_error"}}
+
+
+@dataclasses.dataclass
+class Response:
+    text: str = ""
+    tools: Sequence[tuple[str, Json]] = ()
+    breaks: bool = False
+    """The request fails; a stream does so after its text."""
+
+
+def use(tool: str, text: str = "", /, **arguments: object) -> Response:
+    return Response(text, [(tool, arguments)])
+
+
+class ScriptedModel(ThreadingHTTPServer):
+    """Like a provider, it rejects a history with an unanswered tool call."""
+
+    def __init__(self) -> None:
+        super().__init__(("127.0.0.1", 0), _Handler)
+        self.url = f"http://127.0.0.1:{self.server_port}/v1"
+        self.play([])
+        threading.Thread(target=self.serve_forever, args=[0.01], daemon=True).start()
+
+    def play(self, script: Sequence[Response | str] | Callable[[Json], Response | str]) -> None:
+        """Starts over, with a list of responses or a function of the request."""
+        self.requests: list[Json] = []
+        self.respond = script if callable(script) else lambda _: script[len(self.requests) - 1]
+
+    def prompts(self) -> list[list[tuple[str, Any]]]:
+        """Returns the roles and the contents of each request."""
+        return [[(m["role"], m.get("content") or "") for m in r["messages"]] for r in self.requests]
+
+
+class _Handler(BaseHTTPRequestHandler):
+    server: ScriptedModel
+
+    def do_POST(self) -> None:
+        request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        self.server.requests.append(request)
+        with contextlib.suppress(ConnectionError):
+            self._answer(request)
+
+    def _answer(self, request: Json) -> None:
+        messages = request["messages"]
+        asked = {call["id"] for message in messages for call in message.get("tool_calls") or ()}
+        if asked - {message.get("tool_call_id") for message in messages}:
+            self._send(400, {"error": {"message": "a tool call has no result"}})
+            return
+        response = self.server.respond(request)
+        response = Response(response) if isinstance(response, str) else response
+        calls = [
+            {
+                "index": index,
+                "id": f"call_{len(self.server.requests)}_{index}",
+                "type": "function",
+                "function": {"name": name, "arguments": json.dumps(arguments)},
+            }
+            for index, (name, arguments) in enumerate(response.tools)
+        ]
+        head = {"id": uuid.uuid4().hex, "created": 1, "model": request["model"]}
+        end = {"index": 0, "finish_reason": "tool_calls" if calls else "stop"}
+        if request.get("stream"):
+            self._begin(200, "text/event-stream")
+            for chunk in _chunks(response, calls, end):
+                event = json.dumps(head | chunk | {"object": "chat.completion.chunk"})
+                self.wfile.write(f"data: {event}\n\n".encode())
+            self.wfile.write(b"data: [DONE]\n\n")
+        elif response.breaks:
+            self._send(500, _ERROR)
+        else:
+            message = {"role": "assistant", "content": response.text or None, "tool_calls": calls}
+            choices = [end | {"message": message}]
+            self._send(
+                200, head | {"object": "chat.completion", "choices": choices, "usage": _USAGE}
+            )
+
+    def _begin(self, status: int, media_type: str) -> None:
+        self.send_response(status)
+        self.send_header("Content-Type", media_type)
+        self.send_header("X-Should-Retry", "false")
+        self.end_headers()
+
+    def _send(self, status: int, body: Json) -> None:
+        self._begin(status, "application/json")
+        self.wfile.write(json.dumps(body).encode())
+
+    def log_message(self, *_: object) -> None:
+        pass
+
+
+def _chunks(response: Response, calls: list[Json], end: Json) -> Iterator[Json]:
+    words = ({"content": word} for word in re.findall(r"\s*\S+\s*", response.text))
+    for delta in ({"role": "assistant"}, *words, *({"tool_calls": [call]} for call in calls)):
+        yield {"choices": [{"index": 0, "delta": delta}]}
+    yield _ERROR if response.breaks else {"choices": [end | {"delta": {}}], "usage": _USAGE}
