@@ -102,6 +102,7 @@ lint-ts: ## Run only the TypeScript linter and type checks
 	node_modules/.bin/biome lint --error-on-warnings
 	node_modules/.bin/tsc -p web/sdk --noEmit
 	node_modules/.bin/tsc -p examples/browser-chat
+	node_modules/.bin/tsc -p examples/react-chat
 	node_modules/.bin/tsc -p test/conformance/drivers/typescript
 
 .PHONY: python-check

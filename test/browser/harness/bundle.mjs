@@ -17,3 +17,16 @@ await build({
   conditions: ['source'],
   logLevel: 'warning',
 });
+
+const example = fileURLToPath(new URL('../../../examples/react-chat/', import.meta.url));
+await build({
+  entryPoints: ['chat.tsx', 'index.html'].map((file) => path.join(example, file)),
+  outdir: path.join(to, 'react-chat'),
+  loader: { '.html': 'copy' },
+  bundle: true,
+  minify: true,
+  format: 'esm',
+  target: 'es2022',
+  conditions: ['source'],
+  logLevel: 'warning',
+});

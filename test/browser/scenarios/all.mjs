@@ -7,6 +7,7 @@ import './administer.mjs';
 import './trees.mjs';
 import './calls.mjs';
 import './people.mjs';
+import './customers.mjs';
 import './markdown.mjs';
 import './inert.mjs';
 import './keyboard.mjs';

@@ -27,7 +27,7 @@ export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose }
     <>
       {thread.hasEarlier ? <button type="button" class="small earlier" onClick={loadEarlier}>Show earlier calls</button> : null}
       {thread.calls.map((call) => (
-        <Call key={call.id} call={call} progress={progress.find((p) => p.taskId === call.id)} sendAsMessage={() => sendAsMessage(call)} choose={choose} />
+        <Call key={call.id} call={call} asksUser={thread.asksUser(call)} progress={progress.find((p) => p.taskId === call.id)} sendAsMessage={() => sendAsMessage(call)} choose={choose} />
       ))}
       {thread.sending.map(({ key, text, files }) => (
         <div key={key} class="bubble out state-sending">
@@ -40,7 +40,7 @@ export function CallLog({ thread, progress, loadEarlier, sendAsMessage, choose }
   );
 }
 
-function Call({ call, progress, sendAsMessage, choose }: { call: FollowedCall; progress: Progress | undefined; sendAsMessage: () => void; choose: Props["choose"] }) {
+function Call({ call, asksUser, progress, sendAsMessage, choose }: { call: FollowedCall; asksUser: boolean; progress: Progress | undefined; sendAsMessage: () => void; choose: Props["choose"] }) {
   const t = call.transcript;
   return (
     // aria-busy keeps a screen reader from reading each token.
@@ -48,7 +48,7 @@ function Call({ call, progress, sendAsMessage, choose }: { call: FollowedCall; p
       {t.passages.map((p, i) => p.tool ? <ToolCard key={`${i}${p.kind}`} tool={p.tool} transcript={t} /> : (
         <Bubble key={`${i}${p.kind}`} passage={p}>
           {i === 0 ? <p class="bubble-foot"><Time ms={t.at} /></p> : null}
-          {p === t.question && p.asked ? <Choices asked={p.asked} choose={choose && ((choice) => choose({ call, id: p.seq, token: p.asked?.token, text: p.text }, choice))} /> : null}
+          {asksUser && p === t.question && p.asked ? <Choices asked={p.asked} choose={choose && ((choice) => choose({ call, id: p.seq, token: p.asked?.token, text: p.text }, choice))} /> : null}
         </Bubble>
       ))}
       {t.working && progress ? <ProgressReport progress={progress} /> : null}

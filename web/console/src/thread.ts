@@ -1,4 +1,4 @@
-import { AetherError, type Answer, type CallRecord, type Session, type StoredFile, type TaskInfo } from "@aether-gateway/sdk";
+import { AetherError, type Answer, type CallRecord, denyForMessage, mayReply, type Session, type StoredFile, type TaskInfo, toolApprovalOf } from "@aether-gateway/sdk";
 import { hintOf } from "./conversation.ts";
 import { randomId } from "./directory.ts";
 import { Transcript } from "./transcript.ts";
@@ -129,7 +129,7 @@ export class Thread {
   #closed = false;
 
   constructor(
-    private readonly session: Pick<Session, "attach" | "call" | "conversation" | "upload">,
+    private readonly session: Pick<Session, "address" | "attach" | "call" | "conversation" | "upload">,
     readonly address: string,
     readonly contextId: string,
     private readonly changed: () => void,
@@ -144,9 +144,14 @@ export class Thread {
     return this.calls.filter((c) => !c.transcript.ended);
   }
 
-  /** The question of the newest call that waits for a reply. */
+  /** Reports whether a call waits at a question that this user may answer. */
+  asksUser({ transcript: { question } }: FollowedCall): boolean {
+    return question !== undefined && (!question.asked || mayReply(question.asked, this.session.address));
+  }
+
+  /** The question of the newest call that waits for this user's reply. */
   get question(): Question | undefined {
-    const call = this.calls.findLast((c) => c.transcript.question !== undefined);
+    const call = this.calls.findLast((c) => this.asksUser(c));
     const asked = call?.transcript.question;
     return call && asked && { call, id: asked.seq, token: asked.asked?.token, text: asked.text };
   }
@@ -206,7 +211,7 @@ export class Thread {
       try {
         const workspace = this.address.split("::")[1] ?? "";
         for (const file of files.slice(request.uploads.length)) request.uploads.push(await this.session.upload(file, { workspace }));
-        await (question ? this.#reply(question, request) : this.#call(request));
+        await (question ? this.#respond(question, request) : this.#call(request));
       } catch (e) {
         if (e instanceof AetherError && e.code === "ERR_NOT_FOUND") request.uploads = []; // they may have expired
         throw e;
@@ -241,6 +246,17 @@ export class Thread {
     const call = new FollowedCall(new Transcript(answer.id, Date.now(), text, files), () => Promise.resolve(answer), this.changed);
     this.calls = [...this.calls, call];
     void call.follow();
+  }
+
+  /** At an approval, a message that is no choice denies the tool call, and then reaches the agent. */
+  async #respond(question: Question, request: Outgoing): Promise<void> {
+    const { call, id } = question;
+    const asked = call.transcript.passages.find((p) => p.seq === id)?.asked;
+    if (!asked || !toolApprovalOf(asked) || asked.choices.includes(request.text)) return this.#reply(question, request);
+    const text = request.uploads.length === 0 ? request.text : undefined;
+    const delivered = await denyForMessage(await this.session.attach(call.id), asked, this.session.address, text);
+    void call.follow();
+    if (!delivered) await this.#call(request);
   }
 
   async #reply({ call, id, token }: Question, { text, uploads: files }: Outgoing): Promise<void> {

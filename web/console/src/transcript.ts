@@ -141,6 +141,7 @@ export class Transcript {
         if (e.mediaType !== "") attach(reply, e);
         reply.files.push(...(e.files ?? []));
         this.passages.push(reply);
+        if (e.note) this.passages.push(passage("input", e.note, e.seq));
         break;
       }
       case "text":

@@ -40,6 +40,8 @@ export interface AnswerEvent {
   readonly asked?: Question;
   /** Of an input event: the id of the user who replied, or the identity of another principal. */
   readonly by?: string;
+  /** Of an input event that selects a choice: the comment that came with it. */
+  readonly note?: string;
   /** Of output that follows a reset again: the `seq` at which it first ended. */
   readonly originSeq?: number;
   /** The attachments of an input event, or the file of a data event from `writeFile`, whose `data` is then only a placeholder. */
@@ -70,6 +72,7 @@ export function eventOf(e: StoredEvent, files?: Files): AnswerEvent {
     timestamp: new Date(Number(e.atMs)),
     ...(asks && { question: Number(e.seq), asked: questionOf(e) }),
     ...(files && e.files.length > 0 && { files: files.wrap(e.files) }),
+    ...(e.note && { note: e.note }),
     ...(e.by !== "" && { by: e.by }),
     ...(e.originSeq > 0n && { originSeq: Number(e.originSeq) }),
   };

@@ -1,6 +1,7 @@
 import type { CallOptions } from "./calls.js";
 import type { Content } from "./content.js";
 import { bytesType, encodeContent, textOf } from "./content.js";
+import { AetherError } from "./errors.js";
 import type { FileRef } from "./gen/aether/v1/file_pb.js";
 import { StoredEvent_Kind as Kind, TaskOperation_OpType as Op } from "./gen/aether/v1/task_pb.js";
 import { invalid } from "./options.js";
@@ -163,4 +164,9 @@ export class Files extends Transfers {
   reply(operation: Operation, content: Content, to: Destination & FilesOptions): Promise<void> {
     return this.attach(content, to, (input: WireContent): Promise<void> => this.rpc.operate({ ...operation, op: Op.RESUME, events: [{ kind: Kind.INPUT, ...input }] }, to));
   }
+}
+
+/** Reports whether an error means that a file was erased or lost. @internal */
+export function isGone(error: unknown): boolean {
+  return error instanceof AetherError && error.code === "ERR_NOT_FOUND";
 }

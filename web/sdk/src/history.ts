@@ -5,7 +5,7 @@ import type { CallOptions } from "./calls.js";
 import { textOf } from "./content.js";
 import { needsApps } from "./create.js";
 import type { StoredFile } from "./files.js";
-import { Files } from "./files.js";
+import { Files, isGone } from "./files.js";
 import type { ConversationEntry } from "./gen/aether/v1/call_pb.js";
 import type { StoredEvent, TaskInfo } from "./gen/aether/v1/task_pb.js";
 import { TaskStatus } from "./gen/aether/v1/task_pb.js";
@@ -67,7 +67,11 @@ export async function readConversation(
     const [first] = e.files;
     if (!first?.content || first.size > room) continue;
     room -= Number(first.size);
-    Object.assign(e, await files.fetch(e, options));
+    try {
+      Object.assign(e, await files.fetch(e, options));
+    } catch (error) {
+      if (!isGone(error)) throw error; // lost content stays a placeholder
+    }
   }
   return { calls: entries.map((entry: ConversationEntry): CallRecord => recordOf(entry, files)), nextPageToken };
 }

@@ -10,6 +10,7 @@ export { AetherError } from "./errors.js";
 export type { AetherErrorInit, ClientCode } from "./errors.js";
 export { Answer } from "./answer.js";
 export type { AnswerEvent, ReadOptions } from "./answer.js";
+export { denyForMessage, mayReply, withNote } from "./approvals.js";
 export type { Content } from "./content.js";
 export type { AskOptions, EndUserOptions, Priority, WhenBusy } from "./create.js";
 export type { CallRecord, ChatMessage, ConversationPage } from "./history.js";

@@ -25,7 +25,7 @@ export interface Question {
 
 /** The options of `call.ask`. */
 export interface QuestionOptions {
-  /** The subject of the question: a JSON value or a Uint8Array, of at most 64 KiB. */
+  /** The subject of the question: a JSON value or a Uint8Array, of at most 256 KiB. */
   data?: unknown;
   /** The gateway rejects any other reply. 1 to 64 texts, of 256 bytes each. */
   choices?: readonly string[];
@@ -65,14 +65,17 @@ export class Reply {
   readonly mediaType: string;
   /** The id of the user who replied, or the identity of another principal. */
   readonly by: string;
+  /** The comment on a choice, from a reply such as `withNote("deny", "Later.")`; otherwise "". */
+  readonly note: string;
   readonly files: readonly StoredFile[];
 
   /** @internal */
-  constructor({ mediaType, data, by, files }: StoredEvent, source: Files) {
+  constructor({ mediaType, data, by, note, files }: StoredEvent, source: Files) {
     this.text = textOf(mediaType, data);
     this.data = data;
     this.mediaType = mediaType;
     this.by = by;
+    this.note = note;
     this.files = source.wrap(files);
   }
 
@@ -95,7 +98,7 @@ export interface Asking {
   canonical: string;
 }
 
-const maxData: number = 64 << 10;
+const maxData: number = 256 << 10;
 const maxListed: number = 64;
 const maxListedBytes: number = 256;
 

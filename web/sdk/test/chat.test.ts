@@ -64,9 +64,12 @@ class Chat extends AbstractChat<CallMessage> {
 
 const standard = (call: Call, type: string, value: object): Promise<void> => call.writeData(`application/vnd.aether.${type}+json`, JSON.stringify(value));
 
+/** A stream cannot remove metadata, so a call that was queued for long keeps an empty reason. */
+const withoutPastReason = (key: string, value: unknown): unknown => (key === "queueReason" && value === "" ? undefined : value);
+
 /** Checks that a reloaded page has the messages of a chat, before and after it resumes. Only the ids of user messages differ. */
 async function assertReloads(chat: Chat, reloaded: Chat): Promise<void> {
-  const plain = (c: Chat): unknown => JSON.parse(JSON.stringify(c.messages.map((m) => (m.role === "user" ? m.parts : m))));
+  const plain = (c: Chat): unknown => JSON.parse(JSON.stringify(c.messages.map((m) => (m.role === "user" ? m.parts : m)), withoutPastReason));
   assert.deepEqual(plain(reloaded), plain(chat));
   await validateUIMessages({ messages: reloaded.messages });
   await reloaded.resumeStream();
@@ -187,7 +190,7 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     const chat = await open();
     await chat.sendMessage({ text: "mail" });
     for (const c of [chat, await open()]) {
-      const { questionId, questionToken, callId: _, ...metadata } = c.lastMessage?.metadata ?? assert.fail("no metadata");
+      const { questionId, questionToken, callId: _, queueReason: _reason, ...metadata } = c.lastMessage?.metadata ?? assert.fail("no metadata");
       assert.ok(questionId && questionToken);
       assert.deepEqual(metadata, { status: "waiting_input", choices: ["yes", "no"], questionData: { to: "all" } });
     }
@@ -302,6 +305,59 @@ describe("the AI SDK's chat", { concurrency: 8, timeout: 120_000 }, () => {
     assert.deepEqual(chat.outline, ["text", "tool-mail output-available", "tool-drop output-denied", "text"]);
     assert.deepEqual(chat.lines, ["go", "Plan.|approve,deny (completed)"]);
     await assertReloads(chat, await open());
+  });
+
+  for (const readsNote of [true, false]) {
+    test(`a message at an approval denies it, and reaches an agent that reads ${readsNote ? "notes" : "no notes"}`, async () => {
+      const open = await serve(`typed-${readsNote}`, async (call) => {
+        const ask = (id: string) => call.ask("Pay?", { data: { tool_call: { id, name: "pay" }, reads_note: readsNote }, choices: ["approve", "deny"] });
+        const first = await ask("1");
+        await call.write(first.note ? `${first.note}: ${(await ask("2")).text}` : `${call.text}: ${first.text}`);
+      }, true);
+      const chat = await open();
+      await chat.sendMessage({ text: "500" });
+      await chat.sendMessage({ text: "50" });
+      assert.deepEqual(chat.messages.flatMap((m) => m.parts.filter(isToolUIPart).map((p) => p.state)), ["output-denied", "approval-requested"]);
+      await chat.respond(true);
+      assert.deepEqual(chat.lines.slice(2), ["50", "50: approve (completed)"]);
+      await assertReloads(chat, await open());
+    });
+  }
+
+  test("a followed chat continues after its question has expired, and another can send", async () => {
+    const open = await serve("max", async (call) => {
+      if (call.text === "ask") await call.ask("Which?", { timeoutMs: 1500 }).catch(() => undefined);
+      await call.write("Done.");
+    }, true);
+    const chat = await open();
+    await chat.sendMessage({ text: "ask" });
+    const stale = new Chat(chat.aether, chat.messages);
+    const stop = chat.aether.follow(chat);
+    while (chat.lastMessage?.metadata?.status !== "completed") await setTimeout(50);
+    stop();
+    await stale.sendMessage({ text: "more" });
+    assert.deepEqual([stale.error, stale.lines.at(-1)], [undefined, "Done. (completed)"]);
+  });
+
+  test("body and metadata reach the handler, an edit warns, and the history has a cursor", async (t) => {
+    const warn = t.mock.method(console, "warn", () => undefined);
+    const chat = await (await serve("ned", ({ metadata }) => assert.deepEqual({ ...metadata }, { "ai.body": '{"model":"m"}', "ai.metadata": "7" })))();
+    const extras = { body: { model: "m" }, metadata: 7 };
+    await chat.sendMessage({ text: "a" }, extras);
+    await chat.sendMessage({ text: "b", messageId: chat.messages[0]?.id ?? "" }, extras);
+    assert.match(String(warn.mock.calls.at(-1)?.arguments), /replace: true/);
+    const last = await chat.aether.history("chat", { limit: 1 });
+    const first = await chat.aether.history("chat", { cursor: last.cursor });
+    assert.deepEqual([new Chat(chat.aether, [...first, ...last]).lines, first.cursor], [["a", " (completed)", "b", " (completed)"], undefined]);
+  });
+
+  test("the files of an erased approver become their names", async () => {
+    const boss = await site.user("ora-boss");
+    const open = await serve("ora", (call) => call.ask("Proof?", { approvers: ["ora-boss"] }), true);
+    await (await open()).sendMessage({ text: "go" });
+    for await (const question of boss.questions()) await question.reply("x".repeat(2 << 20), { files: [new File(["a"], "proof.txt")] });
+    await site.gateway.command("users", "erase", "ora-boss", "--yes");
+    assert.match((await open()).lines[2] ?? "", /\[proof\.txt\]/);
   });
 
   test("file parts travel as files in both directions, and a reloaded message can be sent again", async () => {

@@ -1,5 +1,5 @@
 import type { UIMessageChunk } from "ai";
-import type { Answer } from "../answer.js";
+import type { Answer, AnswerEvent } from "../answer.js";
 import { AetherError } from "../errors.js";
 import { InputRequired } from "../question.js";
 import { linked } from "./fileparts.js";
@@ -16,10 +16,46 @@ export interface Turn {
 
 const outcomes: readonly string[] = ["CLIENT_CALL_FAILED", "CLIENT_CALL_CANCELLED", "CLIENT_NEEDS_INPUT"];
 
+/** How long a call is queued before the chat shows that, and how often it then asks for the reason. */
+const queuePollMs: number = 1000;
+
+async function settlesWithin(promise: Promise<unknown>, ms: number): Promise<boolean> {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const late = new Promise<boolean>((resolve): void => {
+    timer = setTimeout(resolve, ms, false);
+  });
+  return Promise.race([Promise.allSettled([promise]).then((): boolean => true), late]).finally((): void => clearTimeout(timer));
+}
+
+/** Yields the events of an answer, and between them the changes of its metadata while it stays queued. */
+async function* withQueueStatus(answer: Answer, signal: AbortSignal): AsyncGenerator<AnswerEvent | { status: string; queueReason: string }, void> {
+  const events: AsyncGenerator<AnswerEvent, void> = answer.events({ signal });
+  try {
+    for (;;) {
+      const next: Promise<IteratorResult<AnswerEvent, void>> = events.next();
+      let shown: string = "";
+      while (answer.status === "queued") {
+        const arrived: boolean = await settlesWithin(next, queuePollMs);
+        if (arrived) break;
+        const queueReason: string = await answer.queueReason({ signal }).catch((): string => "");
+        if (queueReason === "" || queueReason === shown) continue;
+        shown = queueReason;
+        yield { status: "queued", queueReason };
+      }
+      const { done, value } = await next;
+      if (shown !== "") yield { status: "running", queueReason: "" };
+      if (done) return;
+      yield value;
+    }
+  } finally {
+    await events.return();
+  }
+}
+
 /** Yields the assistant message of a turn from its start. If another window has begun a later turn, that one replaces it. */
-async function* chunksOf(turn: Promise<Turn>, signal: AbortSignal): AsyncGenerator<UIMessageChunk, void> {
+async function* chunksOf(turn: Promise<Turn>, address: string, signal: AbortSignal): AsyncGenerator<UIMessageChunk, void> {
   const { answer, index } = await turn;
-  const fold: StreamFold = new StreamFold(answer.id);
+  const fold: StreamFold = new StreamFold(answer.id, address);
   const writer: PartWriter = new PartWriter();
   const start = (): UIMessageChunk => ({ type: "start", messageId: fold.answer("running").id, messageMetadata: { callId: answer.id, status: "running" } satisfies CallMetadata });
   if (index === 0) yield start();
@@ -27,7 +63,11 @@ async function* chunksOf(turn: Promise<Turn>, signal: AbortSignal): AsyncGenerat
   let reason: string = "";
   let paused: boolean = false;
   try {
-    for await (const e of answer.events({ signal })) {
+    for await (const e of withQueueStatus(answer, signal)) {
+      if ("queueReason" in e) {
+        yield { type: "message-metadata", messageMetadata: e };
+        continue;
+      }
       fold.add(await linked(e));
       if (e.kind === "input" && ++replies === index) yield start();
       if (replies >= index) yield* writer.write(fold.answer("running").parts);
@@ -48,11 +88,11 @@ async function* chunksOf(turn: Promise<Turn>, signal: AbortSignal): AsyncGenerat
 }
 
 /** The chunks of a turn. Aborting or cancelling the stream stops the reading, not the call. */
-export function streamOf(turn: Promise<Turn>, signal: AbortSignal | undefined): ReadableStream<UIMessageChunk> {
+export function streamOf(turn: Promise<Turn>, address: string, signal: AbortSignal | undefined): ReadableStream<UIMessageChunk> {
   const reading: AbortController = new AbortController();
   if (signal?.aborted) reading.abort();
   signal?.addEventListener("abort", (): void => reading.abort(), { signal: reading.signal });
-  const chunks: AsyncGenerator<UIMessageChunk, void> = chunksOf(turn, reading.signal);
+  const chunks: AsyncGenerator<UIMessageChunk, void> = chunksOf(turn, address, reading.signal);
   return new ReadableStream({
     async pull(controller: ReadableStreamDefaultController<UIMessageChunk>): Promise<void> {
       const { done, value } = await chunks.next();

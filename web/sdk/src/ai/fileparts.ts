@@ -1,20 +1,27 @@
-import type { FileUIPart, UIMessage } from "ai";
+import type { FileUIPart, TextUIPart, UIMessage } from "ai";
 import type { AnswerEvent } from "../answer.js";
-import type { StoredFile } from "../files.js";
+import { isGone, type StoredFile } from "../files.js";
 import { invalid } from "../options.js";
 import type { Session } from "../session.js";
 
-/** An event with a part for each of its files. */
+/** An event with a part for each of its files. A file that is gone becomes its name. */
 export interface LinkedEvent extends AnswerEvent {
-  readonly fileParts: readonly FileUIPart[];
+  readonly fileParts: readonly (FileUIPart | TextUIPart)[];
 }
 
 /** Gets a download link for each file of an event. The AI SDK's stream drops `filename`, so only a user's files have one. */
 export async function linked(e: AnswerEvent): Promise<LinkedEvent> {
-  const fileParts: FileUIPart[] = [];
+  const fileParts: (FileUIPart | TextUIPart)[] = [];
   for (const file of e.files ?? []) {
     const { id, callId, name, mediaType, size } = file;
-    fileParts.push({ type: "file", mediaType, url: await file.link(), ...(e.kind === "input" && { filename: name }), providerMetadata: { aether: { id, callId, name, size } } });
+    const url: string | undefined = await file.link().catch((error: unknown): undefined => {
+      if (!isGone(error)) throw error;
+    });
+    if (url === undefined) {
+      fileParts.push({ type: "text", text: `[${name || "file"}]`, state: "done" });
+      continue;
+    }
+    fileParts.push({ type: "file", mediaType, url, ...(e.kind === "input" && { filename: name }), providerMetadata: { aether: { id, callId, name, size } } });
   }
   return { ...e, fileParts };
 }

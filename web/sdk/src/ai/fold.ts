@@ -1,4 +1,5 @@
 import type { ToolUIPart } from "ai";
+import { mayReply } from "../approvals.js";
 import { textOf } from "../content.js";
 import type { Question } from "../question.js";
 import type { StandardEvent, ToolInvocation } from "../toolevents.js";
@@ -29,7 +30,8 @@ const approvalOf = ({ id, text }: Question): { id: string; requestReason: string
 
 /**
  * Folds the valid events of a call, in their order, into chat messages. The stream and the history both use it. A reply begins
- * a new pair of messages, except that an approval continues its assistant message, as in the AI SDK.
+ * a new pair of messages, except that an approval continues its assistant message, as in the AI SDK. The note of a
+ * denial is a user message. `address` is that of the reader, who gets buttons only for questions that they may answer.
  */
 export class Fold {
   #last: Exchange = { request: [], parts: [] };
@@ -38,7 +40,7 @@ export class Fold {
   /** The approval that the last event asked for. */
   #pending: { asked: Question; tool: OpenTool } | undefined;
 
-  constructor(private readonly callId: string, request?: LinkedEvent) {
+  constructor(private readonly callId: string, private readonly address: string, request?: LinkedEvent) {
     if (request) this.#last.request = inputParts(request);
   }
 
@@ -51,9 +53,9 @@ export class Fold {
       const approval = { ...approvalOf(pending.asked), approved: textOf(e.mediaType, e.data) === "approve" };
       pending.tool.approval = approval;
       if (!approval.approved) this.#show(pending.tool, { state: "output-denied", approval });
+      if (!approval.approved && e.note) this.#beginAfterDenial(e.note);
     } else if (e.kind === "input") {
-      this.#last = { request: inputParts(e), parts: [] };
-      this.#exchanges.push(this.#last);
+      this.#begin(inputParts(e), []);
     } else if (e.kind === "text") {
       this.#text(e.name, textOf("", e.data));
     } else if (e.fileParts.length > 0) {
@@ -73,7 +75,7 @@ export class Fold {
 
   /** Returns the last assistant message of a call that has this status. */
   answer(status: string): CallMessage {
-    const pending = status === "waiting_input" ? this.#pending : undefined;
+    const pending = status === "waiting_input" && this.#pending && mayReply(this.#pending.asked, this.address) ? this.#pending : undefined;
     const parts: Part[] = this.#last.parts.flatMap((part: Part): Part[] => {
       if (!isTool(part) || part.state !== "input-available") return [part];
       // The AI SDK sends an approval only when no other tool call of the message is unfinished.
@@ -86,8 +88,22 @@ export class Fold {
   #metadata({ asked, usage }: Exchange, status: string): CallMetadata {
     // A stream cannot remove metadata, so a message that continues after its approval keeps that of the question.
     const approval: boolean = asked !== undefined && toolApprovalOf(asked) !== undefined;
-    const question = asked && (approval || status === "waiting_input" ? questionMetadata(approval ? { ...asked, data: undefined, choices: [] } : asked) : { questionId: asked.id });
+    const choices: readonly string[] = asked && !approval && mayReply(asked, this.address) ? asked.choices : [];
+    const question = asked && (approval || status === "waiting_input" ? questionMetadata({ ...asked, data: approval ? undefined : asked.data, choices }) : { questionId: asked.id });
     return { callId: this.callId, status, ...question, ...(asked?.token && { questionToken: asked.token }), ...(usage && { usage }) };
+  }
+
+  #begin(request: Part[], parts: Part[]): void {
+    this.#last = { request, parts };
+    this.#exchanges.push(this.#last);
+  }
+
+  /** The unfinished tool calls move to the new message, which gets their results. */
+  #beginAfterDenial(note: string): void {
+    const { parts } = this.#last;
+    const unfinished: Part[] = parts.filter((part: Part): boolean => isTool(part) && part.state === "input-available");
+    this.#last.parts = parts.filter((part: Part): boolean => !unfinished.includes(part));
+    this.#begin([{ type: "text", text: note }], unfinished);
   }
 
   #ask(asked: Question): void {
@@ -154,7 +170,7 @@ export class StreamFold {
   #events: LinkedEvent[] = [];
   #fold: Fold | undefined;
 
-  constructor(private readonly callId: string) {}
+  constructor(private readonly callId: string, private readonly address: string) {}
 
   add(e: LinkedEvent): void {
     const events: LinkedEvent[] = this.#events;
@@ -178,7 +194,7 @@ export class StreamFold {
   /** See {@link Fold.answer}. */
   answer(status: string): CallMessage {
     if (!this.#fold) {
-      this.#fold = new Fold(this.callId);
+      this.#fold = new Fold(this.callId, this.address);
       for (const e of this.#events) this.#fold.add(e);
     }
     return this.#fold.answer(status);

@@ -11,15 +11,17 @@ export interface CallMetadata {
   /** The call's task id. */
   callId: string;
   /**
-   * The call's status at the end of this message: "completed", "failed", "cancelled" or "waiting_input". It is
-   * "running" before that, also while the call is queued, sleeps or waits for its children.
+   * The call's status at the end of this message: "completed", "failed", "cancelled" or "waiting_input". Before that it is
+   * "queued" while the call waits for a worker, and else "running", also while it sleeps or waits for its children.
    */
   status: string;
+  /** With "queued": why the call waits, for example because the agent is offline. */
+  queueReason?: string;
   /** With "waiting_input": the id of the question, which the next user message answers. */
   questionId?: number;
   /** The token of that question. Keep it with the id if you store messages. */
   questionToken?: string;
-  /** The valid replies to that question, if it limits them. Show a button for each, and send its text as the user message. */
+  /** The valid replies to that question, if it limits them and this user may reply. Show a button for each, and send its text as the user message. */
   choices?: string[];
   /** The JSON data of that question, or a data URL of its bytes. */
   questionData?: unknown;
@@ -27,6 +29,11 @@ export interface CallMetadata {
   approvers?: string[];
   /** The sum of the token counts that the agent has reported for this message. */
   usage?: { inputTokens: number; outputTokens: number };
+}
+
+/** Returns the metadata of an assistant message; a user's own has other members. */
+export function metadataOf(message: UIMessage | undefined): Partial<CallMetadata> {
+  return (message?.role === "assistant" && message.metadata) || {};
 }
 
 /** The metadata of a question. */
@@ -39,8 +46,8 @@ export function questionMetadata({ id, choices, data, approvers }: Question): Pa
   };
 }
 
-/** The statuses in which a call continues without the user. */
-const working: readonly TaskStatus[] = [TaskStatus.QUEUED, TaskStatus.HIBERNATED, TaskStatus.WAITING_DEPENDENCY];
+/** The statuses that a chat shows as "running". */
+const working: readonly TaskStatus[] = [TaskStatus.HIBERNATED, TaskStatus.WAITING_DEPENDENCY];
 
 function dataUrl(mediaType: string, data: Uint8Array): string {
   return `data:${mediaType};base64,${btoa(binaryString(data))}`;

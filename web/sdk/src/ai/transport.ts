@@ -1,18 +1,24 @@
-import type { ChatTransport, UIMessage, UIMessageChunk } from "ai";
+import type { ChatRequestOptions, ChatTransport, UIMessage, UIMessageChunk } from "ai";
 import type { Answer } from "../answer.js";
+import { denyForMessage, mayReply, readsNote, tryReply, withNote } from "../approvals.js";
 import type { CallOptions } from "../calls.js";
 import type { Content } from "../content.js";
-import type { AskOptions, EndUserOptions } from "../create.js";
+import type { AskOptions } from "../create.js";
+import type { Attachment } from "../files.js";
 import { TaskStatus } from "../gen/aether/v1/task_pb.js";
 import type { CallRecord } from "../history.js";
 import { invalid } from "../options.js";
+import type { Question } from "../question.js";
 import type { Session } from "../session.js";
+import { toolApprovalOf } from "../toolevents.js";
 import type { Turn } from "./chunks.js";
 import { streamOf } from "./chunks.js";
-import { filesOf, linked } from "./fileparts.js";
-import { Fold } from "./fold.js";
-import type { CallMessage, CallMetadata } from "./parts.js";
-import { repliesOf, requestedCall, statusOf } from "./parts.js";
+import { filesOf } from "./fileparts.js";
+import type { FollowedChat } from "./follow.js";
+import { Follower } from "./follow.js";
+import type { CallMessage } from "./parts.js";
+import { metadataOf, repliesOf, requestedCall } from "./parts.js";
+import { StoredChats } from "./stored.js";
 
 /** The options of {@link AetherChatTransport}. Those of `session.call` apply to each call. */
 export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends Pick<AskOptions, "attempts" | "metadata" | "deadlineMs" | "whenBusy" | "priority" | "endUser"> {
@@ -27,6 +33,11 @@ export interface ChatTransportOptions<M extends UIMessage = CallMessage> extends
   /** Shows text before the gateway has stored it; default true. */
   live?: boolean;
 }
+
+/** The messages from `history`. If earlier ones exist, `cursor` is the option that reads them. */
+export type History = CallMessage[] & { cursor?: string };
+
+type Request<M extends UIMessage> = Parameters<ChatTransport<M>["sendMessages"]>[0];
 
 /** How many of its requests a transport can replace, beside those from `history`. It forgets the oldest. */
 const maxRemembered: number = 1000;
@@ -45,11 +56,14 @@ function plainText({ parts }: UIMessage): string {
   return texts.join("\n\n");
 }
 
-async function messagesOf(call: CallRecord): Promise<CallMessage[]> {
-  const [request, ...events] = call.events ?? [];
-  const fold: Fold = new Fold(call.task.taskId, request && (await linked(request)));
-  for (const e of events) fold.add(await linked(e));
-  return fold.messages(statusOf(call));
+/** Returns what a request has beside its message, as the metadata of a call. */
+function extrasOf({ body, metadata }: ChatRequestOptions, message: UIMessage): Record<string, string> {
+  const given = Object.entries({ "ai.body": body, "ai.metadata": metadata, "ai.message_metadata": message.metadata });
+  return Object.fromEntries(given.filter(([, value]): boolean => value !== undefined).map(([key, value]) => [key, JSON.stringify(value)]));
+}
+
+function openQuestion({ task, messages }: CallRecord): Question | undefined {
+  return task.status === TaskStatus.WAITING_INPUT ? messages.at(-1)?.asked : undefined;
 }
 
 /**
@@ -60,96 +74,139 @@ export class AetherChatTransport<M extends UIMessage = CallMessage> implements C
   readonly resumeStreamIsReplay: boolean = true;
   readonly #sending = new Set<Promise<unknown>>(); // calls and replies that the gateway has not confirmed
   readonly #requests = new Map<string, string>(); // the call of each user message, by the ids of chat and message
+  readonly #stored: StoredChats;
+  readonly #warnings = new Set<string>();
 
-  constructor(private readonly options: ChatTransportOptions<M>) {}
+  constructor(private readonly options: ChatTransportOptions<M>) {
+    this.#stored = new StoredChats(options);
+  }
 
   /**
    * Makes a call, sends the response to an approval, or replies if the previous message is a question. A reply fails as in `Answer.reply` if another
-   * window has answered that question. The chat's `stop()` ends only the reading.
+   * window has answered that question. A message at an open approval denies it. The chat's `stop()` ends only the reading.
    */
-  async sendMessages({ chatId, messages, abortSignal }: Parameters<ChatTransport<M>["sendMessages"]>[0]): Promise<ReadableStream<UIMessageChunk>> {
-    const last: M | undefined = messages.at(-1);
-    const turn: Promise<Turn> = last?.role === "user"
-      ? this.send(chatId, last, (this.options.content ?? plainText)(last), messages.at(-2)?.metadata as CallMetadata | undefined)
-      : this.approve(chatId, last);
+  async sendMessages(request: Request<M>): Promise<ReadableStream<UIMessageChunk>> {
+    const { chatId, messages, messageId } = request;
+    const message: M | undefined = messages.find((m: M): boolean => m.id === messageId) ?? messages.at(-1);
+    const turn: Promise<Turn> = message?.role === "user" ? this.send(request, message, (this.options.content ?? plainText)(message)) : this.approve(chatId, message);
     const forget = (): boolean => this.#sending.delete(turn);
     this.#sending.add(turn);
     turn.then(forget, forget); // the stream reports its error
-    return streamOf(turn, abortSignal);
+    return streamOf(turn, this.options.session.address, request.abortSignal);
   }
 
   /** Replays the chat's last answer from its start, also if it has ended, and follows it. Returns null for a chat without calls. */
   async reconnectToStream({ chatId, abortSignal }: Parameters<ChatTransport<M>["reconnectToStream"]>[0]): Promise<ReadableStream<UIMessageChunk> | null> {
     const options: CallOptions = abortSignal ? { signal: abortSignal } : {};
     await Promise.allSettled(this.#sending);
-    const [call] = await this.calls(chatId, 1, options);
+    const call: CallRecord | undefined = await this.#stored.last(chatId, options);
     if (!call) return null;
-    return streamOf(Promise.resolve({ answer: await this.attach(call, options), index: repliesOf(call) }), abortSignal);
+    return streamOf(Promise.resolve({ answer: await this.#stored.attach(call, options), index: repliesOf(call) }), this.options.session.address, abortSignal);
   }
 
   /** Cancels the chat's last call, from any window. Its handler's signal aborts, and its streams end with the status "cancelled". */
   async cancel(chatId: string): Promise<void> {
     await Promise.allSettled(this.#sending);
-    const [call] = await this.calls(chatId, 1, {});
-    if (call) await (await this.attach(call, {})).cancel();
+    const call: CallRecord | undefined = await this.#stored.last(chatId);
+    if (call) await (await this.#stored.attach(call)).cancel();
   }
 
   /** The stored messages of the chat's last `limit` calls, oldest first, for the chat's `messages` option. */
-  async history(chatId: string, { limit = usualHistory, ...options }: CallOptions & { limit?: number } = {}): Promise<CallMessage[]> {
+  async history(chatId: string, { limit = usualHistory, cursor, ...options }: CallOptions & { limit?: number; cursor?: string | undefined } = {}): Promise<History> {
     if (!(Number.isInteger(limit) && limit >= 1)) throw invalid(`the limit is ${limit}`);
-    const messages: CallMessage[] = [];
-    for (const call of await this.calls(chatId, limit, options)) messages.unshift(...(await messagesOf(call)));
+    const { calls, nextPageToken } = await this.#stored.page(chatId, limit, options, cursor);
+    const messages: History = [];
+    for (const call of calls) messages.unshift(...(await this.#stored.messagesOf(call)));
+    if (nextPageToken !== "") messages.cursor = nextPageToken;
     return messages;
+  }
+
+  /**
+   * Continues a chat's answer when an approver, another window, a timeout or a cancellation closes its question. It asks the
+   * gateway once a second while a question is open. Returns the function that stops it.
+   */
+  follow(chat: FollowedChat): () => void {
+    const follower: Follower = new Follower(chat, this.#stored);
+    follower.start();
+    return (): void => follower.stop();
   }
 
   private async approve(chatId: string, message: M | undefined): Promise<Turn> {
     const [approval] = message?.parts.flatMap((part) => ("toolCallId" in part && part.state === "approval-responded" ? [part.approval] : [])) ?? [];
-    if (!approval) throw invalid("the last message is not a user message, and has no response to an approval");
-    const { callId, questionToken }: Partial<CallMetadata> = message?.metadata ?? {};
-    const call: CallRecord | undefined = (await this.calls(chatId, usualHistory, {})).find((c: CallRecord): boolean => c.task.taskId === callId);
-    if (!call) throw invalid(`the call of this approval is not among the chat's last ${usualHistory}`);
-    const answer: Answer = await this.attach(call, {});
-    await answer.reply(approval.approved ? "approve" : "deny", { question: Number(approval.id), questionToken });
+    if (!message || !approval) throw invalid("the last message is not a user message, and has no response to an approval");
+    const { callId, questionToken } = metadataOf(message);
+    const call: CallRecord | undefined = await this.#stored.find(chatId, callId);
+    if (!call) throw invalid("the call of this approval is not among the chat's last calls");
+    const answer: Answer = await this.#stored.attach(call);
+    const question: number = Number(approval.id);
+    const open: Question | undefined = openQuestion(call);
+    let noted: boolean = false;
+    if (!approval.approved && approval.reason && open?.id === question && readsNote(open)) {
+      noted = await tryReply(answer, { ...open, token: questionToken }, withNote("deny", approval.reason));
+    }
+    if (noted) await this.refresh(chatId, message);
+    else await answer.reply(approval.approved ? "approve" : "deny", { question, questionToken });
     return { answer, index: repliesOf(call) + 1 };
   }
 
-  private async send(chatId: string, message: M, content: Content, previous: CallMetadata | undefined): Promise<Turn> {
+  private async send(request: Request<M>, message: M, content: Content): Promise<Turn> {
+    const { chatId, messages, trigger, messageId } = request;
     const { session, to, content: convert, replace, ...options } = this.options;
-    const files = convert ? [] : await filesOf(session, message);
-    const [call] = previous?.status === "waiting_input" ? await this.calls(chatId, 1, {}) : [];
-    if (call && call.task.taskId === previous?.callId && !stopped.includes(call.task.status)) {
-      const answer = await this.attach(call, {});
-      // A pause has no id. Its reply must not answer a question that the call has asked since.
-      const paused: boolean = previous.questionId === 0 && !call.messages.at(-1)?.question;
-      await answer.reply(content, { question: paused ? undefined : previous.questionId, questionToken: previous.questionToken, files });
-      return { answer, index: repliesOf(call) + 1 };
+    const files: Attachment[] = convert ? [] : await filesOf(session, message);
+    const extras: Record<string, string> = extrasOf(request, message);
+    const key: string = JSON.stringify([chatId, message.id]);
+    const replaces: string | undefined = replace ? (this.#requests.get(key) ?? requestedCall(message.id)) : undefined;
+    const previous: M | undefined = messages.at(-2);
+    if (previous && !replaces && metadataOf(previous).status === "waiting_input") {
+      const replied: Turn | undefined = await this.reply(chatId, previous, content, files);
+      if (replied && Object.keys(extras).length > 0) this.warn("a reply carries no body or metadata; the handler keeps those of its call");
+      if (replied) return replied;
     }
-    const request: string = JSON.stringify([chatId, message.id]);
-    const replaces: string | undefined = replace ? (this.#requests.get(request) ?? requestedCall(message.id)) : undefined;
-    const answer: Answer = await session.call(to, content, { ...options, live: options.live ?? true, contextId: chatId, files, ...(replaces && { replaces }) });
-    if (replace && this.#requests.set(request, answer.id).size > maxRemembered) this.#requests.delete(this.#requests.keys().next().value as string);
+    if (replace === undefined && (trigger === "regenerate-message" || messageId !== undefined)) {
+      this.warn("the agent still remembers the message that was edited or regenerated; set the option replace: true");
+    }
+    const metadata: Record<string, string> = { ...options.metadata, ...extras };
+    const answer: Answer = await session.call(to, content, { ...options, metadata, live: options.live ?? true, contextId: chatId, files, ...(replaces && { replaces }) });
+    if (replace && this.#requests.set(key, answer.id).size > maxRemembered) this.#requests.delete(this.#requests.keys().next().value as string);
     return { answer, index: 0 };
   }
 
-  private attach(call: CallRecord, options: CallOptions): Promise<Answer> {
-    return this.options.session.attach(call.task.taskId, { ...this.withEndUser(options), live: this.options.live ?? true });
+  /** Gives a message to the call whose question the chat shows. Returns undefined if the message needs a new call. */
+  private async reply(chatId: string, shown: M, content: Content, files: Attachment[]): Promise<Turn | undefined> {
+    const { address } = this.options.session;
+    const { callId, questionId, questionToken } = metadataOf(shown);
+    const call: CallRecord | undefined = await this.#stored.find(chatId, callId);
+    const asked: Question | undefined = call?.messages.find((m) => m.questionId === questionId)?.asked;
+    if (!call || (asked && !mayReply(asked, address))) return undefined;
+    const turn: Turn = { answer: await this.#stored.attach(call), index: repliesOf(call) + 1 };
+    if (asked && toolApprovalOf(asked) && !asked.choices.includes(content as string)) {
+      const text: string | undefined = typeof content === "string" && files.length === 0 ? content : undefined;
+      const isOpen: boolean = openQuestion(call)?.id === asked.id;
+      const delivered: boolean = isOpen && (await denyForMessage(turn.answer, asked, address, text));
+      await this.refresh(chatId, shown);
+      return delivered ? turn : undefined;
+    }
+    const expired: boolean = call.task.status === TaskStatus.COMPLETED && !call.events?.some((e) => e.kind === "input" && e.seq > (questionId ?? 0));
+    const superseded: boolean = !openQuestion(call) && (await this.#stored.last(chatId))?.task.taskId !== callId;
+    if (expired || superseded || stopped.includes(call.task.status)) return undefined;
+    // A pause has no id. Its reply must not answer a question that the call has asked since.
+    const paused: boolean = questionId === 0 && !call.messages.at(-1)?.question;
+    await turn.answer.reply(content, { question: paused ? undefined : questionId, questionToken, files });
+    return turn;
   }
 
-  private withEndUser(options: CallOptions): EndUserOptions {
-    const { endUser } = this.options;
-    return endUser === undefined ? options : { ...options, endUser };
+  /**
+   * Updates an earlier message of the chat in place, because a stream can change only its own message. A closed approval
+   * would otherwise keep its buttons, and take the response to a later one with the same id.
+   */
+  private async refresh(chatId: string, shown: M): Promise<void> {
+    const call: CallRecord | undefined = await this.#stored.find(chatId, metadataOf(shown).callId);
+    const current: CallMessage | undefined = call && (await this.#stored.messagesOf(call)).find((m: CallMessage): boolean => m.id === shown.id);
+    if (!Object.isFrozen(shown)) Object.assign(shown, current);
   }
 
-  /** The chat's last calls, newest first. */
-  private async calls(chatId: string, limit: number, options: CallOptions): Promise<CallRecord[]> {
-    const [, workspace = ""] = this.options.to.split("::");
-    const calls: CallRecord[] = [];
-    let pageToken: string = "";
-    do {
-      const page = await this.options.session.conversation(chatId, { ...this.withEndUser(options), workspace, pageToken, limit: Math.min(limit - calls.length, 100) });
-      calls.push(...page.calls);
-      pageToken = page.nextPageToken;
-    } while (pageToken !== "" && calls.length < limit);
-    return calls;
+  private warn(text: string): void {
+    if (!this.#warnings.has(text)) console.warn(`AetherChatTransport: ${text}`);
+    this.#warnings.add(text);
   }
 }

@@ -1,0 +1,99 @@
+// What ordinary customers do to a chat, on the React page of the examples and in the console.
+
+import assert from 'node:assert/strict';
+import { Agent } from '../harness/agent.mjs';
+import { Console } from '../harness/console.mjs';
+import { alone, userToken } from '../harness/control.mjs';
+import { known, long, scenario } from '../harness/scenario.mjs';
+
+/** The page of examples/react-chat. */
+class ReactChat {
+  constructor(page) {
+    this.page = page;
+  }
+
+  static async open(page, user, agent) {
+    await page.goto(`${known}/react-chat/`);
+    const fields = { Gateway: await alone.origin(), Agent: agent, User: user, Token: await userToken(user, agent.split('::')[1]) };
+    for (const [label, value] of Object.entries(fields)) await page.getByLabel(label).fill(value);
+    const chat = new ReactChat(page);
+    await chat.button('Sign in').click();
+    return chat;
+  }
+
+  button(name) {
+    return this.page.getByRole('button', { name, exact: true });
+  }
+
+  async send(text) {
+    await this.page.getByLabel('Message').fill(text);
+    await this.button('Send').click();
+  }
+
+  /** Waits until the nth answer has a text. */
+  async answers(n, text) {
+    await this.page.locator('.assistant').nth(n - 1).getByText(text).waitFor();
+    assert.equal(await this.page.getByRole('alert').textContent(), '');
+  }
+}
+
+// The agent of these scenarios takes the text of a request as the id of its approver.
+
+scenario('customers: on the React page, a message, a manager and Stop each close an approval', async ({ context, page, name }) => {
+  const agent = await alone.enter(`ag::${name}::mailer::1`, 'approve tool');
+  const chat = await ReactChat.open(page, name, agent);
+  await chat.send(name);
+  await chat.answers(1, 'approval-requested');
+  await chat.send(`${name}-boss`);
+  await chat.answers(1, 'output-denied');
+  await chat.answers(2, `Waiting for ${name}-boss.`);
+  assert.equal(await chat.button('Approve').count(), 0);
+
+  const boss = await Console.asUser(await context.newPage(), `${name}-boss`, name);
+  await boss.get('request').locator('summary').click();
+  await boss.button('deny').click();
+  await chat.answers(2, 'output-denied');
+
+  await chat.send(name);
+  await chat.answers(3, 'approval-requested');
+  await chat.button('Stop').click();
+  await chat.answers(3, 'Stopped.');
+  await chat.send(name);
+  await chat.button('Deny').click();
+  await chat.answers(4, 'output-denied');
+});
+
+scenario('customers: in the console, a message denies an approval, and only an approver has buttons', async ({ page, name }) => {
+  const agent = await alone.enter(`ag::${name}::mailer::1`, 'approve tool');
+  const c = await Console.asUser(page, name, name);
+  await c.ask(agent, name);
+  await c.button('approve').waitFor();
+  await c.type(`${name}-boss`);
+  await page.keyboard.press('Enter');
+  await c.get('call').nth(1).getByText('Waiting for an approver.').waitFor();
+  await c.get('tool').first().getByText('denied').waitFor();
+  assert.equal(await c.button('approve').count(), 0);
+});
+
+scenario('customers: the React page shows a queued call, replaces an edited one, and loads earlier ones', long, async ({ page, name }) => {
+  const address = `ag::${name}::agent::1`;
+  let chat = await ReactChat.open(page, name, address);
+  await chat.send('wrong');
+  await chat.answers(1, /Waiting for the agent: \S/);
+  const agent = await Agent.enter(name);
+  await (await agent.turn()).complete();
+  page.once('dialog', (dialog) => dialog.accept('right'));
+  await chat.button('Edit').click();
+  const edited = await agent.turn();
+  assert.deepEqual([edited.text, edited.history], ['right', 0]);
+  await edited.complete();
+
+  for (let n = 2; n <= 23; n++) {
+    await chat.send(`message ${n}`);
+    await (await agent.turn()).complete();
+  }
+  chat = await ReactChat.open(page, name, address);
+  await chat.button('Show earlier messages').click();
+  await page.getByText('right').waitFor();
+  assert.deepEqual([await page.locator('.user').count(), await chat.button('Show earlier messages').count()], [23, 0]);
+});

@@ -1,0 +1,133 @@
+import type { ModelMessage, ToolApprovalRequestOutput, ToolApprovalResponse, ToolResultPart, ToolSet, UserContent } from "ai";
+import { ToolLoopAgent } from "ai";
+import type { Call } from "../call.js";
+import { jsonType } from "../content.js";
+import { invalid } from "../options.js";
+import { encodeQuestion } from "../question.js";
+import type { CallServer, ServeOptions } from "../serve.js";
+import type { Session } from "../session.js";
+import { Memory } from "./memory.js";
+import { ModelSteps } from "./model.js";
+import { readRequest } from "./request.js";
+import { partsOf, ToolSteps } from "./tools.js";
+
+/** The options of {@link serveAgent}. A function may be async, and runs again on a replay. */
+export interface AgentOptions extends Omit<ServeOptions, "resumable"> {
+  /** Returns the content of the user message. The default has the request's text and files. */
+  input?: (call: Call) => UserContent | Promise<UserContent>;
+  /** Returns the agent's call options, as its `callOptionsSchema` describes them. */
+  callOptions?: (call: Call) => unknown;
+  /** The ids of the only users who may approve tool calls. The default is the caller. */
+  approvers?: readonly string[];
+}
+
+type Agent = ToolLoopAgent<unknown, ToolSet>;
+type Settings = Agent["settings"];
+type Result = Awaited<ReturnType<Agent["stream"]>>;
+
+/**
+ * Answers the session's calls with a `ToolLoopAgent`. The conversation is its message history, and its approvals are questions.
+ * Each model request and each tool is a step, so any replica continues a call without repeating a finished one.
+ */
+export async function serveAgent(session: Session, agent: { readonly settings: object }, options: AgentOptions = {}): Promise<CallServer> {
+  const settings = agent?.settings as Settings | undefined;
+  if (!settings?.model) throw invalid("serveAgent takes a ToolLoopAgent");
+  if ("streamRetries" in settings && settings.streamRetries) throw invalid("use the option attempts in place of the agent's streamRetries");
+  const { input = readRequest, callOptions: _, approvers, ...serveOptions } = options;
+  if (approvers) encodeQuestion("", { approvers }); // checks them
+  const handler = async (call: Call): Promise<void> => {
+    const memory: Memory = await Memory.load(call);
+    const run: AgentRun = new AgentRun(call, settings, options);
+    const messages: ModelMessage[] = await run.answer(memory.messages, await input(call));
+    await memory.save(messages, session.maxPayloadBytes);
+  };
+  return session.serve(handler, { ...serveOptions, resumable: true });
+}
+
+/** One run of a call's handler. */
+class AgentRun {
+  readonly #models: ModelSteps;
+  readonly #tools: ToolSteps;
+  readonly #agent: Agent;
+  /** The messages of this call, up to the agent's last stop. */
+  readonly #messages: ModelMessage[] = [];
+
+  constructor(
+    private readonly call: Call,
+    settings: Settings,
+    private readonly options: AgentOptions,
+  ) {
+    this.#models = new ModelSteps(call);
+    this.#tools = new ToolSteps(call);
+    // The agent's own prepareCall may replace its model and its tools.
+    const prepareCall: Settings["prepareCall"] = async (given) => this.#withSteps((await settings.prepareCall?.(given)) ?? given);
+    // The call reports an error, so the AI SDK need not print it.
+    this.#agent = new ToolLoopAgent({ onError: (): void => undefined, ...settings, prepareCall });
+  }
+
+  /** Returns the messages that the call adds to the history. */
+  async answer(history: readonly ModelMessage[], content: UserContent): Promise<ModelMessage[]> {
+    this.#messages.push({ role: "user", content });
+    for (;;) {
+      const result: Result = await this.#advance(history);
+      const requests = (await result.content).filter((part) => part.type === "tool-approval-request").filter((part) => !part.isAutomatic);
+      if (requests.length === 0) {
+        if (this.#models.structured) await this.call.writeData(jsonType, JSON.stringify(await result.output));
+        return [...this.#messages, ...closeToolCalls(this.#messages)];
+      }
+      const responses: ToolApprovalResponse[] = [];
+      for (const request of requests) responses.push(await this.#approve(request));
+      this.#messages.push({ role: "tool", content: responses });
+    }
+  }
+
+  /** Runs the agent until it ends or needs an approval. */
+  async #advance(history: readonly ModelMessage[]): Promise<Result> {
+    const { call } = this;
+    const options: unknown = await this.options.callOptions?.(call);
+    const result: Result = await this.#agent.stream({ messages: [...history, ...this.#messages], options, abortSignal: call.signal });
+    for await (const part of result.stream) {
+      if (part.type === "error") throw part.error;
+      if (part.type === "abort") throw new Error(part.reason ?? "the agent was aborted");
+    }
+    if (this.#tools.failure) throw this.#tools.failure;
+    this.#messages.push(...(await result.responseMessages));
+    await this.#tools.reportOthers(this.#messages);
+    for (const file of await result.files) await call.writeData(file.mediaType, file.uint8Array);
+    return result;
+  }
+
+  #withSteps<T extends object>(prepared: T): T {
+    const own = prepared as Partial<Settings>;
+    const prepareStep: Settings["prepareStep"] = async (step) => {
+      if (this.#tools.failure) throw this.#tools.failure;
+      await this.#tools.reportOthers([...this.#messages, ...step.responseMessages]);
+      const changes = await own.prepareStep?.(step);
+      return { ...changes, model: this.#models.wrap(changes?.model ?? step.model) };
+    };
+    return { ...prepared, prepareStep, tools: own.tools && this.#tools.wrap(own.tools), toolApproval: this.#tools.wrapRules(own.toolApproval) };
+  }
+
+  async #approve({ approvalId, toolCall, reason }: ToolApprovalRequestOutput<ToolSet>): Promise<ToolApprovalResponse> {
+    const { toolCallId: id, toolName: name, input, providerExecuted } = toolCall;
+    const { approvers } = this.options;
+    // Some models repeat their ids, so the number of the request tells equal questions apart.
+    const data = { tool_call: { id, name, arguments: input }, request: this.#models.requests, reads_note: true };
+    const reply = await this.call.ask(reason ?? `Run the tool ${name}?`, { data, choices: ["approve", "deny"], ...(approvers && { approvers }) });
+    const approved: boolean = reply.text === "approve";
+    const denial = !approved && reply.note && { reason: `The tool call was denied. The user said: ${reply.note}` };
+    return { type: "tool-approval-response", approvalId, approved, ...denial, ...(providerExecuted && { providerExecuted }) };
+  }
+}
+
+/** Answers the calls of tools without `execute`, which end a run. Models reject a history with an open tool call. */
+function closeToolCalls(messages: readonly ModelMessage[]): ModelMessage[] {
+  const open = new Map<string, ToolResultPart>();
+  for (const part of partsOf(messages)) {
+    if (part.type === "tool-result") open.delete(part.toolCallId);
+    if (part.type !== "tool-call" || part.providerExecuted) continue;
+    const { toolCallId, toolName } = part;
+    open.set(toolCallId, { type: "tool-result", toolCallId, toolName, output: { type: "text", value: "The tool was not run." } });
+  }
+  return open.size > 0 ? [{ role: "tool", content: [...open.values()] }] : [];
+}
