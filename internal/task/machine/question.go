@@ -226,6 +226,7 @@ func (c *Change) byApprover(o *Operation) bool {
 // resume handles RESUME. A reply reaches only the question that it names. Without a reply, a
 // question that follows an earlier reply stays open, because the handler could only start over.
 func (c *Change) resume(o *Operation, why string) error {
+	o.Selection = nil // after a conflict, the operation may meet another question
 	t, r := &c.Task, o.Request
 	hasInput, named, w := len(r.GetEvents()) > 0, r.GetQuestion(), DecodeWait(t.Wait)
 	otherToken := r.GetQuestionToken() != "" && r.GetQuestionToken() != TokenOf(t.Wait)
