@@ -25,6 +25,7 @@ ZIP = b"PK\x03\x04" + bytes(60)
         (ROW, "utf-8", "text/csv; charset=windows-1252"),
         ("Да", "koi8-r", 'text/plain; charset="KOI8-R"'),
         ("let a = 1;", "ascii", "video/mp2t"),
+        (f"name;sum\n{ROW}\0\n{ROW}\n", "utf-8", "text/csv"),
         ("BMW;3\n", "ascii", ""),
         ("\x1b[31merror\x1b[0m\n", "ascii", "application/octet-stream"),
         ("", "ascii", "application/sql"),

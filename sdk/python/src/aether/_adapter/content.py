@@ -97,8 +97,9 @@ def _decode(data: bytes, declared: str) -> str | None:
 
 
 def _is_text(text: str) -> bool:
+    """Tolerates the stray NULs of database exports."""
     sample = text[:65536]
-    return len(_CONTROL.findall(sample)) * 100 <= len(sample)
+    return len(_CONTROL.findall(sample)) * 30 <= len(sample)
 
 
 def _damaged_utf8(data: bytes) -> str | None:
