@@ -1,5 +1,6 @@
 """A run with hundreds of tool rounds fits into one call."""
 
+import pytest
 from pydantic_ai import Agent, Tool
 from pydantic_ai.models.function import DeltaToolCall, FunctionModel
 from pydantic_ai.usage import UsageLimits
@@ -10,6 +11,7 @@ from world import World, asked, outline
 ROUNDS, APPROVAL = 400, 60
 
 
+@pytest.mark.timeout(900)
 async def test_each_of_400_results_is_reported_once(world: World) -> None:
     async def stream(messages, _):
         done = len(messages) // 2

@@ -130,6 +130,24 @@ async def test_only_allowed_decisions_are_taken(stage: Stage) -> None:
     assert stage.paid == []
 
 
+@pytest.mark.parametrize("nested", [False, True])
+async def test_deploy_that_removes_the_waiting_node_fails_only_that_call(
+    stage: Stage, nested: bool
+) -> None:
+    old, new = reviewed_graph(stage), create_agent(stage.langchain_model(), [stage.pay])
+    if nested:
+        old, new = chain(inner=old).compile(), chain(inner=new).compile()
+    stage.model.play(SCRIPT)
+    address, user = await stage.serve(old), await stage.world.user()
+    answer = await user.call(address, "Pay.", context_id="chat")
+    await asked(answer)
+    await stage.serve(new)
+    await answer.reply("approve")
+    with pytest.raises(aether.CallFailed, match="no longer has the node 'HumanInTheLoop"):
+        await answer.text()
+    assert await (await user.call(address, "Hello?", context_id="chat")).text() == "Done."
+
+
 async def test_edit_reaches_a_child(stage: Stage) -> None:
     stage.model.play(SCRIPT)
     address = await stage.serve(reviewed_agent(stage))

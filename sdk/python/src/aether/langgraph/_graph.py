@@ -38,6 +38,8 @@ _CALL = "aether_call"
 """The metadata key of the call that wrote a checkpoint."""
 _EARLIER = "earlier"
 """The note with the messages that precede the call's answer. Release 0.3.0 wrote none."""
+_WAITING = "waiting"
+"""The note with the `_next_nodes` at the call's last question."""
 
 
 async def answer(client: Client, source: GraphSource, options: Options, call: Call) -> object:
@@ -106,11 +108,29 @@ async def _run(
     earlier = notes.get(_EARLIER)
     questions = Questions(call, options)
     interrupts = Interrupts(questions, denials, old_call=earlier is None)
+    _require_nodes(state, notes.get(_WAITING) or {})
     while state.tasks:
+        await notes.set(_WAITING, _next_nodes(state))
         await _pass_breakpoint(graph, state, questions)
         replies = await interrupts.collect_replies(state, saver.answered_interrupts())
         state = await advance(Command(resume=replies) if replies else None)
     return await write_result(call, _output(graph, state), earlier, speaker.said(), options)
+
+
+def _next_nodes(state: StateSnapshot) -> dict[str, list[str]]:
+    """Returns the nodes that follow the checkpoints of a graph and of its subgraphs, by id."""
+    nodes = {state.config["configurable"].get("checkpoint_id", ""): [t.name for t in state.tasks]}
+    for task in state.tasks:
+        if isinstance(task.state, StateSnapshot):
+            nodes |= _next_nodes(task.state)
+    return nodes
+
+
+def _require_nodes(state: StateSnapshot, waiting: dict[str, list[str]]) -> None:
+    """LangGraph would skip a node that a deploy has removed, and leave its tool call open."""
+    for checkpoint, names in _next_nodes(state).items():
+        if removed := set(waiting.get(checkpoint, ())).difference(names):
+            raise Drop(f"the graph no longer has the node {min(removed)!r}, where the call waited")
 
 
 def _earlier(graph: Graph, state: StateSnapshot, request: object) -> list[str]:
