@@ -27,11 +27,15 @@ type StepQuery struct {
 	TaskID string
 	// First and Last are inclusive bounds of the names. An empty one is no bound.
 	First, Last string
-	WithData    bool
+	// Names, if set, replaces the bounds. The steps then have no certain order.
+	Names    []string
+	WithData bool
 }
 
 // CallSteps stores the steps of calls. They are deleted with the events of their call.
 type CallSteps interface {
 	// CallSteps returns steps in the order of their names.
 	CallSteps(ctx context.Context, q StepQuery) ([]CallStep, error)
+	// CountCallSteps returns the number of steps of some calls, by id.
+	CountCallSteps(ctx context.Context, ids []string) (map[string]int32, error)
 }

@@ -65,6 +65,8 @@ type EventDetail struct {
 	// Note and Decision came with an input that selects a choice.
 	Note     string `json:"note,omitempty"`
 	Decision string `json:"decision,omitempty"`
+	// Standing marks an input as the reply to a question at which the call did not wait at that moment.
+	Standing bool `json:"standing,omitempty"`
 	// Wait is the [Task.Wait] of a status, if readers or the journal need it.
 	Wait string `json:"wait,omitempty"`
 	// Files describes the event's files, in the encoding of package file.

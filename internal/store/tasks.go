@@ -78,7 +78,8 @@ type Replay struct {
 	// Plain reports that another kind of handler has made the call wait. Its later attempts continue
 	// from that turn, so they cannot be replayed.
 	Plain bool
-	// Steps counts the stored steps, and Losses the workers that were lost since the last of them.
+	// Steps counts the stored steps, and Losses the workers that were lost since the last of them. An
+	// ordered journal counts as one step, whatever it has.
 	Steps, Losses int32
 	// Repeated is the size of the output that was repeated without counting against the call's limit.
 	Repeated int64
@@ -290,6 +291,7 @@ type Tasks interface {
 	TaskWriter
 	TaskEvents
 	CallSteps
+	CallJournals
 	CallHistories
 	Trees
 	CallQueues

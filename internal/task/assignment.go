@@ -52,6 +52,16 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
 	a.KeyOwner = store.KeyOwner(cmp.Or(t.RootCaller, t.Owner, t.Creator))
 	a.Files = file.Decode(spec.Files, t.ID)
+	if a.GetResumable() {
+		a.NowMs = s.o.Now().UnixMilli()
+	}
+	if spec.AfterEnd {
+		status, err := s.parentStatus(ctx, t)
+		if err != nil {
+			return nil, err
+		}
+		a.ParentStatus = status
+	}
 	if t.Turn == 1 || a.GetResumable() {
 		return a, nil
 	}

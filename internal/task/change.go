@@ -112,6 +112,11 @@ func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machi
 	if err != nil || c.Rejection != nil {
 		return c, nil, err
 	}
+	if t.IsCall() && t.State.Over() && !c.Task.State.Over() {
+		if err := s.checkNoCleanup(ctx, t); err != nil {
+			return nil, nil, err
+		}
+	}
 	if c.GrantCheck != nil && s.o.Grants != nil {
 		if denied := s.o.Grants.CheckTask(ctx, t.Grant.GrantID, t.Workspace, *c.GrantCheck); denied != nil {
 			return nil, nil, denied

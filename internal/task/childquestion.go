@@ -39,6 +39,9 @@ func (s *Service) copyQuestion(ctx context.Context, c *Caller, in *machine.Opera
 	in.Text, w.Child.Asker = string(question.Data), child.ID
 	if below := machine.DecodeWait(question.Detail.Wait); below != nil {
 		w.Question, w.Child.Token = below.Question, below.Token
+		if w.Ordered { // a timer can make the call pass this question up again
+			w.Token = below.Token
+		}
 		if below.Child != nil {
 			w.Child.Asker = below.Child.Asker
 		}

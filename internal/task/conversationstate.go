@@ -2,12 +2,16 @@ package task
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
+	"io"
 	"strconv"
 	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -37,6 +41,12 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 	switch op := r.GetOp(); op {
 	case aetherv1.CallStateOperation_OP_TYPE_PUT, aetherv1.CallStateOperation_OP_TYPE_DELETE:
 		w := store.StateWrite{StateEntry: store.StateEntry{Key: r.GetKey(), Value: r.GetValue()}, Delete: op == aetherv1.CallStateOperation_OP_TYPE_DELETE}
+		if r.GetFile() != nil {
+			w.Value, err = s.uploadedValue(ctx, c, r.GetFile())
+			if err != nil {
+				return nil, s.rejection(err)
+			}
+		}
 		err = s.o.Store.WriteState(ctx, &t, w, holds)
 		if err == nil && t.Replay.Required {
 			// A new revision of the call lets the gateway notice if the database loses this write.
@@ -47,13 +57,54 @@ func (s *Service) CallState(ctx context.Context, c *Caller, r *aetherv1.CallStat
 		var entries []store.StateEntry
 		entries, response.More, err = s.o.Store.ReadState(ctx, &t, keys, statePage, maxPageBytes)
 		for _, e := range entries {
-			response.Entries = append(response.Entries, &aetherv1.CallStateResponse_Entry{Key: e.Key, Value: e.Value})
+			entry, rejected := s.stateEntry(e, r)
+			if rejected != nil {
+				return nil, rejected
+			}
+			response.Entries = append(response.Entries, entry)
 		}
 	}
 	if errors.Is(err, store.ErrFull) {
-		return nil, wireerr.New(wireerr.CallLimit, "the state may have at most %d keys and %d bytes", store.MaxStateKeys, store.MaxStateBytes)
+		return nil, journal.StateFull()
 	}
 	return response, s.rejection(err)
+}
+
+// uploadedValue reads a value that has travelled as a file.
+func (s *Service) uploadedValue(ctx context.Context, c *Caller, ref *aetherv1.FileRef) ([]byte, error) {
+	if s.o.Files == nil {
+		return nil, errNoFiles()
+	}
+	f, err := s.readableFile(ctx, s.actor(c), ref)
+	switch {
+	case err != nil:
+		return nil, err
+	case f == nil:
+		return nil, file.NotAttachable(ref.GetId())
+	case f.Size > journal.MaxStateValue:
+		return nil, wireerr.New(wireerr.PayloadTooLarge, "the value has %d bytes; the limit is %d", f.Size, journal.MaxStateValue)
+	}
+	content, err := s.o.Files.Open(ctx, f.ID)
+	if err != nil {
+		return nil, err
+	}
+	defer content.Close()
+	value := make([]byte, f.Size)
+	_, err = io.ReadFull(content, value)
+	return value, err
+}
+
+// stateEntry returns an entry as a request reads it. Of a value that exceeds a frame it has one slice.
+func (s *Service) stateEntry(e store.StateEntry, r *aetherv1.CallStateOperation) (*aetherv1.CallStateResponse_Entry, *wireerr.Error) {
+	if len(e.Value) <= max(maxPageBytes, s.o.Router.MaxPayload()) {
+		return &aetherv1.CallStateResponse_Entry{Key: e.Key, Value: e.Value}, nil
+	}
+	if !r.GetSliced() {
+		return nil, wireerr.New(wireerr.PayloadTooLarge, "the value of %q has %d bytes, which this SDK cannot read", e.Key, len(e.Value))
+	}
+	size, sum := uint64(len(e.Value)), sha256.Sum256(e.Value)
+	rest := e.Value[min(r.GetOffset(), size):]
+	return &aetherv1.CallStateResponse_Entry{Key: e.Key, Value: rest[:min(len(rest), maxPageBytes)], Size: size, Sha256: sum[:]}, nil
 }
 
 func (s *Service) checkStateOperation(r *aetherv1.CallStateOperation) *wireerr.Error {

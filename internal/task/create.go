@@ -104,6 +104,8 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 	}
 	switch {
 	case !created || assigned || stored.Blocked():
+	case machine.IsCleanup(&stored):
+		s.watchParent(ctx, &stored)
 	case r.GetTargetIdentity() != "":
 		s.issueToken(ctx, c, &stored, response)
 	default:
@@ -118,7 +120,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 // assigned to it. Otherwise the caller must dispatch it.
 func (s *Service) startOrQueue(ctx context.Context, c *Caller, r *aetherv1.CreateTaskRequest, t *store.Task) (stored store.Task, created, assigned bool, err error) {
 	var started *dispatch.Started
-	if r.GetTargetIdentity() == "" { // otherwise the creator starts the worker itself
+	if r.GetTargetIdentity() == "" && !machine.IsCleanup(t) { // with an identity, the creator starts the worker itself
 		started, err = s.dispatcher.Start(ctx, c.Session, t)
 		if err != nil {
 			return store.Task{}, false, false, err
@@ -177,6 +179,8 @@ func (s *Service) place(c *Caller, t *store.Task) error {
 	switch err := s.initialise(t); {
 	case err != nil:
 		return err
+	case machine.IsCleanup(t):
+		return s.machine.StepUnstored(t, machine.AwaitParent{}, s.o.Now())
 	case t.Mode == store.TaskSelf:
 		return s.machine.StepUnstored(t, machine.AssignWorker{To: s.actor(c).Holder}, s.o.Now())
 	case s.dispatcher.BeginsAsLaunch(t):

@@ -14,8 +14,7 @@ func (s *Service) Erase(ctx context.Context, f store.TaskFilter) (erased int64, 
 	open := f
 	open.Active = true
 	err = s.EachPage(ctx, open, func(tasks []store.Task) error {
-		_, err := s.endAll(ctx, tasks, machine.Command{Event: machine.Cancel, Reason: "the user was erased"})
-		return err
+		return s.cancelForErasure(ctx, tasks, "the user was erased")
 	})
 	if err != nil {
 		return 0, err

@@ -10,7 +10,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -108,7 +108,7 @@ func (s *Service) addSteps(ctx context.Context, page *aetherv1.CallJournal, t *s
 	}
 	steps, err = s.o.Store.CallSteps(ctx, store.StepQuery{TaskID: t.ID, First: first, Last: steps[n-1].Name, WithData: true})
 	for _, step := range slices.DeleteFunc(steps, func(step store.CallStep) bool { return !replays(&step, t) }) {
-		page.Steps = append(page.Steps, &aetherv1.CallStep{Name: step.Name, MediaType: step.MediaType, Data: step.Data, Failed: step.Failed, Files: file.Decode(step.Files, t.ID)})
+		page.Steps = append(page.Steps, journal.WireStep(&step, t.ID))
 	}
 	return err
 }

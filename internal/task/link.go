@@ -40,6 +40,8 @@ func checkLifetime(r *aetherv1.CallRequest) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, "parent: task_id must have 1 to %d bytes", maxID)
 	case p.GetTurn() == 0:
 		return wireerr.New(wireerr.InvalidArgument, "parent: turn is 0")
+	case p.GetAfterEnd() && (links[p.GetLink()] != store.LinkDetached || r.GetReplaces() != "" || r.GetWhenBusy() != aetherv1.WhenBusy_WHEN_BUSY_UNSPECIFIED):
+		return wireerr.New(wireerr.InvalidArgument, "parent: after_end needs a detached child without replaces and when_busy")
 	case p.GetOrdinal() != 0 && links[p.GetLink()] == store.LinkPlain:
 		return wireerr.New(wireerr.InvalidArgument, "parent: only a child has an ordinal")
 	}
@@ -79,7 +81,7 @@ func (s *Service) link(ctx context.Context, c *Caller, p *aetherv1.CallParent, t
 	spec.Ancestors = append(from.Ancestors[max(len(from.Ancestors)+1-machine.MaxAncestors, 0):], parent.ID)
 	t.Link, t.ParentID, t.RootID, t.RootCaller = link, parent.ID, parent.RootID, parent.RootCaller
 	if t.IsChild() {
-		spec.Depth = from.Depth + 1
+		spec.Depth, spec.AfterEnd = from.Depth+1, p.GetAfterEnd()
 		t.TreeID, t.ParentAttempt = parent.TreeID, parent.Attempt
 		t.Parent = store.TaskParent{Worker: parent.AssignedTo, DeadlineAt: parent.DeadlineAt}
 		machine.StartTime(t, spec.DeadlineMS, s.o.Now())

@@ -96,6 +96,9 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_RESUME && len(op.GetEvents()) > 0 {
 		return s.reply(ctx, in)
 	}
+	if err := s.checkRecords(ctx, op); err != nil {
+		return nil, s.rejection(err)
+	}
 	if op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE {
 		if err := s.checkDetached(ctx, op.GetTaskId()); err != nil {
 			return nil, s.rejection(err)

@@ -57,3 +57,19 @@ func (s *Service) Steps(ctx context.Context, id, first string, limit int, withDa
 	}
 	return steps, next, s.rejection(err)
 }
+
+// CountSteps sets Replay.Steps of some calls to their number of steps, for an operator. A stored row counts a
+// whole ordered journal as one.
+func (s *Service) CountSteps(ctx context.Context, calls []store.Task) *wireerr.Error {
+	var ids []string
+	for i := range calls {
+		if calls[i].Replay.Steps > 0 {
+			ids = append(ids, calls[i].ID)
+		}
+	}
+	counts, err := s.o.Store.CountCallSteps(ctx, ids)
+	for i := range calls {
+		calls[i].Replay.Steps = counts[calls[i].ID]
+	}
+	return s.rejection(err)
+}

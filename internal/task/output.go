@@ -67,7 +67,7 @@ func (s *Service) checkEvents(op *aetherv1.TaskOperation) *wireerr.Error {
 // was before the transition.
 func (s *Service) eventsOf(ctx context.Context, in *machine.Operation, t *store.Task) ([]store.TaskEvent, error) {
 	op := in.Request
-	w := taskevent.Write{Events: op.GetEvents(), Selection: in.Selection}
+	w := taskevent.Write{Events: op.GetEvents(), Selection: in.Selection, Standing: in.Questions.Standing != ""}
 	switch kind := op.GetOp(); {
 	case len(w.Events) == 0:
 		// A client can repeat only these without limit, and each adds a status event.

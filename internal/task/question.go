@@ -26,12 +26,17 @@ func (s *Service) reply(ctx context.Context, in *machine.Operation) (*store.Task
 	}
 	id, retry, interjects := in.Request.GetTaskId(), true, false
 	u := update{
-		input: func(t *store.Task) (machine.Input, error) { return in, s.readQuestions(ctx, t, in) },
+		input: func(t *store.Task) (machine.Input, error) {
+			if err := s.readQuestions(ctx, t, in); err != nil {
+				return nil, err
+			}
+			return in, s.readStanding(ctx, t, in)
+		},
 		events: func(t *store.Task) ([]store.TaskEvent, error) {
 			if machine.AskedFor(t) != nil {
 				return nil, errAskedBelow
 			}
-			retry, interjects = false, t.Phase() != store.PhaseAsking && t.State != store.TaskWaitingAuthority
+			retry, interjects = false, t.Phase() != store.PhaseAsking && t.State != store.TaskWaitingAuthority && in.Questions.Standing == ""
 			return s.eventsOf(ctx, in, t)
 		},
 	}
@@ -83,11 +88,14 @@ func replyDetail(in *machine.Operation) string {
 	return detail
 }
 
-// readQuestions sets [machine.Operation.Questions] as far as a RESUME of the task needs it.
+// readQuestions sets [machine.Operation.Questions] as far as a RESUME of the task needs it. For a WAIT_FOR
+// it looks for an earlier wait at the same question.
 func (s *Service) readQuestions(ctx context.Context, t *store.Task, in *machine.Operation) (err error) {
 	in.Questions = machine.Questions{}
 	var e store.TaskEvent
 	switch r := in.Request; {
+	case r.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR:
+		err = s.continueShowing(ctx, t, in)
 	case r.GetOp() != aetherv1.TaskOperation_OP_TYPE_RESUME, in.By.Principal.Kind != acl.User && s.machine.Roles(in.By, t) == 0 && !machine.AsksRootCaller(t):
 	case r.GetQuestion() != 0:
 		e, err = s.openQuestion(ctx, t.ID)

@@ -18,6 +18,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/task/dispatch"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/address"
@@ -152,6 +153,7 @@ type Service struct {
 	fullCallers openTasks // by workspace and root caller; see checkOpenLimit
 
 	conversations *conversation.Service
+	journals      *journal.Service
 
 	witnesses   witnesses
 	growing     growingTrees
@@ -188,6 +190,7 @@ func New(o Options) *Service {
 	s.conversations = conversation.New(conversationTasks{s}, conversation.Options{
 		Store: o.Store, Machine: &s.machine, Events: s.events, Chores: s.chores, Audit: o.Audit, LogFailure: s.logFailure, Now: s.o.Now,
 	})
+	s.journals = journal.New(s.ctx, journal.Options{Store: o.Store, Events: s.events, MaxPayload: o.Router.MaxPayload, Logger: s.o.Logger})
 	s.dispatcher.Open(s.events)
 	s.o.Peers.Handle(kindFollow, s.handleFollow)
 	s.stops = []func(){
@@ -209,6 +212,7 @@ func (s *Service) Close() {
 	s.chores.Close()
 	s.alarm.stop()
 	s.events.Close()
+	s.journals.Close()
 	s.creates.Wait()
 	s.updates.Wait()
 	s.finishes.Wait()

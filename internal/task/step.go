@@ -3,12 +3,11 @@ package task
 import (
 	"context"
 	"slices"
-	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/base/permit"
 	"github.com/aether-gateway/gateway/internal/store"
-	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/journal"
 	"github.com/aether-gateway/gateway/internal/task/machine"
 	"github.com/aether-gateway/gateway/internal/task/taskevent"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -17,13 +16,10 @@ import (
 // SaveStep stores the result of a step of a call that the caller holds.
 func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep) *wireerr.Error {
 	p := r.GetStep()
-	if name := p.GetName(); name == "" || len(name) > machine.MaxText || strings.ContainsRune(name, 0) {
-		return wireerr.New(wireerr.InvalidArgument, "the name of a step must have 1 to %d bytes and no NUL", machine.MaxText)
-	}
-	if err := taskevent.CheckContent(&aetherv1.StoredEvent{MediaType: p.GetMediaType(), Data: p.GetData()}, s.o.Router.MaxPayload()); err != nil {
+	if err := journal.CheckStep(p, s.o.Router.MaxPayload()); err != nil {
 		return err
 	}
-	step := &store.CallStep{Name: p.GetName(), Failed: p.GetFailed(), SavedMS: s.o.Now().UnixMilli()}
+	step := &store.CallStep{Name: p.GetName()}
 	rejected := s.record(ctx, c, r, step, func(t *store.Task, in *machine.Record) ([]store.TaskEvent, error) {
 		stored, err := s.storedStep(ctx, t, step.Name)
 		switch {
@@ -32,12 +28,11 @@ func (s *Service) SaveStep(ctx context.Context, c *Caller, r *aetherv1.SaveStep)
 		case len(stored) > 0 && replays(&stored[0], t):
 			return nil, machine.ErrUnchanged
 		}
-		result := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: p.GetMediaType(), Data: p.GetData(), Files: p.GetFiles()}
-		if err := s.attachFiles(ctx, in.By, t, store.FileOfStep, result); err != nil {
+		*step, err = heldTurn{s, c, r}.Step(ctx, t, p)
+		if err != nil {
 			return nil, err
 		}
-		step.MediaType, step.Data, step.Files = result.GetMediaType(), result.GetData(), file.Encode(result.GetFiles())
-		in.Step, in.NewStep, step.Attempt = true, len(stored) == 0, t.Attempt
+		in.Step, in.NewStep = true, len(stored) == 0
 		if !step.Failed {
 			return nil, nil
 		}

@@ -95,7 +95,7 @@ func (s *Service) eraseTrees(ctx context.Context, ids []string) error {
 	for part := range slices.Chunk(ids, sweepPage) {
 		open, err := s.o.Store.Tasks(ctx, store.TaskFilter{IDs: part, Active: true}, store.TaskPage{}, len(part))
 		if err == nil {
-			_, err = s.endAll(ctx, open, machine.Command{Event: machine.Cancel, Reason: "it was deleted"})
+			err = s.cancelForErasure(ctx, open, "it was deleted")
 		}
 		if err == nil {
 			err = s.eraseChildren(ctx, part)

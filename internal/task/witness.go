@@ -20,6 +20,9 @@ type witness struct {
 	turn, seq, written int64
 	// detached are the detached children of the turn. The size of a tree bounds them.
 	detached []string
+	// record is the turn's last record of the ordered journal. changedState reports that one had state.
+	record       int64
+	changedState bool
 }
 
 // isAheadOf reports whether the database has lost the witnessed revision. The witness must have been taken
@@ -32,6 +35,7 @@ func (w *witness) isAheadOf(t *store.Task) bool {
 func (w *witness) enter(turn int64) bool {
 	if turn > w.turn {
 		w.turn, w.written, w.detached = turn, 0, nil
+		w.record, w.changedState = 0, false
 	}
 	return turn == w.turn
 }
@@ -94,6 +98,15 @@ func (ws *witnesses) noteOutput(at callTurn, written, seq int64) {
 	ws.change(at.id, func(w *witness) {
 		if w.enter(at.turn) {
 			w.written, w.seq = max(w.written, written), max(w.seq, seq)
+		}
+	})
+}
+
+// noteRecord records that a turn has written a record of its call's journal.
+func (ws *witnesses) noteRecord(at callTurn, seq int64, changedState bool) {
+	ws.change(at.id, func(w *witness) {
+		if w.enter(at.turn) {
+			w.record, w.changedState = max(w.record, seq), w.changedState || changedState
 		}
 	})
 }

@@ -88,6 +88,9 @@ func (s *Service) addDetails(ctx context.Context, calls []*adminv1.Call, rows []
 		return nil
 	}
 	found, rejected := s.o.Tasks.Page(ctx, below, "", 0, maxPage)
+	if rejected == nil {
+		rejected = s.o.Tasks.CountSteps(ctx, found.Rows)
+	}
 	for i := 0; rejected == nil && i < len(found.Rows); i++ {
 		switch t := &found.Rows[i]; {
 		case t.Link == "":

@@ -105,6 +105,9 @@ func (s *Service) ListCalls(ctx context.Context, r *adminv1.ListCallsRequest) (*
 	if rejected != nil {
 		return nil, taskStatus(rejected)
 	}
+	if rejected := t.CountSteps(ctx, page.Rows); rejected != nil {
+		return nil, taskStatus(rejected)
+	}
 	response := &adminv1.ListCallsResponse{NextPageToken: page.Next, Total: int64(page.Total), TotalExact: page.Total < task.MaxTotal}
 	for i, info := range page.Tasks {
 		response.Calls = append(response.Calls, callMessage(&page.Rows[i], info))

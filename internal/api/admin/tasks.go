@@ -37,6 +37,7 @@ type Tasks interface {
 	Find(ctx context.Context, id string) (*aetherv1.TaskInfo, *wireerr.Error)
 	Events(ctx context.Context, id string, after uint64) (store.TaskEventPage, *wireerr.Error)
 	Command(ctx context.Context, id string, command machine.Command) (*aetherv1.TaskInfo, *wireerr.Error)
+	CountSteps(ctx context.Context, calls []store.Task) *wireerr.Error
 	Steps(ctx context.Context, id, first string, limit int, withData bool) (steps []store.CallStep, next string, err *wireerr.Error)
 	CancelCalls(ctx context.Context, f store.TaskFilter, token, reason string) (cancelled int, next string, err *wireerr.Error)
 }

@@ -59,7 +59,7 @@ func (s *frameHandler) callOp(r callRequest) {
 		} else {
 			err = s.concurrently(size, true, do)
 		}
-	case *aetherv1.ConversationQuery, *aetherv1.ReadJournal, *aetherv1.ListQuestions, *aetherv1.ListConversations:
+	case *aetherv1.ConversationQuery, *aetherv1.ReadJournal, *aetherv1.OpenJournal, *aetherv1.ReadSteps, *aetherv1.ListQuestions, *aetherv1.ListConversations:
 		err = s.enqueue(size, do) // that queue waits until the client has read large responses
 	case *aetherv1.AppendTaskEvents:
 		err = s.concurrently(size, false, do)
@@ -115,6 +115,18 @@ func (s *frameHandler) doCall(ctx context.Context, c *task.Caller, request callR
 		answer.Payload = p
 	case *aetherv1.ConversationOperation:
 		return callDone(r), tasks.ChangeConversation(ctx, c, r)
+	case *aetherv1.OpenJournal:
+		p := &aetherv1.DownstreamMessage_JournalPage{}
+		p.JournalPage, err = tasks.OpenJournal(ctx, c, r)
+		answer.Payload = p
+	case *aetherv1.ReadSteps:
+		p := &aetherv1.DownstreamMessage_Journal{}
+		p.Journal, err = tasks.ReadSteps(ctx, c, r)
+		answer.Payload = p
+	case *aetherv1.WriteJournal:
+		return callDone(r), tasks.WriteJournal(ctx, c, r)
+	case *aetherv1.RepairOutput:
+		return callDone(r), tasks.RepairOutput(ctx, c, r)
 	case *aetherv1.SaveStep:
 		return callDone(r), tasks.SaveStep(ctx, c, r)
 	case *aetherv1.VoidOutput:
@@ -130,6 +142,11 @@ func callDone(r callRequest) *aetherv1.DownstreamMessage {
 // needsApps reports whether a request belongs to the extension urn:aether:apps.
 func needsApps(m proto.Message) bool {
 	return m.ProtoReflect().Descriptor().ParentFile() == aetherv1.File_aether_v1_application_proto
+}
+
+// needsJournal reports whether a request belongs to the extension urn:aether:journal.
+func needsJournal(m proto.Message) bool {
+	return m.ProtoReflect().Descriptor().ParentFile() == aetherv1.File_aether_v1_journal_proto
 }
 
 // needsFiles reports whether a request belongs to the extension urn:aether:files.

@@ -19,9 +19,11 @@ const (
 	extensionApps  = "urn:aether:apps"
 	extensionLive  = "urn:aether:live"
 	extensionFiles = "urn:aether:files"
+
+	extensionJournal = "urn:aether:journal"
 )
 
-var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
+var supportedExtensions = []string{extensionJobs, extensionFlow, extensionTasks, extensionCalls, extensionApps, extensionLive, extensionFiles, extensionJournal, extensionLauncher, httpcall.Extension, httpcall.ServerExtension}
 
 // negotiated reports whether the client declared a supported extension.
 func (s *Session) negotiated(uri string) bool {

@@ -60,6 +60,14 @@ func (s *frameHandler) handle(frame *aetherv1.UpstreamMessage) {
 		s.callOp(p.ConversationQuery)
 	case *aetherv1.UpstreamMessage_ReadJournal:
 		s.callOp(p.ReadJournal)
+	case *aetherv1.UpstreamMessage_OpenJournal:
+		s.callOp(p.OpenJournal)
+	case *aetherv1.UpstreamMessage_WriteJournal:
+		s.callOp(p.WriteJournal)
+	case *aetherv1.UpstreamMessage_ReadSteps:
+		s.callOp(p.ReadSteps)
+	case *aetherv1.UpstreamMessage_RepairOutput:
+		s.callOp(p.RepairOutput)
 	case *aetherv1.UpstreamMessage_SaveStep:
 		s.callOp(p.SaveStep)
 	case *aetherv1.UpstreamMessage_VoidOutput:

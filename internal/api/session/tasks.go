@@ -33,6 +33,10 @@ type Tasks interface {
 	UnsubscribeEvents(session, id string)
 	Conversation(ctx context.Context, c *task.Caller, q *aetherv1.ConversationQuery) (*aetherv1.ConversationResponse, *wireerr.Error)
 	ReadJournal(ctx context.Context, c *task.Caller, r *aetherv1.ReadJournal) (*aetherv1.CallJournal, *wireerr.Error)
+	OpenJournal(ctx context.Context, c *task.Caller, r *aetherv1.OpenJournal) (*aetherv1.JournalPage, *wireerr.Error)
+	WriteJournal(ctx context.Context, c *task.Caller, r *aetherv1.WriteJournal) *wireerr.Error
+	ReadSteps(ctx context.Context, c *task.Caller, r *aetherv1.ReadSteps) (*aetherv1.CallJournal, *wireerr.Error)
+	RepairOutput(ctx context.Context, c *task.Caller, r *aetherv1.RepairOutput) *wireerr.Error
 	SaveStep(ctx context.Context, c *task.Caller, r *aetherv1.SaveStep) *wireerr.Error
 	VoidOutput(ctx context.Context, c *task.Caller, r *aetherv1.VoidOutput) *wireerr.Error
 	ListQuestions(ctx context.Context, c *task.Caller, r *aetherv1.ListQuestions) (*aetherv1.QuestionList, *wireerr.Error)
@@ -137,6 +141,8 @@ func (s *frameHandler) admitTask(m proto.Message, requestID string, size int) bo
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extensions %s and %s", extensionCalls, extensionTasks)
 	case !s.negotiated(extensionApps) && needsApps(m):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionApps)
+	case !s.negotiated(extensionJournal) && needsJournal(m):
+		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionJournal)
 	case needsFiles(m) && !s.negotiated(extensionFiles):
 		err = wireerr.New(wireerr.NotImplemented, "the request needs the extension %s", extensionFiles)
 	default:

@@ -244,11 +244,21 @@ func (t *Tables) WriteState(ctx context.Context, call *store.Task, write store.S
 		if err := allowed(&stored); err != nil {
 			return err
 		}
-		if _, err := v.read(w); err != nil {
+		return v.writeAll(w, []store.StateWrite{write})
+	})
+}
+
+// writeAll stores writes of a call that the transaction has locked.
+func (v *stateView) writeAll(w Writer, writes []store.StateWrite) error {
+	if _, err := v.read(w); err != nil {
+		return err
+	}
+	for _, write := range writes {
+		if err := v.write(w, write); err != nil {
 			return err
 		}
-		return v.write(w, write)
-	})
+	}
+	return nil
 }
 
 // write stores a write and the view's new size.
@@ -267,6 +277,7 @@ func (v *stateView) write(w Writer, write store.StateWrite) error {
 	if keys > store.MaxStateKeys || bytes > store.MaxStateBytes {
 		return store.ErrFull
 	}
+	v.keys, v.bytes = keys, bytes
 	if _, err := w.Exec(updateBase, v.call, keys, bytes); err != nil {
 		return err
 	}

@@ -10,8 +10,11 @@ const (
 	// purgeSteps takes fewer rows, because a step can be as large as a payload.
 	purgeSteps = `delete from call_steps where (task_id, name) in
 		(select task_id, name from call_steps where task_id in (` + trashHead + `) limit 200) returning 1`
+	purgeRecords = `delete from call_journal where (task_id, seq) in
+		(select task_id, seq from call_journal where task_id in (` + trashHead + `) limit 200) returning 1`
 	purgeTrash = `delete from task_event_trash where task_id in (` + trashHead + `)
 		and not exists (select 1 from task_events e where e.task_id = task_event_trash.task_id)
+		and not exists (select 1 from call_journal j where j.task_id = task_event_trash.task_id)
 		and not exists (select 1 from call_steps s where s.task_id = task_event_trash.task_id)`
 )
 
@@ -41,6 +44,7 @@ func (t *Tables) PurgeTaskEvents(ctx context.Context, most int64) (total int64, 
 			return w.Pipeline(
 				Step{purgeEvents, 1, countInto(&removed), []any{purgeTasksAtOnce, expireBatch}},
 				Step{&Bulk{Row: purgeSteps, Rows: purgeSteps}, 1, countInto(&removed), []any{purgeTasksAtOnce}},
+				Step{&Bulk{Row: purgeRecords, Rows: purgeRecords}, 1, countInto(&removed), []any{purgeTasksAtOnce}},
 				Step{&Bulk{Row: purgeTrash, Rows: purgeTrash}, 1, nil, []any{purgeTasksAtOnce}})
 		})
 		if err != nil {

@@ -1,6 +1,7 @@
 package machine
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -72,6 +73,8 @@ type Questions struct {
 	// Replied reports that the call has had a reply. It is needed if the call waits at a question
 	// and the request has no reply.
 	Replied bool
+	// Standing is the stored wait of the question that is open although the call was woken, or empty.
+	Standing string
 }
 
 // ChildQuestion is the question of a child, which a call asks in its place.
@@ -104,7 +107,7 @@ func (w *Wait) addApplication(p *aetherv1.WaitSpec, now time.Time) *wireerr.Erro
 	bad := func(format string, args ...any) *wireerr.Error {
 		return wireerr.New(wireerr.InvalidArgument, format, args...)
 	}
-	timed := p.GetScheduledWakeUnixMs() != 0 || len(p.GetDependsOn()) > 0
+	timed := p.GetScheduledWakeUnixMs() != 0 || len(p.GetDependsOn()) > 0 && p.GetShowing() == ""
 	switch {
 	case !asks && (q != nil || p.GetChildId() != ""), p.GetKey() != "" && (!asks && !sleeps || timed):
 		return bad("wait_spec: question, key or child_id does not fit the other fields")
@@ -146,7 +149,7 @@ func (w *Wait) journaled() bool { return w != nil && (w.Key != "" || w.Child != 
 func (c *Change) mayAsk(o *Operation) error {
 	t, w := c.Before, o.Wait
 	switch {
-	case w.journaled():
+	case w.journaled() || w.Ordered:
 		if err := c.m.MayReplay(o.By, t, o.Request.GetTurn()); err != nil {
 			return err
 		}
@@ -218,7 +221,7 @@ func (c *Change) byApprover(o *Operation) bool {
 	}
 	q := o.Questions.Named
 	if o.Request.GetQuestion() == o.Questions.Open {
-		q = QuestionOf(c.Before.Wait)
+		q = QuestionOf(cmp.Or(o.Questions.Standing, c.Before.Wait))
 	}
 	return c.m.Approves(o.By, c.Before, q)
 }
@@ -228,8 +231,9 @@ func (c *Change) byApprover(o *Operation) bool {
 func (c *Change) resume(o *Operation, why string) error {
 	o.Selection = nil // after a conflict, the operation may meet another question
 	t, r := &c.Task, o.Request
-	hasInput, named, w := len(r.GetEvents()) > 0, r.GetQuestion(), DecodeWait(t.Wait)
-	otherToken := r.GetQuestionToken() != "" && r.GetQuestionToken() != TokenOf(t.Wait)
+	wait := cmp.Or(o.Questions.Standing, t.Wait)
+	hasInput, named, w := len(r.GetEvents()) > 0, r.GetQuestion(), DecodeWait(wait)
+	otherToken := r.GetQuestionToken() != "" && r.GetQuestionToken() != TokenOf(wait)
 	// The waits of a resumable call for a time or for its children take no reply.
 	working := !t.State.Over() && (!Suspended(t.State) || t.Replay.Required && t.Phase() != store.PhaseAsking)
 	switch {
@@ -243,7 +247,7 @@ func (c *Change) resume(o *Operation, why string) error {
 		return wireerr.New(wireerr.InvalidArgument, "the question of this token is already answered or closed: the task is %s", StateText(t.State))
 	case otherToken:
 		return wireerr.New(wireerr.StaleQuestion, "the question of this token is closed or lost: the call waits at another question")
-	case hasInput && working && r.GetInterject():
+	case hasInput && working && r.GetInterject() && o.Questions.Standing == "":
 		return nil // the input is stored without a transition
 	case hasInput && working && Suspended(t.State):
 		return wireerr.New(wireerr.InvalidArgument, "the call has no open question: it is %s", StateText(t.State))
@@ -251,6 +255,9 @@ func (c *Change) resume(o *Operation, why string) error {
 		if err := c.accepts(o, w.Question); err != nil {
 			return err
 		}
+	}
+	if o.Questions.Standing != "" {
+		return nil // the call is awake, and finds the reply when it waits again
 	}
 	return c.move(Resume, why)
 }

@@ -10,7 +10,7 @@ import (
 // Limits of a resumable call.
 const (
 	// MaxSteps bounds its steps.
-	MaxSteps = 1000
+	MaxSteps = store.MaxCallSteps
 	// maxLosses is the number of lost workers after which it fails, unless it has stored a step or
 	// begun a wait in between.
 	maxLosses = 5
@@ -49,6 +49,9 @@ type Record struct {
 	Turn uint64
 	// Step reports that a step is stored, and NewStep that its name has had no result.
 	Step, NewStep bool
+	// Ordered reports a record of the ordered journal, which counts its own steps. The task counts that whole
+	// journal as one step, so that only its first record changes the task.
+	Ordered bool
 	// Repeated is the size of the reset and of the output that follows it again.
 	Repeated int64
 }
@@ -61,6 +64,8 @@ func (in Record) apply(c *Change) error {
 	switch {
 	case in.Step && !r.Required:
 		return notResumable()
+	case in.Ordered:
+		r.Steps = max(r.Steps, 1)
 	case in.NewStep && r.Steps >= MaxSteps:
 		return wireerr.New(wireerr.CallLimit, "the call has reached its limit of %d steps", MaxSteps)
 	case in.NewStep:

@@ -36,6 +36,8 @@ type Spec struct {
 
 	// Ancestors are the ids of a call's nearest ancestors by checked links. The parent is the last.
 	Ancestors []string `json:"ancestors,omitempty"`
+	// AfterEnd marks a clean-up; see [IsCleanup].
+	AfterEnd bool `json:"after_end,omitempty"`
 	// Depth is the distance of a child from the root of its tree.
 	Depth int `json:"depth,omitempty"`
 	// User is the id of the user who made the topmost ancestor, or the call itself. A linked call also

@@ -14,7 +14,7 @@ import (
 // Limits of a wait.
 const (
 	maxDependsOn = 64
-	maxWait      = 30 * 24 * time.Hour
+	maxWait      = 365 * 24 * time.Hour
 )
 
 // Wait is the condition that a suspended task waits for. It is stored as JSON.
@@ -41,6 +41,9 @@ type Wait struct {
 	Token string `json:"token,omitempty"`
 	// Unseen reports that the time of the question has not started; see [Wait.HoldTimeout].
 	Unseen bool `json:"unseen,omitempty"`
+	// Ordered and Showing are those of the WaitSpec.
+	Ordered bool   `json:"ordered,omitempty"`
+	Showing string `json:"showing,omitempty"`
 }
 
 func (w *Wait) woken(now time.Time) bool { return w.WakeMS > 0 && w.WakeMS <= now.UnixMilli() }
@@ -76,7 +79,7 @@ func (w *Wait) Wire() *aetherv1.WaitSpec {
 		Reason: aetherv1.WaitReason(w.Reason), ExpectedPrincipal: w.Expected, InputMatch: w.InputMatch, AuthorityRequestId: w.AuthorityID,
 		DependsOn: w.DependsOn, WakeOnAny: w.Any, TimeoutMs: w.Timeout, ScheduledWakeUnixMs: w.WakeMS,
 	}
-	if w.Child != nil {
+	if w.Child != nil || w.Showing != "" {
 		spec.DependsOn = nil // the caller cannot read the child
 	}
 	if w.Reason == int32(aetherv1.WaitReason_WAIT_REASON_HIBERNATION) {
@@ -137,6 +140,9 @@ func WaitOf(p *aetherv1.WaitSpec, treeCalls int, now time.Time) (*Wait, *wireerr
 		Timeout: p.GetTimeoutMs(),
 	}
 	if err := w.addApplication(p, now); err != nil {
+		return nil, err
+	}
+	if err := w.addOrder(p, now); err != nil {
 		return nil, err
 	}
 	return w, nil
@@ -219,7 +225,7 @@ func (c *Change) expireWait() error {
 	switch w := DecodeWait(t.Wait); {
 	case w == nil:
 	case w.woken(c.now):
-		return c.move(Resume, "its wake time was reached")
+		return c.move(Resume, reasonWakeTime)
 	case w.timedOut(c.now) && w.Key != "":
 		return c.move(Resume, "its question has expired")
 	case w.timedOut(c.now):
@@ -233,7 +239,7 @@ func (c *Change) expireWait() error {
 
 // Dependencies returns the tasks whose end resumes a task, or nil if it does not wait for any.
 func Dependencies(t *store.Task) []string {
-	if w := DecodeWait(t.Wait); w != nil && (t.State == store.TaskWaitingDependency || t.State == store.TaskHibernated) {
+	if w := DecodeWait(t.Wait); w != nil && (t.State == store.TaskWaitingDependency || t.State == store.TaskHibernated || w.Showing != "") {
 		return w.DependsOn
 	}
 	return nil
@@ -252,5 +258,5 @@ func (in DependenciesRead) apply(c *Change) error {
 	if in.Open >= all || in.Open > 0 && !DecodeWait(t.Wait).Any {
 		return ErrUnchanged
 	}
-	return c.move(Resume, "its dependencies have ended")
+	return c.move(Resume, reasonDependencies)
 }

@@ -8,6 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
 )
 
 // Folded is the history of a task without the detail of its streaming.
@@ -81,8 +82,19 @@ func (f *Folded) dropOutput() {
 	})
 }
 
+// dropQuestion removes the earlier event of a question at which its call waits again after further output.
+func (f *Folded) dropQuestion(token string) {
+	i := slices.IndexFunc(f.Events, func(e *aetherv1.StoredEvent) bool { return e.GetQuestionToken() == token })
+	if token != "" && i >= 0 && i < len(f.Events)-1 {
+		f.Events = slices.Delete(f.Events, i, i+1)
+	}
+}
+
 // add inserts an event or joins it to the previous one, and reports whether it fits.
 func (f *Folded) add(e *store.TaskEvent, maxBytes int) bool {
+	if Asks(e) {
+		f.dropQuestion(machine.TokenOf(e.Detail.Wait))
+	}
 	seq := uint64(cmp.Or(e.Origin(), e.Seq))
 	// Relayed events can share an origin, so an event goes after those with its seq.
 	at, _ := slices.BinarySearchFunc(f.Events, seq+1, func(x *aetherv1.StoredEvent, seq uint64) int { return cmp.Compare(x.GetSeq(), seq) })

@@ -18,9 +18,13 @@ type Journal struct {
 	// Last is the last event, and LastWait the seq of the last status of a wait.
 	Last     store.TaskEvent
 	LastWait int64
+	// Unordered reports a wait with a key that belongs to no ordered journal.
+	Unordered bool
 
 	open *EndedWait // the wait that the last status began, if it has a key
 	asks bool       // that wait is a question
+
+	standing *EndedWait // the question at which the call was last woken
 }
 
 // EndedWait is a question or a sleep that is over.
@@ -30,6 +34,9 @@ type EndedWait struct {
 	Reply *store.TaskEvent
 
 	expiredIn int32 // the attempt in which the question expired, or 0
+
+	showing string           // its [machine.Wait.Showing]
+	closing *store.TaskEvent // the reply, or the status that ended the wait
 }
 
 // Journal reads all events of a call.
@@ -64,20 +71,30 @@ func (j *Journal) take(e *store.TaskEvent) {
 		j.Output, j.open = nil, nil
 	case e.Kind == store.EventInput && j.open != nil && j.asks:
 		j.open.Reply = new(*e)
+	case e.Detail.Standing && j.standing != nil:
+		j.standing.Reply, j.standing.closing = new(*e), new(*e)
+		j.Waits, j.standing = append(j.Waits, *j.standing), nil
 	case waits(e):
 		j.open, j.asks, j.LastWait = nil, Asks(e), e.Seq
 		if w := machine.DecodeWait(e.Detail.Wait); w != nil && w.Key != "" {
-			j.open = &EndedWait{Key: w.Key}
+			j.open = &EndedWait{Key: w.Key, showing: w.Showing}
+			j.Unordered = j.Unordered || !w.Ordered
 		}
 	case e.Kind == store.EventStatus && j.open != nil:
 		if !ends(e) { // only the wait's own end queues the call within the attempt
-			j.end(e.Attempt)
+			j.end(e)
 		}
 		j.open = nil
 	}
 }
 
-func (j *Journal) end(attempt int32) {
+func (j *Journal) end(status *store.TaskEvent) {
+	if j.open.showing != "" && j.open.Reply == nil && machine.Wakes(string(status.Data)) {
+		j.standing = j.open
+		return
+	}
+	attempt := status.Attempt
+	j.open.closing = cmp.Or(j.open.Reply, new(*status))
 	if j.asks && j.open.Reply == nil {
 		j.open.expiredIn = attempt
 	}
@@ -148,6 +165,29 @@ func (s *Service) void(j *Journal, isVoid func(store.TaskEvent) bool) (events []
 		last = &events[i]
 	}
 	return events
+}
+
+// Restore returns the numbered events that append voided output again: the wanted events between the last two
+// resets that have any.
+func (s *Service) Restore(ctx context.Context, j *Journal, wanted func(store.TaskEvent) bool) (events []store.TaskEvent, err error) {
+	var afterReset bool
+	err = s.each(ctx, j.Last.TaskID, 0, func(e *store.TaskEvent) bool {
+		afterReset = afterReset || e.Kind == store.EventReset
+		if isOutput(e) && wanted(*e) {
+			if afterReset {
+				events, afterReset = nil, false
+			}
+			events = appendRepeated(events, e, e.Seq-1)
+		}
+		return true
+	})
+	last := &j.Last
+	for i := range events {
+		events[i].Follow(last)
+		last = &events[i]
+		last.Detail.Origin = last.Seq // it has a new place
+	}
+	return events, err
 }
 
 // Kept returns the output that the next attempt of a resumable call keeps: that of the successful steps

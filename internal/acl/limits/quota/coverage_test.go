@@ -46,7 +46,7 @@ var exemptTables = map[string]string{
 }
 
 // countedTables are those whose counts the usage tests of package storetest check.
-var countedTables = []string{"tasks", "task_events", "call_steps", "call_state", "call_histories", "kv", "cards", "grants", "files"}
+var countedTables = []string{"tasks", "task_events", "call_steps", "call_journal", "call_state", "call_histories", "kv", "cards", "grants", "files"}
 
 // unguardedWrites has the bound of each write of the store that [guarded] does not override.
 var unguardedWrites = map[string]string{

@@ -85,7 +85,7 @@ func (g guarded) WriteState(ctx context.Context, call *store.Task, w store.State
 func (g guarded) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error {
 	admitted := make([]*store.TaskWrite, 0, len(writes))
 	for _, w := range writes {
-		done, err := g.admit(ctx, w)
+		done, err := g.admit(ctx, needOf(w), w.Alone)
 		if err != nil {
 			w.Err = g.unlessStored(ctx, w, err)
 			continue
@@ -105,13 +105,37 @@ func (g guarded) SaveTasks(ctx context.Context, writes []*store.TaskWrite) error
 	return g.Store.SaveTasks(ctx, admitted)
 }
 
+// WriteJournals passes on the writes that fit, and sets the error of the others.
+func (g guarded) WriteJournals(ctx context.Context, writes []*store.JournalWrite) error {
+	admitted := make([]*store.JournalWrite, 0, len(writes))
+	for _, w := range writes {
+		done, err := g.admit(ctx, write{w.Call.Workspace, w.Size(), acceptedWork}, w.Alone)
+		if err != nil {
+			w.Err = err
+			continue
+		}
+		defer done()
+		admitted = append(admitted, w)
+	}
+	return g.Store.WriteJournals(ctx, admitted)
+}
+
+func (g guarded) StageJournalPart(ctx context.Context, call *store.Task, part store.JournalRecord) (bool, error) {
+	done, err := g.m.reserve(ctx, write{call.Workspace, part.Size(), acceptedWork})
+	if err != nil {
+		return false, err
+	}
+	defer done()
+	return g.Store.StageJournalPart(ctx, call, part)
+}
+
 // admit reserves the room for a write. Only a write that is alone waits for the meter, because the writes
 // of a group belong to many workspaces.
-func (g guarded) admit(ctx context.Context, w *store.TaskWrite) (done func(), err error) {
-	if w.Alone {
-		return g.m.reserve(ctx, needOf(w))
+func (g guarded) admit(ctx context.Context, need write, alone bool) (done func(), err error) {
+	if alone {
+		return g.m.reserve(ctx, need)
 	}
-	done, ok := g.m.try(needOf(w))
+	done, ok := g.m.try(need)
 	if !ok {
 		return nil, store.ErrSaveAlone
 	}

@@ -1,0 +1,19 @@
+package machine
+
+import (
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+)
+
+// IsCleanup reports whether a call is a detached child that starts when its parent has ended.
+func IsCleanup(t *store.Task) bool { return t.Link == store.LinkDetached && SpecOf(t).AfterEnd }
+
+// AwaitParent makes a clean-up that is not stored yet wait for the end of its parent.
+type AwaitParent struct{}
+
+func (AwaitParent) apply(c *Change) error {
+	t := &c.Task
+	t.State, t.ResumeTo, t.Reason = store.TaskWaitingDependency, store.TaskQueued, "it starts when its parent has ended"
+	c.setWait(&Wait{Reason: int32(aetherv1.WaitReason_WAIT_REASON_DEPENDENCY), DependsOn: []string{t.ParentID}})
+	return nil
+}

@@ -1,0 +1,42 @@
+package machine
+
+import (
+	"time"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// The reasons with which a timer and a dependency resume a task. [Wakes] finds them in stored events, so
+// they must never change.
+const (
+	reasonWakeTime     = "its wake time was reached"
+	reasonDependencies = "its dependencies have ended"
+)
+
+// Wakes reports whether the reason for the end of a wait leaves its question open.
+func Wakes(reason string) bool { return reason == reasonWakeTime || reason == reasonDependencies }
+
+// addOrder validates the fields of a WaitSpec that belong to urn:aether:journal, and adds them.
+func (w *Wait) addOrder(p *aetherv1.WaitSpec, now time.Time) *wireerr.Error {
+	asks := p.GetReason() == aetherv1.WaitReason_WAIT_REASON_INPUT && p.GetKey() != ""
+	switch delay := p.GetWakeAfterMs(); {
+	case !p.GetOrdered() && delay == 0 && p.GetShowing() == "":
+	case !p.GetOrdered() || asks != (p.GetShowing() != "") || len(p.GetShowing()) > maxWaitKey:
+		return wireerr.New(wireerr.InvalidArgument, "wait_spec: ordered, wake_after_ms or showing does not fit the other fields")
+	case delay < 0 || delay > maxWait.Milliseconds():
+		return wireerr.New(wireerr.InvalidArgument, "wait_spec: wake_after_ms must be 0 to %d", maxWait.Milliseconds())
+	case delay > 0:
+		w.WakeMS = now.UnixMilli() + delay
+	}
+	w.Ordered, w.Showing = p.GetOrdered(), p.GetShowing()
+	return nil
+}
+
+// Continue gives a wait the token and the deadline of an earlier one at the same question.
+func (w *Wait) Continue(earlier *Wait) {
+	w.Token = earlier.Token
+	if earlier.TimeoutMS > 0 {
+		w.TimeoutMS = min(w.TimeoutMS, earlier.TimeoutMS)
+	}
+}

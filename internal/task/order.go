@@ -1,0 +1,131 @@
+package task
+
+import (
+	"context"
+
+	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/task/taskevent"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// OpenJournal returns a page of the ordered journal of a call that the caller holds.
+func (s *Service) OpenJournal(ctx context.Context, c *Caller, r *aetherv1.OpenJournal) (*aetherv1.JournalPage, *wireerr.Error) {
+	page, err := s.journals.Open(ctx, heldTurn{s, c, r}, r)
+	return page, s.rejection(err)
+}
+
+// WriteJournal appends a record to the ordered journal of a call that the caller holds.
+func (s *Service) WriteJournal(ctx context.Context, c *Caller, r *aetherv1.WriteJournal) *wireerr.Error {
+	changedState, err := s.journals.Write(ctx, heldTurn{s, c, r}, r)
+	if err == nil && !r.GetMore() {
+		s.witnesses.noteRecord(callTurn{r.GetTaskId(), int64(r.GetTurn())}, int64(r.GetSeq()), changedState)
+	}
+	return s.rejection(err)
+}
+
+// ReadSteps returns stored steps of a call that the caller holds.
+func (s *Service) ReadSteps(ctx context.Context, c *Caller, r *aetherv1.ReadSteps) (*aetherv1.CallJournal, *wireerr.Error) {
+	page, err := s.journals.Steps(ctx, heldTurn{s, c, r}, r)
+	return page, s.rejection(err)
+}
+
+// RepairOutput voids or restores output of a call that the caller holds.
+func (s *Service) RepairOutput(ctx context.Context, c *Caller, r *aetherv1.RepairOutput) *wireerr.Error {
+	return s.rejection(s.journals.Repair(ctx, heldTurn{s, c, r}, r))
+}
+
+// checkRecords ends a turn instead of its last operation if the database has lost records that this gateway
+// has stored for it. A call that completes needs only those that have changed the state.
+func (s *Service) checkRecords(ctx context.Context, op *aetherv1.TaskOperation) error {
+	known := s.witnesses.of(op.GetTaskId())
+	waits, completes := op.GetOp() == aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, op.GetOp() == aetherv1.TaskOperation_OP_TYPE_COMPLETE
+	needed := waits || completes && known.changedState
+	if !needed || known.record == 0 || uint64(known.turn) != op.GetTurn() {
+		return nil
+	}
+	last, err := s.o.Store.LastJournalRecord(ctx, op.GetTaskId(), known.record)
+	if err != nil || last.Seq == known.record {
+		return err
+	}
+	return s.continueAfterLoss(ctx, op.GetTaskId(), loss{turn: known.turn})
+}
+
+// heldTurn implements journal.Turn for one request.
+type heldTurn struct {
+	s       *Service
+	caller  *Caller
+	request turnRequest
+}
+
+func (h heldTurn) Call(ctx context.Context, current bool) (*store.Task, error) {
+	s, id, turn := h.s, h.request.GetTaskId(), h.request.GetTurn()
+	if id == "" || len(id) > maxID {
+		return nil, machine.NoTask()
+	}
+	cached := s.cachedCall(id)
+	if !current && cached != nil && s.machine.MayReplay(s.actor(h.caller), cached, turn) == nil {
+		return cached, nil
+	}
+	t, err := s.readRepaired(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	return &t, s.machine.MayReplay(s.actor(h.caller), &t, turn)
+}
+
+func (h heldTurn) Progress(ctx context.Context, call *store.Task, hasStep bool) (*store.TaskWrite, func(), error) {
+	s := h.s
+	c, err := s.machine.Step(call, machine.Record{By: s.actor(h.caller), Turn: h.request.GetTurn(), Step: hasStep, Ordered: true}, s.o.Now())
+	switch {
+	case err != nil:
+		return nil, nil, err
+	case c.Rejection != nil:
+		if _, err := s.Change(ctx, call.ID, machine.Lapse{}); err != nil {
+			return nil, nil, err
+		}
+		return nil, nil, wireerr.New(wireerr.TurnEnded, "the call has ended: %s", c.Task.Reason)
+	case c.Task.Replay == call.Replay:
+		return nil, nil, nil
+	}
+	c.Task.NotifiedRev = s.notifiedRev(c)
+	w := &store.TaskWrite{Task: c.Task}
+	return w, func() { s.runEffects(c, w) }, nil
+}
+
+func (h heldTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallStep) (store.CallStep, error) {
+	result := &aetherv1.StoredEvent{Kind: aetherv1.StoredEvent_KIND_DATA, MediaType: p.GetMediaType(), Data: p.GetData(), Files: p.GetFiles()}
+	err := h.s.attachFiles(ctx, h.s.actor(h.caller), call, store.FileOfStep, result)
+	return store.CallStep{
+		Name: p.GetName(), Failed: p.GetFailed(), Attempt: call.Attempt, SavedMS: h.s.o.Now().UnixMilli(),
+		MediaType: result.GetMediaType(), Data: result.GetData(), Files: file.Encode(result.GetFiles()),
+	}, err
+}
+
+func (h heldTurn) AddEvents(ctx context.Context, build func(*taskevent.Journal) ([]store.TaskEvent, error)) error {
+	rejected := h.s.record(ctx, h.caller, h.request, nil, func(t *store.Task, _ *machine.Record) ([]store.TaskEvent, error) {
+		j, err := h.s.journal(ctx, t.ID)
+		if err != nil {
+			return nil, err
+		}
+		events, err := build(j)
+		if err == nil && len(events) == 0 {
+			return nil, machine.ErrUnchanged
+		}
+		return events, err
+	})
+	if rejected != nil {
+		return rejected
+	}
+	return nil
+}
+
+func (h heldTurn) CheckWritten(ctx context.Context, call *store.Task, events int64) error {
+	return h.s.continueAfterHole(ctx, call.ID, h.s.checkWritten(ctx, call, events))
+}
+
+func (h heldTurn) Lost(ctx context.Context) error {
+	return h.s.continueAfterLoss(ctx, h.request.GetTaskId(), loss{turn: int64(h.request.GetTurn())})
+}

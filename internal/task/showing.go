@@ -1,0 +1,56 @@
+package task
+
+import (
+	"context"
+	"math"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
+
+// A timer or a child can wake a call with an ordered journal while its question is open. The question then
+// stands: it takes its reply while the call is queued or runs, unless the handler has abandoned it. When
+// the call waits at it again, it has a new status event, but its token, its deadline and its old id stay valid.
+
+// continueShowing makes a wait continue its earlier one. If the question has closed in between, the operation
+// only returns the call to its queue.
+func (s *Service) continueShowing(ctx context.Context, t *store.Task, in *machine.Operation) error {
+	if in.Wait == nil || in.Wait.Showing == "" || t.Turn <= 1 {
+		return nil
+	}
+	last, err := s.events.LastShowing(ctx, t.ID)
+	if err == nil && last != nil && last.Wait.Showing == in.Wait.Showing {
+		in.Overtaken = last.Closed
+		in.Wait.Continue(last.Wait)
+	}
+	return err
+}
+
+// readStanding adds to the questions of a reply: the one that stands, and an earlier id of the open one.
+func (s *Service) readStanding(ctx context.Context, t *store.Task, in *machine.Operation) error {
+	if !t.Replay.Required || t.State.Over() || in.Request.GetInterject() && in.Request.GetQuestion() == 0 {
+		return nil
+	}
+	open := machine.DecodeWait(t.Wait)
+	if !machine.Suspended(t.State) {
+		record, err := s.o.Store.LastJournalRecord(ctx, t.ID, math.MaxInt64)
+		if err != nil || record.Showing == "" {
+			return err
+		}
+		last, err := s.events.LastShowing(ctx, t.ID)
+		if err != nil || last == nil || last.Wait.Showing != record.Showing || !last.TakesReply(t.Attempt, s.o.Now()) {
+			return err
+		}
+		open = last.Wait
+		in.Questions.Open, in.Questions.Standing = uint64(last.Event.Seq), last.Event.Detail.Wait
+	}
+	named := in.Request.GetQuestion()
+	if named == 0 || named == in.Questions.Open || open == nil || !open.Ordered || open.Token == "" {
+		return nil
+	}
+	e, err := s.events.At(ctx, t.ID, int64(min(named, 1<<60)))
+	if machine.TokenOf(e.Detail.Wait) == open.Token {
+		in.Questions.Open = named
+	}
+	return err
+}
