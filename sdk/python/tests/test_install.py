@@ -68,7 +68,7 @@ async def test_installed_sdk_runs_a_call(world, sources, source, tmp_path):
     answer, location, typed, requirements = (await script.communicate())[0].decode().splitlines()
     assert (answer, typed) == ("INSTALLED", "True")
     assert location == str(tmp_path / "site/aether/__init__.py")
-    assert [r.partition(">")[0] for r in requirements.split()] == ["grpcio", "protobuf"]
+    assert [r.partition(">")[0] for r in requirements.split()] == ["grpcio", "protobuf", "pydantic"]
 
 
 @pytest.mark.parametrize("extra", ["langgraph", "pydantic_ai"])

@@ -1,6 +1,7 @@
 """The SDK's private folders import each other in one direction."""
 
 import ast
+import pickle
 from collections.abc import Iterator
 from importlib.util import resolve_name
 from pathlib import Path
@@ -22,7 +23,7 @@ LAYERS = [
     {"_tasks", "_shutdown", "_views"},
     {"_client"},
     {"_adapter", "blocking"},
-    {"langgraph", "pydantic_ai"},
+    {"langgraph", "pydantic_ai", "testing"},
     {"__init__"},
 ]
 RANKS = {name: rank for rank, layer in enumerate(LAYERS) for name in layer}
@@ -55,3 +56,7 @@ def test_a_folder_imports_only_the_layers_before_it() -> None:
             if other != own and RANKS.get(other, len(LAYERS)) >= RANKS[own]:
                 wrong.append(f"{path.relative_to(ROOT)} imports {name}")
     assert not wrong
+
+
+def test_a_pickle_finds_a_record_under_its_released_module() -> None:
+    assert pickle.loads(b"caether._conversation\nChatMessage\n.") is aether.ChatMessage

@@ -136,7 +136,7 @@ async def test_misuse_is_a_typed_error(world, monkeypatch):
             (lambda: call.step("", print), "is empty"),
             (lambda: call.step("called", asyncio.sleep(0)), "do not call it"),
             (lambda: call.step("number", 7), "expected a function"),
-            (lambda: call.sleep(-1), "seconds must be"),
+            (lambda: call.sleep(366 * 86400), "seconds must be"),
             (lambda: call.ask("Who?", approvers=[]), "approvers must be"),
             (lambda: call.ask("Which?", choices="yes"), "list of strings"),
             (lambda: call.ask("What?", data={1j}), "JSON"),

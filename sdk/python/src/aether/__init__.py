@@ -12,6 +12,7 @@ async with aether.connect(user="alice", workspace="shop") as client:
 """
 
 import importlib as _importlib
+import sys as _sys
 import typing as _typing
 
 from . import blocking, notices
@@ -28,6 +29,7 @@ from ._connection.card import Card, Skill
 from ._connection.options import Filter, Options, TokenSource
 from ._connection.session import Config, Session
 from ._journal.state import CallState
+from ._journal.steps import StepOptions
 from ._messages.message import Drop, Message, MessageType, Principal, RetryAfter
 from ._messages.outgoing import Outcome, Receipt, SendOptions
 from ._services.checkpoints import Checkpoint, Checkpoints
@@ -46,6 +48,7 @@ from .errors import (
     CallLimit,
     Closed,
     ConversationBusy,
+    Diverged,
     DuplicateIdentity,
     Forked,
     HTTPFailed,
@@ -91,6 +94,7 @@ __all__ = [
     "Content",
     "Conversation",
     "ConversationBusy",
+    "Diverged",
     "Drop",
     "DuplicateIdentity",
     "Event",
@@ -136,6 +140,7 @@ __all__ = [
     "StaleQuestion",
     "Step",
     "StepFailed",
+    "StepOptions",
     "StoredFile",
     "TaskInfo",
     "TaskStatus",
@@ -154,6 +159,17 @@ __all__ = [
     "connect",
     "notices",
 ]
+
+# Pickles and a framework's checkpoints name the modules in which release 0.3.0 had its records.
+for _folder, _modules in {
+    "_calls": ("conversation", "event", "question", "taskinfo"),
+    "_connection": ("card", "session"),
+    "_messages": ("message", "outgoing"),
+    "_services": ("checkpoints", "grants"),
+    "_tasks": ("progress",),
+}.items():
+    for _module in _modules:
+        _sys.modules[f"{__name__}._{_module}"] = _sys.modules[f"{__name__}.{_folder}.{_module}"]
 
 if not _typing.TYPE_CHECKING:  # A type checker would accept any name.
 

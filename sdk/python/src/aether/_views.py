@@ -1,9 +1,11 @@
 """The blocking views that a plain handler gets."""
 
 import asyncio
+import contextlib
 import dataclasses
 import queue
-from collections.abc import Callable, Iterable, Iterator
+import threading
+from collections.abc import Callable, Coroutine, Iterable, Iterator
 from typing import Any, TypeVar, Unpack
 
 from ._base.bridge import Bridge, Jobs, View, calls, iterates, waits
@@ -15,7 +17,9 @@ from ._calls.event import Content, Event
 from ._calls.hold import Hold
 from ._calls.question import Reply
 from ._calls.taskinfo import TaskStatus
+from ._journal import identity, pauses
 from ._journal import state as _state
+from ._journal.steps import StepOptions, passes_keywords
 from ._messages import message as _message
 from ._worker import call as _call
 
@@ -125,6 +129,7 @@ class Answer(View[_answer.Answer]):
         self._bridge.wait(self._target.cancel(reason))
 
     text = waits(_answer.Answer.text)
+    json = waits(_answer.Answer.json)
     info = waits(_answer.Answer.info)
 
 
@@ -143,6 +148,16 @@ class _TurnBridge(Bridge):
     def __init__(self, loop: asyncio.AbstractEventLoop, hold: Hold) -> None:
         super().__init__(loop)
         self._hold = hold
+        self._threads = threading.local()
+
+    def wait(
+        self, work: Coroutine[Any, Any, T], *, bounded: bool = True, jobs: Jobs | None = None
+    ) -> T:
+        caller = identity.thread.set(vars(self._threads).setdefault("own", identity.Thread()))
+        try:
+            return super().wait(work, bounded=bounded, jobs=jobs)
+        finally:
+            identity.thread.reset(caller)
 
     def cancellation(self) -> BaseException:
         return self._hold.interruption() if self._hold.lost else super().cancellation()
@@ -176,6 +191,11 @@ class Call(_call.CallFields, View[_call.Call]):
         return self._target.cancelled
 
     @property
+    def released(self) -> bool:
+        """As `aether.Call.released`."""
+        return self._target.released
+
+    @property
     def step_key(self) -> str:
         return self._target.step_key
 
@@ -196,14 +216,28 @@ class Call(_call.CallFields, View[_call.Call]):
         choices: Iterable[str] | None = None,
         approvers: Iterable[str] | None = None,
         timeout: float | None = None,
+        key: str = "",
     ) -> Reply:
         """As `aether.Call.ask`."""
         asking = self._target.ask(
-            text, data=data, choices=choices, approvers=approvers, timeout=timeout
+            text, data=data, choices=choices, approvers=approvers, timeout=timeout, key=key
         )
         return with_blocking_files(self._bridge.wait(asking), self._bridge)
 
-    def step(self, name: str, function: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
+    @contextlib.contextmanager
+    def timeout(self, seconds: float, *, key: str = "") -> Iterator[None]:
+        """As `aether.Call.timeout`. Only an operation of this thread raises the `TimeoutError`."""
+        run = self._target._require_replay("call.timeout")
+        end = self._bridge.wait(pauses.limit_thread(run, seconds, key))
+        try:
+            yield
+        finally:
+            self._bridge.call(end)
+
+    @passes_keywords
+    def step(
+        self, name: str | StepOptions, function: Callable[..., Any], *args: Any, **kwargs: Any
+    ) -> Any:
         """As `aether.Call.step`. A plain function runs in the calling thread."""
         jobs: Jobs = queue.SimpleQueue()
         step = self._target._step(name, Function(function, args, kwargs, jobs.put))
@@ -215,8 +249,12 @@ class Call(_call.CallFields, View[_call.Call]):
         content: Content,
         relay: bool = False,
         detached: bool = False,
+        *,
+        after_end: bool = False,
         **options: Unpack[_answer.CallOptions],
     ) -> Answer:
         """As `aether.Call.call`."""
-        child = self._bridge.wait(self._target.call(to, content, relay, detached, **options))
+        child = self._bridge.wait(
+            self._target.call(to, content, relay, detached, after_end=after_end, **options)
+        )
         return Answer(child, self._bridge)

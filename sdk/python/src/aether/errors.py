@@ -193,12 +193,21 @@ class StepFailed(AetherError):
 
     Attributes:
         step: The step's name.
-        reason: The exception's type and text. A replay has no `__cause__`, so decide by this.
+        reason: The exception's type and text.
+        type: The name of the exception's class. Decide by this or by `reason`: in a replay,
+            `__cause__` is only a stand-in with the same class name and text.
     """
 
     codes = ("CLIENT_STEP_FAILED",)
     step: str = ""
     reason: str = ""
+    type: str = ""
+
+
+class Diverged(AetherError):
+    """A handler differs from its earlier runs, and cannot safely continue. It fails the call."""
+
+    codes = ("CLIENT_DIVERGED",)
 
 
 class QuestionExpired(AetherError):

@@ -49,6 +49,7 @@ class Engine:
     def __init__(self, worker, user):
         self._worker, self._user = worker, user
         worker.serve(self._handle, resumable=True)
+        worker._server.shared.ordered = False  # As in the adapter.
 
     async def run(self, agent, prompt):
         self._agent, self._prompt, self._first_id = agent, prompt, None

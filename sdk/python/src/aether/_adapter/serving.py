@@ -45,6 +45,7 @@ def register(client: Client, handler: CallHandler, options: AdapterOptions, know
         k: v for k, v in options.items() if k in ("concurrency", "attempts", "when_busy")
     }
     client.serve(handler, resumable=True, **passed)
+    client._server.shared.ordered = False  # An adapter names each of its operations.
 
 
 def run_until_stopped(serve: Callable[[Client], None], card: Card) -> None:

@@ -85,6 +85,7 @@ class Function:
         if inspect.isawaitable(function):
             discard(function)
             raise InvalidArgument("pass the function and its arguments; do not call it")
+        self.target = function
         self.is_async = is_async(function)
         self._call: Callable[[], Any] = functools.partial(function, *args, **kwargs)
         self._executor = executor

@@ -5,7 +5,7 @@ import io
 import os
 import time
 from collections.abc import AsyncGenerator, AsyncIterator, Awaitable, Callable, Iterable, Mapping
-from typing import Literal, TypeAlias, TypedDict
+from typing import Any, Literal, TypeAlias, TypedDict
 
 from .. import proto as pb
 from .._base import checks as check
@@ -15,7 +15,7 @@ from .._connection.query import query
 from .._connection.session import APPS, CALLS
 from ..errors import AetherError, CallCancelled, CallFailed, InputRequired, InvalidArgument
 from . import hold as _hold
-from .event import Content, Event, decode_value, encode_content
+from .event import Content, Event, decode_value, encode_content, is_json
 from .feeds import Feeds, position_after
 from .files import Attachment, Files, StoredFile, content_limit
 from .taskinfo import MAX_ATTEMPTS, TaskInfo, TaskStatus
@@ -244,6 +244,7 @@ class Answer:
         self._position = pb.LivePosition(seq=after) if live else None
         self._early = ""
         self._taken = 0
+        self._json: Event | None = None
         self._text = io.StringIO(newline="")
 
     def __repr__(self) -> str:
@@ -280,6 +281,17 @@ class Answer:
         async for _ in self:
             pass
         return self.partial_text
+
+    async def json(self) -> Any:
+        """Reads the remaining events, and returns the last valid JSON part of the main output.
+
+        Raises:
+            InvalidArgument: The answer has no such part.
+        """
+        await self.text()
+        if self._json is None:
+            raise InvalidArgument("the answer has no JSON part; its text is in `text()`")
+        return self._json.json()
 
     async def reply(
         self,
@@ -380,9 +392,11 @@ class Answer:
         if event.status:
             self._note_question(event)
         if event.kind == "reset":
-            self.files = []
+            self.files, self._json = [], None
             self._text = io.StringIO(newline="")
         if event.kind == "data":
             self.files += event.files
+            if not event.name and is_json(event.media_type):
+                self._json = event
         self._text.write(event.text)
         return event

@@ -136,7 +136,7 @@ def encode_content(content: Content, media_type: str, limit: int) -> tuple[str, 
     if isinstance(content, dict | list):
         return media_type or JSON, encode_value("the content", content, limit)[1]
     data = check.payload("the content", content, limit)
-    if _is_json(media_type):
+    if is_json(media_type):
         try:
             json.loads(data.decode(), parse_constant=_reject_constant)
         except (ValueError, RecursionError):
@@ -157,7 +157,7 @@ def encode_value(name: str, value: object, limit: int) -> tuple[str, bytes]:
 
 def decode_value(media_type: str, data: bytes) -> Any:
     """Returns JSON as its value, text as a str, other data as bytes, and None for no data."""
-    if _is_json(media_type):
+    if is_json(media_type):
         with contextlib.suppress(ValueError, RecursionError):
             return json.loads(data)
     return (text_of(media_type, data) or data) if media_type else None
@@ -168,7 +168,7 @@ def text_of(media_type: str, data: bytes) -> str:
     return data.decode(errors="replace") if not media_type or media_type.startswith("text/") else ""
 
 
-def _is_json(media_type: str) -> bool:
+def is_json(media_type: str) -> bool:
     return media_type.partition(";")[0].strip().lower() == JSON
 
 

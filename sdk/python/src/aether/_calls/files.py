@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import functools
 import io
 import mimetypes
 import os
@@ -165,6 +166,10 @@ def content_limit(connection: Connection) -> int:
 class Files(Transfers):
     """Converts between the content of a program and that of the protocol."""
 
+    @functools.cached_property
+    def _prefetched(self) -> dict[str, bytes]:
+        return {}
+
     def wrap(self, refs: Iterable[pb.FileRef]) -> tuple[StoredFile, ...]:
         return tuple(StoredFile(ref, self) for ref in refs)
 
@@ -173,10 +178,16 @@ class Files(Transfers):
         ref = pb.FileRef(id=file_id, task_id=check.text("call_id", call_id, check.MAX_ID))
         return StoredFile((await self.ticket(ref)).file, self)
 
+    async def prefetch(self, content: pb.StoredEvent) -> None:
+        """Downloads content that has travelled as a file, so that `fetch` need not wait."""
+        if content.files and (ref := content.files[0]).content:
+            self._prefetched[ref.id] = await StoredFile(ref, self).read()
+
     async def fetch(self, content: pb.StoredEvent | pb.CallStep) -> None:
         """Replaces the placeholder of content that has travelled as a file."""
         if content.files and (ref := content.files[0]).content:
-            content.data, content.media_type = await StoredFile(ref, self).read(), ref.media_type
+            data = self._prefetched.pop(ref.id, None) or await StoredFile(ref, self).read()
+            content.data, content.media_type = data, ref.media_type
             del content.files[0]
 
     async def store(self, file: Attachment, workspace: str = "", call_id: str = "") -> pb.FileRef:

@@ -75,13 +75,15 @@ class Hold:
         while self._waiters:
             self._waiters.pop().cancel()
 
-    async def request(self, frame: pb.UpstreamMessage) -> Any:
+    async def request(self, frame: pb.UpstreamMessage, requires: str = APPS) -> Any:
         """Sends an idempotent request in the name of the turn, and returns the response."""
         await self.check()
         request = getattr(frame, frame.WhichOneof("payload") or "")
         request.task_id, request.turn = self.call_id, self.turn
         try:
-            return await query(self.connection, frame, idempotent=True, requires=APPS, patient=True)
+            return await query(
+                self.connection, frame, idempotent=True, requires=requires, patient=True
+            )
         except (TurnEnded, NotFound):
             await self.lose_now()
             raise
@@ -104,8 +106,8 @@ class Hold:
     def is_active(self) -> bool:
         return not self.lost and not self.returned
 
-    async def void(self, *, step: str = "", child_id: str = "") -> None:
-        """Withdraws the output of a step or of a child."""
+    async def void(self, *, step: str) -> None:
+        """Withdraws the output of a step."""
         await self.output.flush()
-        request = pb.VoidOutput(step=step, child_id=child_id)
+        request = pb.VoidOutput(step=step)
         await self.request(pb.UpstreamMessage(void_output=request))

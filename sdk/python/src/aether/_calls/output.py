@@ -7,7 +7,8 @@ import contextlib
 import copy
 import dataclasses
 import math
-from collections.abc import Awaitable, Callable, Iterable, Iterator
+from collections.abc import Awaitable, Callable, Iterator
+from typing import Protocol
 
 from .. import proto as pb
 from .._base import fork
@@ -23,7 +24,9 @@ _MAX_BATCH = 256 << 10
 
 
 @dataclasses.dataclass(slots=True)
-class _Piece:
+class Piece:
+    """Output that waits to be appended, or a request that must keep its place among that."""
+
     name: str
     media_type: str
     """Empty for text."""
@@ -33,12 +36,15 @@ class _Piece:
     child_seq: int = 0
     origin_seq: int = 0
     files: tuple[pb.FileRef, ...] = ()
+    upload: Callable[[], Awaitable[pb.FileRef]] | None = None
+    """Provides `files`, for a part that a replay had skipped."""
+    request: pb.UpstreamMessage | None = None
 
-    def continues(self, last: "_Piece") -> bool:
+    def continues(self, last: "Piece") -> bool:
         """Whether both are text of the same output and source, and neither is repeated."""
         same = self.name == last.name and self.step == last.step and self.child_id == last.child_id
-        repeated = self.origin_seq or last.origin_seq
-        return same and not repeated and not self.media_type and not last.media_type
+        apart = self.origin_seq or last.origin_seq or last.request
+        return same and not apart and not self.media_type and not last.media_type
 
     def encode(self) -> pb.StoredEvent:
         if not (self.media_type or self.step or self.child_id):
@@ -101,12 +107,18 @@ class Source:
         self.characters = Characters()
         self.open = True
         self.wrote = False
-        self.stored: dict[str, pb.WrittenOutput] = {}
-        """The output of earlier turns that this one has not yet repeated, by name."""
 
     def require_whole_characters(self) -> None:
         if self.characters.incomplete:
             raise InvalidArgument("the output ends inside a character")
+
+
+class Filter(Protocol):
+    """Decides which pieces of a resumable call reach `Output.add`."""
+
+    def add(self, piece: Piece) -> None: ...
+    def skips_part(self, name: str) -> bool: ...
+    def writing(self) -> contextlib.AbstractContextManager[None]: ...
 
 
 class Output:
@@ -116,12 +128,18 @@ class Output:
         self.offset = 0
         """The number of events that the gateway has confirmed."""
         self.handler = Source()
+        self.filter: Filter | None = None
+        self.relayed: dict[str, int] = {}
+        """The seq of the last event that was relayed, by child."""
         self._connection = connection
         self._task_id = task_id
         self._turn = turn
         self._limit = min(connection.session.max_payload, _MAX_BATCH)
-        self._pieces: collections.deque[_Piece] = collections.deque()
+        self._pieces: collections.deque[Piece] = collections.deque()
         self._added = 0
+        self._requests = 0
+        self._answered = 0
+        self._rejection: AetherError | None = None
         self._size = 0
         self._pass = -1
         """The loop's pass at the last write."""
@@ -136,60 +154,62 @@ class Output:
         """Wakes a pump that waits for its interval."""
         self._changed = asyncio.Event()
 
-    def restore(self, written: Iterable[pb.WrittenOutput]) -> None:
-        """Skips the output that earlier turns have stored outside their steps."""
-        self.handler.stored = {output.name: output for output in written}
-
     async def text(self, source: Source, name: str, text: str | bytes) -> None:
         await self._admit(source)
         data = source.characters.complete(name, text)
         start = 0
-        if stored := source.stored.get(name):
-            start = min(stored.text_bytes, len(data))
-            stored.text_bytes -= start
-            while _continues(data, start):  # This turn's text differs from the stored one.
-                start += 1
         while start < len(data):
             end = start + max(self._limit, 4)
-            while _continues(data, end):
+            while inside_character(data, end):
                 end -= 1
-            self._add(_Piece(name, "", bytearray(data[start:end]), source.step))
-            start = end
+            self._offer(Piece(name, "", bytearray(data[start:end]), source.step))
+            start, source.wrote = end, True
 
     async def data(self, source: Source, name: str, media_type: str, data: bytes) -> None:
         await self._admit(source)
-        if (stored := source.stored.get(name)) and stored.parts:
-            stored.parts -= 1
-        else:
-            self._add(_Piece(name, media_type, bytearray(data), source.step))
+        self._offer(Piece(name, media_type, bytearray(data), source.step))
+        source.wrote = True
 
     async def file(
         self, source: Source, name: str, upload: Callable[[], Awaitable[pb.FileRef]]
     ) -> None:
         """Adds a part that is a file. A replay that skips the part uploads nothing."""
         await self._admit(source)
-        if (stored := source.stored.get(name)) and stored.parts:
-            stored.parts -= 1
-            return
-        file = await upload()
-        await self._admit(source)
-        self._add(_Piece(name, "text/plain", bytearray(), source.step, files=(file,)))
+        piece = Piece(name, "text/plain", bytearray(), source.step)
+        own_filter = None if source.step else self.filter
+        if own_filter and own_filter.skips_part(name):
+            piece.upload = upload
+        else:
+            with own_filter.writing() if own_filter else contextlib.nullcontext():
+                piece.files = (await upload(),)
+            await self._admit(source)
+        self._offer(piece)
+        source.wrote = True
+
+    def enqueue(self, request: pb.UpstreamMessage) -> None:
+        """Sends a request about the output, after the earlier output and before any later one."""
+        self._pieces.append(Piece("", "", bytearray(), request=request))
+        self._requests += 1
+        self._work.set()
+        self._hurry()
 
     def relay(self, child_id: str, event: pb.StoredEvent) -> None:
         """Copies a child's event after `wait_for_room`. A split could lose a part in a crash."""
+        self._check_open()
         is_data = event.kind == _DATA
         media_type = event.media_type if is_data else ""
         data = bytearray(event.data)
         files = tuple(map(copy.deepcopy, event.files))
-        self._add(
-            _Piece(event.name, media_type, data, "", child_id, event.seq, event.origin_seq, files)
+        self._offer(
+            Piece(event.name, media_type, data, "", child_id, event.seq, event.origin_seq, files)
         )
+        self.relayed[child_id] = event.seq
 
-    async def wait_for_room(self) -> None:
+    async def wait_for_room(self, *, always_yield: bool = False) -> None:
         fork.check()
         # A handler that never waits would otherwise starve the stream and miss its cancellation.
         current = self._connection.passes.current()
-        if self._pass == current or self._yielding or self._closed:
+        if always_yield or self._pass == current or self._yielding or self._closed:
             self._yielding += 1
             try:
                 await asyncio.sleep(0)
@@ -204,8 +224,8 @@ class Output:
 
     async def flush(self) -> None:
         """Waits until the gateway has stored all that is written."""
-        added = self._added
-        while self.offset < added and not self._closed:
+        added = self._added + self._requests
+        while self.offset + self._answered < added and not self._closed:
             if self._pieces:
                 self._hurry()
             self._changed.clear()
@@ -238,6 +258,11 @@ class Output:
         self._work.set()
         self._changed.set()
 
+    def reject(self, error: AetherError) -> None:
+        """Makes `pump` raise an error, which fails the attempt."""
+        self._rejection = self._rejection or error
+        self.close(error)
+
     async def pump(self) -> list[pb.StoredEvent]:
         """Appends output until `close`. Returns the last batch, for the turn's last operation."""
         loop, last = self._connection.loop, -math.inf
@@ -248,6 +273,7 @@ class Output:
                 timer = loop.call_at(due, self._due.set)
                 await self._due.wait()
                 timer.cancel()
+            await self._prepare()
             batch = self._take()
             if self._closed and not self._pieces:
                 return batch
@@ -256,6 +282,24 @@ class Output:
                 self._urgent = False
             last = loop.time()
             await self._append(batch)
+
+    async def _prepare(self) -> None:
+        """Sends the requests and the upload that precede the next batch."""
+        while self._pieces and (frame := self._pieces[0].request) and not self._rejection:
+            request = getattr(frame, frame.WhichOneof("payload") or "")
+            request.task_id, request.turn = self._task_id, self._turn
+            if isinstance(request, pb.RepairOutput):
+                request.offset = self.offset
+            await query(self._connection, frame, idempotent=True, patient=True)
+            self._pieces.popleft()
+            self._answered += 1
+        if self._rejection is not None:
+            raise self._rejection
+        if self._pieces and (piece := self._pieces[0]).upload:
+            try:
+                piece.files, piece.upload = (await piece.upload(),), None
+            except (OSError, ValueError) as error:
+                raise InvalidArgument(f"a file cannot be written again: {error}") from error
 
     def _hurry(self) -> None:
         self._urgent = True
@@ -283,12 +327,18 @@ class Output:
         raise asyncio.CancelledError(*self._closed.args)
 
     async def _admit(self, source: Source) -> None:
-        await self.wait_for_room()
+        if self.filter is None or source.step:
+            await self.wait_for_room()
+        else:
+            with self.filter.writing():  # Branches interleave alike if each run yields alike.
+                await self.wait_for_room(always_yield=True)
         if not source.open:
             raise TurnEnded(f"the step {source.step!r} has ended")
-        source.wrote = True
 
-    def _add(self, piece: _Piece) -> None:
+    def _offer(self, piece: Piece) -> None:
+        (self.filter or self).add(piece)
+
+    def add(self, piece: Piece) -> None:
         last = self._pieces[-1] if self._pieces else None
         if last and piece.continues(last) and len(last.data) + len(piece.data) <= self._limit:
             last.data += piece.data
@@ -297,7 +347,7 @@ class Output:
             self._pieces.append(piece)
             self._added += 1
         self._size += len(piece.data)
-        plain = not piece.media_type and not piece.origin_seq
+        plain = not piece.media_type and not piece.origin_seq and self._answered == self._requests
         if self._live.add(piece.name, piece.data, joined=self._pieces[-1] is last, plain=plain):
             self._due.set()
         self._work.set()
@@ -308,8 +358,9 @@ class Output:
         batch: list[pb.StoredEvent] = []
         size = 0
         while self._pieces and len(batch) < _MAX_EVENTS:
-            length = len(self._pieces[0].data)
-            if batch and size + length > self._limit:
+            piece = self._pieces[0]
+            length = len(piece.data)
+            if piece.request or piece.upload or (batch and size + length > self._limit):
                 break
             batch.append(self._pieces.popleft().encode())
             size += length
@@ -318,6 +369,6 @@ class Output:
         return batch
 
 
-def _continues(data: bytes, index: int) -> bool:
+def inside_character(data: bytes | bytearray, index: int) -> bool:
     """Whether a byte is inside a character."""
     return index < len(data) and data[index] & 0xC0 == 0x80

@@ -17,6 +17,7 @@ TASKS = "urn:aether:tasks"
 CALLS = "urn:aether:calls"
 APPS = "urn:aether:apps"
 FILES = "urn:aether:files"
+JOURNAL = "urn:aether:journal"
 LIVE = "urn:aether:live"
 
 _FRAME_OVERHEAD = 64 << 10

@@ -1,62 +1,69 @@
 """The calls that a handler makes with `Call.call`."""
 
-import collections
+import asyncio
 import contextlib
 import hashlib
-from collections.abc import AsyncGenerator, Iterable
+from collections.abc import Awaitable, Iterable
 
 from .. import proto as pb
 from .._calls.answer import Answer, CallOptions, attaching, build_call
-from .._calls.event import Content, Event
+from .._calls.event import Content
 from .._calls.feeds import Feeds
-from .._calls.files import Attachment
+from .._calls.files import File, StoredFileFields
 from .._calls.hold import Hold
-from .._connection.session import APPS
-from ..errors import AetherError, CallFailed, InvalidArgument, NotFound, TurnEnded
-from .steps import current_step, require_outside_step
-from .waits import Waits, wait_for
-
-_Event = pb.StoredEvent
+from .._connection.session import APPS, JOURNAL
+from ..errors import AetherError, InvalidArgument, TurnEnded
+from .childanswer import ChildAnswer
+from .identity import Numbers, digest
+from .operation import Operation
+from .order import Order
+from .run import Run
+from .scope import require_outside_step
 
 
 class Children:
-    """The children of one turn. `waits` is None unless the call is resumable."""
+    """The children of one turn. `run` is None unless the call is resumable."""
 
-    def __init__(self, hold: Hold, feeds: Feeds, waits: Waits | None, *, first_run: bool) -> None:
+    def __init__(self, hold: Hold, feeds: Feeds, run: Run | None, *, first_run: bool) -> None:
         self.hold = hold
         self.feeds = feeds
-        self.waits = waits
+        self.run = run
         self.first_run = first_run
-        self.relayed: dict[str, int] = {}
-        """The seq of the last event that was relayed, by child."""
-        self.awaited: list[str] = []
-        """The children that the handler is reading outside its steps."""
-        self._ordinals: dict[tuple[str, str, bytes], int] = collections.defaultdict(int)
+        self._numbers: Numbers | None = None
         self._relaying: list[ChildAnswer] = []
 
     async def call(
-        self, to: str, content: Content, options: CallOptions, *, relay: bool, detached: bool
+        self,
+        to: str,
+        content: Content,
+        options: CallOptions,
+        *,
+        relay: bool,
+        detached: bool,
+        after_end: bool,
     ) -> Answer:
         hold = self.hold
         require_outside_step(hold, "call.call")
+        if after_end and relay:
+            raise InvalidArgument("a child with after_end starts too late to be relayed")
         request = build_call(hold.connection, to, content, options)
+        parent = request.call.parent
+        parent.task_id, parent.turn, parent.after_end = hold.call_id, hold.turn, after_end
+        parent.link = parent.LINK_DETACHED if detached or after_end else parent.LINK_CHILD
         await hold.check()
-        async with attaching(hold.connection, request, options, hold.call_id):
-            same = (to, request.call.media_type, _digest(request))
-            parent = request.call.parent
-            parent.task_id, parent.turn, parent.ordinal = (
-                hold.call_id,
-                hold.turn,
-                self._ordinals[same],
-            )
-            parent.link = pb.CallParent.LINK_DETACHED if detached else pb.CallParent.LINK_CHILD
-            self._ordinals[same] += 1
-            try:
-                child_id, _ = await self.feeds.create(request, APPS, live=False)
-            except TurnEnded:
-                await hold.lose_now()
-                raise
-        answer = ChildAnswer(self, child_id, to, relay=relay, live=bool(options.get("live")))
+        creation = _Creation(await self._identify(to, request, options), self, request, options)
+        if self.run is None:
+            await creation.perform()
+        else:
+            if rehearsal := self.run.rehearsal:
+                rehearsal.called.add(to)
+            await self.run.execute(creation)
+            creation.data()
+            if rehearsal and parent.link == parent.LINK_DETACHED:
+                rehearsal.detached.add(creation.call_id)
+        live = bool(options.get("live"))
+        answer = ChildAnswer(self, creation, creation.call_id, to, relay=relay, live=live)
+        answer._readable = not after_end
         if relay and not detached:
             self._relaying.append(answer)
         return answer
@@ -67,144 +74,65 @@ class Children:
             if not answer._settled:
                 await answer.text()
 
-    def propose_wait(self) -> pb.TaskOperation | None:
-        """Returns the operation that waits for the children without a worker."""
-        if not self.awaited:
-            return None
-        children = sorted(set(self.awaited))
-        reason = pb.WAIT_REASON_DEPENDENCY
-        return wait_for(pb.WaitSpec(reason=reason, depends_on=children, wake_on_any=True))
+    async def _identify(self, to: str, request: pb.CreateTaskRequest, options: CallOptions) -> str:
+        """Sets the request's ordinal, and returns the id of its operation."""
+        parts: list[str | bytes] = [to, request.call.media_type, request.payload]
+        if files := options.get("files"):
+            options["files"] = files = list(files) if isinstance(files, Iterable) else [files]
+            with self.run.transcript.writing() if self.run else contextlib.nullcontext():
+                for file in files:
+                    parts += await _describe(file)
+        numbers = self._numbers = self._numbers or (
+            self.run.numbers if self.run else Numbers(Order())
+        )
+        op_id = numbers.take(f"child:{digest(*parts)}")
+        request.call.parent.ordinal = int(op_id.rpartition("#")[2])
+        key = request.idempotency_key
+        return numbers.take(f"child:key {key}") if key else op_id
 
 
-def _digest(request: pb.CreateTaskRequest) -> bytes:
-    """Is equal for requests with the same content, although each upload has a new id."""
-    files = [(f.sha256, f.name, f.media_type, f.content) for f in request.call.files]
-    return hashlib.sha256(repr(files).encode() + request.payload).digest()
+async def _describe(file: object) -> list[str | bytes]:
+    """Is equal for files with the same content, although each upload has a new id."""
+    if isinstance(file, StoredFileFields):
+        return [file._ref.sha256, file.name, file._ref.media_type]
+    if not isinstance(file, File):
+        raise InvalidArgument("files takes only aether.File and StoredFile")
+    hashed = hashlib.sha256()
+    async with file._open() as source:
+        while chunk := await asyncio.to_thread(source.read, 1 << 20):
+            hashed.update(chunk)
+    return [hashed.digest(), file.name, file.media_type]
 
 
-class ChildAnswer(Answer):
-    """The answer of a child. After its parent's handler has returned, it is like any other."""
+class _Creation(Operation):
+    has_effect = True
 
     def __init__(
-        self, children: Children, call_id: str, to: str, *, relay: bool, live: bool
+        self, op_id: str, children: Children, request: pb.CreateTaskRequest, options: CallOptions
     ) -> None:
-        # A relay copies only stored events, which it finds again by their seq.
-        super().__init__(children.hold.connection, children.feeds, call_id, live=live and not relay)
+        super().__init__(op_id)
+        self.call_id = ""
         self._children = children
-        self._hold = children.hold
-        self._to = to
-        self._observe = self._relay if relay else None
-        self._scanned = children.first_run or not relay
-        self._settled = False
+        self._request = request
+        self._options = options
 
-    async def reply(
-        self,
-        content: Content,
-        *,
-        media_type: str = "",
-        question: int | None = None,
-        question_token: str = "",
-        files: Iterable[Attachment] | None = None,
-    ) -> None:
-        await self._check_release()
-        await super().reply(
-            content,
-            media_type=media_type,
-            question=question,
-            question_token=question_token,
-            files=files,
-        )
-        self._settled = False
+    async def perform(self) -> pb.JournalResult:
+        hold, request = self._children.hold, self._request
+        requires = JOURNAL if request.call.parent.after_end else APPS
+        async with attaching(hold.connection, request, self._options, hold.call_id):
+            try:
+                self.call_id, _ = await self._children.feeds.create(request, requires, live=False)
+            except TurnEnded:
+                await hold.lose_now()
+                raise
+        return pb.JournalResult(data=self.call_id.encode())
 
-    async def cancel(self, reason: object = "") -> None:
-        await self._check_release()
-        await super().cancel(reason)
-        self._settled = True
+    def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
+        run, self.call_id = self._children.run, result.data.decode()
+        stale = run is not None and self.id in run.order.stale_children and not result.failed
+        return self._call_again() if stale else None
 
-    async def _check_release(self) -> None:
-        """Keeps a `finally` block from changing a child that the next turn still needs."""
-        if self._hold.releasing and self._hold.lost:
-            await self._hold.check()
-
-    async def _batches(self) -> AsyncGenerator[pb.TaskEventBatch, None]:
-        hold, waits = self._hold, self._children.waits
-        if not self._scanned and not hold.returned:
-            await self._skip_voided()
-        rejected: tuple[int, AetherError] | None = None
-        while True:
-            async with contextlib.aclosing(self._read()) as batches:
-                async for batch in batches:
-                    yield batch
-            last = Event._decode(batch.status)
-            # A release waits for the running steps, so a step cannot wait for a reply.
-            if waits is None or not last.question or hold.returned or current_step(hold):
-                return
-            if rejected is not None and rejected[0] == last.question:
-                raise rejected[1]
-            spec = pb.WaitSpec(
-                reason=pb.WAIT_REASON_INPUT, child_id=self.id, child_question=last.question
-            )
-            error = await waits.release(spec, last.reason)
-            if not isinstance(error, InvalidArgument):
-                raise error
-            rejected = last.question, error  # The question may have closed in the meantime.
-
-    async def _read(self) -> AsyncGenerator[pb.TaskEventBatch, None]:
-        """Yields the batches of one subscription, which the loss of the turn interrupts."""
-        hold = self._hold
-        awaited = [] if current_step(hold) else self._children.awaited
-        awaited.append(self.id)
-        try:
-            async with contextlib.aclosing(super()._batches()) as batches:
-                while True:
-                    if hold.lost:
-                        await hold.check()
-                    with hold.waiting():
-                        batch = await anext(batches, None)
-                    if batch is None:
-                        return
-                    yield batch
-        except NotFound:
-            # Only the holder of the parent may read a child.
-            if not hold.returned:
-                await hold.confirm()
-            raise
-        finally:
-            awaited.remove(self.id)
-
-    async def _relay(self, event: pb.StoredEvent) -> None:
-        hold, relayed = self._hold, self._children.relayed
-        if hold.returned or event.seq <= relayed.get(self.id, 0):
-            return
-        if event.kind == _Event.KIND_RESET:
-            await self._void(event.seq)
-        elif event.kind in (_Event.KIND_TEXT, _Event.KIND_DATA):
-            await hold.output.wait_for_room()
-            if event.seq > relayed.get(self.id, 0):  # Another iteration may have relayed it.
-                relayed[self.id] = event.seq
-                hold.output.relay(self.id, event)
-
-    async def _skip_voided(self) -> None:
-        """Skips the output that the child has voided, which would cost the readers a reset."""
-        relayed = self._children.relayed
-        reset = 0
-        async for batch in self._feeds.read(self.id, relayed.get(self.id, 0), outline=True):
-            resets = (event.seq for event in batch.events if event.kind == _Event.KIND_RESET)
-            reset = max(resets, default=reset)
-        if reset > relayed.get(self.id, 0):
-            await self._void(reset)
-        self._scanned = True
-
-    async def _void(self, seq: int) -> None:
-        relayed = self._children.relayed
-        if self.id in relayed:
-            await self._hold.void(child_id=self.id)
-        relayed[self.id] = max(seq, relayed.get(self.id, 0))
-
-    def _outcome(self, last: Event) -> AetherError | None:
-        self._settled = True
-        error = super()._outcome(last)
-        if isinstance(error, CallFailed):
-            ended = "was cancelled" if last.status == "cancelled" else "failed"
-            return type(error)(f"the child {self.id} at {self._to} {ended}: {error.message}")
-        return error
+    async def _call_again(self) -> None:
+        """Makes the gateway retry or replace a child that failed in an earlier attempt."""
+        with contextlib.suppress(AetherError):  # The handler then reads the child as it is.
+            await self.perform()

@@ -1,52 +1,184 @@
 """The private state of a conversation."""
 
-from collections.abc import AsyncIterator
+import asyncio
+from collections.abc import AsyncIterator, Awaitable, Callable
 
 from .. import proto as pb
 from .._base import checks as check
 from .._calls.event import Content, encode_content
 from .._calls.hold import Hold
+from .._connection.session import JOURNAL
+from ..errors import CallLimit, TurnEnded
+from .identity import digest
+from .log import StateChange, change_state
+from .operation import Request
+from .run import Run
+from .scope import Step, current_step
 
 _Op = pb.CallStateOperation
+
+MAX_VALUE = 16 << 20
+_MAX_KEYS, _MAX_BYTES = 10_000, 64 << 20
+
+
+class Changes:
+    """The changes that running steps have made. Each is stored with its step's result, or never."""
+
+    def __init__(self) -> None:
+        self._by_key: dict[str, dict[Step, StateChange]] = {}
+        """Oldest first."""
+        self._bytes: dict[Step, int] = {}
+
+    def add(self, step: Step, change: StateChange) -> None:
+        replaced = self._by_key.get(change.key, {}).get(step, StateChange())
+        size = self._bytes.get(step, 0) + len(change.value) - len(replaced.value)
+        # A step may delete all keys, and put as many others.
+        if size > _MAX_BYTES or len(self._by_key) > 2 * _MAX_KEYS:
+            raise CallLimit(f"the state may have at most {_MAX_KEYS} keys and {_MAX_BYTES} bytes")
+        self._bytes[step] = size
+        writers = self._by_key.setdefault(change.key, {})
+        writers.pop(step, None)
+        writers[step] = change
+
+    def latest(self, request: _Op) -> dict[str, StateChange]:
+        """Returns the changes that a GET or a LIST must show."""
+        if request.op == _Op.OP_TYPE_GET:
+            keys = [request.key] if request.key in self._by_key else []
+        else:
+            keys = [k for k in self._by_key if k.startswith(request.key) and k > request.after]
+        return {key: next(reversed(self._by_key[key].values())) for key in keys}
+
+    def commit(self, step: Step) -> list[StateChange]:
+        """Returns a step's changes. Older ones of other steps must not overwrite them later."""
+        changes = []
+        for writers in self._by_key.values():
+            if step in writers:
+                while (oldest := next(iter(writers))) is not step:
+                    del writers[oldest]
+                changes.append(writers[step])
+        return sorted(changes, key=lambda change: not change.delete)  # Deletions make room.
+
+    def drop(self, step: Step) -> None:
+        if self._bytes.pop(step, None) is not None:
+            for writers in self._by_key.values():
+                writers.pop(step, None)
+            self._by_key = {key: writers for key, writers in self._by_key.items() if writers}
+
+    def overwrite(self, key: str) -> None:
+        self._by_key.pop(key, None)
 
 
 class CallState:
     """The store of one conversation and target, as `Call.state`. The caller cannot read it.
 
     A call starts from the state of the last completed call, and sees its own writes, also those
-    of its earlier turns. A key has 1 to 256 bytes.
+    of its earlier turns. A key has 1 to 256 bytes, and a value up to 16 MiB. The writes of a step
+    are undone if it fails.
     """
 
-    def __init__(self, hold: Hold) -> None:
+    def __init__(self, hold: Hold, run: Run | None = None) -> None:
         self._hold = hold
+        self._run = run
+        self._changes = Changes()
 
     async def get(self, key: str) -> bytes | None:
         """Returns a value, or None for a missing key."""
-        entries = (await self._run(_Op(op=_Op.OP_TYPE_GET, key=_key(key)))).entries
+        entries = (await self._read(_Op(op=_Op.OP_TYPE_GET, key=_key(key)))).entries
         return entries[0].value if entries else None
 
     async def put(self, key: str, value: Content) -> None:
         """Stores bytes, text as UTF-8, or a dict or list as JSON."""
-        _, data = encode_content(value, "", self._hold.connection.session.max_payload)
-        await self._run(_Op(op=_Op.OP_TYPE_PUT, key=_key(key), value=data))
+        session = self._hold.connection.session
+        limit = MAX_VALUE if JOURNAL in session.extensions else session.max_payload
+        _, data = encode_content(value, "", limit)
+        await self._change(StateChange(key=_key(key), value=data))
 
     async def delete(self, key: str) -> None:
         """Removes a key, if it exists."""
-        await self._run(_Op(op=_Op.OP_TYPE_DELETE, key=_key(key)))
+        await self._change(StateChange(key=_key(key), delete=True))
 
     async def items(self, prefix: str = "") -> AsyncIterator[tuple[str, bytes]]:
         """Iterates over the keys with a prefix and their values, in the order of the keys."""
         request = _Op(op=_Op.OP_TYPE_LIST, key=check.text("the prefix", prefix, check.MAX_NAME))
         while True:
-            page = await self._run(request)
+            page = await self._read(request)
             for entry in page.entries:
                 request.after = entry.key
                 yield entry.key, entry.value
             if not page.more:
                 return
 
-    async def _run(self, op: pb.CallStateOperation) -> pb.CallStateResponse:
-        frame = pb.UpstreamMessage(call_state_op=op)
+    async def _change(self, change: StateChange) -> None:
+        async def send() -> None:
+            self._changes.overwrite(change.key)
+            await change_state(self._hold, change)
+
+        step = current_step(self._hold)
+        if step is None:
+            verb = "delete" if change.delete else "put"
+            await self._operate(f"put:{digest(verb, change.key)}", send)
+            return
+        await asyncio.sleep(0)  # A loop of writes must not block the event loop.
+        await self._hold.check()
+        if not step.source.open:
+            raise TurnEnded(f"the step {step.name!r} has ended")
+        self._changes.add(step, change)
+
+    async def _read(self, request: _Op) -> pb.CallStateResponse:
+        async def send() -> bytes:
+            return (await self._read_with_changes(request)).SerializeToString()
+
+        verb = "get" if request.op == _Op.OP_TYPE_GET else "list"
+        data = await self._operate(f"get:{digest(verb, request.key, request.after)}", send)
+        return pb.CallStateResponse.FromString(data)
+
+    async def _operate(self, prefix: str, send: Callable[[], Awaitable[bytes | None]]) -> bytes:
+        run = self._run
+        if run is None or not run.ordered or current_step(self._hold):
+            return await send() or b""
+        request = Request(run.numbers.take(prefix), send, has_effect=prefix.startswith("put:"))
+        await run.execute(request)
+        return request.data()
+
+    async def _read_with_changes(self, request: _Op) -> pb.CallStateResponse:
+        changes = self._changes.latest(request)  # Their steps may end during the request.
+        page = await self._fetch(request)
+        changes |= self._changes.latest(request)
+        if not changes:
+            return page
+        values = {entry.key: entry.value for entry in page.entries}
+        for key, change in changes.items():
+            if change.delete:
+                values.pop(key, None)
+            elif not page.more or key <= page.entries[-1].key:
+                values[key] = change.value
+        if page.more and not values:
+            following = _Op(op=request.op, key=request.key, after=page.entries[-1].key)
+            return await self._read_with_changes(following)
+        entries = [page.Entry(key=key, value=values[key]) for key in sorted(values)]
+        return pb.CallStateResponse(entries=entries, more=page.more)
+
+    async def _fetch(self, request: _Op) -> pb.CallStateResponse:
+        """Returns a page with whole values. It starts again if one changes between its slices."""
+        while True:
+            page = await self._send(request)
+            whole = [await self._complete(entry) for entry in page.entries if entry.size]
+            if all(whole):
+                return page
+
+    async def _complete(self, entry: pb.CallStateResponse.Entry) -> bool:
+        value = bytearray(entry.value)
+        while len(value) < entry.size:
+            page = await self._send(_Op(op=_Op.OP_TYPE_GET, key=entry.key, offset=len(value)))
+            if not page.entries or page.entries[0].sha256 != entry.sha256:
+                return False
+            value += page.entries[0].value
+        entry.value = bytes(value)
+        return True
+
+    async def _send(self, request: _Op) -> pb.CallStateResponse:
+        request.sliced = True
+        frame = pb.UpstreamMessage(call_state_op=request)
         response: pb.CallStateResponse = await self._hold.request(frame)
         return response
 

@@ -1,211 +1,336 @@
 """The steps of a resumable call: functions whose results the gateway stores."""
 
 import asyncio
-import contextvars
+import dataclasses
+import functools
 import inspect
-import json
-import uuid
-from collections.abc import Iterable
-from typing import Any, TypeAlias
+import math
+import random
+from collections.abc import Awaitable, Callable
+from typing import Any, TypeVar, cast
 
 from .. import proto as pb
 from .._base import checks as check
 from .._base import threads
-from .._calls.event import JSON, encode_value
 from .._calls.files import content_limit
-from .._calls.hold import Hold
-from .._calls.output import Source
+from .._calls.taskinfo import MAX_ATTEMPTS
 from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
-from ..errors import AetherError, CallLimit, InvalidArgument, StepFailed, TurnEnded
+from ..errors import AetherError, CallLimit, Diverged, InvalidArgument, StepFailed
+from . import scope
+from .operation import Operation
+from .order import DROP, RESULT, RETRY, RETRY_AFTER, UNSTORABLE, Entry, name_of, type_of
+from .run import Run
+from .scope import Step
+from .state import Changes
+from .values import Codec
+
+F = TypeVar("F", bound=Callable[..., Any])
 
 MAX_STEPS = 1000
+_MAX_REPEATS = 10
+"""How often a step's `RetryAfter` makes the call sleep, before it costs an attempt."""
 
-_Outcome: TypeAlias = pb.CallStep | BaseException
-
-_KEYS = uuid.UUID("5e7c1b0a-8f0d-4c57-9a43-6b1de2a7c934")
-"""The namespace of step keys. A change would repeat the side effects of open calls."""
-
-
-class Step:
-    """One run of a step's function."""
-
-    def __init__(self, hold: Hold, name: str) -> None:
-        self.hold = hold
-        self.name = name
-        self.source = Source(step=name)
-        self.interruptible = True
-        """False while a thread runs the function, and once the function has returned."""
-        self.abandoned = False
-        """The handler no longer waits for the result."""
-
-    @property
-    def key(self) -> str:
-        return str(uuid.uuid5(_KEYS, f"{self.hold.call_id}/{self.name}"))
+_MAX_BACKOFF = 60
+_MAX_RETRY_AFTER = 3600
+_FAILED = StepFailed.codes[0]
 
 
-_current = contextvars.ContextVar[Step | None]("step", default=None)
+@dataclasses.dataclass(frozen=True, slots=True)
+class StepOptions:
+    """A step's name with its options, for `Call.step`.
+
+    Attributes:
+        name: Unique in the call.
+        attempts: The tries before the handler sees a failure. They share one `step_key`, and none
+            starts before the last has returned.
+        timeout: The seconds after which a try fails with `TimeoutError`.
+        backoff: About the seconds before the second try. They double, up to a minute.
+        type: The type of the result. The default is the function's return annotation, for a
+            result that is neither JSON nor bytes.
+    """
+
+    name: str
+    _: dataclasses.KW_ONLY
+    attempts: int = 1
+    timeout: float | None = None
+    backoff: float = 0.5
+    type: Any = None
+
+    def __post_init__(self) -> None:
+        check.text("the step's name", self.name, check.MAX_NAME, required=True)
+        check.integer("attempts", self.attempts, 1, MAX_ATTEMPTS)
+        check.milliseconds("timeout", self.timeout)
+        check.number("backoff", self.backoff, _MAX_BACKOFF)
 
 
-def current_step(hold: Hold) -> Step | None:
-    """Returns the step of a turn in whose context the caller runs."""
-    step = _current.get()
-    return step if step is not None and step.hold is hold else None
+def passes_keywords(step: F) -> F:
+    """Lets a step's function take `name` and `function`, which are also keywords of `step`."""
 
+    def bound(self: object, /, *args: Any, **kwargs: Any) -> Any:
+        if len(args) >= 2 and callable(args[1]) and kwargs.keys() & {"self", "name", "function"}:
+            return step(self, args[0], functools.partial(args[1], **kwargs), *args[2:])
+        return step(self, *args, **kwargs)
 
-def require_outside_step(hold: Hold, operation: str) -> None:
-    if step := current_step(hold):
-        raise InvalidArgument(
-            f"{operation} cannot be used inside the step {step.name!r}, which a replay skips"
-        )
+    async def awaited(self: object, /, *args: Any, **kwargs: Any) -> Any:
+        return await bound(self, *args, **kwargs)
+
+    return cast(F, functools.wraps(step)(awaited if inspect.iscoroutinefunction(step) else bound))
 
 
 class Steps:
-    """Runs the steps of one turn. Each has a task, so that a cancellation cannot lose a result."""
+    """The steps of one turn."""
 
-    def __init__(self, hold: Hold) -> None:
-        self.running: dict[asyncio.Task[_Outcome], Step] = {}
-        self.admitting = asyncio.Event()
-        """Clear while the call prepares to release its worker."""
-        self.admitting.set()
-        self._hold = hold
-        self._stored: dict[str, pb.CallStep] = {}
+    def __init__(self, run: Run, changes: Changes) -> None:
+        self._run = run
+        self._changes = changes
         self._used: set[str] = set()
-        self._count = 0
-        self._closed = False
+        self._raised: dict[BaseException, tuple[str, pb.JournalError]] = {}
+        """The exceptions that mean more than a failure if they leave the handler."""
 
-    def restore(self, steps: Iterable[pb.CallStep]) -> None:
-        self._stored = {step.name: step for step in steps}
-        self._count = len(self._stored)
+    @functools.cached_property
+    def _counted(self) -> set[str]:
+        ordered = (name_of(op_id) for op_id in self._run.order.results if type_of(op_id) == "step")
+        return {*ordered, *self._run.log.steps}
 
-    async def run(self, name: str, function: threads.Function) -> Any:
+    async def run(self, name: str | StepOptions, function: threads.Function) -> Any:
         """Returns the stored result of a step, after running the function if there is none."""
-        check.text("the step's name", name, check.MAX_NAME, required=True)
-        await self._hold.check()
+        options = name if isinstance(name, StepOptions) else StepOptions(name)
+        run, name = self._run, options.name
+        await run.check()
         if name in self._used:
             raise InvalidArgument(
                 f"the call already has a step {name!r}; in a loop, put an index into the name"
             )
-        self._used.add(name)
-        result = self._stored.pop(name, None)
-        if result is None:
-            await self._admit()
-            result = await self._execute(Step(self._hold, name), function)
-        await self._hold.files.fetch(result)
-        if result.failed:
-            raise _failure(result)
-        return json.loads(result.data) if result.media_type == JSON else result.data
-
-    async def close(self, *, completing: bool) -> None:
-        """Starts no further step, and waits for the running ones.
-
-        A call that completes needs no result of a thread that the handler has abandoned.
-        """
-        self._closed = True
-        self.admitting.set()
-        for task, step in self.running.items():
-            if completing and step.abandoned and step.source.open:
-                task.cancel()
-        await self.wait()
-
-    async def wait(self) -> None:
-        if self.running:
-            await asyncio.wait(self.running)
-
-    async def _admit(self) -> None:
-        while not self.admitting.is_set():
-            with self._hold.waiting():
-                await self.admitting.wait()
-        await self._hold.check()
-        if self._closed:
-            raise TurnEnded("the handler has returned")
         # The gateway would reject the result only after the side effect.
-        if self._count >= MAX_STEPS:
+        if len(self._counted) >= MAX_STEPS and name not in self._counted:
             raise CallLimit(f"a call has at most {MAX_STEPS} steps")
-        self._count += 1
+        self._used.add(name)
+        self._counted.add(name)
+        step = _StepOperation(run, self._changes, options, function)
+        if not run.ordered and name in run.log.steps:
+            await step.restore_unordered(run.log.steps.pop(name))
+        else:
+            if step.id in run.order.results and run.order.results[step.id].wrote:
+                run.transcript.reach_step(name)
+            await run.execute(step)
+        assert step.result is not None
+        if not step.result.failed:
+            return step.take_value()
+        error, stored = step.exception(step.result.error), step.result.error
+        if stored.code == RETRY_AFTER:
+            self._used.remove(name)  # The handler may wait, and try the step again.
+        if stored.code in (RETRY_AFTER, UNSTORABLE):
+            self._raised |= dict.fromkeys(leaves(error), (step.id, stored))
+        raise error
 
-    async def _execute(self, step: Step, function: threads.Function) -> pb.CallStep:
-        task = asyncio.create_task(self._perform(step, function))
-        self.running[task] = step
-        task.add_done_callback(self.running.pop)
-        try:
-            with self._hold.waiting():
-                await asyncio.wait([task])
-        except asyncio.CancelledError:
-            step.abandoned = True
-            if step.interruptible:
-                task.cancel()
-                await asyncio.wait([task])
-            raise
-        if isinstance(outcome := task.result(), BaseException):
-            raise outcome
-        return outcome
+    def is_final(self, error: BaseException) -> bool:
+        """Whether a handler has failed at a result that no attempt could store."""
+        return any(stored.code == UNSTORABLE for stored in self._causes(error).values())
 
-    async def _perform(self, step: Step, function: threads.Function) -> _Outcome:
-        """Returns the stored result, or the exception for the handler."""
-        _current.set(step)
+    async def repeat(self, error: BaseException) -> pb.TaskOperation | None:
+        """Returns the sleep before a step runs again, if its `RetryAfter` has left the handler."""
+        run, causes = self._run, self._causes(error)
+        ids = [entry.id for entry in run.order.tail() if entry.id in causes]
+        if run.replay or not ids or not all(isinstance(e, RetryAfter) for e in leaves(error)):
+            return None
+        if run.order.repeats[ids[0]] >= _MAX_REPEATS:
+            return None
+        run.log.append(Entry(kind=RETRY, id=ids[0], at_ms=run.now_ms()))
         try:
-            return await self._store(step, function)
-        except BaseException as error:
-            if self._hold.connection.is_interruption(error):
-                raise
-            passing = error
-        if task := asyncio.current_task():
-            task.uncancel()
-        if step.source.wrote and not self._hold.lost:
-            try:
-                await self._hold.void(step=step.name)
-            except AetherError as error:
-                return error
-        return passing
+            await run.log.flush()
+        except AetherError:
+            return None
+        run.log.remember()
+        return run.waits.hibernation(max(stored.retry_after_ms for stored in causes.values()))
 
-    async def _store(self, step: Step, function: threads.Function) -> _Outcome:
-        hold = self._hold
-        cause = None
-        saved = None
-        await hold.confirm_if_stale()
-        try:
-            value = await _invoke(step, function)
-            step.source.require_whole_characters()
-            limit = content_limit(hold.connection)
-            media_type, data = encode_value("the result", value, limit)
-            result = pb.CallStep(name=step.name, media_type=media_type, data=data)
-            media_type, data, files = await hold.files.spill(media_type, data, "", hold.call_id)
-            saved = pb.CallStep(name=step.name, media_type=media_type, data=data, files=files)
-        except Exception as error:
-            # A function can turn its cancellation into another exception.
-            if step.abandoned or any(isinstance(e, RetryAfter | Drop) for e in leaves(error)):
-                raise
-            cause = error
-            result = pb.CallStep(name=step.name, data=check.describe(error).encode(), failed=True)
-        if step.source.wrote:
-            await hold.output.flush()
-        save = pb.SaveStep(step=saved or result, offset=hold.output.offset)
-        await hold.request(pb.UpstreamMessage(save_step=save))
-        if cause is None:
-            return result
-        failure = _failure(result)
-        failure.__cause__ = cause
+    def _causes(self, error: BaseException) -> dict[str, pb.JournalError]:
+        raised = leaves(error)
+        return dict(cause for e, cause in self._raised.items() if any(e is x for x in raised))
+
+
+class _StepOperation(Operation):
+    has_effect = True
+
+    def __init__(
+        self, run: Run, changes: Changes, options: StepOptions, function: threads.Function
+    ) -> None:
+        super().__init__(run.numbers.take_next(f"step:{options.name}"))
+        self._run = run
+        self._changes = changes
+        self._options = options
+        self._function = function
+        self._codec = Codec(function.target, options.type)
+        self._value: Any = None
+        self._cause: Exception | None = None
+        self._in_thread = False
+        self._storing = False
+
+    def take_value(self) -> Any:
+        value, self._value = self._value, None
+        return value
+
+    def exception(self, stored: pb.JournalError) -> BaseException:
+        if stored.code == RETRY_AFTER:
+            return self._cause or RetryAfter(stored.retry_after_ms / 1000, stored.message)
+        if stored.code == DROP:
+            return self._cause or Drop(stored.message)
+        if stored.code not in (_FAILED, UNSTORABLE):
+            self.data()
+        name, (kind, _, text) = self._options.name, stored.message.partition(": ")
+        failure = StepFailed(f"the step {name!r} failed: {stored.message}")
+        failure.step, failure.reason = name, stored.message
+        failure.type = kind if kind.isidentifier() else "Exception"
+        failure.__cause__ = self._cause or type(failure.type, (Exception,), {})(text)
         return failure
 
+    def interrupt(self) -> bool:
+        if self._in_thread and self.task is not None:
+            self._run.work.unwanted.add(self.task)
+        return not self._in_thread and not self._storing and super().interrupt()
 
-async def _invoke(step: Step, function: threads.Function) -> object:
-    try:
-        step.interruptible = function.is_async
-        value = await function.start()
-        if not function.is_async and inspect.isawaitable(value):  # As from a lambda.
-            step.interruptible = True
-            if step.abandoned:
-                threads.discard(value)
-                raise asyncio.CancelledError
-            value = await value
-        return value
-    finally:
-        step.interruptible = step.source.open = False
+    def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
+        return None if result.failed else self._restore(self._run.log.take_step(self._options.name))
+
+    async def restore_unordered(self, stored: pb.CallStep) -> None:
+        self.result = pb.JournalResult(failed=stored.failed)
+        if stored.failed:
+            self.result.error.code = _FAILED
+            self.result.error.message = stored.data.decode(errors="replace")
+        else:
+            await self._restore(stored)
+
+    async def _restore(self, stored: pb.CallStep | None) -> None:
+        stored = stored or await self._run.log.read_step(self._options.name)
+        await self._run.hold.files.fetch(stored)
+        try:
+            self._value = self._codec.decode(stored.media_type, stored.data)
+        except Exception as error:
+            reason = f"the result of the step {stored.name!r} no longer fits its type: {error}"
+            raise Diverged(reason) from error
+
+    async def perform(self) -> pb.JournalResult:
+        options, tries = self._options, 0
+        while True:
+            tries += 1
+            await self._run.hold.confirm_if_stale()
+            step = Step(self._run.hold, options.name)
+            scope.current.set(step)
+            try:
+                value = await self._invoke(step, last=tries == options.attempts)
+            except BaseException as error:
+                if self._run.hold.connection.is_interruption(error):
+                    raise
+                await self._discard(step)
+                # A function can turn its cancellation into another exception.
+                if self.cancelled or not isinstance(error, Exception):
+                    raise
+                stored = _classify(error)
+                hint = stored.retry_after_ms / 1000
+                if tries == options.attempts or stored.code == DROP or hint > _MAX_BACKOFF:
+                    return await self._store_failure(stored, error)
+            else:
+                return await self._store_value(step, value)
+            self._storing = False
+            backoff = min(options.backoff * 2 ** (tries - 1), _MAX_BACKOFF)
+            delay = max(backoff * random.uniform(0.5, 1), hint)
+            await asyncio.sleep(0 if self._run.rehearsal else delay)
+
+    async def _invoke(self, step: Step, *, last: bool) -> object:
+        try:
+            value: object = self._function.start()
+            if isinstance(value, asyncio.Future):
+                value = await self._join(value, last=last)
+            if inspect.isawaitable(value):  # Also from a lambda.
+                if self.cancelled:
+                    threads.discard(value)
+                    raise asyncio.CancelledError
+                async with asyncio.timeout(self._options.timeout):
+                    value = await value
+            step.source.require_whole_characters()
+            return value
+        finally:
+            self._storing, step.source.open = True, False
+
+    async def _join(self, thread: asyncio.Future[object], *, last: bool) -> object:
+        """Waits for a thread, which Python cannot stop. Only the last try leaves it behind."""
+        work = self._run.work
+        self._in_thread = True
+        try:
+            if last and self._options.timeout is not None:
+                thread.add_done_callback(lambda _: thread.cancelled() or thread.exception())
+                await asyncio.wait([thread], timeout=self._options.timeout)
+                if not thread.done():
+                    work.occupy(thread)
+                    work.unwanted.add(thread)
+                    raise TimeoutError
+            return await thread
+        finally:
+            self._in_thread = False
+            work.unwanted -= {self.task}
+
+    async def _discard(self, step: Step) -> None:
+        """Withdraws the output and the changes of the state that a try has made."""
+        self._changes.drop(step)
+        if self.task is not None:
+            self.task.uncancel()
+        if step.source.wrote and not self._run.hold.lost:
+            await self._run.hold.void(step=step.name)
+
+    async def _store_value(self, step: Step, value: object) -> pb.JournalResult:
+        hold = self._run.hold
+        try:
+            media_type, data = self._codec.encode(value, content_limit(hold.connection))
+            self._value = self._codec.decode(media_type, data)
+            media_type, data, files = await hold.files.spill(media_type, data, "", hold.call_id)
+        except Exception as error:
+            await hold.check()  # The end of the turn may have interrupted the upload.
+            await self._discard(step)
+            stored = pb.JournalError(code=UNSTORABLE, message=check.describe(error))
+            return await self._store_failure(stored, error)
+        if step.source.wrote:
+            await hold.output.flush()
+        saved = pb.CallStep(name=step.name, media_type=media_type, data=data, files=files)
+        result = pb.JournalResult(wrote=step.source.wrote, size=len(data))
+        try:
+            return await self._store(result, saved, self._changes.commit(step))
+        finally:
+            self._changes.drop(step)
+
+    async def _store_failure(self, stored: pb.JournalError, cause: Exception) -> pb.JournalResult:
+        self._cause = cause
+        saved = pb.CallStep(name=self._options.name, data=stored.message.encode(), failed=True)
+        passes = stored.code in (RETRY_AFTER, DROP)
+        result = pb.JournalResult(failed=True, error=stored)
+        return await self._store(result, None if passes else saved, [])
+
+    async def _store(
+        self,
+        result: pb.JournalResult,
+        saved: pb.CallStep | None,
+        state: list[pb.JournalChange.StateChange],
+    ) -> pb.JournalResult:
+        run = self._run
+        if run.ordered:
+            result.at_ms = run.now_ms()
+            run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state)
+            await run.log.flush()
+        elif saved is not None:
+            await run.log.save_unordered(saved, state)
+        return result
 
 
-def _failure(result: pb.CallStep) -> StepFailed:
-    reason = result.data.decode(errors="replace")
-    failure = StepFailed(f"the step {result.name!r} failed: {reason}")
-    failure.step, failure.reason = result.name, reason
-    return failure
+def _classify(error: Exception) -> pb.JournalError:
+    """In a group, a `Drop` counts first, and then the longest `RetryAfter`."""
+    raised = leaves(error)
+    if drops := [leaf for leaf in raised if isinstance(leaf, Drop)]:
+        return pb.JournalError(code=DROP, message=check.diagnostic(drops[0]))
+    if retries := [leaf for leaf in raised if isinstance(leaf, RetryAfter)]:
+        longest = max(retries, key=lambda retry: retry.delay)
+        delay = min(longest.delay, _MAX_RETRY_AFTER) if longest.delay > 0 else 0
+        return pb.JournalError(
+            code=RETRY_AFTER,
+            message=check.diagnostic(longest),
+            retry_after_ms=math.ceil(delay * 1000),
+        )
+    return pb.JournalError(code=_FAILED, message=check.describe(error))

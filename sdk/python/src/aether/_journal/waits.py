@@ -1,136 +1,270 @@
-"""Releases the worker of a resumable call: for a question, a sleep, a child or a shutdown."""
+"""Releases the worker of a resumable call: for a question, a timer, a child or a shutdown."""
 
 import asyncio
 import collections
+import copy
 import dataclasses
 import logging
-from collections.abc import Callable, Iterable
-from typing import Any, TypeAlias
+import time
+from typing import TYPE_CHECKING
 
 from .. import proto as pb
 from .._calls.answer import operate
-from .._calls.hold import Hold
-from ..errors import AetherError, NotFound, TurnEnded
-from .steps import Steps
+from ..errors import AetherError, Diverged, NotFound, TurnEnded
+from .operation import Operation, failure
+from .order import RESULT, SHOW, Entry, type_of
+
+if TYPE_CHECKING:
+    from .run import Run
 
 log = logging.getLogger("aether")
 
-_SETTLE = 16
-"""The iterations of the loop in which the handler can react to its last step before a release."""
+MAX_WAIT = 365 * 86400
+_QUESTION_TIMEOUT_MS = 7 * 86400 * 1000
 
-Proposal: TypeAlias = Callable[[], pb.TaskOperation | None]
-"""Returns the operation that ends the turn, or None if the reason for it has passed."""
+_PATIENCE = 5.0
+"""The seconds for which other branches may start new work while a question waits to be shown."""
+
+_MAX_STRIKES = 3
 
 
 @dataclasses.dataclass(eq=False, slots=True)
-class _Release:
-    propose: Proposal
+class _Wait:
+    """A question, or a sleep without an order. The gateway takes one at a time."""
+
+    operation: Operation
+    spec: pb.WaitSpec
+    text: str
+    since: float
     rejection: asyncio.Future[AetherError]
 
 
 class Waits:
-    """Sends one release at a time, when no step runs.
+    """Ends the turn when the handler is quiet, all is stored, and no step runs.
 
     The handler is cancelled only after the gateway has accepted the release. So a rejected
     question is an exception in the handler, and a handler that ignores its cancellation
     cannot delay the question.
     """
 
-    def __init__(self, hold: Hold, steps: Steps) -> None:
-        self._hold = hold
-        self._steps = steps
-        self._ended = collections.defaultdict[str, collections.deque[pb.EndedWait]](
+    def __init__(self, run: "Run") -> None:
+        self.timers: dict[Operation, None] = {}
+        self.catching_up: set[Operation] = set()
+        """The reads of children that may have ended while the call had no worker."""
+        self.ended = collections.defaultdict[str, collections.deque[pb.EndedWait]](
             collections.deque
         )
-        self._pending: list[_Release] = []
-        self._sender: asyncio.Task[None] | None = None
-        self._closed = False
+        """The waits of a call without an order, by key."""
+        self.draining = False
+        self.releasing: asyncio.Task[None] | None = None
+        self._run = run
+        self._pending: dict[str, _Wait] = {}
+        self._yielding = False
 
-    def restore(self, waits: Iterable[pb.EndedWait]) -> None:
-        for wait in waits:
-            self._ended[wait.key].append(wait)
+    def restore(self, page: pb.JournalPage) -> None:
+        """Adds the reply that the call has got, or its question's expiry, to the journal."""
+        showing, event = self._run.order.showing, page.closing
+        if showing and page.HasField("closing"):
+            result = pb.JournalResult(at_ms=event.at_ms, failed=event.kind != event.KIND_INPUT)
+            result.data = b"" if result.failed else event.SerializeToString()
+            self._run.log.append(Entry(kind=RESULT, id=showing.id, result=result))
 
-    async def wait(self, spec: pb.WaitSpec, text: str = "") -> pb.EndedWait:
-        """Returns the next ended wait with the key of `spec`, or else releases the worker."""
-        await self._hold.check()
-        if ended := self._ended.get(spec.key):
-            return ended.popleft()
-        raise await self.release(spec, text)
+    def restore_unordered(self, journal: pb.CallJournal) -> None:
+        for wait in journal.waits:
+            self.ended[wait.key].append(wait)
 
-    async def release(self, spec: pb.WaitSpec, text: str) -> AetherError:
-        """Ends the turn, which cancels the caller. It returns only the gateway's rejection."""
-        await self._hold.check()
-        if self._closed:
-            raise TurnEnded("the handler has returned")
-        operation = wait_for(spec, text)
-        with self._hold.waiting():
-            return await self._submit(lambda: operation)
+    async def request(self, operation: Operation, spec: pb.WaitSpec, text: str) -> AetherError:
+        """Ends the turn for an operation. It returns only the gateway's rejection."""
+        rejection = asyncio.get_running_loop().create_future()
+        self._pending[operation.id] = _Wait(operation, spec, text, time.monotonic(), rejection)
+        self._run.nudge()
+        try:
+            error: AetherError = await rejection
+            return error
+        finally:
+            del self._pending[operation.id]
 
-    def propose(self, proposal: Proposal) -> None:
-        """Ends the turn at the next step boundary, without the handler's doing."""
-        if not self._closed and not self._hold.lost:
-            self._submit(proposal).add_done_callback(self._report)
+    def drain(self) -> None:
+        """Returns the call to its queue, as soon as no step runs."""
+        self.draining = True
+        self._run.work.admit(False)
+        self._run.nudge()
+
+    def yield_slot(self) -> None:
+        """Releases the worker if the handler waits for its children."""
+        self._yielding = True
+        self._run.nudge()
+
+    def fire_timer(self) -> None:
+        """Ends the first timer if it is due, and otherwise sets the alarm for it."""
+        run, timer = self._run, self._first_timer()
+        if timer is None:
+            return
+        due = self._due(timer)
+        if due > run.now_ms():
+            run.wake_in((due - run.now_ms()) / 1000)
+            return
+        if timer.new and type_of(timer.id) == "sleep" and self._only_sleeps():
+            return  # Even the shortest sleep releases the worker.
+        if timer.new or not self.catching_up:
+            run.work.end(timer, pb.JournalResult(at_ms=due, failed=type_of(timer.id) == "timeout"))
+
+    def consider(self) -> None:
+        """Starts a release if the handler can only wait."""
+        run, wait = self._run, self._next_wait()
+        overdue = wait and (not run.ordered or time.monotonic() > wait.since + _PATIENCE)
+        run.work.admit(not self.draining and not overdue)
+        if run.work.busy:
+            return
+        if run.work.stalled and not self.draining:
+            run.work.check_stalled()
+            return
+        self._yielding = self._yielding and bool(self._children())
+        if self.draining or wait or self._yielding or self._only_sleeps():
+            run.work.admit(False)
+            self.releasing = asyncio.create_task(self._release(set(run.open)))
 
     async def close(self) -> None:
-        """Withdraws the releases that are not sent, and waits for the outcome of one that is."""
-        self._closed = True
-        for release in self._pending:
-            release.rejection.cancel()
-        if self._sender is not None:
-            await asyncio.wait([self._sender])
+        """Waits for the outcome of a release that is under way, and withdraws the others."""
+        if self.releasing is not None:
+            await asyncio.wait([self.releasing])
+        for wait in list(self._pending.values()):
+            self._run.cancel(wait.operation)
 
     def abort(self) -> None:
-        if self._sender is not None:
-            self._sender.cancel()
+        if self.releasing is not None:
+            self.releasing.cancel()
 
-    def _submit(self, proposal: Proposal) -> asyncio.Future[AetherError]:
-        release = _Release(proposal, asyncio.get_running_loop().create_future())
-        self._pending.append(release)
-        if self._sender is None or self._sender.done():
-            self._sender = asyncio.create_task(self._send_all())
-        return release.rejection
+    def hibernation(self, delay_ms: int, key: str = "timer") -> pb.TaskOperation:
+        spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, key=key, ordered=True)
+        spec.timeout_ms = self._skip(max(delay_ms, 1))
+        return wait_for(spec)
 
-    def _report(self, rejection: asyncio.Future[AetherError]) -> None:
-        if not rejection.cancelled() and not self._hold.connection.done.is_set():
-            log.warning("call %s keeps its worker: %s", self._hold.call_id, rejection.result())
+    def _skip(self, delay_ms: int) -> int:
+        """Moves the clock of a call under test instead of waiting. Returns the time to wait."""
+        rehearsal, call_id = self._run.rehearsal, self._run.hold.call_id
+        if rehearsal is None:
+            return delay_ms
+        rehearsal.skipped_ms[call_id] = rehearsal.skipped_ms.get(call_id, 0) + delay_ms
+        return 1
 
-    async def _send_all(self) -> None:
-        hold, steps = self._hold, self._steps
-        steps.admitting.clear()
-        while self._pending and not hold.lost:
-            release = self._pending[0]
-            if release.rejection.done():
-                self._pending.remove(release)
-            elif steps.running:
-                work: list[asyncio.Future[Any]] = [release.rejection, *steps.running]
-                await asyncio.wait(work, return_when=asyncio.FIRST_COMPLETED)
-            else:
-                try:
-                    await self._send(release)
-                except (TurnEnded, NotFound):
-                    hold.lose()
-                except AetherError as error:
-                    hold.releasing = False
-                    if not release.rejection.done():
-                        release.rejection.set_result(error)
-        if not hold.lost and not self._closed:
-            steps.admitting.set()
+    def _due(self, timer: Operation) -> int:
+        begin = self._run.order.begins[timer.id]
+        return begin.at_ms + begin.duration_ms
 
-    async def _send(self, release: _Release) -> None:
-        hold = self._hold
-        for _ in range(_SETTLE):
-            await asyncio.sleep(0)
-        with hold.output.paused():
-            await hold.output.flush()
-            if release.rejection.done() or (operation := release.propose()) is None:
-                release.rejection.cancel()
-                return
-            operation.task_id, operation.turn = hold.call_id, hold.turn
-            operation.offset = hold.output.offset
-            hold.releasing = True
-            await operate(hold.connection, operation, patient=True)
+    def _first_timer(self) -> Operation | None:
+        return min(self.timers, key=self._due, default=None)
+
+    def _only_sleeps(self) -> bool:
+        run = self._run
+        idle = not run.work.busy and len(self.timers) == len(run.open)
+        return idle and any(type_of(timer.id) == "sleep" for timer in self.timers)
+
+    def _children(self) -> list[str]:
+        """Returns the children that the handler is reading, except those that ask."""
+        asking = {wait.spec.child_id for wait in self._pending.values()}
+        return sorted({operation.child_id for operation in self._run.open.values()} - {"", *asking})
+
+    def _next_wait(self) -> _Wait | None:
+        waits = {op_id: wait for op_id, wait in self._pending.items() if not wait.rejection.done()}
+        showing = self._run.order.showing
+        if showing and showing.id in waits:
+            return waits[showing.id]
+        return next(iter(waits.values()), None)
+
+    async def _release(self, waiting: set[str]) -> None:
+        run, hold = self._run, self._run.hold
+        draining = self.draining
+        wait = None if draining else self._next_wait()
+        try:
+            with hold.output.paused():
+                if not draining:
+                    run.transcript.settle()
+                if wait and run.ordered:
+                    self._show(wait)
+                await hold.output.flush()
+                await run.log.flush()
+                moved = waiting != {op_id for op_id, o in run.open.items() if not o.cancelled}
+                if run.closed or run.over or (not draining and (moved or self.draining)):
+                    return
+                operation = rejection() if draining else self._propose(wait)
+                if operation is None:
+                    return
+                operation.task_id, operation.turn = hold.call_id, hold.turn
+                operation.offset = hold.output.offset
+                run.log.remember()
+                hold.releasing = True
+                await operate(hold.connection, operation, patient=True)
+                hold.lose()
+        except (TurnEnded, NotFound):
             hold.lose()
+        except AetherError as error:
+            hold.releasing = False
+            self._rejected(wait, error)
+        finally:
+            self.releasing = None
+            run.nudge()
+
+    def _show(self, wait: _Wait) -> None:
+        run, op_id = self._run, wait.operation.id
+        if run.order.showing and run.order.showing.id == op_id:
+            return
+        if run.order.strikes >= _MAX_STRIKES and not wait.spec.child_id:
+            reason = (
+                f"the handler differs in each run before the question {wait.text[:256]!r}; "
+                "move what varies into a step, or give the question a key"
+            )
+            run.fail(Diverged(reason))
+        elif not wait.spec.child_id:
+            label = f"{run.hold.turn}.{len(run.order.entries)}.{run.now_ms()}"
+            mark = run.transcript.mark()
+            run.record(Entry(kind=SHOW, id=op_id, label=label, output=mark, at_ms=run.now_ms()))
+
+    def _propose(self, wait: _Wait | None) -> pb.TaskOperation | None:
+        run, timer, children = self._run, self._first_timer(), self._children()
+        delay = min(max(self._due(timer) - run.now_ms(), 1), MAX_WAIT * 1000) if timer else 0
+        if wait is None and self._yielding and not children:
+            return None
+        if wait is None and timer and not children:
+            # With this key, a worker without the order knows that the sleep is over.
+            return self.hibernation(delay, f"{type_of(timer.id)}:{max(timer.begin.duration_ms, 1)}")
+        spec = copy.copy(wait.spec) if wait else pb.WaitSpec(reason=pb.WAIT_REASON_DEPENDENCY)
+        spec.ordered, spec.wake_after_ms = run.ordered, delay
+        showing = run.order.showing
+        if wait and showing and showing.id == wait.operation.id:
+            spec.showing = showing.label
+            if run.rehearsal and wait.text in run.rehearsal.unanswered:
+                self._skip_question(spec)
+        # The parents above a call cannot pass a reply down to it while it is awake.
+        if children and (wait is None or (spec.showing and not run.has_parent)):
+            spec.depends_on.extend(children)
+            spec.wake_on_any = True
+        return wait_for(spec, wait.text if wait else "")
+
+    def _skip_question(self, spec: pb.WaitSpec) -> None:
+        spec.timeout_ms = spec.timeout_ms or _QUESTION_TIMEOUT_MS
+        if 0 < spec.wake_after_ms < spec.timeout_ms:
+            spec.wake_after_ms = self._skip(spec.wake_after_ms)
+        else:
+            spec.timeout_ms = self._skip(spec.timeout_ms)
+
+    def _rejected(self, wait: _Wait | None, error: AetherError) -> None:
+        run = self._run
+        if wait is not None:
+            if not wait.rejection.done():
+                wait.rejection.set_result(error)
+        elif self.draining or self._yielding:
+            self.draining = self._yielding = False
+            if not run.hold.connection.done.is_set():
+                log.warning("call %s keeps its worker: %s", run.hold.call_id, error)
+        else:
+            for timer in [timer for timer in self.timers if type_of(timer.id) == "sleep"]:
+                run.work.end(timer, failure(error))
 
 
 def wait_for(spec: pb.WaitSpec, text: str = "") -> pb.TaskOperation:
     return pb.TaskOperation(op=pb.TaskOperation.OP_TYPE_WAIT_FOR, wait_spec=spec, reason=text)
+
+
+def rejection() -> pb.TaskOperation:
+    return pb.TaskOperation(op=pb.TaskOperation.OP_TYPE_REJECT)

@@ -2,8 +2,8 @@
 
 import functools
 import json
-import math
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import AbstractAsyncContextManager
 from datetime import datetime
 from typing import Any, Unpack
 
@@ -19,11 +19,14 @@ from .._calls.files import Attachment, File, FileSource, StoredFile, content_lim
 from .._calls.hold import Hold
 from .._calls.output import Source
 from .._calls.question import Reply, build_question
+from .._calls.taskinfo import TaskStatus, status_of
+from .._journal import pauses
 from .._journal.children import Children
-from .._journal.replay import Replay
+from .._journal.run import Run
+from .._journal.scope import current_step, require_outside_step
 from .._journal.state import CallState
-from .._journal.steps import current_step, require_outside_step
-from ..errors import InvalidArgument, QuestionExpired
+from .._journal.steps import StepOptions, Steps, passes_keywords
+from ..errors import InvalidArgument
 
 USE_ASK = "a resumable handler asks with `await call.ask(...)`, not with needs_input"
 
@@ -47,6 +50,7 @@ class CallFields:
         user: The id of the user at the root of the call's tree, or "". It gives no rights.
         end_user: The person for whom a service made the call, or "". It gives no rights.
         parent_id: The call whose handler made this one, or "".
+        parent_status: How the parent has ended, if it made this call with `after_end`; else None.
         traceparent: The W3C trace context, or "".
         deadline: When the call fails unless it has ended.
         resumable: The call can have steps. It is False for a call that a handler without
@@ -69,6 +73,9 @@ class CallFields:
         self.user: str = call.user
         self.end_user: str = call.end_user
         self.parent_id: str = call.parent_id
+        self.parent_status: TaskStatus | None = (
+            status_of(call.parent_status) if call.parent_status else None
+        )
         self.traceparent: str = call.traceparent
         self.deadline: datetime | None = from_milliseconds(call.deadline_at_ms)
         self.resumable: bool = call.resumable
@@ -94,18 +101,24 @@ class Call(CallFields):
     """One turn of a call. Returning from the handler completes it, and an exception fails it."""
 
     def __init__(
-        self, assignment: pb.TaskAssignment, hold: Hold, children: Children, replay: Replay | None
+        self, assignment: pb.TaskAssignment, hold: Hold, children: Children, run: Run | None
     ) -> None:
         super().__init__(assignment)
         self.cancelled = False
         """The call was cancelled, or this worker no longer holds it."""
-        self.state = CallState(hold)
+        self.state = CallState(hold, run)
         """The private store of this conversation and target."""
         self.files: list[StoredFile] = []
         """The attachments of the request or reply."""
         self._hold = hold
         self._children = children
-        self._replay = replay
+        self._run = run
+        self._steps = Steps(run, self.state._changes) if run else None
+
+    @property
+    def released(self) -> bool:
+        """The turn has ended only so that the call waits or moves. A later run continues it."""
+        return self._hold.releasing and self._hold.lost
 
     async def write(self, text: str | bytes, *, name: str = "") -> None:
         """Appends text to the main output, or to the output `name`, such as `reasoning`.
@@ -188,6 +201,8 @@ class Call(CallFields):
         content: Content,
         relay: bool = False,
         detached: bool = False,
+        *,
+        after_end: bool = False,
         **options: Unpack[CallOptions],
     ) -> Answer:
         """Makes a child call, which the gateway cancels when this call ends.
@@ -199,17 +214,25 @@ class Call(CallFields):
             relay: Copy the child's output into this call's, as the handler reads the answer.
                 The SDK reads the rest when the handler returns, unless the child is detached.
             detached: The child outlives this call, and does not inherit its deadline.
+            after_end: The child is detached, and starts when this call has ended in any way. Use
+                it to clean up after a cancellation. This call cannot read it.
         """
-        return await self._children.call(to, content, options, relay=relay, detached=detached)
+        return await self._children.call(
+            to, content, options, relay=relay, detached=detached, after_end=after_end
+        )
 
-    async def step(self, name: str, function: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
-        """Runs a function once for this call, and returns its stored result: JSON or bytes.
+    @passes_keywords
+    async def step(
+        self, name: str | StepOptions, function: Callable[..., Any], *args: Any, **kwargs: Any
+    ) -> Any:
+        """Runs a function once for this call, and returns its stored result.
 
+        The result is JSON, bytes, or a value of the function's return type, such as a dataclass.
         A plain function runs in a thread. The function runs again if its worker dies before the
         result is stored; see `step_key`. Its output is valid only if its result is stored.
 
         Args:
-            name: Unique in the call.
+            name: Unique in the call. `StepOptions` adds retries, a timeout or a type.
 
         Raises:
             StepFailed: The function raised an exception, or its result cannot be stored.
@@ -233,6 +256,7 @@ class Call(CallFields):
         choices: Iterable[str] | None = None,
         approvers: Iterable[str] | None = None,
         timeout: float | None = None,
+        key: str = "",
     ) -> Reply:
         """Asks a question, and releases the worker until the reply, which cancels the handler.
 
@@ -243,22 +267,28 @@ class Call(CallFields):
             choices: The only valid replies.
             approvers: The ids of the only users who may reply. The default is the caller.
             timeout: The seconds after which it raises `QuestionExpired`; 7 days by default.
+            key: A name that lets the question keep its reply when the code before it changes.
         """
-        return await self._ask(build_question(text, data, choices, approvers, timeout), text)
+        return await self._ask(build_question(text, data, choices, approvers, timeout), text, key)
 
-    async def _ask(self, spec: pb.WaitSpec, text: str) -> Reply:
-        ended = await self._require_replay("call.ask").waits.wait(spec, text)
-        if not ended.HasField("reply"):
-            raise QuestionExpired(f"no reply to the question {text[:256]!r}")
-        await self._hold.files.fetch(ended.reply)
-        return Reply._decode(ended.reply, self._hold.files)
+    async def _ask(self, spec: pb.WaitSpec, text: str, key: str = "") -> Reply:
+        return await pauses.ask(self._require_replay("call.ask"), spec, text, key)
 
-    async def sleep(self, seconds: float) -> None:
-        """Releases the worker for a time, as `ask` does. Each run must pass the same time."""
-        waits = self._require_replay("call.sleep").waits
-        delay = max(math.ceil(check.number("seconds", seconds, check.MAX_SECONDS) * 1000), 1)
-        reason = pb.WAIT_REASON_HIBERNATION
-        await waits.wait(pb.WaitSpec(reason=reason, key=f"sleep:{delay}", timeout_ms=delay))
+    async def sleep(self, seconds: float, *, key: str = "") -> None:
+        """Releases the worker for up to 365 days, as `ask` does. The first run fixes the time.
+
+        Args:
+            key: A name that identifies the sleep when a deploy adds or removes others.
+        """
+        await pauses.sleep(self._require_replay("call.sleep"), seconds, key)
+
+    def timeout(self, seconds: float, *, key: str = "") -> AbstractAsyncContextManager[None]:
+        """Limits the time of an `async with` block, also across releases and crashes.
+
+        Like `asyncio.timeout`, it cancels the block and raises `TimeoutError`. That withdraws an
+        open question, but does not cancel a child.
+        """
+        return pauses.timeout(self._require_replay("call.timeout"), seconds, key)
 
     async def _fetch(self) -> None:
         """Completes a request or reply that has files."""
@@ -270,16 +300,18 @@ class Call(CallFields):
             self.text = text_of(self.media_type, self.data)
             self.files = list(self._hold.files.wrap(content.files))
 
-    async def _step(self, name: str, function: Function) -> Any:
-        return await self._require_replay("call.step").steps.run(name, function)
+    async def _step(self, name: str | StepOptions, function: Function) -> Any:
+        self._require_replay("call.step")
+        assert self._steps is not None
+        return await self._steps.run(name, function)
 
-    def _require_replay(self, operation: str) -> Replay:
-        if self._replay is None:
+    def _require_replay(self, operation: str) -> Run:
+        if self._run is None:
             raise InvalidArgument(
                 f"{operation} needs a call that began in a handler with serve(resumable=True)"
             )
         require_outside_step(self._hold, operation)
-        return self._replay
+        return self._run
 
     def _source(self) -> Source:
         step = current_step(self._hold)

@@ -12,6 +12,7 @@ from .._connection.connection import Connection, Part
 from .._connection.link import Link
 from .._connection.query import insist
 from .._connection.session import APPS, CALLS
+from .._journal.shared import Shared
 from ..errors import AetherError, InvalidArgument, Unsupported
 from .turn import CallHandler, Turn
 
@@ -41,6 +42,7 @@ class Server(Part):
 
     def __init__(self, connection: Connection, feeds: Feeds) -> None:
         self.running: dict[asyncio.Task[None], Turn] = {}
+        self.shared = Shared(connection.loop)
         self._connection = connection
         self._feeds = feeds
         self._service: Service | None = None
@@ -96,7 +98,7 @@ class Server(Part):
             if previous.number >= assignment.turn:
                 return
             previous.end()
-        turn = Turn(self._connection, self._feeds, assignment, self._on_linger)
+        turn = Turn(self._connection, self._feeds, self.shared, assignment, self._on_linger)
         self._latest[assignment.task_id] = turn
         task = asyncio.create_task(self._run(turn))
         self.running[task] = turn

@@ -17,11 +17,12 @@ from .._calls.hold import Hold
 from .._calls.transfer import handler_is_active
 from .._connection.connection import Connection
 from .._journal.children import Children
-from .._journal.replay import Replay
-from .._journal.waits import wait_for
+from .._journal.run import Run
+from .._journal.shared import Shared
+from .._journal.waits import rejection, wait_for
 from .._messages.acks import Settlement, Verdict
 from .._messages.failure import leaves, settlement_of
-from ..errors import AetherError, InvalidArgument, NotFound, TurnEnded
+from ..errors import AetherError, Diverged, InvalidArgument, NotFound, TurnEnded
 from .call import USE_ASK, Call, NeedsInput
 
 CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
@@ -40,19 +41,19 @@ class Turn:
         self,
         connection: Connection,
         feeds: Feeds,
+        shared: Shared,
         assignment: pb.TaskAssignment,
         on_linger: Callable[["Turn"], None],
     ) -> None:
         call = assignment.call
         self._hold = hold = Hold(connection, assignment, self.end)
-        self._replay = replay = Replay(hold) if call.resumable else None
+        self._run = run = Run(hold, shared, assignment) if call.resumable else None
         first_run = not call.replay and assignment.attempt <= 1 and not call.HasField("input")
-        waits = replay.waits if replay else None
-        self._children = Children(hold, feeds, waits, first_run=first_run)
+        self._children = Children(hold, feeds, run, first_run=first_run)
         self.number: int = assignment.turn
         self.borrowed: bool = call.borrowed
         self.output = hold.output
-        self.call = Call(assignment, hold, self._children, replay)
+        self.call = Call(assignment, hold, self._children, run)
         self.claimed = False
         self.lingering = False
         """The gateway has freed the slot, although the handler may still run."""
@@ -90,13 +91,13 @@ class Turn:
     def drain(self) -> None:
         """Returns a resumable call to its queue, as soon as no step runs."""
         self._draining = True
-        if self._replay is not None and self._handling is not None:
-            self._replay.waits.propose(_rejection)
+        if self._run is not None and self._handling is not None:
+            self._run.waits.drain()
 
     def yield_slot(self) -> None:
         """Releases a resumable call that waits for its children."""
-        if self._replay is not None and self._children.awaited:
-            self._replay.waits.propose(self._children.propose_wait)
+        if self._run is not None:
+            self._run.waits.yield_slot()
 
     async def claim(self) -> bool:
         self.claimed = await self._operate(_Operation(op=_Operation.OP_TYPE_CLAIM))
@@ -104,20 +105,20 @@ class Turn:
 
     async def give_back(self) -> None:
         """Returns a call that has not started to its queue, at no cost."""
-        await self._operate(_rejection())
+        await self._operate(rejection())
 
     async def interrupt(self) -> None:
         """Ends the turn at once, so that the caller does not wait for the grace window.
 
         A resumable call returns to its queue. For any other, the attempt fails.
         """
-        self._hold.releasing |= self._replay is not None and not self._hold.lost
+        self._hold.releasing |= self._run is not None and not self._hold.lost
         self.end()
-        await self._operate(_rejection() if self._replay else _failure("the worker stopped"))
+        await self._operate(rejection() if self._run else _failure("the worker stopped"))
 
     async def run(self, handler: CallHandler, handled: Callable[[], None]) -> None:
         """Runs the handler of a claimed turn, calls `handled`, and reports the outcome."""
-        if self._draining and self._replay is not None:
+        if self._draining and self._run is not None:
             await self.give_back()
             return
         self._handling = self._connection.loop.create_task(self._handle(handler))
@@ -126,8 +127,8 @@ class Turn:
             await asyncio.sleep(0)  # A handler that never waits has then ended.
             if not self._handling.done():
                 await asyncio.wait([self._handling])
-            if self._replay is not None:
-                await self._replay.steps.wait()  # A step's thread keeps the slot.
+            if self._run is not None:
+                await self._run.work.wait()  # A step's thread keeps the slot.
             self._hold.returned = True
             handled()
             self.output.close()
@@ -145,8 +146,8 @@ class Turn:
         finally:
             pump.cancel()
             self._handling.cancel()
-            if self._replay is not None:
-                self._replay.waits.abort()
+            if self._run is not None:
+                self._run.abort()
 
     async def _pump(self) -> list[pb.StoredEvent] | AetherError:
         try:
@@ -157,6 +158,8 @@ class Turn:
         except AetherError as error:
             # The output now has a hole, so the attempt fails even if the handler continues.
             self.output.close(error)
+            if self._run is not None:
+                self._run.fail(error)
             if self._handling is not None and not self._handling.cancelling():
                 self._rejected = self._handling.cancel(str(error))
                 self._connection.loop.call_later(_UNWIND, self._hold.cancel_waiters)
@@ -177,8 +180,8 @@ class Turn:
             if self.call.cancelled:
                 return _failure(check.describe(error))
             if not all(isinstance(leaf, NeedsInput) for leaf in raised):
-                return _settled(settlement_of(error, self.call.attempt, self.call))
-            if self._replay is not None:
+                return await self._settle(error)
+            if self._run is not None:
                 return _failure(InvalidArgument(USE_ASK))
             spec = pb.WaitSpec(reason=pb.WAIT_REASON_INPUT)
             outcome = wait_for(spec, check.diagnostic(raised[0]))
@@ -188,14 +191,26 @@ class Turn:
             return _failure(error)
         return outcome
 
+    async def _settle(self, error: BaseException) -> pb.TaskOperation:
+        """Returns the operation that ends the turn of a handler that has raised an exception."""
+        steps = self.call._steps
+        sleep = await steps.repeat(error) if steps else None
+        if sleep is not None:
+            return sleep
+        failure = _settled(settlement_of(error, self.call.attempt, self.call))
+        failure.final |= steps is not None and steps.is_final(error)
+        return failure
+
     async def _invoke(self, handler: CallHandler) -> None:
         completing = False
         try:
             trace.enter(self.call.traceparent)
-            if self._replay is not None and self._has_journal:
-                self._children.relayed = await self._replay.restore()
+            if self._run is not None and self._has_journal:
+                await self._run.restore(self.call.attempt)
             await self.call._fetch()
             await self._hold.confirm_if_stale()
+            if self._run is not None:
+                self._run.start()
             with Containment():
                 result = await handler(self.call)
             if not isinstance(result, NeedsInput):
@@ -203,8 +218,8 @@ class Turn:
             await self._write_result(result)
             completing = True
         finally:
-            if self._replay is not None and not self._hold.lost:
-                await self._replay.close(completing=completing)
+            if self._run is not None and not self._hold.lost:
+                await self._run.close(completing=completing)
 
     async def _write_result(self, result: object) -> None:
         if isinstance(result, NeedsInput):
@@ -236,15 +251,12 @@ class Turn:
         return True
 
 
-def _rejection() -> pb.TaskOperation:
-    return _Operation(op=_Operation.OP_TYPE_REJECT)
-
-
 def _failure(reason: object, replaced: pb.TaskOperation | None = None) -> pb.TaskOperation:
     """Fails the attempt. What the handler chose for the next attempt in `replaced` still holds."""
     failure = _Operation(op=_Operation.OP_TYPE_FAIL, reason=check.diagnostic(reason))
     if replaced is not None:
         failure.final, failure.retry_after_ms = replaced.final, replaced.retry_after_ms
+    failure.final |= isinstance(reason, Diverged)
     return failure
 
 

@@ -17,7 +17,8 @@ from .. import proto as pb
 from .._adapter.records import Records
 from .._calls.event import JSON
 from .._calls.output import Source
-from .._journal.steps import MAX_STEPS, Step
+from .._journal.scope import Step
+from .._journal.steps import MAX_STEPS
 from .._worker.call import Call
 from ..errors import InvalidArgument
 from ._saver import Saver
@@ -72,10 +73,10 @@ class Nodes:
 
     def __init__(self, call: Call) -> None:
         self.call = call
-        self.steps = call._require_replay("a graph").steps
+        self.run = call._require_replay("a graph")
         self.open: dict[str, Node] = {}
         """By task id."""
-        stored = [step for step in self.steps._stored.values() if step.name.startswith(_STEP)]
+        stored = [step for step in self.run.log.steps.values() if step.name.startswith(_STEP)]
         self.finished = {step.name for step in stored}
         self._reported = {step.name: set[str](json.loads(step.data)) for step in stored}
         self._tasks: set[asyncio.Task[Any]] = set()
@@ -160,7 +161,7 @@ class Nodes:
         """Waits while the call prepares to release its worker."""
         await self.call._hold.check()
         with self.call._hold.waiting():
-            await self.steps.admitting.wait()
+            await self.run.work.admitting.wait()
 
     async def stop(self) -> None:
         """Ends the work that a run of the graph has left."""
@@ -184,8 +185,7 @@ class Nodes:
     def _occupy(self, node: Node) -> None:
         if node is node.lineage[0] and self.open.get(node.task_id) is node:
             node.busy = self._track(asyncio.create_task(asyncio.Event().wait()))
-            self.steps.running[node.busy] = node.step
-            node.busy.add_done_callback(self.steps.running.pop)
+            self.run.work.occupy(node.busy)
 
     def _track(self, task: asyncio.Task[Any]) -> asyncio.Task[Any]:
         self._tasks.add(task)
@@ -197,7 +197,7 @@ class Nodes:
         await hold.output.flush()
         data = json.dumps(sorted(node.reported)).encode()
         step = pb.CallStep(name=name, media_type=JSON, data=data)
-        await hold.request(pb.UpstreamMessage(save_step=pb.SaveStep(step=step)))
+        await self.run.log.save_unordered(step)
         self.finished.add(name)
         self._reported.setdefault(name, set()).update(node.reported)
 

@@ -21,7 +21,7 @@ from pydantic_ai.durable_exec import (
 from pydantic_ai.exceptions import ModelAPIError, ModelHTTPError, UserError
 
 from .._adapter.records import digest
-from .._journal.steps import current_step
+from .._journal.scope import current_step
 from .._worker.call import Call
 from ..errors import StepFailed
 from ._previews import Previews
@@ -104,7 +104,7 @@ class Journal:
         try:
             return await self.call.step(step, perform)
         except StepFailed as failure:
-            error = failure.__cause__ or _rebuild(failure)
+            error = failure.__cause__ if executed and failure.__cause__ else _rebuild(failure)
         finally:
             record_durable_unit(executed=executed)
         raise error

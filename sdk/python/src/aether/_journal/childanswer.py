@@ -1,0 +1,333 @@
+"""The answer of a child, which a resumable parent reads as one operation per batch of events."""
+
+import contextlib
+import functools
+from collections.abc import AsyncGenerator, Awaitable, Callable, Iterable
+from typing import TYPE_CHECKING
+
+from .. import proto as pb
+from .._calls.answer import Answer
+from .._calls.event import Content, Event
+from .._calls.files import Attachment
+from ..errors import AetherError, CallFailed, InvalidArgument, NotFound
+from .operation import Operation, Request
+from .run import Run
+from .scope import current_step
+
+if TYPE_CHECKING:
+    from .children import Children
+
+_Event, _Batch = pb.StoredEvent, pb.TaskEventBatch
+
+_LAST = (_Batch.END_TERMINAL, _Batch.END_WAITING)
+_WORKING = (
+    pb.TASK_STATUS_QUEUED,
+    pb.TASK_STATUS_RUNNING,
+    pb.TASK_STATUS_HIBERNATED,
+    pb.TASK_STATUS_WAITING_DEPENDENCY,
+)
+_MAX_INLINE = 32 << 10
+"""The bytes of a batch that the journal copies. A replay reads a larger one from the child."""
+
+
+class ChildAnswer(Answer):
+    """The answer of a child. After its parent's handler has returned, it is like any other."""
+
+    def __init__(
+        self,
+        children: "Children",
+        creation: Operation,
+        call_id: str,
+        to: str,
+        *,
+        relay: bool,
+        live: bool,
+    ) -> None:
+        # A relay copies only stored events, which it finds again by their seq.
+        super().__init__(children.hold.connection, children.feeds, call_id, live=live and not relay)
+        self._hold = children.hold
+        self._run = children.run
+        self._creation = creation.id
+        self._to = to
+        self._observe = self._relay if relay else None
+        self._source = call_id
+        """The call whose events were read. A replay may begin with one that was replaced."""
+        self._inherited = not children.first_run and (relay or not creation.new)
+        """An earlier run may have made the child, and this one has not looked at it."""
+        self._stop: Event | None = None
+        """The end or the question that the child had reached at that look."""
+        self._settled = False
+        self._readable = True
+
+    async def reply(
+        self,
+        content: Content,
+        *,
+        media_type: str = "",
+        question: int | None = None,
+        question_token: str = "",
+        files: Iterable[Attachment] | None = None,
+    ) -> None:
+        send = functools.partial(
+            super().reply,
+            content,
+            media_type=media_type,
+            question=question,
+            question_token=question_token,
+            files=files,
+        )
+        await self._change("reply", send)
+        self._settled = False
+
+    async def cancel(self, reason: object = "") -> None:
+        await self._change("cancel", functools.partial(super().cancel, reason))
+        self._settled = True
+
+    def _engine(self) -> Run | None:
+        """Returns the run, unless the caller is in a step or has outlived the handler."""
+        run = self._run
+        return None if run is None or run.closed or current_step(self._hold) else run
+
+    async def _change(self, kind: str, send: Callable[[], Awaitable[None]]) -> None:
+        # A `finally` block must not change a child that the next turn still needs.
+        if self._hold.releasing and self._hold.lost:
+            await self._hold.check()
+        run, self._stop = self._engine(), None
+        if run is None or not run.ordered or run.over:
+            await send()
+            return
+        request = Request(run.numbers.take_next(f"{kind}:{self._creation}"), send, has_effect=True)
+        await run.execute(request)
+        request.data()
+
+    async def _batches(self) -> AsyncGenerator[pb.TaskEventBatch, None]:
+        if not self._readable:
+            raise InvalidArgument("a child with after_end starts only when this call has ended")
+        self._reach()
+        async with contextlib.aclosing(_Subscription(self)) as subscription:
+            while True:
+                batch = await self._next_batch(subscription)
+                if batch.task_id != self._source:
+                    if self._taken:
+                        yield _Batch(events=[_Event(kind=_Event.KIND_RESET, seq=self._seq + 1)])
+                    self._source, self._seq = batch.task_id, 0
+                    self._reach()
+                yield batch
+                if batch.end in _LAST:
+                    return
+
+    async def _next_batch(self, subscription: "_Subscription") -> pb.TaskEventBatch:
+        if self._hold.lost:
+            await self._hold.check()
+        if run := self._engine():
+            read = _Read(run, self, subscription)
+            await run.execute(read)
+            read.data()
+            return read.batch
+        with self._hold.waiting():
+            await self._look()
+            return await subscription.next(None)
+
+    def _subscribe(self) -> AsyncGenerator[pb.TaskEventBatch, None]:
+        return super()._batches() if self._source == self.id else self._feeds.read(self.id, 0)
+
+    def _reach(self) -> None:
+        if self._run is not None and self._observe is not None:
+            self._run.transcript.reach_child(self._source)
+
+    async def _look(self) -> None:
+        """Finds out how far a child of an earlier run is.
+
+        A relay skips the output that the child has voided, which would cost the readers a reset.
+        """
+        if not self._inherited or self._hold.returned:
+            return
+        reset = 0
+        with contextlib.suppress(NotFound):  # The journal may have all that the handler reads.
+            async for batch in self._feeds.read(self.id, 0, outline=True):
+                for event in batch.events:
+                    if event.kind == _Event.KIND_RESET:
+                        reset = event.seq
+                    elif event.kind == _Event.KIND_STATUS:
+                        self._stop = None if event.status in _WORKING else Event._decode(event)
+        if self._observe is not None and reset > self._hold.output.relayed.get(self.id, 0):
+            self._void(self.id, reset)
+        self._inherited = False
+
+    async def _relay(self, event: pb.StoredEvent) -> None:
+        output = self._hold.output
+        if self._hold.returned or event.seq <= output.relayed.get(self._source, 0):
+            return
+        if event.kind == _Event.KIND_RESET:
+            self._void(self._source, event.seq)
+        elif event.kind in (_Event.KIND_TEXT, _Event.KIND_DATA):
+            output.relay(self._source, event)
+
+    def _void(self, child_id: str, seq: int) -> None:
+        output = self._hold.output
+        if child_id in output.relayed:
+            output.enqueue(pb.UpstreamMessage(void_output=pb.VoidOutput(child_id=child_id)))
+        if self._run is not None:
+            self._run.transcript.forget_child(child_id)
+        output.relayed[child_id] = seq
+
+    def _outcome(self, last: Event) -> AetherError | None:
+        self._settled = True
+        error = super()._outcome(last)
+        if isinstance(error, CallFailed):
+            ended = "was cancelled" if last.status == "cancelled" else "failed"
+            return type(error)(f"the child {self._source} at {self._to} {ended}: {error.message}")
+        return error
+
+
+class _Subscription:
+    """The new batches of one iteration. It subscribes only when the journal has no more."""
+
+    def __init__(self, answer: ChildAnswer) -> None:
+        self.question: Event | None = None
+        """The question that follows the last batch."""
+        self._answer = answer
+        self._batches: AsyncGenerator[pb.TaskEventBatch, None] | None = None
+        self._receiving = False
+        self._rejected = 0
+
+    async def aclose(self) -> None:
+        batches, self._batches = self._batches, None
+        if batches is not None and not self._receiving:  # Otherwise a cancellation closes it.
+            await batches.aclose()
+
+    async def next(self, read: "_Read | None") -> pb.TaskEventBatch:
+        """Returns the next batch. A `read` passes the child's question up, and so ends the turn."""
+        while True:
+            if question := self.question:
+                self.question = None
+                await self.aclose()
+                if read is not None and self._answer._engine():
+                    await self._pass_up(read, question)
+            batch = await self._receive()
+            self._answer.queue_reason = batch.queue_reason
+            if batch.end == _Batch.END_WAITING and read is not None and self._answer._engine():
+                status = Event._decode(batch.status)
+                if status.question:
+                    self.question, batch = status, _Batch(events=batch.events)
+            if batch.events or batch.end in _LAST:
+                batch.task_id, batch.subscription_id = self._answer.id, ""
+                return batch
+
+    async def _pass_up(self, read: "_Read", question: Event) -> None:
+        error = await read.ask(question)
+        # The question may have closed in the meantime.
+        if not isinstance(error, InvalidArgument) or self._rejected == question.question:
+            raise error
+        self._rejected = question.question
+
+    async def _receive(self) -> pb.TaskEventBatch:
+        hold = self._answer._hold
+        if self._answer._observe is not None and not hold.returned:
+            await hold.output.wait_for_room()
+        self._batches = self._batches or self._answer._subscribe()
+        self._receiving = True
+        try:
+            return await anext(self._batches)
+        except NotFound:
+            # Only the holder of the parent may read a child.
+            if not hold.returned:
+                await hold.confirm()
+            raise
+        finally:
+            self._receiving = False
+
+
+class _Read(Operation):
+    keeps_worker = False
+
+    def __init__(self, run: Run, answer: ChildAnswer, subscription: _Subscription) -> None:
+        super().__init__(run.numbers.take_next(f"read:{answer._creation}"))
+        self.child_id = answer.id
+        self.batch = _Batch()
+        self._run = run
+        self._answer = answer
+        self._subscription = subscription
+
+    async def perform(self) -> pb.JournalResult:
+        answer = self._answer
+        first_seq = self._read_of(answer.id)
+        try:
+            self._catch_up(answer._inherited)
+            await answer._look()
+            stop = answer._stop
+            self._catch_up(stop is not None)
+            if stop is not None and stop.question and stop.seq <= first_seq:
+                answer._stop = None
+                self._catch_up(False)
+                if stop.seq == first_seq:
+                    self._subscription.question = stop
+            self.batch = await self._subscription.next(self)
+            result = self._encode(first_seq) if self._run.ordered else pb.JournalResult()
+            await self._fetch_files()
+            return result
+        finally:
+            self._catch_up(False)
+
+    async def ask(self, question: Event) -> AetherError:
+        self._catch_up(False)
+        spec = pb.WaitSpec(
+            reason=pb.WAIT_REASON_INPUT, child_id=self.child_id, child_question=question.question
+        )
+        return await self._run.waits.request(self, spec, question.reason)
+
+    def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
+        return None if result.HasField("error") else self._restore(result)
+
+    def _read_of(self, call_id: str) -> int:
+        return self._answer._seq if self._answer._source == call_id else 0
+
+    def _catch_up(self, behind: bool) -> None:
+        """Holds back releases and old timers while the child has news from before this run."""
+        run, task = self._run, self.task
+        assert task is not None
+        if behind:
+            run.waits.catching_up.add(self)
+            run.work.occupy(task)
+        elif self in run.waits.catching_up:
+            run.waits.catching_up.remove(self)
+            run.work.vacate(task)
+
+    def _encode(self, first_seq: int) -> pb.JournalResult:
+        batch = self.batch
+        result = pb.JournalResult(
+            first_seq=first_seq,
+            last_seq=max([first_seq, *(event.seq for event in batch.events)]),
+            last=batch.end == _Batch.END_TERMINAL,
+            failed=batch.end in _LAST and batch.status.status != pb.TASK_STATUS_COMPLETED,
+            at_ms=(batch.events[-1] if batch.events else batch.status).at_ms,
+        )
+        if batch.ByteSize() > _MAX_INLINE and self._answer._position is None:
+            batch = _Batch(task_id=batch.task_id, end=batch.end, status=batch.status)
+        result.data = batch.SerializeToString()
+        return result
+
+    async def _restore(self, result: pb.JournalResult) -> None:
+        answer, self.batch = self._answer, _Batch.FromString(result.data)
+        if answer._observe is not None:
+            await answer._look()
+        # Events before the batch are missing if a step has read them.
+        after = self._read_of(self.batch.task_id)
+        until = result.first_seq if self.batch.events else result.last_seq
+        if after < until:
+            missing = _Batch()
+            async with contextlib.aclosing(
+                answer._feeds.read(self.batch.task_id, after)
+            ) as batches:
+                async for batch in batches:
+                    missing.events.extend(event for event in batch.events if event.seq <= until)
+                    if batch.events and batch.events[-1].seq >= until:
+                        break
+            missing.MergeFrom(self.batch)
+            self.batch = missing
+        await self._fetch_files()
+
+    async def _fetch_files(self) -> None:
+        for event in self.batch.events:
+            if event.files:
+                await self._answer._files.prefetch(event)

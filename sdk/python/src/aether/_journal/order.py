@@ -1,0 +1,156 @@
+"""Folds a journal's entries into what a run needs. docs/reference/journal.md has the rules."""
+
+import collections
+import copy
+
+from .. import proto as pb
+
+Entry = pb.JournalEntry
+
+BEGIN, END, ABANDON = Entry.KIND_BEGIN, Entry.KIND_END, Entry.KIND_ABANDON
+WRITE, SHOW, RESULT = Entry.KIND_WRITE, Entry.KIND_SHOW, Entry.KIND_RESULT
+CUT, RETRY = Entry.KIND_CUT, Entry.KIND_RETRY
+
+RETRY_AFTER, DROP, UNSTORABLE = "RETRY_AFTER", "DROP", "UNSTORABLE"
+"""The error codes of steps that did not simply fail."""
+
+TIMERS = ("sleep", "timeout")
+_COMMITTING = ("step", "child", "ask", "put", "reply")
+"""The operations whose begin makes all earlier failures final."""
+
+
+def type_of(operation_id: str) -> str:
+    return operation_id.partition(":")[0]
+
+
+def name_of(operation_id: str) -> str:
+    """Returns the middle of TYPE:NAME#NUMBER. That of a read is the id of the child's creation."""
+    return operation_id.partition(":")[2].rpartition("#")[0]
+
+
+class Order:
+    """The state of a journal. It does no I/O, and never changes an entry."""
+
+    def __init__(self) -> None:
+        self.entries: list[Entry] = []
+        """What a replay repeats, in order."""
+        self.begins: dict[str, Entry] = {}
+        self.results: dict[str, pb.JournalResult] = {}
+        self.loose: dict[str, Entry] = {}
+        """The outcomes that a run has seen and that have lost their place, oldest first."""
+        self.showing: Entry | None = None
+        """The SHOW of the question that takes a reply."""
+        self.stale_children: set[str] = set()
+        """The children of earlier attempts that the gateway must start again if they failed."""
+        self.attempt = 1
+        self.strikes = 0
+        """The divergences in a row that have cost a question its reply."""
+        self.repeats = collections.Counter[str]()
+
+    def apply(self, entry: Entry) -> None:
+        kind = entry.kind
+        if kind == CUT:
+            self._cut(entry)
+        elif kind == RETRY:
+            self._retry(entry)
+        elif kind != RESULT:
+            self.entries.append(entry)
+        if kind == BEGIN:
+            self.begins[entry.id] = entry
+        elif kind == SHOW:
+            self.showing = entry
+        elif kind in (END, ABANDON, RESULT):
+            self._close(entry)
+
+    def is_distinct(self, question_id: str) -> bool:
+        """Whether a question has a key or data that no other question of the call has."""
+        label = self.begins[question_id].label
+        return bool(label) and sum(begin.label == label for begin in self.begins.values()) == 1
+
+    def tail(self, omit: int = 0) -> list[Entry]:
+        """Returns the last entries, whose failures are not final. It ignores the last `omit`."""
+        end = len(self.entries) - omit
+        for index in reversed(range(end)):
+            entry = self.entries[index]
+            if entry.kind == BEGIN and type_of(entry.id) in _COMMITTING:
+                return self.entries[index + 1 : end]
+        return self.entries[:end]
+
+    def _close(self, entry: Entry) -> None:
+        if entry.HasField("result"):
+            self.results[entry.id] = entry.result
+        if self.showing and self.showing.id == entry.id:
+            self.showing = None
+        if entry.kind == RESULT:
+            return
+        was_loose = self.loose.pop(entry.id, None)
+        if type_of(entry.id) == "ask" and not was_loose:
+            self.strikes = 0
+
+    def _cut(self, cut: Entry) -> None:
+        rest = self.entries[cut.position :]
+        del self.entries[cut.position :]
+        self.loose = {e.id: e for e in rest if e.kind in (END, ABANDON)} | self.loose
+        for entry in list(self.loose.values()):
+            if entry.kind == ABANDON and type_of(entry.id) in (*TIMERS, "ask", "get"):
+                del self.loose[entry.id]
+                self._restart_timer(entry.id, cut.at_ms)
+        questions = [op_id for op_id in self._without_outcome() if type_of(op_id) == "ask"]
+        void = [op_id for op_id in questions if not self.is_distinct(op_id)]
+        self.strikes += any(op_id in self.results for op_id in void)
+        for op_id in void:
+            self.results.pop(op_id, None)
+            self.loose.pop(op_id, None)
+        if self.showing and self.showing.id in void:
+            self.showing = None
+
+    def _retry(self, retry: Entry) -> None:
+        """Voids the failures in the tail, or with an id only those that were a RETRY_AFTER."""
+        rest = self.tail()
+        starts = (e.id == retry.id if retry.id else self.is_failure(e) for e in rest)
+        rest = rest[next((index for index, found in enumerate(starts) if found), len(rest)) :]
+        del self.entries[len(self.entries) - len(rest) :]
+        while self.entries and self.entries[-1].kind == WRITE:
+            self.entries.pop()
+        for entry in rest:
+            if entry.kind == BEGIN and type_of(entry.id) != "sleep":
+                del self.begins[entry.id]
+                self.results.pop(entry.id, None)
+        for op_id in self._without_outcome() - self.loose.keys():
+            result = self.results.get(op_id, pb.JournalResult())
+            code = result.error.code
+            if result.failed and (code == RETRY_AFTER if retry.id else code != UNSTORABLE):
+                del self.results[op_id]
+            if type_of(op_id) == "timeout" and not retry.id:
+                self._restart_timer(op_id, retry.at_ms)
+        self.showing = None
+        if retry.id:
+            self.repeats[retry.id] += 1
+        else:
+            self.attempt, self.strikes = retry.attempt, 0
+            self.stale_children = self._unsettled_children(rest)
+
+    def is_failure(self, entry: Entry) -> bool:
+        if entry.kind == ABANDON:
+            return type_of(entry.id) not in TIMERS
+        return entry.kind == END and self.results[entry.id].failed
+
+    def _without_outcome(self) -> set[str]:
+        return self.begins.keys() - {e.id for e in self.entries if e.kind in (END, ABANDON)}
+
+    def _restart_timer(self, op_id: str, at_ms: int) -> None:
+        if type_of(op_id) in TIMERS:
+            self.begins[op_id] = copy.copy(self.begins[op_id])
+            self.begins[op_id].at_ms = at_ms
+
+    def _unsettled_children(self, voided: list[Entry]) -> set[str]:
+        """Returns the children that the handler has not seen end, cancelled or given up."""
+        children = {op_id for op_id in self.results if type_of(op_id) == "child"}
+        wanted = {name_of(entry.id) for entry in voided if type_of(entry.id) == "read"}
+        for entry in (*self.entries, *self.loose.values()):
+            child, is_read = name_of(entry.id), type_of(entry.id) == "read"
+            ended = is_read and entry.kind == END and self.results[entry.id].last
+            given_up = is_read and entry.kind == ABANDON and child not in wanted
+            if ended or given_up or type_of(entry.id) == "cancel":
+                children.discard(child)
+        return children

@@ -1,0 +1,366 @@
+"""The engine: gives a resumable handler the outcomes of its operations, one at a time."""
+
+import asyncio
+import logging
+import math
+import time
+import weakref
+from collections.abc import Awaitable
+from typing import Any
+
+from .. import proto as pb
+from .._calls.hold import Hold
+from .._connection.session import JOURNAL
+from ..errors import AetherError, Diverged, TurnEnded
+from . import identity
+from .identity import Numbers
+from .log import Log
+from .operation import Operation
+from .order import ABANDON, CUT, END, RETRY, TIMERS, WRITE, Entry, type_of
+from .replay import Replay
+from .shared import Shared
+from .transcript import Transcript
+from .waits import Waits
+from .work import Work
+
+log = logging.getLogger("aether")
+
+
+class Run:
+    """One run of a handler, from its first line.
+
+    While it replays, outcomes come from the stored order. Afterwards they come from `work`, and
+    extend the order. A call without an order gets each outcome at once, and stores no entries.
+    """
+
+    def __init__(self, hold: Hold, shared: Shared, assignment: pb.TaskAssignment) -> None:
+        self.hold = hold
+        self.rehearsal = shared.rehearsal
+        self.ordered = shared.ordered and JOURNAL in hold.connection.session.extensions
+        self.has_parent = bool(assignment.call.parent_id)
+        self.open: dict[str, Operation] = {}
+        self.closed = False
+        """The handler has returned or raised."""
+        self.waits = Waits(self)
+        self.log = Log(hold, shared.cache, self.waits.drain)
+        self.order = self.log.order
+        self.numbers = Numbers(self.order)
+        self.work = Work(self)
+        self.transcript = Transcript(hold.output, self._wrote, self._repairing)
+        self.replay: Replay | None = None
+        hold.output.filter = self.transcript
+        self._quiet = shared.quiet
+        self._loop = hold.connection.loop
+        self._started = time.monotonic()
+        self._clock = (assignment.call.now_ms / 1000 or time.time()) - self._started
+        self._running = False
+        self._aborted = False
+        self._reacting = True
+        """The handler has not been quiet since its last outcome."""
+        self._outcomes = 0
+        self._marked = 0
+        """The size of the output at the last WRITE."""
+        self._write_wait_ms = 0
+        self._owed = weakref.WeakKeyDictionary[asyncio.Task[Any], int]()
+        self._loading: asyncio.Task[None] | None = None
+        self._alarm: asyncio.TimerHandle | None = None
+
+    @property
+    def over(self) -> bool:
+        """The turn has ended under the handler. That abandons nothing."""
+        return self.hold.lost or self._aborted
+
+    def now_ms(self) -> int:
+        """Returns the time by the gateway's clock."""
+        skipped = self.rehearsal.skipped_ms.get(self.hold.call_id, 0) if self.rehearsal else 0
+        return int((self._clock + time.monotonic()) * 1000) + skipped
+
+    async def restore(self, attempt: int) -> None:
+        """Reads what the earlier turns have stored."""
+        page = await self.log.open() if self.ordered else None
+        if page is None or page.unordered:
+            self.ordered = False
+            journal = await self.log.open_unordered()
+            self.waits.restore_unordered(journal)
+            self.transcript.restore_unordered(journal)
+            return
+        self.waits.restore(page)
+        self.transcript.restore(page)
+        if attempt > self.order.attempt:
+            self.log.append(Entry(kind=RETRY, attempt=attempt, at_ms=self.now_ms()))
+        self.numbers = Numbers(self.order)
+        self.replay = Replay(self.order, self.transcript)
+
+    def start(self) -> None:
+        """Precedes the handler's first line."""
+        identity.note_start()
+        self._running, self._started = True, time.monotonic()
+        self._stir()
+
+    async def check(self) -> None:
+        """Raises unless the handler may begin an operation. Otherwise it does not yield."""
+        await self.hold.check()
+        if self.closed or self._aborted:
+            await asyncio.sleep(0)
+            raise TurnEnded("the handler has returned") if self.closed else asyncio.CancelledError
+
+    async def execute(self, operation: Operation) -> None:
+        """Begins an operation, and waits for its outcome.
+
+        A cancellation takes effect in its turn. If a result comes first, the handler gets that,
+        and the cancellation passes to the task's next operation.
+        """
+        await self.check()
+        task = asyncio.current_task()
+        assert task is not None
+        self.begin(operation)
+        owed = self._owed.pop(task, 0)
+        if 0 < owed <= task.cancelling():
+            self.cancel(operation, owed)
+        if thread := identity.thread.get():
+            thread.operation = operation
+            if thread.expired:
+                self.cancel(operation)
+        cancellation = asyncio.CancelledError()
+        while not operation.done:
+            operation.wake = self._loop.create_future()
+            try:
+                with self.hold.waiting():
+                    await operation.wake
+            except asyncio.CancelledError as error:
+                cancellation = error  # Some libraries recognise their own by its message.
+                self.cancel(operation, max(task.cancelling(), 1))
+                if self.over:
+                    raise
+        identity.note_outcome(operation.id)
+        if operation.abandoned or (operation.cancelled and (self.closed or not self.ordered)):
+            raise TimeoutError if thread and thread.expired else cancellation
+        if operation.cancelled:
+            self._owed[task] = operation.cancelled
+
+    def begin(self, operation: Operation) -> None:
+        entry, branch = operation.begin, identity.branch()
+        entry.cause, entry.wait_ms = branch.cause, self._elapsed_ms(branch.since)
+        entry.prompt = self._is_prompt()
+        operation.new = operation.id not in self.order.begins
+        if type_of(operation.id) == "ask":
+            entry.position = self._outcomes
+            entry.output.CopyFrom(self.transcript.mark())
+            if self.replay and self.replay.is_misplaced(entry):
+                self._diverge("asks a question at another point")
+        self.open[operation.id] = operation
+        self._stir()
+        if self.replay:
+            self.replay.early[operation.id] = entry
+        else:
+            self._record_begin(entry)
+            self.work.add(operation)
+
+    def cancel(self, operation: Operation, level: int = 1) -> None:
+        """Notes that the handler has stopped waiting."""
+        if operation.cancelled:
+            return  # A scope that cancels in each iteration must not keep the handler from quiet.
+        operation.cancelled = level
+        self._stir()
+        if not self.replay and not operation.done:
+            self.work.cancel(operation)
+
+    def record(self, entry: Entry) -> None:
+        """Extends the order, after the output that the handler has written so far."""
+        if not self.ordered:
+            return
+        if self.transcript.size > self._marked:
+            self._marked = self.transcript.size
+            written = pb.OutputMark(size=self._marked)
+            self.log.append(Entry(kind=WRITE, output=written, wait_ms=self._write_wait_ms))
+            self._write_wait_ms = 0
+        self.log.append(entry)
+
+    def nudge(self) -> None:
+        """Reports news that does not come from the handler."""
+        if self._advance not in self._quiet:
+            self._loop.call_soon(self._advance)
+
+    def wake_in(self, seconds: float) -> None:
+        due = self._loop.time() + max(seconds, 0.001)
+        if self._alarm is None or due < self._alarm.when():
+            self._clear_alarm()
+            self._alarm = self._loop.call_at(due, self._advance)
+
+    def hand(self, operation: Operation, *, abandoned: bool) -> None:
+        """Gives the handler an outcome."""
+        if self.replay:
+            self.replay.step()
+        elif self.ordered and not self.closed:
+            self._record_outcome(operation, abandoned)
+            if self.rehearsal and self.rehearsal.replay and not self.work.busy:
+                self.replay = Replay(self.order, self.transcript)  # It hands out nothing more.
+                self.waits.drain()
+                return
+        del self.open[operation.id]
+        self.work.remove(operation)
+        operation.abandoned = abandoned
+        operation.deliver()
+        self._outcomes += 1
+        self._reacting = True
+        self._stir()
+
+    def fail(self, error: AetherError) -> None:
+        """Fails the attempt, whatever the handler does."""
+        self._aborted = True
+        self.hold.output.reject(error)
+
+    async def close(self, *, completing: bool) -> None:
+        """Ends the work that the handler has left, so that a new attempt repeats no step."""
+        self.closed = True
+        await self.waits.close()
+        if self.over:
+            return
+        if self.replay and self.replay.expected(quiet=True) is None:
+            self._go_live()
+        elif self.replay and completing:  # An error amid a replay must not cost the order.
+            self._diverge("returns early")
+        await self.work.finish(completing=completing)
+        if not self.replay or self._outcomes:
+            self.transcript.settle()
+        if not completing or self.transcript.diverged:
+            await self.log.flush()
+
+    def abort(self) -> None:
+        """Ends the SDK's own work, after the turn."""
+        self._aborted = True
+        self._quiet.forget(self._advance)
+        self._clear_alarm()
+        self.waits.abort()
+        self.log.abort()
+        if self._loading is not None:
+            self._loading.cancel()
+
+    def _stir(self) -> None:
+        if not self.closed and not self.over:
+            self._quiet.restart(self._advance)
+
+    def _wrote(self) -> None:
+        if not self._is_prompt():
+            self._write_wait_ms = self._elapsed_ms()
+        self._stir()
+
+    def _repairing(self) -> None:
+        if self.rehearsal and self.order.attempt == 1 and not self.order.repeats:
+            self.rehearsal.differences.append("writes other output outside its steps")
+
+    def _is_prompt(self) -> bool:
+        return self._reacting and identity.thread.get() is None
+
+    def _elapsed_ms(self, since: float = 0) -> int:
+        return math.ceil((time.monotonic() - max(since, self._started)) * 1000)
+
+    def _clear_alarm(self) -> None:
+        if self._alarm is not None:
+            self._alarm.cancel()
+            self._alarm = None
+
+    def _advance(self) -> None:
+        """Does the next thing, if the handler is quiet."""
+        if not self._running or self.closed or self.over or self._advance in self._quiet:
+            return
+        self._reacting = False
+        if self._loading or self.waits.releasing or self.transcript.writers:
+            return
+        self._clear_alarm()
+        if self.replay is None:
+            self._advance_live()
+        elif self.waits.draining:
+            self.waits.consider()
+        else:
+            self._advance_replay(self.replay)
+
+    def _advance_live(self) -> None:
+        self.waits.fire_timer()
+        if operation := self.work.next_abandoned():
+            self.hand(operation, abandoned=True)
+        elif operation := self.work.next_ended():
+            self._hand_result(operation)
+        else:
+            self.waits.consider()
+
+    def _advance_replay(self, replay: Replay) -> None:
+        expected = replay.expected(quiet=True)
+        if expected is None:
+            self._go_live()
+            return
+        operation = self.open.get(expected.id)
+        if operation and expected.kind == END:
+            self._hand_result(operation)
+        elif operation and expected.kind == ABANDON and operation.cancelled:
+            self.hand(operation, abandoned=True)
+        elif self.open:  # Otherwise nobody waits for the SDK, and the handler may take its time.
+            patience = replay.patience(expected)
+            if all(type_of(op_id) == "timeout" for op_id in self.open):
+                patience += min(limit.begin.duration_ms for limit in self.open.values()) / 1000
+            if patience > 0 and not replay.contradicts(expected):
+                self.wake_in(patience)
+            else:
+                self._diverge(f"does not repeat {_describe(expected)}")
+
+    def _hand_result(self, operation: Operation) -> None:
+        if operation.result is None:
+            operation.result = self.order.results[operation.id]
+            loading = operation.load(operation.result)
+            if loading is not None:
+                self._load(operation, loading)
+                return
+        self.hand(operation, abandoned=False)
+
+    def _load(self, operation: Operation, loading: Awaitable[None]) -> None:
+        def loaded(task: asyncio.Task[None]) -> None:
+            self._loading = None
+            error = None if task.cancelled() else task.exception()
+            if isinstance(error, AetherError):
+                self.fail(error)
+            elif error is not None:
+                self.fail(Diverged(f"the result of {operation.id!r} cannot be loaded: {error}"))
+            self._advance()
+
+        self._loading = operation.context.run(asyncio.ensure_future, loading)
+        self._loading.add_done_callback(loaded)
+
+    def _record_begin(self, entry: Entry) -> None:
+        if type_of(entry.id) in TIMERS and (stored := self.order.begins.get(entry.id)):
+            entry.at_ms, entry.duration_ms = stored.at_ms, stored.duration_ms
+        self.record(entry)
+
+    def _record_outcome(self, operation: Operation, abandoned: bool) -> None:
+        if abandoned:
+            self.record(Entry(kind=ABANDON, id=operation.id, wait_ms=self._elapsed_ms()))
+        else:
+            result = None if operation.id in self.order.results else operation.result
+            self.record(Entry(kind=END, id=operation.id, result=result))
+
+    def _go_live(self) -> None:
+        assert self.replay is not None
+        early, self.replay = self.replay.early, None
+        marks = (entry.output.size for entry in self.order.entries if entry.kind == WRITE)
+        self._marked = max(marks, default=0)
+        for entry in early.values():
+            self._record_begin(entry)
+        for operation in list(self.open.values()):
+            self.work.add(operation)
+        self._stir()
+
+    def _diverge(self, how: str) -> None:
+        assert self.replay is not None
+        log.warning("call %s differs from its journal: the handler %s", self.hold.call_id, how)
+        if self.rehearsal:
+            self.rehearsal.differences.append(how)
+        expected = self.replay.expected(quiet=False)
+        at = expected.id if expected else ""
+        self.log.append(Entry(kind=CUT, id=at, position=self.replay.position, at_ms=self.now_ms()))
+        self.transcript.diverged = True
+        self._go_live()
+
+
+def _describe(entry: Entry) -> str:
+    if entry.kind == ABANDON:
+        return f"the cancellation of {entry.id!r}"
+    return repr(entry.id) if entry.kind == Entry.KIND_BEGIN else "its output"

@@ -1,0 +1,37 @@
+"""Tells the SDK in which step its caller runs."""
+
+import contextvars
+
+from .._calls.hold import Hold
+from .._calls.output import Source
+from ..errors import InvalidArgument
+from .identity import step_key
+
+
+class Step:
+    """One try of a step's function."""
+
+    def __init__(self, hold: Hold, name: str) -> None:
+        self.hold = hold
+        self.name = name
+        self.source = Source(step=name)
+
+    @property
+    def key(self) -> str:
+        return step_key(self.hold.call_id, self.name)
+
+
+current = contextvars.ContextVar[Step | None]("step", default=None)
+
+
+def current_step(hold: Hold) -> Step | None:
+    """Returns the step of a turn in whose context the caller runs."""
+    step = current.get()
+    return step if step is not None and step.hold is hold else None
+
+
+def require_outside_step(hold: Hold, operation: str) -> None:
+    if step := current_step(hold):
+        raise InvalidArgument(
+            f"{operation} cannot be used inside the step {step.name!r}, which a replay skips"
+        )

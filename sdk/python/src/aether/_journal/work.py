@@ -1,0 +1,208 @@
+"""Performs the operations of a run that has caught up, and selects the next outcome."""
+
+import asyncio
+import heapq
+import itertools
+import time
+from typing import TYPE_CHECKING, Any
+
+from .. import proto as pb
+from ..errors import Diverged
+from .operation import Operation, failure
+from .order import ABANDON, END, TIMERS, WRITE, type_of
+from .replay import MARGIN
+
+if TYPE_CHECKING:
+    from .run import Run
+
+# The ranks of results. After a divergence, inserted steps go before the outcomes of earlier runs.
+_INSERTED, _LOOSE, _NEW = range(3)
+
+
+class Work:
+    """The open operations of one run. Each has a task, so that a cancellation loses no result."""
+
+    def __init__(self, run: "Run") -> None:
+        self.busy: set[asyncio.Future[Any]] = set()
+        """The work that keeps the call on its worker."""
+        self.unwanted: set[asyncio.Future[Any]] = set()
+        """The part of it that a call need not wait for if it completes."""
+        self.admitting = asyncio.Event()
+        """Clear while the call prepares to release its worker."""
+        self.admitting.set()
+        self.stalled: dict[Operation, float] = {}
+        """What an earlier run has abandoned, with the time by which this one must do so."""
+        self._run = run
+        self._held: dict[Operation, None] = {}
+        self._inserted: set[Operation] = set()
+        self._abandoned: dict[Operation, None] = {}
+        self._ended: list[tuple[int, int, int, Operation]] = []
+        self._arrivals = itertools.count()
+        self._loose_ranks: dict[str, int] = {}
+
+    def add(self, operation: Operation) -> None:
+        order = self._run.order
+        loose = order.loose.get(operation.id)
+        if loose and loose.kind == END:
+            self._loose_ranks = self._loose_ranks or {
+                op_id: n for n, op_id in enumerate(order.loose)
+            }
+            self._push(operation, _LOOSE, self._loose_ranks[operation.id])
+        elif operation.cancelled:
+            self._abandon(operation)
+        elif loose:
+            self.stalled[operation] = time.monotonic() + loose.wait_ms / 1000 + MARGIN
+        elif operation.id in order.results:
+            self._push(operation, _NEW, order.results[operation.id].at_ms)
+        elif type_of(operation.id) in TIMERS:
+            self._run.waits.timers[operation] = None
+        else:
+            if order.loose and operation.new and type_of(operation.id) == "step":
+                self._inserted.add(operation)
+            if self.admitting.is_set() or not operation.keeps_worker:
+                self._start(operation)
+            else:
+                self._held[operation] = None
+
+    def cancel(self, operation: Operation) -> None:
+        loose = self._run.order.loose.get(operation.id)
+        if loose and loose.kind != ABANDON:
+            return  # An earlier run has seen its end.
+        self.remove(operation)
+        unwinding = operation.interrupt()
+        if unwinding and operation.task is not None:
+            self.occupy(operation.task)
+            operation.task.add_done_callback(lambda _: self._abandon(operation))
+        else:
+            self._abandon(operation)
+
+    def remove(self, operation: Operation) -> None:
+        self._inserted.discard(operation)
+        for waiting in (self._held, self._abandoned, self.stalled, self._run.waits.timers):
+            waiting.pop(operation, None)
+
+    def admit(self, admitting: bool) -> None:
+        if not admitting:
+            self.admitting.clear()
+            return
+        self.admitting.set()
+        held, self._held = self._held, {}
+        for operation in held:
+            self._start(operation)
+
+    def occupy(self, work: asyncio.Future[Any]) -> None:
+        """Keeps the call on its worker until some work has ended."""
+        if work not in self.busy:
+            self.busy.add(work)
+            work.add_done_callback(self.vacate)
+
+    def vacate(self, work: asyncio.Future[Any]) -> None:
+        self.busy.discard(work)
+        self.unwanted.discard(work)
+        self._run.nudge()
+
+    def end(self, operation: Operation, result: pb.JournalResult) -> None:
+        run = self._run
+        if operation.done or operation.cancelled or run.hold.lost:
+            return
+        operation.result = result
+        run.waits.timers.pop(operation, None)
+        if run.closed or not run.ordered:
+            run.hand(operation, abandoned=False)
+        elif operation in self._inserted and self._has_loose():
+            self._push(operation, _INSERTED, 0)
+        else:
+            self._inserted.discard(operation)
+            self._push(operation, _NEW, result.at_ms or run.now_ms())
+
+    def next_abandoned(self) -> Operation | None:
+        return next(iter(self._abandoned), None)
+
+    def next_ended(self) -> Operation | None:
+        """Returns the operation whose result is next. It stays so until it is handed out."""
+        while self._ended and self._ended[0][-1].done:
+            heapq.heappop(self._ended)
+        if not self._ended:
+            return None
+        rank, _, _, operation = self._ended[0]
+        if rank == _LOOSE:
+            return None if self._inserted else operation
+        return None if operation.cancelled else operation
+
+    def check_stalled(self) -> None:
+        """Fails a call whose new code would use what its old code has given up."""
+        operation = min(self.stalled, key=self.stalled.__getitem__)
+        patience = self.stalled[operation] - time.monotonic()
+        if patience > 0:
+            self._run.wake_in(patience)
+        else:
+            reason = f"an earlier run gave up {operation.id!r}, but the handler now waits for it"
+            self._run.fail(Diverged(reason))
+
+    async def finish(self, *, completing: bool) -> None:
+        """Waits for the work that has begun, and cancels the branches that wait for others."""
+        run = self._run
+        self.admit(completing or not run.waits.draining)
+        for operation in list(run.open.values()):
+            running = operation.task is not None and not operation.task.done()
+            if not running:
+                has_result = operation.task is not None and operation.result is not None
+                run.hand(operation, abandoned=not has_result)
+            elif not operation.keeps_worker and not operation.child_id:
+                run.cancel(operation)
+        if completing:
+            for work in self.unwanted:
+                work.cancel()
+        await self.wait()
+
+    async def wait(self) -> None:
+        if self.busy:
+            await asyncio.wait(self.busy)
+
+    def _has_loose(self) -> bool:
+        return any(rank == _LOOSE and not ended.done for rank, _, _, ended in self._ended)
+
+    def _push(self, operation: Operation, rank: int, key: int) -> None:
+        heapq.heappush(self._ended, (rank, key, next(self._arrivals), operation))
+        if operation.task not in self.busy:  # Otherwise `vacate` follows.
+            self._run.nudge()
+
+    def _abandon(self, operation: Operation) -> None:
+        run = self._run
+        if operation.done:
+            return
+        if run.closed or not run.ordered:
+            run.hand(operation, abandoned=True)
+        else:
+            self._abandoned[operation] = None
+            run.nudge()
+
+    def _start(self, operation: Operation) -> None:
+        operation.task = asyncio.create_task(self._perform(operation), context=operation.context)
+        if operation.keeps_worker:
+            self.occupy(operation.task)
+
+    async def _perform(self, operation: Operation) -> None:
+        try:
+            if operation.has_effect and not self._is_implied(operation):
+                await self._run.log.flush()
+            result = await operation.perform()
+        except BaseException as error:
+            if self._run.hold.connection.is_interruption(error):
+                raise
+            operation.error, result = error, failure(error)
+        self.end(operation, result)
+
+    def _is_implied(self, operation: Operation) -> bool:
+        """Whether any later run begins the operation too, even without the unstored entries.
+
+        A lone operation after a stored success is implied, so a sequential step costs one write.
+        """
+        run = self._run
+        order = run.order
+        if len(run.open) > 1 or not order.entries or order.entries[-1] is not operation.begin:
+            return False
+        if any(map(order.is_failure, order.tail(omit=1))):
+            return False  # Only its stored begin makes that failure final.
+        earlier = [item.entry for item in run.log.unstored if item.entry.kind != WRITE][:-1]
+        return len(earlier) <= 1 and all(e.kind == END and type_of(e.id) == "step" for e in earlier)

@@ -1,0 +1,67 @@
+"""A gateway process for tests."""
+
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+from typing import Self
+
+from ..errors import Unavailable
+
+
+class DevGateway:
+    """Runs `gateway dev` on free ports of this machine, inside a `with` block.
+
+    Attributes:
+        addr: The address for `aether.connect`.
+    """
+
+    def __init__(self, directory: str | os.PathLike[str], program: str = "") -> None:
+        name = program or os.environ.get("AETHER_TEST_GATEWAY") or "gateway"
+        found = shutil.which(name)
+        if found is None:
+            raise Unavailable(f"there is no program {name!r}; set AETHER_TEST_GATEWAY to its path")
+        self.addr = ""
+        self._program = os.path.abspath(found)
+        self._directory = Path(directory)
+        self._tokens: dict[tuple[str, ...], str] = {}
+        # The settings of a developer's own gateway must not apply.
+        self._environment = {k: v for k, v in os.environ.items() if not k.startswith("AETHER_")}
+
+    def __enter__(self) -> Self:
+        log = self._directory / "gateway.log"
+        with log.open("w") as errors:
+            self._process = subprocess.Popen(
+                [self._program, "dev", "--grpc-addr", "127.0.0.1:0", "--http-addr", "127.0.0.1:0"],
+                cwd=self._directory,
+                env=self._environment,
+                stdout=subprocess.PIPE,
+                stderr=errors,
+                text=True,
+            )
+        try:
+            for line in self._process.stdout or ():
+                if ready := re.match(r"ready grpc=(\S+)", line):
+                    self.addr = ready[1]
+                    return self
+            raise Unavailable(f"the gateway did not start:\n{log.read_text()}")
+        except BaseException:
+            self.__exit__()
+            raise
+
+    def __exit__(self, *_: object) -> None:
+        self._process.kill()
+        self._process.communicate()
+
+    def token(self, **flags: str) -> str:
+        """Returns the result of `gateway token create` with flags such as `kind="user"`."""
+        arguments = tuple(f"--{name}={value}" for name, value in flags.items())
+        if arguments not in self._tokens:
+            self._tokens[arguments] = subprocess.check_output(
+                [self._program, "token", "create", *arguments],
+                cwd=self._directory,
+                env=self._environment,
+                text=True,
+            ).strip()
+        return self._tokens[arguments]

@@ -1,0 +1,224 @@
+"""Plays the user and the children of one call."""
+
+import asyncio
+import collections
+import contextlib
+import dataclasses
+import enum
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, TypeAlias, TypedDict, Unpack
+
+from .. import _views
+from .._calls.answer import Answer
+from .._calls.event import Content
+from .._client import Client, connect
+from .._journal.shared import Rehearsal
+from .._worker.call import Call, CallFields
+from ..errors import CallCancelled, CallFailed, InputRequired, InvalidArgument
+from ._gateway import DevGateway
+
+
+class _Action(enum.Enum):
+    STOP = enum.auto()
+
+
+STOP = _Action.STOP
+"""In place of a reply: the user cancels the call."""
+
+Handler: TypeAlias = Callable[[Any], Any]
+
+_POLL = 0.01
+
+
+class RunsDiffer(AssertionError):
+    """A replay of the handler did something else than an earlier run."""
+
+
+class Script(TypedDict, total=False):
+    """The keyword arguments of `AgentTester.call`."""
+
+    replies: Sequence[Content | _Action] | Mapping[str, Content | _Action | None]
+    """In the order of the questions, or by their texts. With None, a question's time runs out."""
+    children: Mapping[str, Content | Exception | Handler]
+    """By address: the answer of each call, the exception that fails it, or a resumable handler."""
+    attempts: int
+    context_id: str
+    """Calls with the same id share their conversation, also across tests."""
+    user: str
+    """The caller's id; "tester" by default. An approver replies to a question that has any."""
+    replay: bool
+    """False runs the handler again only after its waits, and not after each operation."""
+    timeout: float
+    """The real seconds after which the test fails; 60 by default."""
+
+
+@dataclasses.dataclass(slots=True)
+class Outcome:
+    """What a call has done.
+
+    Attributes:
+        json: The last JSON part of the answer, or None.
+        cancelled: The user has replied with `STOP`.
+        questions: The texts of the questions that the user has replied to.
+        children: The calls that each scripted address has got.
+        runs: How often the handler has begun.
+        skipped: The seconds of waiting that the test has skipped.
+    """
+
+    text: str = ""
+    json: Any = None
+    cancelled: bool = False
+    questions: list[str] = dataclasses.field(default_factory=list)
+    children: dict[str, list[CallFields]] = dataclasses.field(default_factory=dict)
+    runs: int = 0
+    skipped: float = 0
+
+
+class AgentTester:
+    """Serves a handler for one call at a time."""
+
+    def __init__(self, gateway: DevGateway) -> None:
+        self.gateway = gateway
+
+    def call(self, handler: Handler, request: Content = "", **script: Unpack[Script]) -> Outcome:
+        """Runs a call to its end, and waits for its detached children. It skips all sleeps.
+
+        Raises:
+            CallFailed: The call has failed.
+            RunsDiffer: The handler depends on something outside its steps.
+            AssertionError: The script lacks a reply or a child, or the time is up.
+        """
+        return asyncio.run(self.acall(handler, request, **script))
+
+    async def acall(
+        self, handler: Handler, request: Content = "", **script: Unpack[Script]
+    ) -> Outcome:
+        """As `call`, for an async test."""
+        if unknown := script.keys() - Script.__optional_keys__:
+            raise TypeError(f"unexpected keyword argument {min(unknown)!r}")
+        async with contextlib.AsyncExitStack() as clients:
+            return await _Play(self.gateway, script, clients).run(handler, request)
+
+
+class _Play:
+    def __init__(
+        self, gateway: DevGateway, script: Script, clients: contextlib.AsyncExitStack
+    ) -> None:
+        replies = script.get("replies", ())
+        if isinstance(replies, str):
+            raise InvalidArgument("replies takes a list or a dict")
+        self._by_text = replies if isinstance(replies, Mapping) else {}
+        self._in_order = collections.deque(() if isinstance(replies, Mapping) else replies)
+        self._children = script.get("children", {})
+        workspaces = (address.split("::")[1] for address in self._children if "::" in address)
+        self._workspace = next(workspaces, "test")
+        unanswered = frozenset(text for text, reply in self._by_text.items() if reply is None)
+        self._rehearsal = Rehearsal(script.get("replay", True), unanswered=unanswered)
+        self._gateway = gateway
+        self._script = script
+        self._clients = clients
+        self._outcome = Outcome()
+        self._ended: set[str] = set()
+
+    async def run(self, handler: Handler, request: Content) -> Outcome:
+        outcome, address = self._outcome, f"ag::{self._workspace}::tested::1"
+        runs = await self._serve(address, handler)
+        children = {to: await self._serve(to, child) for to, child in self._children.items()}
+        user = await self._user(self._script.get("user", "tester"))
+        context_id, attempts = self._script.get("context_id", ""), self._script.get("attempts")
+        answer = await user.call(address, request, context_id=context_id, attempts=attempts)
+        conversation = asyncio.create_task(self._converse(answer))
+        try:
+            async with asyncio.timeout(self._script.get("timeout", 60)):
+                while not conversation.done() or self._rehearsal.detached - self._ended:
+                    await asyncio.sleep(_POLL)
+                    self._check()
+        except TimeoutError:
+            raise AssertionError(f"the time is up, and the call is {answer.status}") from None
+        finally:
+            conversation.cancel()
+            await asyncio.gather(conversation, answer.cancel(), return_exceptions=True)
+        conversation.result()
+        outcome.text, outcome.json = answer.partial_text, answer._json and answer._json.json()
+        outcome.runs = len(runs)
+        outcome.skipped = self._rehearsal.skipped_ms.get(answer.id, 0) / 1000
+        for to, calls in children.items():
+            outcome.children[to] = list({call.id: call for call in calls}.values())
+        return outcome
+
+    def _check(self) -> None:
+        if self._rehearsal.differences:
+            how = self._rehearsal.differences[0]
+            raise RunsDiffer(f"in a replay, the handler {how}; move what varies into a step")
+        if missing := self._rehearsal.called - self._children.keys():
+            raise AssertionError(f"the handler calls {min(missing)}, which `children` lacks")
+
+    async def _converse(self, answer: Answer) -> None:
+        while True:
+            try:
+                await answer.text()
+                return
+            except CallCancelled:
+                self._outcome.cancelled = True
+                return
+            except InputRequired as question:
+                await self._reply(answer, question)
+
+    async def _reply(self, answer: Answer, question: InputRequired) -> None:
+        text = question.message
+        if text not in self._by_text and not self._in_order:
+            await answer.cancel()
+            raise AssertionError(f"the handler asks {text!r}, which `replies` lacks")
+        reply = self._by_text[text] if text in self._by_text else self._in_order.popleft()
+        if reply is None:
+            await asyncio.sleep(_POLL)
+            return
+        self._outcome.questions.append(text)
+        if isinstance(reply, _Action):
+            await answer.cancel()
+            return
+        if question.approvers:
+            approver = await self._user(question.approvers[0])
+            answer = Answer(approver._connection, approver._feeds, answer.id)
+        await answer.reply(reply, question=question.id)
+
+    async def _serve(self, address: str, behaviour: Content | Exception | Handler) -> list[Call]:
+        """Serves an address, and returns the list of the runs there."""
+        match address.split("::"):
+            case ["ag" | "tb", self._workspace, name, *specifier]:
+                claims = {"kind": "agent", "impl": name, "spec": "*"}
+                client = await self._connect(
+                    claims, agent="/".join([self._workspace, name, *specifier])
+                )
+            case _:
+                raise InvalidArgument(f"{address!r} is no agent or pool of {self._workspace!r}")
+        handler = client._adapt(behaviour, _views.Call) if callable(behaviour) else None
+        runs: list[Call] = []
+
+        async def handle(call: Call) -> object:
+            if call.parent_id and call.parent_id not in self._rehearsal.skipped_ms:
+                raise CallFailed("an earlier test has left this call behind")
+            self._rehearsal.skipped_ms.setdefault(call.id, 0)
+            runs.append(call)
+            try:
+                if isinstance(behaviour, Exception):
+                    raise behaviour
+                return await handler(call) if handler else behaviour
+            finally:
+                if not call.released:
+                    self._ended.add(call.id)
+
+        client._server.shared.rehearsal = self._rehearsal
+        client.serve(handle, resumable=True)
+        return runs
+
+    async def _user(self, name: str) -> Client:
+        return await self._connect(
+            {"kind": "user", "user": name}, user=name, workspace=self._workspace
+        )
+
+    async def _connect(self, claims: dict[str, str], **identity: Any) -> Client:
+        token = await asyncio.to_thread(self._gateway.token, workspace=self._workspace, **claims)
+        client = await connect(addr=self._gateway.addr, token=token, **identity)
+        self._clients.push_async_callback(client.close, 1)
+        return client

@@ -1,0 +1,235 @@
+"""Generated handlers keep the journal's contract through releases, crashes and new attempts.
+
+AETHER_TEST_PROGRAMS sets the programs per family, and AETHER_TEST_FIRST_SEED the first of them.
+AETHER_TEST_SHRINK=1 prints the smallest form of the first program that fails.
+"""
+
+import asyncio
+import collections
+import contextlib
+import dataclasses
+import itertools
+import json
+import os
+import random
+
+import pytest
+
+import aether
+from programs import FAILURES, FAMILIES, Block, Interpreter, blocks_of, generate, mutate
+from world import World, crash
+
+COUNT = int(os.environ.get("AETHER_TEST_PROGRAMS", "8"))
+FIRST_SEED = int(os.environ.get("AETHER_TEST_FIRST_SEED", "0"))
+FAULTS = 4
+"""A fifth loss without a new step would fail the call."""
+
+names = itertools.count()
+
+
+def place_of(label: str) -> str:
+    return label.split()[0]
+
+
+@dataclasses.dataclass
+class Effect:
+    label: str
+    run: Interpreter
+    succeeded: bool = False
+
+
+class Trial:
+    """One call of a program, with its user, its children and its faults."""
+
+    def __init__(self, world: World, family: str, seed: int, program: Block) -> None:
+        self.world = world
+        self.name = f"p{next(names)}"
+        self.child_address = world.agent_address(f"{self.name}-child")
+        self.rng = random.Random(f"faults {seed}")
+        self.changes = family == "mutated"
+        self.program = program
+        self.deployed = mutate(self.rng, program) if self.changes else program
+        self.runs_before_deploy = self.rng.randint(1, 4)
+        self.fault_points = set(self.rng.sample(range(30), FAULTS))
+        self.points = itertools.count()
+        self.faults = asyncio.Queue[str]()
+        self.runs: list[Interpreter] = []
+        self.effects: list[Effect] = []
+        self.children: dict[str, str] = {}
+        self.replies: list[str] = []
+
+    async def pause(self) -> None:
+        if next(self.points) in self.fault_points:
+            self.faults.put_nowait(self.rng.choice(["crash", "crash", "drain"]))
+        await asyncio.sleep(self.rng.choice([0, 0, 0.005, 0.005, 0.02, 0.05]))
+
+    async def result(self, label: str) -> str:
+        await self.pause()
+        if self.rng.random() < 0.1:
+            raise ValueError(label)
+        return f"{label}={self.rng.randrange(1000)}"
+
+    async def effect(self, run: Interpreter, label: str) -> str:
+        effect = Effect(label, run)
+        self.effects.append(effect)
+        result = await self.result(label)
+        effect.succeeded = True
+        return result
+
+    async def child(self, call: aether.Call) -> str:
+        self.children[call.id] = call.metadata["label"]
+        return await self.result(call.metadata["label"])
+
+    async def handle(self, call: aether.Call) -> None:
+        run = Interpreter(call, self)
+        self.runs.append(run)
+        deployed = len(self.runs) > self.runs_before_deploy
+        try:
+            await run.block(self.deployed if deployed else self.program)
+        except FAILURES as failure:
+            raise aether.RetryAfter(0.001, "planned") from failure
+
+    async def serve(self) -> None:
+        fault = "none"
+        while fault != "end":
+            client = await self.world.serving(self.handle, self.name, attempts=3)
+            fault = await self.faults.get()
+            await asyncio.sleep(self.rng.choice([0, 0.002, 0.01, 0.03]))
+            if fault == "drain":
+                await client.close(60)
+            else:
+                await crash(client)
+                self.runs[-1].crashed |= fault == "crash"
+
+    async def converse(self, answer: aether.Answer) -> str:
+        """Replies with the label of each question. Returns the call's error, if it has one."""
+        while True:
+            runs = len(self.runs)
+            try:
+                await answer.text()
+                return ""
+            except aether.CallFailed as failure:
+                return failure.message
+            except aether.InputRequired:
+                if runs != len(self.runs):  # Only otherwise has the last run asked it for certain.
+                    continue
+            asking = self.runs[-1].asking
+            reply = "|".join(asking) if self.changes else asking[0]
+            await self.pause()
+            with contextlib.suppress(aether.InvalidArgument, aether.StaleQuestion):
+                await answer.reply(f"{reply}={len(self.replies)}")
+                self.replies.append(reply)
+
+    async def run(self, user: aether.Client) -> str:
+        """Returns the rule that the call has broken, or ""."""
+        leaf = await self.world.serving(self.child, f"{self.name}-child", resumable=False)
+        serving = asyncio.create_task(self.serve())
+        answer = await user.call(self.world.agent_address(self.name), "")
+        try:
+            error = await asyncio.wait_for(self.converse(answer), 120)
+        except TimeoutError:
+            error = "it hangs"
+        finally:
+            self.faults.put_nowait("end")
+            await serving
+            await leaf.close(0)
+        if error and error != "planned":
+            named = self.changes and "CLIENT_DIVERGED" in error
+            return self.check_replies() if named else f"error: {error}"
+        verdict = self.check_replies() or self.check_steps() or self.check_last_run()
+        return verdict or await self.check_output(await user.attach(answer.id))
+
+    def check_replies(self) -> str:
+        receivers: dict[str, str] = {}
+        for label, reply in (pair for run in self.runs for pair in run.results.items()):
+            if label.startswith("?"):
+                place = place_of(label)
+                meant = place in map(place_of, reply.split("|"))
+                if not meant or receivers.setdefault(reply, place) != place:
+                    return f"wrong reply: {label} got {reply}"
+        if not self.changes and len(set(self.replies)) < len(self.replies):
+            return f"asked twice: {self.replies}"
+        return ""
+
+    def check_steps(self) -> str:
+        latest: dict[str, Effect] = {}
+        for effect in self.effects:
+            if earlier := latest.get(place_of(effect.label)):
+                lost = earlier.run.crashed and earlier.label not in earlier.run.results
+                retry = not earlier.succeeded and earlier.run.call.attempt < effect.run.call.attempt
+                if not lost and not retry:
+                    return f"repeated step: {effect.label}"
+            latest[place_of(effect.label)] = effect
+        return ""
+
+    def check_last_run(self) -> str:
+        """The last run went from the first line to the end. It alone must explain all effects."""
+        if self.changes:
+            return ""
+        last, children = self.runs[-1], list(self.children.values())
+        if len(set(map(place_of, children))) < len(children):
+            return f"repeated child: {children}"
+        labels = {*children, *self.replies, *(effect.label for effect in self.effects)}
+        if stray := labels - last.begun:
+            return f"stray effect: {stray}"
+        if wrong := [pair for pair in last.results.items() if not pair[1].startswith(pair[0])]:
+            return f"wrong result: {wrong}"
+        return ""
+
+    async def check_output(self, answer: aether.Answer) -> str:
+        last, written = self.runs[-1], ""
+        with contextlib.suppress(aether.CallFailed):
+            async for event in answer:
+                if event.kind == "reset":
+                    written = ""
+                elif event.kind == "text" and event.name == "steps":
+                    written += event.data.decode()
+        if answer.partial_text != last.text:
+            return f"wrong text: {answer.partial_text!r}, not {last.text!r}"
+        shown = written.split(";")[:-1]
+        succeeded = {place_of(effect.label) for effect in self.effects if effect.succeeded}
+        least, most = (succeeded & set(map(place_of, of)) for of in (last.results, last.begun))
+        if len(set(shown)) < len(shown) or not least <= set(shown) <= most:
+            return f"wrong output of steps: {sorted(shown)}, not {sorted(least)}"
+        return ""
+
+
+async def shrink(world: World, user: aether.Client, family: str, seed: int) -> Block:
+    """Drops nodes, or replaces them with their blocks, while one of a few trials still fails."""
+    program = generate(random.Random(seed), family)
+    for block in blocks_of(program):
+        if not any(block is remaining for remaining in blocks_of(program)):
+            continue
+        for at in reversed(range(len(block))):
+            whole = list(block)
+            for smaller in [], *block[at][3:]:
+                block[at : at + 1] = smaller
+                trials = [Trial(world, family, seed, program).run(user) for _ in range(4)]
+                if any(await asyncio.gather(*trials)):
+                    break
+                block[:] = whole
+    return program
+
+
+@pytest.mark.timeout(180 + 10 * COUNT)
+@pytest.mark.parametrize("family", FAMILIES)
+async def test_interruptions_change_nothing(world: World, family: str) -> None:
+    seeds = iter(range(FIRST_SEED, FIRST_SEED + COUNT))
+    users = [await world.user(f"user{number}") for number in range(8)]
+    broken: dict[int, str] = {}
+
+    async def work(user: aether.Client) -> None:
+        for seed in seeds:
+            trial = Trial(world, family, seed, generate(random.Random(seed), family))
+            verdict = await trial.run(user)
+            if verdict:
+                broken[seed] = verdict
+
+    await asyncio.gather(*map(work, users))
+    rules = collections.Counter(verdict.partition(":")[0] for verdict in broken.values())
+    print(f"{family}: {len(broken)} of {COUNT} programs fail {dict(rules)}")
+    for seed, verdict in broken.items():
+        print(f"  seed {seed}: {verdict}")
+    if broken and os.environ.get("AETHER_TEST_SHRINK"):
+        print(json.dumps(await shrink(world, users[0], family, min(broken))))
+    assert not broken

@@ -1,0 +1,597 @@
+"""Handlers whose result an interruption or a deploy must not change."""
+
+import asyncio
+import concurrent.futures
+import contextlib
+import random
+import time
+
+import pytest
+
+import aether
+from aether import proto as pb
+from aether._calls.hold import Hold
+from aether._journal import replay, waits
+from programs import race
+from world import World, asked, crash, forever, kinds, outline, read_until, until
+
+
+async def start(world: World, handler, **options) -> aether.Answer:
+    agent = await world.serving(handler, **options)
+    return await (await world.user()).call(agent.address, "", context_id="c")
+
+
+async def replying(answer: aether.Answer, *replies: str) -> str:
+    """Expects one question for each reply, and then the end."""
+    for reply in replies:
+        await asked(answer)
+        await answer.reply(reply)
+    return await answer.text()
+
+
+async def unanswered(answer: aether.Answer) -> str:
+    async def completed() -> str | None:
+        with contextlib.suppress(aether.InputRequired):
+            return await answer.text()
+
+    return await until(completed)
+
+
+def fail(reason: str = "broken") -> None:
+    raise ValueError(reason)
+
+
+@pytest.fixture
+def requests(monkeypatch) -> list[tuple[str, int]]:
+    """The kinds of a handler's requests, with the sizes of their responses."""
+    seen, request = [], Hold.request
+
+    async def noting(hold, frame: pb.UpstreamMessage, *args):
+        response = await request(hold, frame, *args)
+        seen.append((frame.WhichOneof("payload"), response.ByteSize()))
+        return response
+
+    monkeypatch.setattr(Hold, "request", noting)
+    return seen
+
+
+async def test_equal_questions_of_two_branches_keep_their_replies(world):
+    done = []
+
+    async def handle(call):
+        lock, shown = asyncio.Lock(), asyncio.Event()
+
+        async def tool(action, check):
+            await call.step(f"check {action}", check)
+            async with lock:
+                shown.set()
+                await call.write(f"{action}: ")
+                if (await call.ask("Go ahead?")).text == "yes":
+                    await call.step(action, done.append, action)
+
+        await asyncio.gather(tool("drop table", shown.wait), tool("read logs", list))
+
+    assert await replying(await start(world, handle), "yes", "no") == "read logs: drop table: "
+    assert done == ["read logs"]
+
+
+@pytest.mark.parametrize("deploy", [False, True], ids=["unchanged", "a step is inserted"])
+async def test_race_keeps_its_winner(world, deploy):
+    booked = []
+
+    async def handle(call):
+        offers, decided = asyncio.Queue(), asyncio.Event()
+
+        async def offer(name, work):
+            if deploy and booked and name == "fast":
+                await call.step("inserted", list)
+            await call.step(name, work)
+            offers.put_nowait(name)
+
+        both = asyncio.gather(offer("slow", decided.wait), offer("fast", list))
+        winner = await offers.get()
+        decided.set()
+        await call.step(f"book {winner}", booked.append, winner)
+        await both
+        await call.sleep(0)
+        return winner
+
+    assert (await (await start(world, handle)).text(), booked) == ("fast", ["fast"])
+
+
+@pytest.mark.parametrize("durable", [False, True], ids=["asyncio.timeout", "call.timeout"])
+async def test_child_that_timed_out_stays_timed_out(world, durable):
+    done, refunded = [], asyncio.Event()
+
+    async def stock(call):
+        await refunded.wait()
+
+    async def handle(call):
+        child = await call.call(leaf.address, "")
+        try:
+            async with (call.timeout if durable else asyncio.timeout)(0.1):
+                await child.text()
+            await call.step("ship", done.append, "ship")
+        except TimeoutError:
+            await call.step("refund", done.append, "refund")
+        refunded.set()
+        await child.text()
+        await call.ask("Anything else?")
+
+    leaf = await world.serving(stock, "leaf")
+    await replying(await start(world, handle), "no")
+    assert done == ["refund"]
+
+
+async def test_rejected_child_stays_rejected(world):
+    ran, proceed = [], asyncio.Event()
+
+    async def work(call):
+        ran.append(call.text)
+        await proceed.wait()
+
+    async def handle(call):
+        first = await call.call(leaf.address, "first", context_id="busy", when_busy="reject")
+        with pytest.raises(aether.ConversationBusy):
+            await call.call(leaf.address, "order", context_id="busy", when_busy="reject")
+        proceed.set()
+        await first.text()
+        await (await call.call(leaf.address, "order", context_id="busy")).text()
+        await call.ask("More?")
+
+    leaf = await world.serving(work, "leaf")
+    await replying(await start(world, handle), "no")
+    assert ran == ["first", "order"]
+
+
+@pytest.mark.parametrize("new", ["One moment. ", "One moment, Alice. ", "One moment please. Hm. "])
+@pytest.mark.parametrize("options", [{}, {"key": "read"}, {"data": [1]}], ids=str)
+async def test_deploy_that_changes_the_greeting_repairs_the_text(world, monkeypatch, new, options):
+    monkeypatch.setattr(replay, "MARGIN", 0.05)
+    greeting = "One moment please. "
+
+    async def handle(call):
+        await call.write(greeting)
+        reply = await call.ask("Read your invoices?", **options)
+        return f"Do not pay this invoice. {reply.text}"
+
+    answer = await start(world, handle)
+    await asked(answer)
+    greeting = new
+    replies = ["old"] if options else ["old", "new"]
+    assert await replying(answer, *replies) == f"{new}Do not pay this invoice. {replies[-1]}"
+
+
+@pytest.mark.parametrize("new", ["ba-c", "-bc", "a-nbc", "c-ab", "ab-cf"])
+async def test_output_after_a_deploy_is_that_of_the_new_code(world, monkeypatch, new):
+    monkeypatch.setattr(replay, "MARGIN", 0.05)
+    program, ran = "fa-bc", []
+
+    async def work(call, name="c"):
+        ran.append(name)
+        await call.write(name)
+
+    async def handle(call):
+        for name in program:
+            if name == "-":
+                await call.write(name)
+            elif name == "f":
+                await call.write_file(b"bytes", name="f.bin")
+            elif name == "c":
+                await (await call.call(leaf.address, "", relay=True)).text()
+            else:
+                await call.step(name, work, call, name)
+        await call.ask("Go?", key="go")
+
+    leaf = await world.serving(work, "leaf")
+    answer = await start(world, handle)
+    await asked(answer)
+    program = new
+    assert await replying(answer, "yes") == new.replace("f", "")
+    assert [await file.read() for file in answer.files] == [b"bytes"] * new.count("f")
+    assert len(set(ran)) == len(ran)
+
+
+async def test_deploy_that_swaps_two_approvals_asks_again(world):
+    actions, done = ["read", "drop"], []
+
+    async def handle(call):
+        for action in list(actions):
+            await call.step(f"show {action}", call.write, f"{action}? ")
+            if (await call.ask("Go ahead?")).text == "yes":
+                await call.step(action, done.append, action)
+
+    answer = await start(world, handle)
+    await asked(answer)
+    actions.reverse()
+    assert (await replying(answer, "yes", "no", "yes"), done) == ("drop? read? ", ["read"])
+
+
+async def test_handler_that_always_differs_fails_and_names_the_question(world):
+    async def handle(call):
+        await call.write(f"It is {time.time_ns()}. ")
+        await call.ask("Go?")
+
+    with pytest.raises(aether.CallFailed, match=r"CLIENT_DIVERGED.*'Go\?'"):
+        await replying(await start(world, handle, attempts=3), "1", "2", "3")
+
+
+async def test_deploy_cannot_use_what_an_earlier_run_gave_up(world, monkeypatch):
+    monkeypatch.setattr(replay, "MARGIN", 0.05)
+    limit = 0.01
+
+    async def handle(call):
+        with contextlib.suppress(TimeoutError):
+            await asyncio.wait_for(call.step("stock", forever), limit)
+        await call.ask("Refunded. More?")
+
+    answer = await start(world, handle)
+    await asked(answer)
+    limit = None
+    with pytest.raises(aether.CallFailed, match="gave up 'step:stock"):
+        await replying(answer, "no")
+
+
+@pytest.mark.parametrize("threads", [False, True], ids=["tasks", "threads"])
+async def test_independent_branches_may_arrive_in_any_order(world, threads):
+    runs = []
+
+    def delay(name):
+        return 0.03 * ((len(runs) + (name == "a")) % 2)
+
+    async def with_tasks(call):
+        async def branch(name):
+            await asyncio.sleep(delay(name))
+            await call.write(name)
+            await call.step(name, asyncio.sleep, 0.1)
+            await asyncio.sleep(delay(name))
+            await call.ask(f"{name}?")
+
+        runs.append(call)
+        await asyncio.gather(*map(branch, "ab"))
+
+    def with_threads(call):
+        def branch(name):
+            time.sleep(delay(name))
+            call.step(name, call.write, name)
+            call.ask(f"{name}?")
+
+        runs.append(call)
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            list(pool.map(branch, "ab"))
+
+    answer = await start(world, with_threads if threads else with_tasks)
+    assert sorted(await replying(answer, "1", "2")) == ["a", "b"]
+
+
+async def test_handled_failure_is_final(world):
+    paid = []
+
+    async def handle(call):
+        def pay(means):
+            paid.append(means if call.attempt > 1 or means == "wallet" else fail())
+
+        try:
+            await call.step("card", pay, "card")
+        except aether.StepFailed:
+            await call.step("wallet", pay, "wallet")
+        try:
+            await call.step("thank", pay, "thanks")
+        except aether.StepFailed as failure:
+            raise aether.RetryAfter(0.01) from failure
+
+    await (await start(world, handle, attempts=3)).text()
+    assert paid == ["wallet", "thanks"]
+
+
+@pytest.mark.parametrize("durable", [False, True], ids=["asyncio.timeout", "call.timeout"])
+async def test_new_attempt_repeats_a_step_that_timed_out(world, durable):
+    async def handle(call):
+        try:
+            async with (call.timeout if durable else asyncio.timeout)(0.2):
+                await call.step("slow", forever if call.attempt == 1 else list)
+        except TimeoutError as error:
+            raise aether.RetryAfter(0.01) from error
+        return "done"
+
+    assert await (await start(world, handle, attempts=20)).text() == "done"
+
+
+async def test_failure_is_final_before_the_fallback_has_its_effect(world):
+    cards, declined, paying = [], asyncio.Event(), asyncio.Event()
+
+    async def wallet():
+        if not paying.is_set():
+            paying.set()
+            await forever()
+
+    async def handle(call):
+        if paying.is_set() and call.attempt == 1:
+            raise aether.RetryAfter(0.01)
+        other = asyncio.create_task(call.step("other", declined.wait))
+        with contextlib.suppress(aether.StepFailed):
+            await call.step("card", lambda: cards.append(1) or fail())
+        declined.set()
+        await other
+        await call.step("wallet", wallet)
+
+    agent = await world.serving(handle, attempts=2)
+    answer = await (await world.user()).call(agent.address, "")
+    await paying.wait()
+    await crash(agent)
+    await world.serving(handle)
+    await answer.text()
+    assert cards == [1]
+
+
+async def test_plain_handler_has_time_limits_too(world):
+    def handle(call):
+        with call.timeout(600):
+            with pytest.raises(TimeoutError), call.timeout(0.1):
+                call.ask("Go?")
+            call.sleep(0)
+        return call.step("after", lambda: "expired")
+
+    assert await unanswered(await start(world, handle)) == "expired"
+
+
+async def test_each_sleep_is_fixed_by_its_first_run(world):
+    runs, due = [], time.time()
+
+    async def handle(call):
+        runs.append(call)
+        for _ in range(3):
+            await call.sleep(random.random() / 100)
+        await call.sleep(due - time.time())
+        await call.write("awake")
+        await call.sleep(31 * 86400)
+
+    async def sleeps():
+        return (await answer.info()).status == "hibernated"
+
+    answer = await start(world, handle)
+    await read_until(answer, "awake")
+    await until(sleeps)
+    assert len(runs) == 5
+
+
+async def test_branches_sleep_together(world):
+    runs = []
+
+    async def handle(call):
+        runs.append(call)
+        await asyncio.gather(*(call.sleep(0.1) for _ in range(8)))
+
+    await (await start(world, handle)).text()
+    assert len(runs) <= 3
+    assert (runs[0].released, runs[-1].released) == (True, False)
+
+
+async def test_state_of_a_step_is_stored_with_its_result_or_not_at_all(world):
+    reached = asyncio.Event()
+
+    async def handle(call):
+        async def append(end):
+            await call.state.put("items", (await call.state.get("items") or b"") + b"x")
+            await call.state.delete("old")
+            assert [item async for item in call.state.items()] == [("items", b"x")]
+            await end()
+
+        async def hang_once():
+            if not reached.is_set():
+                reached.set()
+                await forever()
+
+        await call.state.put("old", "1")
+        with contextlib.suppress(aether.StepFailed):
+            await call.step("fails", append, fail)
+        assert await call.state.get("old") == b"1"
+        await call.step("crashes", append, hang_once)
+        await call.sleep(0)
+        return str([item async for item in call.state.items()])
+
+    agent = await world.serving(handle)
+    answer = await (await world.user()).call(agent.address, "")
+    await reached.wait()
+    await crash(agent)
+    await world.serving(handle)
+    assert await answer.text() == "[('items', b'x')]"
+
+
+async def test_state_outside_steps_changes_once(world):
+    async def handle(call):
+        await call.state.put("count", str(int(await call.state.get("count") or 0) + 1))
+        await call.sleep(0)
+        return (await call.state.get("count")).decode()
+
+    assert await (await start(world, handle)).text() == "1"
+
+
+@pytest.mark.parametrize("where", ["step", "handler", "plain"])
+async def test_state_takes_values_beyond_a_frame(world, where):
+    values = {"a": random.randbytes(1_200_000), "b": random.randbytes(4_500_000)}
+
+    async def handle(call):
+        async def put():
+            for key, value in values.items():
+                await call.state.put(key, value)
+
+        await (call.step("put", put) if where == "step" else put())
+        same = {key: value async for key, value in call.state.items()} == values
+        if call.resumable:
+            await call.sleep(0)
+        return str(same)
+
+    assert await (await start(world, handle, resumable=where != "plain")).text() == "True"
+
+
+async def test_child_with_a_key_survives_a_new_wording(world):
+    request = "old words"
+
+    async def handle(call):
+        if call.parent_id:
+            return {"request": call.text}
+        found = await (await call.call(world.agent_address(), request, key=call.id)).json()
+        await call.ask("Go?")
+        return found
+
+    answer = await start(world, handle)
+    await asked(answer)
+    request = "new words"
+    await replying(answer, "yes")
+    assert await answer.json() == {"request": "old words"}
+
+
+async def test_time_limit_withdraws_a_question(world):
+    late = asyncio.Event()
+
+    async def handle(call):
+        async def linger():
+            await call.write("too late")
+            await late.wait()
+
+        with contextlib.suppress(TimeoutError):
+            async with call.timeout(0.2):
+                return (await call.ask("Go?")).text
+        await call.step("linger", linger)
+        return None
+
+    async def timed_out():
+        with contextlib.suppress(aether.InputRequired):
+            await read_until(answer, "too late")
+            return True
+
+    answer = await start(world, handle)
+    await until(timed_out)
+    with pytest.raises(aether.InvalidArgument):
+        await answer.reply("yes")
+    late.set()
+    assert await answer.text() == "too late"
+
+
+@pytest.mark.parametrize("waker", ["timer", "child"])
+async def test_timer_or_child_wins_a_race_with_a_question(world, waker):
+    async def handle(call):
+        if call.parent_id:
+            return await call.sleep(0.1)
+        child = await call.call(world.agent_address(), "")
+        await race(call.ask("Go?"), call.sleep(0.1) if waker == "timer" else child.text())
+        return "woken"
+
+    assert await unanswered(await start(world, handle)) == "woken"
+
+
+@pytest.mark.parametrize("awake", [True, False], ids=["while it runs", "at the next wait"])
+async def test_question_takes_its_reply_after_the_call_was_woken(world, awake):
+    wake, reminding, reminded = asyncio.Event(), asyncio.Event(), asyncio.Event()
+    user, boss = await world.user(), await world.user("boss")
+
+    async def handle(call):
+        async def remind(child):
+            await child.text()
+            reminding.set()
+            await call.step("remind", reminded.wait)
+
+        if call.parent_id:
+            return str(await wake.wait())
+        child = await call.call(world.agent_address(), "")
+        asking = call.ask("Go?", choices=["yes"], approvers=[f"boss-{world.name}"])
+        return (await asyncio.gather(asking, remind(child)))[0].text
+
+    answer = await user.call((await world.serving(handle)).address, "", context_id="c")
+    await asked(answer)
+    (question,) = [question async for question in boss.questions()]
+    wake.set()
+    await reminding.wait()
+    if not awake:
+        reminded.set()
+        await asked(answer)
+    with pytest.raises(aether.PermissionDenied):
+        await answer.reply("yes")
+    with pytest.raises(aether.InvalidArgument, match="choices"):
+        await question.reply("maybe")
+    await question.reply("yes")
+    with pytest.raises(aether.InvalidArgument, match="already"):
+        await question.reply("yes")
+    reminded.set()
+    assert await answer.text() == "yes"
+    (record,) = [record async for record in user.conversation("c")]
+    assert [message.text for message in record.messages] == ["", "Go?", "yes", "yes"]
+
+
+async def test_branch_that_never_rests_does_not_hide_a_question(world, monkeypatch):
+    monkeypatch.setattr(waits, "_PATIENCE", 0.05)
+
+    async def handle(call):
+        async def poll():
+            for number in range(900):
+                await call.step(f"poll {number}", asyncio.sleep, 0.01)
+
+        return (await race(call.ask("Stop?"), poll()))[0].text
+
+    assert await replying(await start(world, handle), "yes") == "yes"
+
+
+async def test_worker_without_the_order_continues_a_call_and_hands_it_back(world):
+    user, ran = await world.user(), []
+
+    async def handle(call):
+        if call.parent_id:
+            return ran.append("child")
+        for name in "abc":
+            await call.step(name, ran.append, name)
+            await (await call.call(world.agent_address(), "")).text()
+            await call.sleep(0.01)
+            await call.write((await call.ask("Next?")).text)
+        return None
+
+    agent = await world.serving(handle)
+    answer = await user.call(agent.address, "")
+    for ordered, reply in [(False, "1"), (True, "2"), (True, "3")]:
+        await asked(answer)
+        agent._server.shared.ordered = ordered
+        await answer.reply(reply)
+    assert await outline(user, answer) == ["123"]
+    assert ran == ["a", "child", "b", "child", "c", "child"]
+    assert "reset" not in await kinds(user, answer)
+
+
+async def test_sequential_step_is_one_request(world, requests):
+    async def handle(call):
+        for number in range(10):
+            await call.step(str(number), list)
+            await call.write(".")
+
+    await (await start(world, handle)).text()
+    confirmation = "append_task_events"  # Only after a second of silence.
+    assert [kind for kind, _ in requests if kind != confirmation] == ["write_journal"] * 10
+
+
+async def test_replays_read_only_what_is_new(world, requests):
+    user, read = await world.user(), []
+
+    async def handle(call):
+        for number in range(int(call.text)):
+            assert await call.step(str(number), bytes, 20_000) == bytes(20_000)
+            await call.ask("Next?")
+
+    agent = await world.serving(handle)
+    for rounds in (3, 30):
+        requests.clear()
+        await replying(await user.call(agent.address, str(rounds)), *["yes"] * rounds)
+        read.append(sum(size for kind, size in requests if kind.startswith(("open", "read"))))
+    assert read[1] <= 12 * read[0]
+
+
+async def test_large_results_load_when_the_handler_reaches_them(world, requests):
+    loaded = []
+
+    async def handle(call):
+        loaded.clear()
+        for number in range(12):
+            await call.step(str(number), bytes, 900_000)
+            loaded.append(sum(size for _, size in requests) // 900_000)
+        await call.sleep(0)
+
+    await (await start(world, handle)).text()
+    assert loaded == [0, 0, 0, 0, 2, 2, 4, 4, 6, 6, 8, 8]  # The worker has cached the first four.
