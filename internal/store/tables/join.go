@@ -12,9 +12,13 @@ import (
 
 const (
 	insertConversation = `insert into conversations (workspace, owner, context_id, title, renamed, used_at, last_at, last_id, state_version) `
-	conversationOfNew  = `workspace = n.workspace and owner = n.conversation_owner and context_id = n.context_id`
 	callsBesideNew     = `from tasks where workspace = n.workspace and conversation_owner = n.conversation_owner and context_id = n.context_id
 		and owner <> '' and context_id <> ''`
+
+	// findConversation has a range and an order. A plan that PostgreSQL makes for an empty table would otherwise read
+	// all conversations of the owner, by the index of their last use.
+	findConversation = `select ctid from conversations where workspace = n.workspace and owner = n.conversation_owner
+		and context_id between n.context_id and n.context_id order by context_id limit 1`
 
 	// needsNoDecision has an order, so that it reads the index of open calls and not all calls of the conversation.
 	needsNoDecision = `case when n.gate = ''
@@ -33,18 +37,19 @@ var insertJoining = &Bulk{
 	Row: insertTaskInto + `select ` + listed(taskColumns, "$%[2]d", 1) + `, 0
 		from (select ` + parameters("id", "workspace", "conversation_owner", "context_id", "implementation", "target", "gate", "created_at") + `) as n
 		where ` + needsNoDecision + `
-			and not exists (select 1 from conversations where ` + conversationOfNew + ` and (last_at, last_id) >= (n.created_at, n.id))
+			and not exists (select 1 from conversations where workspace = n.workspace and owner = n.conversation_owner and context_id = n.context_id
+				and (last_at, last_id) >= (n.created_at, n.id))
 		on conflict do nothing`,
 	Rows: `with ready as (
 			select id, workspace, conversation_owner, context_id, created_at, ($2::bytea[])[ordinality] as title,
-				(select ctid from conversations where ` + conversationOfNew + `) as seen
+				(` + findConversation + `) as seen
 			from unnest($1::task_insert[]) with ordinality as n
 			where ` + needsNoDecision + ` and (select 1 from tasks where (case when owner = '' then creator else owner end) = n.owner
 				and workspace = n.workspace and idempotency_key = n.idempotency_key and idempotency_key <> '') is null
 		), continued as (
 			update conversations c set last_id = n.id, last_at = n.created_at, used_at = greatest(c.used_at, n.created_at) from ready n
 			where c.ctid = n.seen and (c.last_at, c.last_id) < (n.created_at, n.id)
-				and n.seen = (select ctid from conversations where ` + conversationOfNew + ` for update skip locked)
+				and n.seen = (` + findConversation + ` for update skip locked)
 			returning c.last_id
 		), begun as (
 			` + insertConversation + `select workspace, conversation_owner, context_id, title, 0, created_at, created_at, id, 0
@@ -62,7 +67,7 @@ var recordJoined = &Bulk{Row: insertConversation + `select workspace, conversati
 // finishJoining is PostgreSQL's insertWrittenEvents for the first events of joining calls. It also removes a conversation
 // that insertJoining has begun for a call whose idempotency key a concurrent call then took.
 var finishJoining = &Bulk{Rows: `with unused as (
-		delete from conversations where ctid = any(array(select (select ctid from conversations where ` + conversationOfNew + `)
+		delete from conversations where ctid = any(array(select (` + findConversation + `)
 			from unnest($15::text[], $16::text[], $17::text[]) as n (workspace, conversation_owner, context_id)
 			where (select 1 ` + callsBesideNew + ` order by created_at desc, id desc limit 1) is null))
 	) ` + insertWrittenEvents.Rows}

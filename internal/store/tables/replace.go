@@ -39,21 +39,21 @@ var selectNextCalls = &Bulk{
 
 // readReplaced sets Replaced and Below of a view. It locks these calls, because the steps of running ones would
 // otherwise keep changing their revisions.
-func (t *Tables) readReplaced(r Reader, view *store.ThreadView, replaces string) error {
+func (t *Tables) readReplaced(w Writer, view *store.ThreadView, replaces string) error {
 	args := keyArgs(view.New.Thread().ConversationKey, replaces)
 	if t.o.ForUpdate != "" {
-		for _, lock := range []string{lockFamilyConversations, lockFamily} {
-			if _, err := one(r, lock+t.o.ForUpdate, args, new(int64)); err != nil {
-				return err
-			}
+		// After a pipeline, the transaction finds rows by key. PostgreSQL expects a large family, and would scan the table.
+		conversations, calls := &Bulk{Rows: lockFamilyConversations + t.o.ForUpdate}, &Bulk{Rows: lockFamily + t.o.ForUpdate}
+		if err := w.Pipeline(Step{conversations, 1, nil, args}, Step{calls, 1, nil, args}); err != nil {
+			return err
 		}
 	}
-	replaced, err := readTasks(r, selectReplaced, args...)
+	replaced, err := readTasks(w, selectReplaced, args...)
 	if err != nil || len(replaced) == 0 || replaced[0].ID != replaces {
 		return err
 	}
 	view.Replaced = replaced
-	view.Below, err = readBelow(r, args)
+	view.Below, err = readBelow(w, args)
 	return err
 }
 

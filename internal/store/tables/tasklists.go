@@ -101,7 +101,7 @@ func (q *taskQuery) seen(f *store.TaskFilter) {
 		any = append(any, q.identity("assigned_to", who))
 	}
 	for _, s := range f.Subjects {
-		any = append(any, "subject_type = "+q.arg(s[0])+" and subject_id = "+q.arg(s[1]))
+		any = append(any, "subject_type = "+q.arg(s[0])+" and subject_id = "+q.arg(s[1])+" and subject_id <> ''")
 	}
 	if len(any) > 0 {
 		q.where = append(q.where, "("+strings.Join(any, " or ")+")")

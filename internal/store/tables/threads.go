@@ -137,17 +137,17 @@ func existingCall(r Reader, call *store.Task, byID bool) (existing store.Task, f
 }
 
 // readForNewCall completes the view of a new call.
-func (t *Tables) readForNewCall(r Reader, view *store.ThreadView, replaces string) error {
+func (t *Tables) readForNewCall(w Writer, view *store.ThreadView, replaces string) error {
 	th := view.New.Thread()
 	if replaces != "" {
-		if err := t.readReplaced(r, view, replaces); err != nil {
+		if err := t.readReplaced(w, view, replaces); err != nil {
 			return err
 		}
 	}
 	if view.New.Gate == "" {
 		return nil
 	}
-	return readOpen(r, th, view)
+	return readOpen(w, th, view)
 }
 
 // ChangeThread implements [store.Conversations].
