@@ -280,7 +280,7 @@ func New(o Options) *Gateway {
 		g.Sessions.Recheck()
 		g.Grants.Recheck()
 	})
-	g.Maintenance.Add(slices.Concat(g.Admin.Jobs(), g.Audit.Jobs(), g.Trust.Jobs(), g.Grants.Jobs(), g.KV.Jobs())...)
+	g.Maintenance.Add(slices.Concat(g.Admin.Jobs(), g.Audit.Jobs(), g.Trust.Jobs(), g.Grants.Jobs(), g.KV.Jobs(), g.Router.Members().Jobs())...)
 	g.Server = server.New(server.Options{
 		Sessions: g.Sessions, Logger: o.Logger, KeepaliveTime: o.KeepaliveTime, KeepaliveTimeout: o.KeepaliveTimeout,
 		Reflection: o.Reflection, TLS: o.TLS, Admin: g.Admin, Claim: g.Sessions.Claim, Pulse: g.Sessions.Pulse, Files: g.Files,

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/aether-gateway/gateway/internal/acl"
+	"github.com/aether-gateway/gateway/internal/cluster/maintenance"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/store/cache"
 )
@@ -242,4 +243,18 @@ func (m *Members) DropExpired() {
 			delete(m.users, user)
 		}
 	}
+}
+
+// keepMemberships is how long the store keeps a membership after its last token has expired.
+const keepMemberships = 90 * 24 * time.Hour
+
+// Jobs returns the periodic work on the store.
+func (m *Members) Jobs() []maintenance.Job {
+	if m.store == nil {
+		return nil
+	}
+	return []maintenance.Job{{Name: "expire memberships", Every: time.Hour, Elected: true, Run: func(ctx context.Context) error {
+		_, err := m.store.ExpireMemberships(ctx, m.now().Add(-keepMemberships))
+		return err
+	}}}
 }

@@ -70,3 +70,21 @@ func TestMembers(t *testing.T) {
 		t.Fatalf("remaining: %v and %v", here.users, there.users)
 	}
 }
+
+func TestMembershipsExpireLongAfterTheirTokens(t *testing.T) {
+	t.Parallel()
+	s, now := openStore(t), time.Now()
+	members := New(Options{Members: s, Now: func() time.Time { return now }}).Members()
+	for workspace, until := range map[string]time.Time{"old": now, "recent": now.AddDate(0, 0, 2)} {
+		if err := members.Learn(t.Context(), "u", []string{workspace}, until); err != nil {
+			t.Fatal(err)
+		}
+	}
+	now = now.AddDate(0, 0, 91)
+	if err := members.Jobs()[0].Run(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if left, err := s.MembershipsOf(t.Context(), "u"); err != nil || len(left) != 1 || left[0].Workspace != "recent" {
+		t.Errorf("the memberships are %v, %v", left, err)
+	}
+}
