@@ -1,11 +1,14 @@
 package cli
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/jackc/pgx/v5"
 
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
 )
@@ -71,4 +74,33 @@ func TestDoctorComparesWithTheDeployment(t *testing.T) {
 	succeed(t, with("AETHER_REDIS_URL="), "doctor")
 	wantProblem("AETHER_LOG_LEVEL=info", "a gateway without Redis")
 	g.stop(t)
+}
+
+func TestDoctorNamesAnOldTransaction(t *testing.T) {
+	t.Parallel()
+	url := testservices.Postgres(t).URL()
+	environ := []string{
+		"AETHER_POSTGRES_URL=" + url, "AETHER_RABBITMQ_STREAM_URL=" + testservices.NewVirtualHost(t).URL(), "AETHER_JWT_KEY_FILE=" + keyFile(t, "k.hs256"),
+	}
+	run := func(statements string) *pgx.Conn {
+		conn, err := pgx.Connect(t.Context(), url)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { _ = conn.Close(context.Background()) })
+		if _, err := conn.Exec(t.Context(), statements); err != nil {
+			t.Fatal(err)
+		}
+		return conn
+	}
+	succeed(t, environ, "migrate", "up")
+	if out := succeed(t, environ, "doctor"); strings.Contains(out, "transaction") {
+		t.Errorf("without an open transaction:\n%s", out)
+	}
+	backup := run(`begin isolation level repeatable read; set application_name = 'pg_dump'; select pg_sleep(2)`)
+	run(`do 'begin for i in 1..1000 loop perform pg_current_xact_id(); commit; end loop; end'`)
+	out := succeed(t, environ, "doctor")
+	if !strings.Contains(out, fmt.Sprint("a transaction of process ", backup.PgConn().PID())) || !strings.Contains(out, "pg_dump") {
+		t.Errorf("with an open snapshot:\n%s", out)
+	}
 }

@@ -92,6 +92,21 @@ func examinePostgres(ctx context.Context, r *report, cfg *config.Config) {
 	if !f.Durable {
 		r.add(levelWarning, "a crash of the server can lose commits, such as revocations and task results", "turn on fsync and synchronous_commit")
 	}
+	examineTransactions(ctx, r, s)
+}
+
+func examineTransactions(ctx context.Context, r *report, s *postgres.Store) {
+	old, err := s.OldestTransaction(ctx)
+	if r.failed(err) || old == nil {
+		return
+	}
+	age := fmt.Sprintf("%d later transactions", old.Later)
+	if old.Age > 0 {
+		age = fmt.Sprintf("%s and %s", old.Age, age)
+	}
+	r.add(levelWarning,
+		fmt.Sprintf("a transaction of process %d (user %q, application %q) has been open for %s; the tables grow until it ends", old.PID, old.User, old.Application, age),
+		fmt.Sprintf("wait if it is a backup; otherwise end it with: select pg_terminate_backend(%d)", old.PID))
 }
 
 // examineRabbitMQ reports whether the broker has none of the streams.

@@ -2,7 +2,9 @@ package postgres
 
 import (
 	"context"
+	"errors"
 	"strings"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 )
@@ -39,6 +41,36 @@ func (s *Store) Inspect(ctx context.Context) (Facts, error) {
 		return err
 	})
 	return f, err
+}
+
+// OldTransaction is an open transaction that keeps PostgreSQL from removing the dead versions of rows.
+type OldTransaction struct {
+	PID               int
+	User, Application string
+	// Later is the number of transactions that have written since it began.
+	Later int
+	// Age is 0 if the store's user may not see it.
+	Age time.Duration
+}
+
+// OldestTransaction returns the oldest transaction in the database, or nil unless that is old: it has been open for a minute,
+// or for two seconds and a thousand later transactions.
+func (s *Store) OldestTransaction(ctx context.Context) (oldest *OldTransaction, err error) {
+	const query = `select pid, usename, coalesce(application_name, ''), later, coalesce(open_for, '0') from
+			(select *, greatest(age(backend_xmin), age(backend_xid)) as later, date_trunc('second', now() - xact_start) as open_for from pg_stat_activity) as a
+		where datname = current_database() and usename is not null and later is not null
+			and (open_for >= '1 minute' or later >= 1000 and coalesce(open_for >= '2 seconds', true))
+		order by later desc, xact_start limit 1`
+	err = s.onConn(ctx, "inspect", func(ctx context.Context, conn *pgx.Conn) error {
+		var t OldTransaction
+		err := conn.QueryRow(ctx, query).Scan(&t.PID, &t.User, &t.Application, &t.Later, &t.Age)
+		if errors.Is(err, pgx.ErrNoRows) {
+			return nil
+		}
+		oldest = &t
+		return err
+	})
+	return oldest, err
 }
 
 // Deployment describes the gateways that use these tables.
