@@ -1,0 +1,91 @@
+-- +goose Up
+-- While a snapshot is open, as that of pg_dump, PostgreSQL keeps every version of a counter's row, and a lookup
+-- by key reads them all. So a row gets a new and higher shard every 32 transactions, and writers take the
+-- highest shard that is not locked. The old versions then lie in a part of the index that no writer reaches.
+-- +goose StatementBegin
+create function current_shard(shard text) returns text language plpgsql as $$
+declare
+	period text := pg_current_xact_id()::text::bigint / 32;
+begin
+	if split_part(shard, ' ', 3) = period then
+		return shard;
+	end if;
+	-- The time comes first, because a restore resets the transaction ids.
+	return concat('y', (extract(epoch from clock_timestamp()) * 1e6)::bigint, ' ', pg_backend_pid(), ' ', period);
+end $$;
+-- +goose StatementEnd
+
+-- The tables are small, so the planner would scan and sort them.
+-- +goose StatementBegin
+create or replace function task_count(space text, more_tasks bigint, more_events bigint, more_bytes bigint) returns void language plpgsql
+	set enable_seqscan = off set enable_sort = off as $$
+declare
+	free tid;
+begin
+	select ctid into free from task_counts where workspace = space order by shard desc limit 1 for update skip locked;
+	update task_counts set shard = current_shard(shard), tasks = tasks + more_tasks, event_bytes = event_bytes + more_events, task_bytes = task_bytes + more_bytes
+		where ctid = free;
+	if not found then
+		insert into task_counts values (space, current_shard(''), more_tasks, more_events, more_bytes);
+	end if;
+end $$;
+-- +goose StatementEnd
+
+create or replace function task_count(space text, more_tasks bigint, more_bytes bigint) returns void language sql as
+	'select task_count(space, more_tasks, more_bytes, 0)';
+
+-- +goose StatementBegin
+create or replace function charge(space text, what text, more bigint) returns void language plpgsql
+	set enable_seqscan = off set enable_sort = off as $$
+declare
+	free tid;
+begin
+	if space = '' then
+		return;
+	end if;
+	select ctid into free from workspace_bytes where workspace = space and kind = what order by shard desc limit 1 for update skip locked;
+	update workspace_bytes set shard = current_shard(shard), bytes = bytes + more where ctid = free;
+	if not found then
+		insert into workspace_bytes values (space, what, current_shard(''), more);
+	end if;
+end $$;
+-- +goose StatementEnd
+
+-- +goose Down
+-- +goose StatementBegin
+create or replace function task_count(space text, more_tasks bigint, more_bytes bigint) returns void language plpgsql as $$
+begin
+	update task_counts set tasks = tasks + more_tasks, event_bytes = event_bytes + more_bytes where workspace = space
+		and shard = (select shard from task_counts where workspace = space limit 1 for update skip locked);
+	if not found then
+		insert into task_counts values (space, 'x' || pg_current_xact_id(), more_tasks, more_bytes);
+	end if;
+end $$;
+-- +goose StatementEnd
+
+-- +goose StatementBegin
+create or replace function task_count(space text, more_tasks bigint, more_events bigint, more_bytes bigint) returns void language plpgsql as $$
+begin
+	update task_counts set tasks = tasks + more_tasks, event_bytes = event_bytes + more_events, task_bytes = task_bytes + more_bytes
+		where workspace = space and shard = (select shard from task_counts where workspace = space limit 1 for update skip locked);
+	if not found then
+		insert into task_counts values (space, 'x' || pg_current_xact_id(), more_tasks, more_events, more_bytes);
+	end if;
+end $$;
+-- +goose StatementEnd
+
+-- +goose StatementBegin
+create or replace function charge(space text, what text, more bigint) returns void language plpgsql as $$
+begin
+	if space = '' then
+		return;
+	end if;
+	update workspace_bytes set bytes = bytes + more where workspace = space and kind = what
+		and shard = (select shard from workspace_bytes where workspace = space and kind = what limit 1 for update skip locked);
+	if not found then
+		insert into workspace_bytes values (space, what, 'x' || pg_current_xact_id(), more);
+	end if;
+end $$;
+-- +goose StatementEnd
+
+drop function current_shard;

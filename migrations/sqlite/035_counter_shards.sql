@@ -1,0 +1,4 @@
+-- +goose Up
+-- Only PostgreSQL changes in this version.
+
+-- +goose Down
