@@ -85,10 +85,15 @@ export class Serving {
     while (!this.#server && this.#running.size > 0) await Promise.all(this.#running); // borrowed turns
   }
 
-  /** The link of a plain call to the handler that makes it, if that is a running handler of this session. */
-  parent(): Parent | undefined {
+  /**
+   * The link of a plain call to the handler that makes it, if that is a running handler of this session. A call with
+   * the handler's own context id also names an ended one, so that the gateway keeps users with the same id apart.
+   */
+  parent(contextId: string | undefined): Parent | undefined {
     const run: Run | undefined = this.host.context.getStore()?.run;
-    return run?.host === this.host && !run.over && this.host.rpc.apps ? { ...run.fence, link: Link.UNSPECIFIED } : undefined;
+    if (run?.host !== this.host || !this.host.rpc.apps) return undefined;
+    const forwardsContext: boolean = Boolean(contextId) && contextId === run.assignment.call?.contextId;
+    return forwardsContext || !run.over ? { ...run.fence, link: Link.UNSPECIFIED } : undefined;
   }
 
   /** The number of calls whose handlers run. */

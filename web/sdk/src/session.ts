@@ -523,7 +523,7 @@ export class Session {
   call(frame: Frame, options?: CallOptions): Promise<DownstreamMessage[]>;
   async call(first: string | Frame, second?: Content | CallOptions, options: AskOptions = {}): Promise<Answer | DownstreamMessage[]> {
     if (typeof first !== "string") return this.execute(first, second as CallOptions | undefined);
-    const { id, early } = await createCall(this.#rpc, this.#feeds, first, second as Content, options, this.#serving.parent());
+    const { id, early } = await createCall(this.#rpc, this.#feeds, first, second as Content, options, this.#serving.parent(options?.contextId));
     return new Answer(id, this.#rpc, this.#feeds, { live: options.live, endUser: endUserOf(options), early });
   }
 

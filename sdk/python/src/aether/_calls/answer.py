@@ -78,8 +78,11 @@ async def make_call(
     request = build_call(connection, to, content, options)
     request.idempotency_key = request.idempotency_key or _new_id()
     hold = _hold.current.get()
-    if hold is not None and hold.connection is connection and not (hold.lost or hold.returned):
-        request.call.parent.task_id, request.call.parent.turn = hold.call_id, hold.turn
+    if hold is not None and hold.connection is connection:
+        # After the turn the gateway makes no link, but it needs the parent to keep users apart.
+        forwards_context = bool(hold.context_id) and hold.context_id == request.context_id
+        if forwards_context or not (hold.lost or hold.returned):
+            request.call.parent.task_id, request.call.parent.turn = hold.call_id, hold.turn
     uses_apps = any(map(options.get, _APPS_OPTIONS))
     live = bool(options.get("live"))
     async with attaching(connection, request, options):

@@ -27,6 +27,7 @@ class Hold:
         self, connection: Connection, assignment: pb.TaskAssignment, lose: Callable[[], None]
     ) -> None:
         self.connection = connection
+        self.context_id: str = assignment.call.context_id
         self.call_id: str = assignment.task_id
         self.turn: int = assignment.turn
         self.output = Output(connection, self.call_id, self.turn)
