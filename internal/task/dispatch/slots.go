@@ -170,6 +170,9 @@ func (ws *workers) confirm(w *Worker, t *store.Task) {
 		ws.rotation.served(t, t.ChangedAt.UnixMilli())
 	}
 	if t.State != store.TaskAssigned {
+		if x.unanswered { // the claim arrived before the assignment was repeated
+			w.askedAt = time.Time{}
+		}
 		x.claimBy, x.unanswered = time.Time{}, false
 	}
 	w.setSuspect(x, t.Suspect())

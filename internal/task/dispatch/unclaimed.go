@@ -48,7 +48,8 @@ func (ws *workers) markSent(w *Worker, t *store.Task) {
 		return
 	}
 	x.sent, x.sentTurn = time.Now(), t.Turn
-	if t.Mode == store.TaskPool && t.State == store.TaskAssigned {
+	// After a reconnect, a repeated claim can overtake the repeated assignment. The slot then has a later revision.
+	if t.Mode == store.TaskPool && t.State == store.TaskAssigned && x.rev <= t.Rev {
 		x.claimBy, x.unanswered = x.sent.Add(w.patience()), true
 		w.askedAt = cmp.Or(w.askedAt, x.sent)
 		ws.asked[w] = struct{}{}
