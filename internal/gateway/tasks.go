@@ -20,7 +20,7 @@ func (g *Gateway) startTasks(o Options) {
 		Exists: g.Router.Workspaces().Exists, Creator: g.creator, Removed: g.Router.Members().Removals, Grants: taskGrants{g.Grants}, Maintenance: g.Maintenance,
 		Accepting: g.accepting, Reserve: g.Quota.ReserveEvents, HasRoom: g.Quota.HasRoom, Emit: g.Router.Emit,
 		NewToken: auth.NewTaskToken, Grace: o.TaskGrace, StartDeadline: o.StartDeadline, Retention: o.TaskRetention, MaxAge: o.TaskMaxAge,
-		MaxOpen: o.MaxOpenTasks, MaxDepth: o.MaxTreeDepth, MaxTreeCalls: o.MaxTreeCalls, Files: g.Files, ClaimWait: o.ClaimWait,
+		MaxOpen: o.MaxOpenTasks, MaxDepth: o.MaxTreeDepth, MaxTreeCalls: o.MaxTreeCalls, Files: g.Files, ClaimWait: o.ClaimWait, Shares: o.Store.Shares(),
 	})
 }
 

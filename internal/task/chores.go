@@ -6,9 +6,6 @@ import (
 	"github.com/aether-gateway/gateway/internal/task/chore"
 )
 
-// maxRunningChores is below the size of the store's connection pool, so that requests still get a connection.
-const maxRunningChores = 3
-
 // later has the service's background work. Each function queues a call of the method with its name, and
 // does not block.
 type later struct {

@@ -55,6 +55,8 @@ type Options struct {
 	Rules    acl.Rules // nil: no access rules
 	Peers    dispatch.Peers
 	Presence dispatch.Presence
+	// Shares bounds the background work that uses the store at once.
+	Shares store.Shares
 	// Exists reports whether a workspace exists; nil: every workspace exists.
 	Exists func(workspace string) bool
 	// Creator returns the principal in whose name an operator retries a task, or why it may no
@@ -174,7 +176,7 @@ func New(o Options) *Service {
 	s.creates.Flush, s.creates.Gather = s.flushSaves, gatherSaves
 	s.updates.Flush, s.updates.Gather = s.flushSaves, gatherSaves
 	s.finishes.Flush, s.finishes.Gather = s.flushSaves, gatherSaves
-	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: maxRunningChores, Timeout: storeTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
+	s.chores = chore.NewQueue(s.ctx, chore.Options{Concurrency: o.Shares.Chores(), Timeout: storeTimeout, OnDrop: func() { s.stats.Dropped.Add(1) }})
 	s.defineChores()
 	s.witnesses.init()
 	s.dispatcher = dispatch.New(s.ctx, dispatchedTasks{s}, dispatch.Options{
