@@ -135,6 +135,7 @@ func (f *fault) someGateways() []*world.Gateway {
 func (f *fault) restart(endProcess func()) {
 	end := f.timeline.disturb(everyone)
 	endProcess()
+	f.timeline.disturb(restarts)(0)
 	if slices.ContainsFunc(f.w.Gateways, (*world.Gateway).Running) {
 		end(sessionRecovery)
 	} else {
@@ -211,6 +212,7 @@ func (f *fault) loseLogEnd(gatewaysToo bool) {
 	end := f.timeline.disturb(everyone)
 	defer end(sessionRecovery)
 	if gatewaysToo {
+		f.timeline.disturb(restarts)(0)
 		for _, g := range f.w.Gateways {
 			g.Kill()
 			defer g.Start()
@@ -261,6 +263,15 @@ func (f *fault) restoreDatabase() {
 	taken, restore := time.Now(), f.w.Database.Backup()
 	f.last()
 	end := f.timeline.disturb(everyone)
+	// A gateway that survives remembers its lost writes. A new one uses their event numbers again.
+	if f.dice.IntN(2) == 0 {
+		f.trace.note("all gateways restart with the database")
+		f.timeline.disturb(restarts)(0)
+		for _, g := range f.w.Gateways {
+			g.Kill()
+			defer g.Start()
+		}
+	}
 	f.timeline.restored(taken)
 	restore()
 	end(restoreRecovery)

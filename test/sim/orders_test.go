@@ -20,8 +20,8 @@ const (
 	// shopSlots lets one replica run all orders at once.
 	shopSlots = 64
 	buyer     = "fred"
-	// ponderLimit bounds the time that the buyer takes for a reply.
-	ponderLimit = 20 * time.Second
+	// ponderLimit bounds the time that the buyer takes for a reply. It lets a restarted gateway ask again first.
+	ponderLimit = 40 * time.Second
 	// invoiceBytes exceeds max_payload, so an invoice is stored as a file.
 	invoiceBytes = 1_000_001
 	// childSuffix follows the key of an order in the request of its child.

@@ -91,15 +91,27 @@ func (l *orders) checkOutcome(o *order, text string, err error) {
 	case err == nil:
 		var price int
 		_, _ = fmt.Sscanf(text, "quoted %d;", &price) // the comparison reports another text
-		if text != fmt.Sprintf("quoted %[1]d; charged %[1]d", price) {
+		switch {
+		case text == fmt.Sprintf("quoted %[1]d; charged %[1]d", price):
+		case l.timeline.lostUnwitnessed(o.created, time.Now()):
+			l.tally.add("lost commits that no gateway remembered: mixed texts", 1)
+		default:
 			l.violate("the text equals that of an undisturbed run", "%s has %q", o.key, text)
 		}
 	case code == client.CodeCallCancelled && o.stopAfter > 0:
 	case code == client.CodeNotFound && l.timeline.rolledBack(o.created, time.Now()):
+	case l.failedForLostChild(o.created, err):
+		l.tally.add("lost commits that no gateway remembered: failed calls", 1)
 	case code == client.CodeCallFailed && strings.Contains(err.Error(), "workers in a row") && !l.timeline.calm(o.created, time.Now(), shopPool):
 	default:
 		l.violate("a resumable call outlives every fault", "%s: %v", o.key, err)
 	}
+}
+
+// failedForLostChild reports whether a call has failed because of a loss that no gateway remembered.
+func (r *run) failedForLostChild(created time.Time, err error) bool {
+	return client.CodeOf(err) == client.CodeCallFailed && strings.Contains(err.Error(), string(client.CodeNotFound)) &&
+		r.timeline.lostUnwitnessed(created, time.Now())
 }
 
 func (l *orders) finished() bool { return l.reading.Load() == 0 && len(l.openCalls(shopName)) == 0 }

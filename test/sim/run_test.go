@@ -74,6 +74,10 @@ type run struct {
 	violations map[string][]string // by promise
 }
 
+// soleFaults take turns as the only fault of every fourth run, which has only orders and is quick. Among
+// other faults they are too rare, and the time limits that they test are mostly suspended.
+var soleFaults = []string{"restore", "blocked", clientFreezes}
+
 func newRun(seed uint64, all *tally) *run {
 	r := &run{seed: seed, tally: all, violations: map[string][]string{}}
 	d := r.dice("plan")
@@ -83,6 +87,9 @@ func newRun(seed uint64, all *tally) *run {
 		faults:    someOf(d, slices.Sorted(maps.Keys(faultKinds)), oneOf(d, 0.15, 0.35, 0.8), *faultsFlag),
 		workloads: someOf(d, slices.Sorted(maps.Keys(workloads)), 0.65, *workloadsFlag),
 		proxy:     d.IntN(2) == 0,
+	}
+	if seed%4 == 3 && *faultsFlag == "" && *workloadsFlag == "" {
+		r.plan.workloads, r.plan.faults = []string{"orders"}, []string{soleFaults[seed/4%uint64(len(soleFaults))]}
 	}
 	if seed%8 == 0 && seed > usualRuns {
 		r.plan.gateways = 6 // a gateway then compares only some others for a pool's call

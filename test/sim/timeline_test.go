@@ -15,6 +15,8 @@ const (
 	everyone = "everyone"
 	// stalls holds the times in which a gateway's frames were held back.
 	stalls = "stalls"
+	// restarts holds the times at which a gateway lost its memory.
+	restarts = "restarts"
 )
 
 // forever is later than the end of any run.
@@ -121,6 +123,12 @@ func (l *timeline) rolledBack(from, to time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return slices.ContainsFunc(l.restores, func(x dataLoss) bool { return !x.from.After(to) && !x.at.Before(from) })
+}
+
+// lostUnwitnessed reports whether a period has both lost commits and the restart of a gateway. The
+// guarantees then allow a handler to miss the loss of a step, and to get ERR_NOT_FOUND for a child.
+func (l *timeline) lostUnwitnessed(from, to time.Time) bool {
+	return l.rolledBack(from, to) && l.count(from, to, restarts) > 0
 }
 
 // watchLog has f called with each cut.

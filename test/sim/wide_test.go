@@ -119,6 +119,8 @@ func (l *wideTrees) callRoot(p *process, request string) {
 	case err == nil && text == want:
 		l.tally.add(fmt.Sprintf("wide trees: completed with %d children", l.width), 1)
 	case !p.Alive():
+	case l.failedForLostChild(created, err):
+		l.tally.add("lost commits that no gateway remembered: failed calls", 1)
 	case code == client.CodeNotFound && l.timeline.rolledBack(created, time.Now()):
 	case code == client.CodeCallFailed && strings.Contains(err.Error(), "workers in a row") && !l.timeline.calm(created, time.Now(), widePool):
 	default:
