@@ -123,9 +123,38 @@ func (s *Service) deleteConversation(ctx context.Context, a machine.Actor, key s
 				return wireerr.New(wireerr.PermissionDenied, "a rule denies the management of a call of the conversation")
 			}
 		}
+		for _, id := range ids {
+			if err := s.deleteForwarded(ctx, id, key.ContextID); err != nil {
+				return err
+			}
+		}
 		if err := s.tasks.EraseTrees(ctx, ids); err != nil {
 			return err
 		}
 		s.o.Audit.Record(audit.Event{Kind: audit.Task, Actor: a.Identity, Action: "delete conversation", Target: key.ContextID, Outcome: audit.OK})
+	}
+}
+
+// deleteForwarded deletes the plain calls to which a call's handlers have passed on its context id. They are
+// not in its tree, but they continue the same caller's conversation with another agent.
+func (s *Service) deleteForwarded(ctx context.Context, id, contextID string) error {
+	f := store.TaskFilter{ParentID: id, Descendants: true, ContextID: contextID}
+	for after := (store.TaskPage{}); ; {
+		calls, err := s.o.Store.Tasks(ctx, f, after, sweepPage)
+		if err != nil {
+			return err
+		}
+		var forwarded []string
+		for i := range calls {
+			call := &calls[i]
+			after = store.TaskPage{CreatedAt: call.CreatedAt, ID: call.ID}
+			if call.Link == store.LinkPlain && call.ConversationOwner != call.Creator { // otherwise the conversation is the agent's own
+				forwarded = append(forwarded, call.ID)
+			}
+		}
+		err = s.tasks.EraseTrees(ctx, forwarded)
+		if err != nil || len(calls) < sweepPage {
+			return err
+		}
 	}
 }
