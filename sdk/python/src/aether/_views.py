@@ -171,7 +171,7 @@ class Call(_call.CallFields, View[_call.Call]):
     """
 
     def __init__(self, call: _call.Call, bridge: Bridge) -> None:
-        _call.CallFields.__init__(self, call._assignment)
+        _call.CallFields.__init__(self, call._assignment, call._hold)
         View.__init__(self, call, _TurnBridge(bridge.loop, call._hold))
         self.state = CallState(call.state, self._bridge)
         self.media_type, self.data, self.text = call.media_type, call.data, call.text

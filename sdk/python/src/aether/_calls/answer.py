@@ -77,7 +77,7 @@ async def make_call(
     """Stores a call. In a handler of the same client it names the parent."""
     request = build_call(connection, to, content, options)
     request.idempotency_key = request.idempotency_key or _new_id()
-    hold = _hold.current.get()
+    hold = _hold.calling_handler(options.get("context_id", ""))
     if hold is not None and hold.connection is connection:
         # After the turn the gateway makes no link, but it needs the parent to keep users apart.
         forwards_context = bool(hold.context_id) and hold.context_id == request.context_id

@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import contextvars
+import weakref
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -19,6 +20,21 @@ from .output import Output
 current = contextvars.ContextVar["Hold | None"]("hold", default=None)
 """The hold of the handler that is running."""
 
+_by_context_id = weakref.WeakValueDictionary[int, "Hold"]()
+"""The holds, by the identity of the string object that is their handler's `call.context_id`."""
+
+
+def calling_handler(context_id: str) -> "Hold | None":
+    """Returns the hold of the handler that makes a call with a context id.
+
+    A thread or a shared task lacks the handler's context variables, or has another handler's. Its
+    call would then mix the users who chose the same id, so a forwarded id names its own handler.
+    """
+    hold = current.get()
+    if hold is None or hold.context_id == context_id:
+        return _by_context_id.get(id(context_id), hold)
+    return hold
+
 
 class Hold:
     """Fences the handler's requests by its turn. It calls `lose` if one finds the turn ended."""
@@ -27,7 +43,11 @@ class Hold:
         self, connection: Connection, assignment: pb.TaskAssignment, lose: Callable[[], None]
     ) -> None:
         self.connection = connection
-        self.context_id: str = assignment.call.context_id
+        # The join makes a new object, also of a single character, which Python would share.
+        context_id = assignment.call.context_id
+        self.context_id: str = "".join([*context_id, ""])
+        if self.context_id is not context_id:
+            _by_context_id[id(self.context_id)] = self
         self.call_id: str = assignment.task_id
         self.turn: int = assignment.turn
         self.output = Output(connection, self.call_id, self.turn)

@@ -57,12 +57,12 @@ class CallFields:
             `resumable=True` has begun, which continues with `needs_input`.
     """
 
-    def __init__(self, assignment: pb.TaskAssignment) -> None:
+    def __init__(self, assignment: pb.TaskAssignment, hold: Hold) -> None:
         call = assignment.call
         self._assignment = assignment
         self.id: str = assignment.task_id
         self.caller: str = call.caller
-        self.context_id: str = call.context_id
+        self.context_id: str = hold.context_id
         self.workspace: str = assignment.workspace
         self.attempt: int = assignment.attempt
         self.metadata: Mapping[str, str] = dict(assignment.metadata)
@@ -103,7 +103,7 @@ class Call(CallFields):
     def __init__(
         self, assignment: pb.TaskAssignment, hold: Hold, children: Children, run: Run | None
     ) -> None:
-        super().__init__(assignment)
+        super().__init__(assignment, hold)
         self.cancelled = False
         """The call was cancelled, or this worker no longer holds it."""
         self.state = CallState(hold, run)
