@@ -140,6 +140,9 @@ func (s *Service) describeReplicas(ctx context.Context, ids []string, own []stor
 			activity, online := activities[t.HolderSession]
 			replica.Arrived, replica.Ended, replica.Failure = !t.StartedAt.IsZero(), t.TokenHash == "", machine.PublicReason(t)
 			replica.Online, replica.Load, replica.Activity = online, uint32(activity.Load), activity.Total
+			if activity.Hung { // the launcher stops the process, and then reports its exit
+				replica.Ended, replica.Failure = true, "it stopped responding; a handler may have blocked its event loop"
+			}
 		}
 		list = append(list, replica)
 	}

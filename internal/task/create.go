@@ -75,7 +75,7 @@ func (s *Service) createFor(ctx context.Context, c *Caller, r *aetherv1.CreateTa
 			return err
 		}
 	}
-	if err := s.place(c, t); err != nil {
+	if err := s.setFirstState(c, t); err != nil {
 		return s.storeError(err)
 	}
 	if t.IsCall() {
@@ -173,9 +173,9 @@ func statusOf(t *store.Task) string {
 	return string(t.State)
 }
 
-// place sets the initial state of a new task. A creator's own task is assigned at once. A task
+// setFirstState sets the initial state of a new task. A creator's own task is assigned at once. A task
 // for an offline, launchable identity becomes its launch.
-func (s *Service) place(c *Caller, t *store.Task) error {
+func (s *Service) setFirstState(c *Caller, t *store.Task) error {
 	switch err := s.initialise(t); {
 	case err != nil:
 		return err
@@ -199,4 +199,57 @@ func (s *Service) issueToken(ctx context.Context, c *Caller, t *store.Task, resp
 		return // the task stays queued, and the response has no token
 	}
 	*t, response.TaskToken = stored, token
+}
+
+// initialise gives a new task its id, times and defaults.
+func (s *Service) initialise(t *store.Task) error {
+	if t.ID == "" {
+		id, err := s.events.NewID()
+		if err != nil {
+			return err
+		}
+		t.ID = id
+	}
+	now := s.o.Now()
+	if t.CreatedAt.IsZero() {
+		t.CreatedAt = now
+	}
+	t.ChangedAt = now
+	if t.State == "" {
+		t.State = store.TaskQueued
+	}
+	if t.RootID == "" {
+		t.RootID = t.ID
+	}
+	if t.IsCall() {
+		t.TreeID, t.RootCaller, t.ConversationOwner = cmp.Or(t.TreeID, t.ID), cmp.Or(t.RootCaller, t.Owner), cmp.Or(t.ConversationOwner, t.Owner)
+		t.Precedence = precedenceOf(t)
+	}
+	t.MaxAttempts, t.Attempt = max(t.MaxAttempts, 1), max(t.Attempt, 1)
+	t.NotifiedRev = 1 // the response notifies the creator of the first revision
+	return nil
+}
+
+// Create stores a task, and fills in its id, times and defaults. If its idempotency key is
+// known or its identity has an active launch, Create returns the existing task and false.
+// It dispatches a task of mode start; the caller dispatches any other.
+func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
+	if err := s.initialise(&t); err != nil {
+		return store.Task{}, false, err
+	}
+	w, err := s.saveNew(ctx, t)
+	if err == nil && w.Done {
+		s.stats.countNew(&w.Task)
+		s.open.add(t.Workspace)
+		s.dispatcher.Observe(&w.Task)
+		s.events.Publish(nil, w)
+		s.watchDeadline(w.Task.DeadlineAt)
+		if w.Task.IsChild() {
+			s.later.checkParent(w.Task.ID)
+		}
+		if w.Task.Mode == store.TaskStart {
+			s.dispatcher.Dispatch(&w.Task)
+		}
+	}
+	return w.Task, w.Done, err
 }

@@ -199,7 +199,7 @@ func (s *Service) workspace(c *Caller, named string, to address.Address) (string
 	case address.ValidWorkspace(ws) != nil:
 		return "", wireerr.New(wireerr.InvalidArgument, "workspace: %v", address.ValidWorkspace(ws))
 	case !acl.CoversWorkspace(p, ws):
-		return "", wireerr.New(wireerr.PermissionDenied, "the creator is not in workspace %.64q", ws)
+		return "", wireerr.New(wireerr.PermissionDenied, "the caller is not in workspace %.64q", ws)
 	case to.Workspace() != "" && to.Workspace() != ws:
 		return "", wireerr.New(wireerr.InvalidArgument, "the target is not in the task's workspace")
 	case !s.o.Exists(ws):

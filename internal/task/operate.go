@@ -76,7 +76,7 @@ func (s *Service) operate(ctx context.Context, c *Caller, op *aetherv1.TaskOpera
 		return nil, err
 	}
 	in := &machine.Operation{By: s.actor(c), Request: op}
-	claimed := c.Worker.AwaitStored(ctx, in)
+	claimed := c.Worker.JoinFirstWrite(ctx, in)
 	if claimed != nil {
 		return claimed, nil
 	}

@@ -1,7 +1,6 @@
 package task
 
 import (
-	"cmp"
 	"context"
 	"log/slog"
 	"math/rand/v2"
@@ -226,56 +225,3 @@ func (s *Service) Close() {
 
 // storeTimeout bounds the store operations of background work.
 const storeTimeout = 5 * time.Second
-
-// initialise gives a new task its id, times and defaults.
-func (s *Service) initialise(t *store.Task) error {
-	if t.ID == "" {
-		id, err := s.events.NewID()
-		if err != nil {
-			return err
-		}
-		t.ID = id
-	}
-	now := s.o.Now()
-	if t.CreatedAt.IsZero() {
-		t.CreatedAt = now
-	}
-	t.ChangedAt = now
-	if t.State == "" {
-		t.State = store.TaskQueued
-	}
-	if t.RootID == "" {
-		t.RootID = t.ID
-	}
-	if t.IsCall() {
-		t.TreeID, t.RootCaller, t.ConversationOwner = cmp.Or(t.TreeID, t.ID), cmp.Or(t.RootCaller, t.Owner), cmp.Or(t.ConversationOwner, t.Owner)
-		t.Precedence = precedenceOf(t)
-	}
-	t.MaxAttempts, t.Attempt = max(t.MaxAttempts, 1), max(t.Attempt, 1)
-	t.NotifiedRev = 1 // the response notifies the creator of the first revision
-	return nil
-}
-
-// Create stores a task, and fills in its id, times and defaults. If its idempotency key is
-// known or its identity has an active launch, Create returns the existing task and false.
-// It dispatches a task of mode start; the caller dispatches any other.
-func (s *Service) Create(ctx context.Context, t store.Task) (store.Task, bool, error) {
-	if err := s.initialise(&t); err != nil {
-		return store.Task{}, false, err
-	}
-	w, err := s.saveNew(ctx, t)
-	if err == nil && w.Done {
-		s.stats.countNew(&w.Task)
-		s.open.add(t.Workspace)
-		s.dispatcher.Observe(&w.Task)
-		s.events.Publish(nil, w)
-		s.watchDeadline(w.Task.DeadlineAt)
-		if w.Task.IsChild() {
-			s.later.checkParent(w.Task.ID)
-		}
-		if w.Task.Mode == store.TaskStart {
-			s.dispatcher.Dispatch(&w.Task)
-		}
-	}
-	return w.Task, w.Done, err
-}

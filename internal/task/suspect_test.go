@@ -93,3 +93,16 @@ func TestSuspectThatWaitsForAnotherMakesProgress(t *testing.T) {
 		})
 	}
 }
+
+func TestSuspectsRunTogetherAfterTheHarmfulCallHasFailed(t *testing.T) {
+	withEachQueue(t, func(t *testing.T, d *dispatching, to string) {
+		w := d.server(d.a, echo, resumableSlots(16))
+		d.caller(d.b, "ann").call(to, "poison", "a", "b", "c")
+		for range 5 {
+			w = d.crash(w, w.startAll()...)
+		}
+		if n := len(w.startAll()); n != 3 {
+			t.Errorf("%d of the 3 harmless calls run", n)
+		}
+	})
+}

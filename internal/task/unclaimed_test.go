@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/tasktest"
 )
 
 const echoPool = "tb::w::echo"
@@ -132,8 +133,29 @@ func TestHungReplicaLooksFullToItsLauncher(t *testing.T) {
 		d.caller(d.b, "ann").call(echoPool, "")
 		time.Sleep(5 * time.Second)
 		replicas := []store.Task{{State: store.TaskRunning, HolderGateway: "a", HolderSession: session}}
-		if got := d.b.Tasks.Dispatcher().Activities(t.Context(), replicas)[session]; got.Load != 16 {
+		if got := d.b.Tasks.Dispatcher().Activities(t.Context(), replicas)[session]; got.Load != 16 || got.Hung {
 			t.Errorf("the activity is %+v", got)
 		}
+	})
+}
+
+func TestHungReplicaIsReplacedOnceItHoldsNoCall(t *testing.T) {
+	withDispatching(t, nil, func(t *testing.T, d *dispatching) {
+		w, ann := d.server(d.a, echo, resumableSlots(16)), d.caller(d.b, "ann")
+		hung := func() bool {
+			replicas := []store.Task{{State: store.TaskRunning, HolderGateway: "a", HolderSession: w.Worker.Session}}
+			return d.b.Tasks.Dispatcher().Activities(t.Context(), replicas)[w.Worker.Session].Hung
+		}
+		blocking := ann.call(echoPool, "blocks")
+		w.start()
+		ann.call(echoPool, "waits")
+		time.Sleep(35 * time.Second)
+		if hung() {
+			t.Error("the replica may still work on its call")
+		}
+		if err := d.b.Tasks.Apply(t.Context(), &ann.Caller, &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_CANCEL, TaskId: blocking}); err != nil {
+			t.Fatal(err)
+		}
+		tasktest.Eventually(t, "the replica counts as hung", hung)
 	})
 }

@@ -169,17 +169,25 @@ func (l *launcher) drain(r *replica, why string) {
 	}
 }
 
-// neverConnected asks the gateway, because a replica can connect and exit between two reports.
-func (l *launcher) neverConnected(ctx context.Context, id string) bool {
-	status, err := l.send(ctx, false)
-	return err == nil && slices.ContainsFunc(status.GetReplicas(), func(r *aetherv1.LauncherStatus_Replica) bool {
-		return r.GetId() == id && !r.GetArrived()
-	})
+// hasConnected reports whether a replica has ever reached the gateway. It may have to ask, because a replica can
+// connect and exit between two reports. known is false if that fails.
+func (l *launcher) hasConnected(ctx context.Context, r *replica) (connected, known bool) {
+	if r.status.GetArrived() || r.draining {
+		return r.status.GetArrived(), true
+	}
+	status, _ := l.send(ctx, false)
+	for _, seen := range status.GetReplicas() {
+		if seen.GetId() == r.id {
+			return seen.GetArrived(), true
+		}
+	}
+	return false, false
 }
 
 // noteExit removes a replica, and adds its exit to the next report.
 func (l *launcher) noteExit(ctx context.Context, e exitOf) {
-	if e.Success && !e.draining && !e.status.GetArrived() && l.neverConnected(ctx, e.id) {
+	connected, known := l.hasConnected(ctx, e.replica)
+	if e.Success && !e.draining && known && !connected {
 		e.Cause += " and never connected to the gateway"
 	}
 	l.replicas = slices.DeleteFunc(l.replicas, func(r *replica) bool { return r == e.replica })
@@ -193,7 +201,7 @@ func (l *launcher) noteExit(ctx context.Context, e exitOf) {
 	exit := &aetherv1.LauncherReport_Exit{Id: e.id}
 	l.exits = append(l.exits, exit)
 	if cause != "" || !e.draining {
-		l.backOff(time.Now())
+		l.backOff(time.Now(), connected && !e.Success)
 	}
 	if cause == "" {
 		l.Logger.Info("a replica has stopped", "identity", e.identity, "replicas", len(l.replicas))

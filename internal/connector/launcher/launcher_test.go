@@ -219,3 +219,14 @@ func TestTailIsBoundedText(t *testing.T) {
 		t.Errorf("kept %d bytes, and returned %q", len(last.kept), got)
 	}
 }
+
+func TestRequestsThatCrashReplicasCauseNoLongBackoff(t *testing.T) {
+	t.Parallel()
+	withLauncher(t, 0, 1, func(t *testing.T, p *pool) {
+		p.with(func() { p.calls = 1 })
+		for starts := 1; starts <= 15; starts++ {
+			p.expect(t, 3*time.Second+startTime, 1, starts)
+			p.kill <- struct{}{}
+		}
+	})
+}

@@ -1,6 +1,7 @@
 package launcher
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -13,6 +14,9 @@ const (
 	patience = time.Second
 	// healthyAfter is how long a replica stays connected to end a series of failures.
 	healthyAfter = 10 * time.Second
+	// maxCrashBackoff bounds the backoff after the failure of a replica that had connected. Its command works,
+	// and a request may have crashed it, for which the other callers must not wait.
+	maxCrashBackoff = 2 * time.Second
 	// exitWait is how long a process may take to exit by itself after its token has ended.
 	exitWait = 2 * time.Second
 )
@@ -33,11 +37,18 @@ type scaler struct {
 	failedAt, notBefore time.Time
 }
 
-func (s *scaler) backOff(now time.Time) {
+// backOff delays the next start after a failure. crashed reports that the replica failed after it had connected.
+func (s *scaler) backOff(now time.Time, crashed bool) {
 	s.failedAt, s.notBefore = now, now
-	if s.failures++; s.failures > 1 {
-		s.notBefore = now.Add(restartBackoff.Delay(s.failures - 2))
+	s.failures++
+	if s.failures < 2 {
+		return
 	}
+	wait := restartBackoff.Delay(s.failures - 2)
+	if crashed {
+		wait = min(wait, maxCrashBackoff)
+	}
+	s.notBefore = now.Add(wait)
 }
 
 func (s *scaler) queued(status *aetherv1.LauncherStatus) int {
@@ -89,7 +100,7 @@ func (l *launcher) drainUnneeded(status *aetherv1.LauncherStatus, now time.Time)
 	for _, r := range slices.Backward(l.serving()) {
 		switch {
 		case r.status.GetEnded() && now.Sub(r.endedAt) >= exitWait:
-			l.drain(r, "its token has ended")
+			l.drain(r, cmp.Or(r.status.GetFailure(), "its token has ended"))
 		case l.Idle == 0 || now.Sub(r.activeAt) < l.Idle || status.GetQueuedTasks() > 0:
 		case len(l.serving()) > l.Min:
 			if len(l.serving()) == 1 && status.GetWorkers() <= 1 {

@@ -98,10 +98,10 @@ func (d *Dispatcher) awaitClaim(ctx context.Context, t *store.Task, w *Worker, u
 	}
 }
 
-// AwaitStored waits for the first write of an operation's call, if the worker got the assignment
+// JoinFirstWrite waits for the first write of an operation's call, if the worker got the assignment
 // ahead of that write. It passes a claim to the writing goroutine. It returns the stored call if
 // the write included that claim, and nil otherwise.
-func (w *Worker) AwaitStored(ctx context.Context, op *machine.Operation) *store.Task {
+func (w *Worker) JoinFirstWrite(ctx context.Context, op *machine.Operation) *store.Task {
 	if w == nil || w.d == nil {
 		return nil
 	}

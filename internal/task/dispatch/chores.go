@@ -19,6 +19,7 @@ type later struct {
 	lendAgain       func(heldTurn)
 	requeue         func(heldTurn)
 	checkTurn       func(heldTurn)
+	acquit          func(store.CallQueue)
 	adoptNew        func()
 	release         func(endedHold)
 	storeDefault    func(*Worker)
@@ -66,6 +67,7 @@ func (d *Dispatcher) defineChores() {
 		lendAgain:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.lendAgain(ctx, x.worker, x.id) }),
 		checkTurn:    chore.Define(q, func(ctx context.Context, x heldTurn) { d.checkTurn(ctx, x.worker, x.id, x.turn) }),
 		requeue:      chore.Define(q, func(ctx context.Context, x heldTurn) { d.requeue(ctx, x.worker, x.id) }),
+		acquit:       chore.Define(q, d.acquit),
 		adoptNew:     chore.DefineSingle(q, d.adoptNew),
 		release:      chore.Define(q, func(ctx context.Context, x endedHold) { d.release(ctx, x.id, x.end) }),
 		storeDefault: chore.Define(q, func(ctx context.Context, w *Worker) { w.StoreDefault(ctx) }),

@@ -12,11 +12,12 @@
 // loaded worker (candidate.go, route.go). That gateway reserves a slot, and stores the call as already
 // assigned (ahead.go, delegate.go).
 //
-// If no worker has room, or if the call would overtake others, it is stored as queued. The same holds for
-// each later turn. Then:
+// A call is stored as queued instead if no worker has room, if it would overtake others, or if its conversation
+// is busy. So is one with files, a grant or calls to replace, and one for another gateway that is large or has no
+// idempotency key, without which a lost response would store it twice. Each later turn is queued too. Then:
 //
 //  1. [Dispatcher.Dispatch] has the call's queue served in the background (chores.go). So do a new worker
-//     and a slot that becomes free.
+//     and a slot that becomes free. [Dispatcher.DispatchNew] first offers a new call to its target directly.
 //  2. The dispatcher reads the next calls of the queue, in which the root callers take turns (queue.go,
 //     rotation.go).
 //  3. It offers each call to a worker, by RPC if that is on another gateway (offer.go). If there is no

@@ -27,8 +27,8 @@ const (
 	// missedPause is how long a requeued launch avoids the orchestrators in its Missed: those that
 	// were lost, or whose worker missed the start deadline.
 	missedPause = 2 * time.Second
-	// unclaimedAfter is how long a launch is queued before explainUnclaimed stores the reason.
-	unclaimedAfter = 5 * time.Second
+	// explainAfter is how long a launch is queued before explainQueuedLaunches stores the reason.
+	explainAfter = 5 * time.Second
 )
 
 // launchesSeparately reports whether another task launches the target of t.
@@ -166,9 +166,9 @@ func (d *Dispatcher) launchParams(t *store.Task) map[string]string {
 	return all
 }
 
-// explainUnclaimed stores why each launch is still queued, so that its creator and operators see
+// explainQueuedLaunches stores why each launch is still queued, so that its creator and operators see
 // the reason. It covers only the first page, because the other launches wait for the same reason.
-func (d *Dispatcher) explainUnclaimed(ctx context.Context) error {
+func (d *Dispatcher) explainQueuedLaunches(ctx context.Context) error {
 	if len(d.Launcher().Implementations()) == 0 {
 		return nil
 	}
@@ -179,7 +179,7 @@ func (d *Dispatcher) explainUnclaimed(ctx context.Context) error {
 		if entry := d.Launcher().Implementation(t.Workspace, t.Implementation); entry != nil {
 			why = fmt.Sprintf("no orchestrator with profile %s has claimed it yet", entry.Profile)
 		}
-		if d.o.Now().Sub(t.ChangedAt) < unclaimedAfter || t.Reason == why {
+		if d.o.Now().Sub(t.ChangedAt) < explainAfter || t.Reason == why {
 			continue
 		}
 		if stored, err := d.tasks.Change(ctx, t.ID, machine.Explain{Rev: t.Rev, Why: why}); err == nil && stored.Reason == why {

@@ -70,6 +70,8 @@ type Activity struct {
 	// Load counts the work that it holds. Total rises whenever it gets work.
 	Load  int    `json:"load"`
 	Total uint64 `json:"total"`
+	// Hung reports that it holds no work, and has not responded for the grace window. Ending it loses nothing.
+	Hung bool `json:"hung,omitempty"`
 }
 
 // Activities returns the activity of running replicas, by session. It omits those that are offline, or
@@ -112,6 +114,7 @@ func (d *Dispatcher) handleActivity(_ context.Context, request []byte) []byte {
 			if w.Traffic != nil {
 				other := w.Traffic()
 				a.Load, a.Total = a.Load+other.Load, a.Total+other.Total
+				a.Hung = a.Hung && other.Load == 0
 			}
 			all[session] = a
 		}
@@ -129,10 +132,11 @@ func (ws *workers) activity(session string) (*Worker, Activity) {
 	}
 	calls := &w.lanes[laneCalls]
 	load := w.lanes[laneTasks].used + calls.used + calls.lingering
+	hung := w.silent && load == calls.lingering && time.Since(w.silentSince) >= w.d.o.Machine.Grace
 	if w.silent { // it counts as full, so that its launcher starts another replica for the queue
 		load = max(load, calls.limit)
 	}
-	return w, Activity{Load: load, Total: w.taken}
+	return w, Activity{Load: load, Total: w.taken, Hung: hung}
 }
 
 // ServesCalls reports whether a worker of a pool serves calls on this gateway. It does not block.

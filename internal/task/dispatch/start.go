@@ -122,6 +122,9 @@ func (d *Dispatcher) RunEffects(before, after *store.Task, effects machine.Effec
 	if effects.Has(machine.ServeTarget) {
 		d.later.serveBothQueues(after.Target)
 	}
+	if effects.Has(machine.AcquitSuspects) {
+		d.later.acquit(after.Queue())
+	}
 	if effects.Has(machine.Dispatch) {
 		d.Dispatch(after)
 	}

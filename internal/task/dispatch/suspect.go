@@ -1,6 +1,13 @@
 package dispatch
 
-import "time"
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/aether-gateway/gateway/internal/store"
+	"github.com/aether-gateway/gateway/internal/task/machine"
+)
 
 // A call that crashes its worker takes the worker's other calls with it. They would all move to the next
 // worker together, and all fail at the limit of lost workers. So a call that has lost two workers in a row
@@ -34,4 +41,17 @@ func (w *Worker) setSuspect(x *slot, suspect bool) {
 		w.serveQueues(x.workspace, laneCalls)
 	}
 	x.suspect = suspect
+}
+
+// acquit follows the failure of a suspect, which explains the losses of the others. The suspects at the front
+// of its queue may then share a worker again, instead of running one by one.
+func (d *Dispatcher) acquit(ctx context.Context, queue store.CallQueue) {
+	heads, err := d.o.Store.NextCalls(ctx, store.CallSelection{CallQueue: queue, Wanted: assignPage})
+	d.o.LogFailure("reading the suspects of a queue failed", err)
+	for _, call := range slices.Concat(heads.Callers...) {
+		if call.Suspect() {
+			_, err := d.tasks.Change(ctx, call.ID, machine.Acquitted{})
+			d.o.LogFailure("acquitting a suspect failed", err)
+		}
+	}
 }

@@ -35,7 +35,7 @@ func (d *Dispatcher) Jobs() []maintenance.Job {
 		{Name: "reconcile the tasks of this gateway", Every: repairEvery, Run: d.repairLocal},
 		{Name: "handle task deadlines", Every: time.Second, Elected: true, Run: func(ctx context.Context) error { return d.sweepDue(ctx, 0) }},
 		{Name: "dispatch queued tasks", Every: repairEvery, Elected: true, Run: d.repairCluster},
-		{Name: "explain queued launches", Every: unclaimedAfter, Elected: true, Run: d.explainUnclaimed},
+		{Name: "explain queued launches", Every: explainAfter, Elected: true, Run: d.explainQueuedLaunches},
 	}
 	for i := range jobs {
 		jobs[i].Timeout = storeTimeout

@@ -33,8 +33,9 @@ type responsiveness struct {
 	// askedAt is the time of the first assignment of a pool's call since the worker's last request, or zero.
 	askedAt time.Time
 	// silent reports that the worker has missed an answer, and has made no request since.
-	silent bool
-	misses int // since its last answer within claimTimeout
+	silent      bool
+	silentSince time.Time
+	misses      int // since its last answer within claimTimeout
 }
 
 func (r *responsiveness) patience() time.Duration { return claimTimeout << min(r.misses, maxDoublings) }
@@ -111,7 +112,7 @@ func (ws *workers) findUnclaimed(now time.Time) (silenced []*Worker) {
 			}
 		}
 		if missed && !w.silent && !w.left {
-			w.silent = true
+			w.silent, w.silentSince = true, now
 			w.misses++
 			silenced = append(silenced, w)
 		}

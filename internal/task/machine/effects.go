@@ -31,6 +31,8 @@ const (
 	ServeTarget
 	// WakeDependents checks the tasks that wait for a call which has opened or closed a question.
 	WakeDependents
+	// AcquitSuspects lets the other suspects of a queue share workers, after a call has failed for its lost workers.
+	AcquitSuspects
 )
 
 // Has reports whether the set contains an effect.

@@ -37,9 +37,23 @@ func (c *Change) loseWorker(why string) error {
 		return c.failAttempt(why)
 	}
 	if t.Replay.Losses++; t.Replay.Losses >= maxLosses {
+		c.extra |= AcquitSuspects
 		return c.move(Fail, fmt.Sprintf("%s; it has lost %d workers in a row without a new step", why, maxLosses))
 	}
 	return c.move(Interrupt, why)
+}
+
+// Acquitted reports that another call has probably crashed the workers of a queued suspect. One more loss makes
+// it a suspect again. A call that has also lost a worker as its only suspect stays one.
+type Acquitted struct{}
+
+func (Acquitted) apply(c *Change) error {
+	if !ready(&c.Task) || c.Task.Replay.Losses != store.SuspectLosses {
+		return ErrUnchanged
+	}
+	c.Task.Replay.Losses--
+	c.extra |= Dispatch
+	return nil
 }
 
 // Record is a worker's change of a running call that is no transition: it stores a step, voids
