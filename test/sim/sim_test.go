@@ -87,20 +87,21 @@ func TestSimulation(t *testing.T) {
 // simulate makes one run.
 func simulate(t *testing.T, seed uint64, all *tally) {
 	r := newRun(seed, all)
-	// A stopped virtual clock would otherwise hang until the timeout of go test.
-	watchdog := time.AfterFunc(5*testtier.HangGuard, func() {
-		stacks := make([]byte, 64<<20)
-		fmt.Fprintf(os.Stderr, "%s\n", stacks[:runtime.Stack(stacks, true)])
-		panic(fmt.Sprintf("seed %d hangs; its trace is in %s", seed, r.trace.save(seed)))
-	})
-	defer watchdog.Stop()
+	var ticks atomic.Int64
+	stopWatching := r.watchClock(&ticks)
+	defer stopWatching()
 	passed := false
 	defer func() {
 		if !passed || *traceFlag {
 			t.Logf("seed %d: %s; its trace is in %s", seed, r.plan, r.trace.save(seed))
 		}
 	}()
-	pprof.Do(t.Context(), pprof.Labels("seed", fmt.Sprint(seed)), func(context.Context) { synctest.Test(t, r.run) })
+	pprof.Do(t.Context(), pprof.Labels("seed", fmt.Sprint(seed)), func(context.Context) {
+		synctest.Test(t, func(t *testing.T) {
+			go countSeconds(t.Context(), &ticks)
+			r.run(t)
+		})
+	})
 	passed = !t.Failed()
 }
 
