@@ -10,7 +10,9 @@ from typing import TYPE_CHECKING
 
 from .. import proto as pb
 from .._calls.answer import operate
+from .._connection.session import JOURNAL
 from ..errors import AetherError, Diverged, NotFound, TurnEnded
+from .nativetimers import may_have_timer
 from .operation import Operation, failure
 from .order import RESULT, SHOW, Entry, type_of
 
@@ -60,6 +62,7 @@ class Waits:
         self._run = run
         self._pending: dict[str, _Wait] = {}
         self._yielding = False
+        self._warned = False
 
     def restore(self, page: pb.JournalPage) -> None:
         """Adds the reply that the call has got, or its question's expiry, to the journal."""
@@ -91,7 +94,7 @@ class Waits:
         self._run.nudge()
 
     def yield_slot(self) -> None:
-        """Releases the worker if the handler waits for its children."""
+        """Releases the worker if the handler waits for its children, and loses no timer by that."""
         self._yielding = True
         self._run.nudge()
 
@@ -120,6 +123,8 @@ class Waits:
             run.work.check_stalled()
             return
         self._yielding = self._yielding and bool(self._children())
+        if self._yielding and not (self.draining or wait) and self._stays_for_timer():
+            self._decline()
         if self.draining or wait or self._yielding or self._only_sleeps():
             run.work.admit(False)
             self.releasing = asyncio.create_task(self._release(set(run.open)))
@@ -139,6 +144,26 @@ class Waits:
         spec = pb.WaitSpec(reason=pb.WAIT_REASON_HIBERNATION, key=key, ordered=True)
         spec.timeout_ms = self._skip(max(delay_ms, 1))
         return wait_for(spec)
+
+    def _stays_for_timer(self) -> bool:
+        """Whether a native timer keeps the call in its slot. In a deadlock, none does."""
+        run, connection = self._run, self._run.hold.connection
+        if JOURNAL not in connection.session.extensions:
+            return False  # A gateway before 0.4.0 asks only in a deadlock.
+        if any(operation.is_deadlocked() for operation in run.open.values()):
+            return False
+        return may_have_timer(connection.loop, run.hold)
+
+    def _decline(self) -> None:
+        """Ignores a request for the slot. The gateway repeats it while calls wait."""
+        self._yielding = False
+        if not self._warned:
+            self._warned = True
+            log.warning(
+                "call %s keeps its slot while other calls wait, because it may have a timer such "
+                "as asyncio.timeout; call.timeout and call.sleep on the standard loop let it leave",
+                self._run.hold.call_id,
+            )
 
     def _skip(self, delay_ms: int) -> int:
         """Moves the clock of a call under test instead of waiting. Returns the time to wait."""
