@@ -170,7 +170,7 @@ func (ch *child) read(ctx context.Context, a *Answer, after uint64, yield func(A
 		r = nil
 	}
 	if r != nil {
-		defer r.read(ch.id)()
+		defer r.read(ctx, a)()
 	}
 	var relayErr error
 	last, err := a.readEvents(ctx, after, func(e AnswerEvent) bool {

@@ -133,6 +133,34 @@ func TestReleaseCallFreesTheSlotOnlyWhileTheHandlerWaits(t *testing.T) {
 	})
 }
 
+func TestReadWithADeadlineKeepsTheSlotExceptInADeadlock(t *testing.T) {
+	staged(t, func(t *testing.T, s *stage) {
+		s.serve(func(ctx context.Context, call *Call) error {
+			answer, _ := call.Call(ctx, somePool, "c")
+			limited, cancel := context.WithTimeout(ctx, 90*time.Second)
+			defer cancel()
+			if _, err := answer.Text(limited); err != nil {
+				call.WriteString("fallback")
+			}
+			return nil
+		}, ServeResumable())
+		const created = `call c, LINK_CHILD 0 of "call"`
+		s.run()
+		s.releaseCall()
+		s.want(created)
+		s.want("/:fallback", "complete")
+
+		s.run()
+		s.locked(func() {
+			batch := &aetherv1.TaskEventBatch{SubscriptionId: s.open["c"], QueueReason: "a is busy with calls that wait in a cycle: a -> b -> a"}
+			s.p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskEventBatch{TaskEventBatch: batch}})
+		})
+		s.want(created)
+		s.releaseCall()
+		s.want("await [c]")
+	})
+}
+
 func TestOnlyBorrowedCallsExceedTheConcurrency(t *testing.T) {
 	staged(t, func(t *testing.T, s *stage) {
 		s.serve(func(_ context.Context, call *Call) error {

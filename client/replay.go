@@ -27,7 +27,7 @@ type replay struct {
 	named   map[string]bool // the steps of this run
 	fresh   int             // how many of them the journal does not have
 	running int
-	reading map[string]int // the number of readers, by child
+	reading map[*childRead]string // the child's id
 
 	// The reasons for a release.
 	waits    []*aetherv1.TaskOperation // questions and sleeps, oldest first
@@ -39,11 +39,17 @@ type replay struct {
 	release *aetherv1.TaskOperation // the turn's last operation, once the call is released
 }
 
+// childRead is one wait of the handler for a child.
+type childRead struct {
+	answer *Answer
+	timed  bool // the handler has given it a deadline
+}
+
 func newReplay(out *output, hasJournal bool) *replay {
 	return &replay{
 		out: out, hasJournal: hasJournal, changed: make(chan struct{}),
 		steps: map[string]*aetherv1.CallStep{}, ended: map[string][]*aetherv1.EndedWait{}, relayed: map[string]uint64{},
-		named: map[string]bool{}, reading: map[string]int{},
+		named: map[string]bool{}, reading: map[*childRead]string{},
 	}
 }
 
@@ -145,8 +151,9 @@ func (r *replay) reason() *aetherv1.TaskOperation {
 	case r.stopping:
 		return returnCall()
 	case r.yielding:
+		children := slices.Compact(slices.Sorted(maps.Values(r.reading)))
 		return waitFor("", &aetherv1.WaitSpec{
-			Reason: aetherv1.WaitReason_WAIT_REASON_DEPENDENCY, DependsOn: slices.Sorted(maps.Keys(r.reading)), WakeOnAny: true,
+			Reason: aetherv1.WaitReason_WAIT_REASON_DEPENDENCY, DependsOn: children, WakeOnAny: true,
 		})
 	}
 	return nil
@@ -182,17 +189,31 @@ func (r *replay) interrupted(ctx context.Context) error {
 // stop releases the call when no step runs.
 func (r *replay) stop() { r.update(func() { r.stopping = true }) }
 
-// yieldSlot releases the call when no step runs, if the handler then still reads a child.
-func (r *replay) yieldSlot() { r.update(func() { r.yielding = len(r.reading) > 0 }) }
+// yieldSlot releases the call when no step runs, if the handler then still reads a child. A release would
+// lose the deadline of a read, so a handler with one leaves only in a deadlock. The gateway asks again.
+func (r *replay) yieldSlot(deadlock bool) {
+	r.update(func() {
+		timed := false
+		for read := range r.reading {
+			timed = timed || read.timed
+			deadlock = deadlock || read.answer.deadlocked()
+		}
+		r.yielding = len(r.reading) > 0 && (deadlock || !timed)
+	})
+}
 
 // read records that the handler waits for a child, until it calls done.
-func (r *replay) read(child string) (done func()) {
-	r.update(func() { r.reading[child]++ })
+func (r *replay) read(ctx context.Context, child *Answer) (done func()) {
+	deadline, hasDeadline := ctx.Deadline()
+	inherited, _ := r.ctx.Deadline()
+	read := &childRead{answer: child, timed: hasDeadline && !deadline.Equal(inherited)}
+	r.update(func() {
+		r.reading[read] = child.ID
+		r.yielding = r.yielding && !read.timed
+	})
 	return func() {
 		r.update(func() {
-			if r.reading[child]--; r.reading[child] == 0 {
-				delete(r.reading, child)
-			}
+			delete(r.reading, read)
 			r.yielding = r.yielding && len(r.reading) > 0
 		})
 	}

@@ -1,4 +1,4 @@
-import type { AnswerEvent } from "./answer.js";
+import type { AnswerEvent, ReadOptions } from "./answer.js";
 import { Answer } from "./answer.js";
 import type { CallOptions } from "./calls.js";
 import type { Content } from "./content.js";
@@ -11,7 +11,7 @@ import type { TaskEventBatch } from "./gen/aether/v1/call_pb.js";
 import type { StoredEvent } from "./gen/aether/v1/task_pb.js";
 import { CallParent_Link as Link, StoredEvent_Kind as Kind, TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.js";
 import { InputRequired } from "./question.js";
-import type { Run } from "./run.js";
+import type { ChildRead, Run } from "./run.js";
 import { never } from "./run.js";
 
 /** The options of `call.call`. */
@@ -83,15 +83,23 @@ class ChildAnswer extends Answer {
     this.#child = child;
   }
 
-  override async *events(options: { signal?: AbortSignal } = {}): AsyncGenerator<AnswerEvent, void> {
+  override async *events(options: ReadOptions = {}): AsyncGenerator<AnswerEvent, void> {
     const [run, child] = [this.#run, this.#child];
     if (run.over && !run.released) return yield* super.events(options);
     // A release waits for the running steps, so a step cannot wait for a release.
     const inStep: boolean = run.step?.ended === false;
     const branch = run.life.branch(options.signal);
-    if (!inStep) run.reading.set(branch, child.id);
+    const read: ChildRead = { childId: child.id, timed: options.signal !== undefined && options.signal !== run.life.signal, deadlocked: false };
+    const onQueued = (reason: string): void => {
+      read.deadlocked = reason.includes(" wait in a cycle: ");
+      options.onQueued?.(reason);
+    };
+    if (!inStep) run.reading.add(read);
     try {
-      yield* super.events({ ...options, signal: branch.signal });
+      for await (const event of super.events({ ...options, onQueued, signal: branch.signal })) {
+        read.deadlocked = false;
+        yield event;
+      }
       child.settled = true;
       return;
     } catch (e) {
@@ -101,7 +109,7 @@ class ChildAnswer extends Answer {
         throw this.#named(e);
       }
     } finally {
-      run.reading.delete(branch);
+      run.reading.delete(read);
       branch.done();
     }
     await never();

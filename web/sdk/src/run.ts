@@ -31,6 +31,15 @@ export interface Outcome {
   release?: Operation;
 }
 
+/** One wait of the handler for a child. */
+export interface ChildRead {
+  childId: string;
+  /** It has a signal of its own, which may be a timeout. */
+  timed: boolean;
+  /** The child gets no slot until some parent leaves its own. */
+  deadlocked: boolean;
+}
+
 /** A promise that never settles. The garbage collector removes it together with the code that awaits it. */
 export function never(): Promise<never> {
   return new Promise((): void => undefined);
@@ -48,8 +57,8 @@ export class Run {
   readonly fence: { taskId: string; turn: bigint };
   /** Only a resumable run has one. */
   readonly journal: Journal | undefined;
-  /** The ids of the children that the handler is reading outside steps, by reader. */
-  readonly reading = new Map<object, string>();
+  /** The handler's reads of children outside steps. */
+  readonly reading = new Set<ChildRead>();
   /** The worker has given up the handler. */
   released: boolean = false;
   /** The handler has ended, or was released. */
@@ -151,9 +160,12 @@ export class Run {
     void Promise.allSettled(this.#steps).then((): unknown => setTimeout((): void => this.#left?.resolve({}), 0));
   }
 
-  /** Releases the worker if the handler waits for children. */
-  releaseSlot(): void {
-    const dependsOn: string[] = [...new Set(this.reading.values())];
+  /** Releases the worker if the handler waits for children. That would lose a timeout, so a handler with one leaves only in a deadlock. */
+  releaseSlot(deadlock: boolean): void {
+    const reads: ChildRead[] = [...this.reading];
+    const mustLeave: boolean = deadlock || reads.some((read: ChildRead): boolean => read.deadlocked);
+    if (!mustLeave && reads.some((read: ChildRead): boolean => read.timed)) return;
+    const dependsOn: string[] = [...new Set(reads.map((read: ChildRead): string => read.childId))];
     if (dependsOn.length > 0) this.release({ op: Op.WAIT_FOR, waitSpec: { reason: WaitReason.DEPENDENCY, wakeOnAny: true, dependsOn } });
   }
 

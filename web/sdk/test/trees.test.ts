@@ -152,6 +152,36 @@ describe("a tree of calls", { concurrency: 8, timeout: 120_000 }, () => {
     assert.deepEqual(await Promise.all(answers.map((a) => a.text())), ["leftright", "rightleft"]);
   });
 
+  test("keeps the timeout of a read while another call waits for the slot", async () => {
+    const started = deferred<void>();
+    const log: string[] = [];
+    const handler = async (call: Call): Promise<void> => {
+      if (call.text === "other") return void log.push("other");
+      started.resolve();
+      const child: Answer = await call.call(pool("nobody"), "");
+      await child.text({ signal: AbortSignal.timeout(3000) }).catch(() => log.push("fallback"));
+    };
+    await serve("timed", handler, { concurrency: 1, resumable: true });
+    await user.call(pool("timed"), "parent");
+    await started.promise;
+    await (await user.call(pool("timed"), "other")).text();
+    assert.deepEqual(log, ["fallback", "other"]);
+  });
+
+  test("leaves a deadlock although its read has a signal", async () => {
+    const holding = new Log<string>();
+    const handler = async (call: Call): Promise<void> => {
+      if (call.text === "leaf") return call.write("leaf");
+      holding.add(call.id);
+      await holding.first(2);
+      const child: Answer = await call.call(pool(call.text), "leaf");
+      await call.write(await child.text({ signal: new AbortController().signal }));
+    };
+    for (const name of ["east", "west"]) await serve(name, handler, { concurrency: 1, resumable: true });
+    const answers: Answer[] = [await user.call(pool("east"), "west"), await user.call(pool("west"), "east")];
+    assert.deepEqual(await Promise.all(answers.map((a) => a.text())), ["leaf", "leaf"]);
+  });
+
   test("has a reason while it is queued, and fails at its deadline", async () => {
     assert.match(await (await user.call(pool("absent"), "", { priority: "low" })).queueReason(), /unknown|offline/);
     await assert.rejects((await user.call(pool("absent"), "", { deadlineMs: 1 })).text(), { code: "CLIENT_CALL_FAILED", message: /deadline/ });
