@@ -170,7 +170,7 @@ func (ch *child) read(ctx context.Context, a *Answer, after uint64, yield func(A
 		r = nil
 	}
 	if r != nil {
-		defer r.read(ctx, a)()
+		defer r.read(ctx, ch.id)()
 	}
 	var relayErr error
 	last, err := a.readEvents(ctx, after, func(e AnswerEvent) bool {

@@ -146,15 +146,14 @@ func TestReadWithADeadlineKeepsTheSlotExceptInADeadlock(t *testing.T) {
 		}, ServeResumable())
 		const created = `call c, LINK_CHILD 0 of "call"`
 		s.run()
-		s.releaseCall()
+		s.locked(func() {
+			request := &aetherv1.ReleaseCall{TaskId: "call", OptionalTurn: s.turn}
+			s.p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ReleaseCall{ReleaseCall: request}})
+		})
 		s.want(created)
 		s.want("/:fallback", "complete")
 
 		s.run()
-		s.locked(func() {
-			batch := &aetherv1.TaskEventBatch{SubscriptionId: s.open["c"], QueueReason: "a is busy with calls that wait in a cycle: a -> b -> a"}
-			s.p.send(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_TaskEventBatch{TaskEventBatch: batch}})
-		})
 		s.want(created)
 		s.releaseCall()
 		s.want("await [c]")

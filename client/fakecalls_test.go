@@ -35,7 +35,6 @@ type stage struct {
 func (g *gateway) welcomeWith(extensions ...string) func() *peer {
 	return func() *peer {
 		p, ack := g.accept(), &aetherv1.ConnectionAck{SessionId: "session", MaxPayloadBytes: 1000}
-		ack.ServerSupportedExtensions = []string{extensionJournal}
 		for _, uri := range extensions {
 			ack.NegotiatedExtensions = append(ack.NegotiatedExtensions, &aetherv1.NegotiatedExtension{Uri: uri, Supported: true})
 		}

@@ -15,8 +15,6 @@ const (
 	extensionCalls = "urn:aether:calls"
 	extensionApps  = "urn:aether:apps"
 	extensionLive  = "urn:aether:live"
-
-	extensionJournal = "urn:aether:journal" // the client does not declare it
 )
 
 // init is the first frame of a stream.
@@ -59,9 +57,4 @@ func (l *link) supports(uri string) bool {
 	return slices.ContainsFunc(l.accepted.GetNegotiatedExtensions(), func(e *aetherv1.NegotiatedExtension) bool {
 		return e.GetSupported() && e.GetUri() == uri
 	})
-}
-
-// releasesOnlyInDeadlock reports a gateway before 0.4.0, which has no other reason to ask for a parent's slot.
-func (l *link) releasesOnlyInDeadlock() bool {
-	return !slices.Contains(l.accepted.GetServerSupportedExtensions(), extensionJournal)
 }

@@ -294,7 +294,7 @@ func (l *link) dispatch(frame *aetherv1.DownstreamMessage) error {
 	case *aetherv1.DownstreamMessage_CallState:
 		l.answer(f.CallState.GetRequestId(), frame)
 	case *aetherv1.DownstreamMessage_ReleaseCall:
-		c.serving.releaseCall(f.ReleaseCall, l.releasesOnlyInDeadlock())
+		c.serving.releaseCall(f.ReleaseCall)
 	case *aetherv1.DownstreamMessage_ProxyHttpBodyChunk:
 		l.http.Chunk(f.ProxyHttpBodyChunk, l.codec.spliced)
 		l.codec.spliced.Free()

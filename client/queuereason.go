@@ -2,7 +2,6 @@ package client
 
 import (
 	"cmp"
-	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
@@ -13,9 +12,6 @@ const maxUnknown = 256
 // QueueReason returns why the call has not started, for example because its target is offline or busy. The
 // gateway reports that to a reader that has waited for a few seconds. Otherwise it is "".
 func (a *Answer) QueueReason() string { return *cmp.Or(a.queued.Load(), new("")) }
-
-// deadlocked reports whether the call gets no slot until some parent leaves its own.
-func (a *Answer) deadlocked() bool { return strings.Contains(a.QueueReason(), " wait in a cycle: ") }
 
 // noteQueueReason takes the reason that a batch may have. An unknown target is usually a typing error,
 // so the client logs it, once for each address.

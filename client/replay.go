@@ -41,8 +41,7 @@ type replay struct {
 
 // childRead is one wait of the handler for a child.
 type childRead struct {
-	answer *Answer
-	timed  bool // the handler has given it a deadline
+	timed bool // the handler has given it a deadline
 }
 
 func newReplay(out *output, hasJournal bool) *replay {
@@ -196,19 +195,18 @@ func (r *replay) yieldSlot(deadlock bool) {
 		timed := false
 		for read := range r.reading {
 			timed = timed || read.timed
-			deadlock = deadlock || read.answer.deadlocked()
 		}
-		r.yielding = len(r.reading) > 0 && (deadlock || !timed)
+		r.yielding = len(r.reading) > 0 && (r.yielding || deadlock || !timed)
 	})
 }
 
 // read records that the handler waits for a child, until it calls done.
-func (r *replay) read(ctx context.Context, child *Answer) (done func()) {
+func (r *replay) read(ctx context.Context, child string) (done func()) {
 	deadline, hasDeadline := ctx.Deadline()
 	inherited, _ := r.ctx.Deadline()
-	read := &childRead{answer: child, timed: hasDeadline && !deadline.Equal(inherited)}
+	read := &childRead{timed: hasDeadline && !deadline.Equal(inherited)}
 	r.update(func() {
-		r.reading[read] = child.ID
+		r.reading[read] = child
 		r.yielding = r.yielding && !read.timed
 	})
 	return func() {

@@ -336,11 +336,12 @@ func (sv *serving) turnEnded(e *aetherv1.TurnEnded) {
 }
 
 // releaseCall asks a handler that waits for its children to release its slot.
-func (sv *serving) releaseCall(r *aetherv1.ReleaseCall, deadlock bool) {
+func (sv *serving) releaseCall(r *aetherv1.ReleaseCall) {
 	sv.mu.Lock()
 	t := sv.latest[r.GetTaskId()]
 	sv.mu.Unlock()
-	if t != nil && t.replay != nil && t.call.out.turn == r.GetTurn() {
+	if t != nil && t.replay != nil && t.call.out.turn == cmp.Or(r.GetTurn(), r.GetOptionalTurn()) {
+		deadlock := r.GetTurn() != 0
 		t.replay.yieldSlot(deadlock)
 	}
 }

@@ -19,6 +19,9 @@ func (c claimed) leaveFor(child string) {
 	if len(c.by.released) == 0 {
 		c.by.t.Fatal("the parent was not asked for its slot")
 	}
+	if r := <-c.by.released; r.GetTurn() != 0 || r.GetOptionalTurn() != c.GetTurn() {
+		c.by.t.Errorf("the request %v is not optional", r)
+	}
 	c.do(&aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_WAIT_FOR, WaitSpec: &aetherv1.WaitSpec{
 		Reason: aetherv1.WaitReason_WAIT_REASON_DEPENDENCY, DependsOn: []string{child}, WakeOnAny: true,
 	}})

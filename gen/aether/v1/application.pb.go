@@ -739,9 +739,14 @@ func (x *CallDone) GetRequestId() string {
 // WAIT_REASON_DEPENDENCY, wake_on_any and the children that the handler is reading. The gateway
 // queues the call when one of them ends or asks.
 type ReleaseCall struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	TaskId        string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
-	Turn          uint64                 `protobuf:"varint,2,opt,name=turn,proto3" json:"turn,omitempty"`
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	TaskId string                 `protobuf:"bytes,1,opt,name=task_id,json=taskId,proto3" json:"task_id,omitempty"`
+	// Set if the release ends a deadlock.
+	Turn uint64 `protobuf:"varint,2,opt,name=turn,proto3" json:"turn,omitempty"`
+	// Set instead of turn if other calls merely wait for the slot. The worker declines if a release
+	// would lose a timer of the handler, and the gateway asks again. A worker that does not know this
+	// field cannot make that check, and ignores the request because it holds no turn 0.
+	OptionalTurn  uint64 `protobuf:"varint,3,opt,name=optional_turn,json=optionalTurn,proto3" json:"optional_turn,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -786,6 +791,13 @@ func (x *ReleaseCall) GetTaskId() string {
 func (x *ReleaseCall) GetTurn() uint64 {
 	if x != nil {
 		return x.Turn
+	}
+	return 0
+}
+
+func (x *ReleaseCall) GetOptionalTurn() uint64 {
+	if x != nil {
+		return x.OptionalTurn
 	}
 	return 0
 }
@@ -1640,10 +1652,11 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\rtext_of_steps\x18\x14 \x03(\tR\vtextOfSteps\")\n" +
 	"\bCallDone\x12\x1d\n" +
 	"\n" +
-	"request_id\x18\x01 \x01(\tR\trequestId\":\n" +
+	"request_id\x18\x01 \x01(\tR\trequestId\"_\n" +
 	"\vReleaseCall\x12\x17\n" +
 	"\atask_id\x18\x01 \x01(\tR\x06taskId\x12\x12\n" +
-	"\x04turn\x18\x02 \x01(\x04R\x04turn\"\x9c\x01\n" +
+	"\x04turn\x18\x02 \x01(\x04R\x04turn\x12#\n" +
+	"\roptional_turn\x18\x03 \x01(\x04R\foptionalTurn\"\x9c\x01\n" +
 	"\rListQuestions\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x1c\n" +

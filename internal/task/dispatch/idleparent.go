@@ -40,7 +40,7 @@ func (d *Dispatcher) releaseIdleParents(ctx context.Context) error {
 		for _, parent := range parents {
 			idle := parent.blocksSuspects || search.allIdle(ctx, parent.children)
 			if idle {
-				d.askForSlot(parent.id, parent.children[0])
+				d.askForSlot(parent.id, parent.children[0], mayDecline)
 			}
 		}
 	}
@@ -112,12 +112,25 @@ func (s *idleSearch) allIdle(ctx context.Context, ids []string) bool {
 	return slices.ContainsFunc(children, func(t store.Task) bool { return t.IsChild() }) // a handler cannot leave a plain call
 }
 
+// urgency says whether a worker may decline a request for a slot.
+type urgency uint8
+
+const (
+	mayDecline urgency = iota
+	mustLeave          // the release ends a deadlock
+)
+
 // askForSlot sends a ReleaseCall to the local worker of a resumable parent, if that still waits for a child.
-func (d *Dispatcher) askForSlot(parent, child string) {
+func (d *Dispatcher) askForSlot(parent, child string, u urgency) {
 	w, t := d.workers.holderOf(parent)
-	if t != nil && t.Replay.Resumable && w.Notify != nil && d.readers.Awaits(w.Session, child) {
-		w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ReleaseCall{
-			ReleaseCall: &aetherv1.ReleaseCall{TaskId: t.ID, Turn: uint64(t.Turn)},
-		}})
+	if t == nil || !t.Replay.Resumable || w.Notify == nil || !d.readers.Awaits(w.Session, child) {
+		return
 	}
+	request := &aetherv1.ReleaseCall{TaskId: t.ID}
+	if u == mustLeave {
+		request.Turn = uint64(t.Turn)
+	} else {
+		request.OptionalTurn = uint64(t.Turn)
+	}
+	w.Notify(&aetherv1.DownstreamMessage{Payload: &aetherv1.DownstreamMessage_ReleaseCall{ReleaseCall: request}})
 }

@@ -178,7 +178,7 @@ type releaseRequest struct {
 func (d *Dispatcher) handleRelease(_ context.Context, request []byte) []byte {
 	var q releaseRequest
 	if json.Unmarshal(request, &q) == nil {
-		d.askForSlot(q.Parent, q.Child)
+		d.askForSlot(q.Parent, q.Child, mustLeave)
 	}
 	return nil
 }

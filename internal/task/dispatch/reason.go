@@ -108,7 +108,6 @@ func (d *Dispatcher) lookUpReason(ctx context.Context, t *store.Task) (string, e
 	switch {
 	case o.Fitting && !o.Working:
 		if stuck, _ := d.findDeadlock(ctx, t); stuck != nil {
-			// The SDKs recognise a deadlock by " wait in a cycle: ".
 			return fmt.Sprintf("%s is busy with calls that wait in a cycle: %s", to, strings.Join(cycleOf(stuck[0]), " -> ")), nil
 		}
 	case o.Online || o.partial, d.supervised(t):

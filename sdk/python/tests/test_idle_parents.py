@@ -14,8 +14,8 @@ def requests(monkeypatch):
     """Gets an item whenever the gateway has asked a parent for its slot."""
     seen, yield_slot = asyncio.Queue(), Turn.yield_slot
 
-    def observe(turn):
-        yield_slot(turn)
+    def observe(turn, **options):
+        yield_slot(turn, **options)
         seen.put_nowait(turn)
 
     monkeypatch.setattr(Turn, "yield_slot", observe)
@@ -139,7 +139,8 @@ async def test_timeout_that_has_fired_stays_so_after_the_child_has_ended(world):
     assert payments == ["fallback"]
 
 
-async def test_parents_with_timers_leave_a_deadlock(world):
+@pytest.mark.parametrize("through", [None, "middle"])
+async def test_parents_with_timers_leave_a_deadlock(world, through):
     user, both, arrived = await world.user(), asyncio.Barrier(2), set()
 
     async def handle(call):
@@ -149,8 +150,12 @@ async def test_parents_with_timers_leave_a_deadlock(world):
             arrived.add(call.id)
             await both.wait()
         async with asyncio.timeout(3600):
-            return await (await call.call(world.agent_address(call.text), "")).text()
+            return await forward(call, through)
 
+    async def forward(call, to=None):
+        return await (await call.call(world.agent_address(to or call.text), call.text)).text()
+
+    await world.serving(forward, "middle")
     a, b = [await world.serving(handle, impl, concurrency=1) for impl in "ab"]
     answers = [await user.call(a.address, "b"), await user.call(b.address, "a")]
     assert [await answer.text() for answer in answers] == ["leaf", "leaf"]

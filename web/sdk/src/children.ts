@@ -1,4 +1,4 @@
-import type { AnswerEvent, ReadOptions } from "./answer.js";
+import type { AnswerEvent } from "./answer.js";
 import { Answer } from "./answer.js";
 import type { CallOptions } from "./calls.js";
 import type { Content } from "./content.js";
@@ -83,23 +83,16 @@ class ChildAnswer extends Answer {
     this.#child = child;
   }
 
-  override async *events(options: ReadOptions = {}): AsyncGenerator<AnswerEvent, void> {
+  override async *events(options: { signal?: AbortSignal } = {}): AsyncGenerator<AnswerEvent, void> {
     const [run, child] = [this.#run, this.#child];
     if (run.over && !run.released) return yield* super.events(options);
     // A release waits for the running steps, so a step cannot wait for a release.
     const inStep: boolean = run.step?.ended === false;
     const branch = run.life.branch(options.signal);
-    const read: ChildRead = { childId: child.id, timed: options.signal !== undefined && options.signal !== run.life.signal, deadlocked: false };
-    const onQueued = (reason: string): void => {
-      read.deadlocked = reason.includes(" wait in a cycle: ");
-      options.onQueued?.(reason);
-    };
+    const read: ChildRead = { childId: child.id, timed: options.signal !== undefined && options.signal !== run.life.signal };
     if (!inStep) run.reading.add(read);
     try {
-      for await (const event of super.events({ ...options, onQueued, signal: branch.signal })) {
-        read.deadlocked = false;
-        yield event;
-      }
+      yield* super.events({ ...options, signal: branch.signal });
       child.settled = true;
       return;
     } catch (e) {

@@ -36,8 +36,6 @@ export interface ChildRead {
   childId: string;
   /** It has a signal of its own, which may be a timeout. */
   timed: boolean;
-  /** The child gets no slot until some parent leaves its own. */
-  deadlocked: boolean;
 }
 
 /** A promise that never settles. The garbage collector removes it together with the code that awaits it. */
@@ -163,8 +161,7 @@ export class Run {
   /** Releases the worker if the handler waits for children. That would lose a timeout, so a handler with one leaves only in a deadlock. */
   releaseSlot(deadlock: boolean): void {
     const reads: ChildRead[] = [...this.reading];
-    const mustLeave: boolean = deadlock || reads.some((read: ChildRead): boolean => read.deadlocked);
-    if (!mustLeave && reads.some((read: ChildRead): boolean => read.timed)) return;
+    if (!deadlock && reads.some((read: ChildRead): boolean => read.timed)) return;
     const dependsOn: string[] = [...new Set(reads.map((read: ChildRead): string => read.childId))];
     if (dependsOn.length > 0) this.release({ op: Op.WAIT_FOR, waitSpec: { reason: WaitReason.DEPENDENCY, wakeOnAny: true, dependsOn } });
   }

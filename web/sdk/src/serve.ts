@@ -151,10 +151,10 @@ export class Serving {
     this.#latest.get(taskId)?.run.output.readerJoined();
   }
 
-  releaseCall({ taskId, turn }: ReleaseCall, gatewayExtensions: string[]): void {
-    const deadlock: boolean = !gatewayExtensions.includes("urn:aether:journal"); // a gateway before 0.4.0 has no other reason
+  releaseCall({ taskId, turn, optionalTurn }: ReleaseCall): void {
     const held: Turn | undefined = this.#latest.get(taskId);
-    if (held?.assignment.turn === turn) held.run.releaseSlot(deadlock);
+    const deadlock: boolean = turn !== 0n;
+    if (held?.assignment.turn === (turn || optionalTurn)) held.run.releaseSlot(deadlock);
   }
 
   /** Runs a turn, or returns it to the queue if it gets no slot. */

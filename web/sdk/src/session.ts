@@ -600,7 +600,7 @@ export class Session {
       case "readerJoined":
         return this.#serving.readerJoined(payload.value.taskId);
       case "releaseCall":
-        return this.#serving.releaseCall(payload.value, link.ack.serverSupportedExtensions);
+        return this.#serving.releaseCall(payload.value);
       case "runningTasks":
         return void this.#serving.failUnknown(payload.value, (id: string): boolean => this.#tasks.mayHold(id));
       case "taskEventBatch":

@@ -26,8 +26,6 @@ _WORKING = (
     pb.TASK_STATUS_HIBERNATED,
     pb.TASK_STATUS_WAITING_DEPENDENCY,
 )
-_DEADLOCK = " wait in a cycle: "
-"""The part of a queue reason by which the gateway reports a deadlock."""
 _MAX_INLINE = 32 << 10
 """The bytes of a batch that the journal copies. A replay reads a larger one from the child."""
 
@@ -280,9 +278,6 @@ class _Read(Operation):
 
     def load(self, result: pb.JournalResult) -> Awaitable[None] | None:
         return None if result.HasField("error") else self._restore(result)
-
-    def is_deadlocked(self) -> bool:
-        return _DEADLOCK in self._answer.queue_reason
 
     def _read_of(self, call_id: str) -> int:
         return self._answer._seq if self._answer._source == call_id else 0

@@ -49,10 +49,6 @@ class Operation:
         """Stops the work. Returns whether the handler should wait until `task` has ended."""
         return self.task is not None and self.task.cancel()
 
-    def is_deadlocked(self) -> bool:
-        """Whether it waits for a child that gets no slot until some parent leaves its own."""
-        return False
-
     def deliver(self) -> None:
         self.done = True
         if self.wake is not None and not self.wake.done():

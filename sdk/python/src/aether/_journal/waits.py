@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 from .. import proto as pb
 from .._calls.answer import operate
-from .._connection.session import JOURNAL
 from ..errors import AetherError, Diverged, NotFound, TurnEnded
 from .nativetimers import may_have_timer
 from .operation import Operation, failure
@@ -62,6 +61,7 @@ class Waits:
         self._run = run
         self._pending: dict[str, _Wait] = {}
         self._yielding = False
+        self._deadlock = False
         self._warned = False
 
     def restore(self, page: pb.JournalPage) -> None:
@@ -93,8 +93,9 @@ class Waits:
         self._run.work.admit(False)
         self._run.nudge()
 
-    def yield_slot(self) -> None:
+    def yield_slot(self, *, deadlock: bool) -> None:
         """Releases the worker if the handler waits for its children, and loses no timer by that."""
+        self._deadlock = deadlock or (self._yielding and self._deadlock)
         self._yielding = True
         self._run.nudge()
 
@@ -147,12 +148,8 @@ class Waits:
 
     def _stays_for_timer(self) -> bool:
         """Whether a native timer keeps the call in its slot. In a deadlock, none does."""
-        run, connection = self._run, self._run.hold.connection
-        if JOURNAL not in connection.session.extensions:
-            return False  # A gateway before 0.4.0 asks only in a deadlock.
-        if any(operation.is_deadlocked() for operation in run.open.values()):
-            return False
-        return may_have_timer(connection.loop, run.hold)
+        hold = self._run.hold
+        return not self._deadlock and may_have_timer(hold.connection.loop, hold)
 
     def _decline(self) -> None:
         """Ignores a request for the slot. The gateway repeats it while calls wait."""

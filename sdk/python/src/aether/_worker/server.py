@@ -115,8 +115,8 @@ class Server(Part):
 
     def _on_release_call(self, link: Link, frame: pb.ReleaseCall) -> None:
         turn = self._latest.get(frame.task_id)
-        if turn is not None and turn.number == frame.turn:
-            turn.yield_slot()
+        if turn is not None and turn.number == (frame.turn or frame.optional_turn):
+            turn.yield_slot(deadlock=frame.turn != 0)
 
     def _on_linger(self, turn: Turn) -> None:
         if turn in self._busy:

@@ -94,10 +94,10 @@ class Turn:
         if self._run is not None and self._handling is not None:
             self._run.waits.drain()
 
-    def yield_slot(self) -> None:
+    def yield_slot(self, *, deadlock: bool) -> None:
         """Releases a resumable call that waits for its children."""
         if self._run is not None:
-            self._run.waits.yield_slot()
+            self._run.waits.yield_slot(deadlock=deadlock)
 
     async def claim(self) -> bool:
         self.claimed = await self._operate(_Operation(op=_Operation.OP_TYPE_CLAIM))
