@@ -22,6 +22,7 @@ const (
 	// a session does not count.
 	maxTransferTries = 5
 	discardTimeout   = 5 * time.Second
+	discardPatience  = 500 * time.Millisecond
 )
 
 // transfers moves the bytes of files beside the session. An upload goes to the workspace, or else to that
@@ -69,12 +70,22 @@ func (x transfers) request(ctx context.Context, op aetherv1.FileRequest_OpType, 
 	return t, err
 }
 
-// abandon tries to delete uploads that no call contains. Otherwise they expire.
+// abandon tries to delete uploads that no call contains. Otherwise they expire. After the end of ctx it
+// waits only for discardPatience, and the deletion continues until its timeout or the client's end.
 func (x transfers) abandon(ctx context.Context, files ...*aetherv1.FileRef) {
-	for _, file := range files {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), discardTimeout)
-		_, _ = x.request(ctx, aetherv1.FileRequest_OP_TYPE_DISCARD, file)
-		cancel()
+	discarding, done := context.WithCancel(context.WithoutCancel(ctx))
+	go func() {
+		defer done()
+		for _, file := range files {
+			bounded, cancel := context.WithTimeout(discarding, discardTimeout)
+			_, _ = x.request(bounded, aetherv1.FileRequest_OP_TYPE_DISCARD, file)
+			cancel()
+		}
+	}()
+	select {
+	case <-discarding.Done():
+	case <-ctx.Done():
+		delay.Sleep(discarding, discardPatience)
 	}
 }
 
