@@ -11,6 +11,7 @@ import ctypes
 import gc
 import os
 import selectors
+import threading
 import time
 import weakref
 from collections.abc import Iterator
@@ -34,6 +35,8 @@ class Connection(Protocol):
 
 connections: weakref.WeakSet[Connection] = weakref.WeakSet()
 """Those that have connected and not yet ended."""
+threads: weakref.WeakSet[threading.Thread] = weakref.WeakSet()
+"""Those that refer to a stream, and exit soon after its connection has ended."""
 inherited = False
 """gRPC was running when this process, or an ancestor, was forked."""
 
@@ -88,6 +91,8 @@ def _before() -> None:
     global _garbage, _running
     if _garbage and not connections and not inherited:
         _garbage = False
+        for thread in list(threads):
+            thread.join(_SHUTDOWN_TIMEOUT)
         gc.collect()  # The streams of closed clients are in reference cycles.
         deadline = time.monotonic() + _SHUTDOWN_TIMEOUT
         while not _objects and _has_grpc_threads() and time.monotonic() < deadline:

@@ -38,9 +38,11 @@ class ProofOfLife:
 
     def start_pulses(self, open_channel: Callable[[], grpc.Channel]) -> None:
         self._link.ended.add_done_callback(self._stop_pulses)
-        threading.Thread(
+        thread = threading.Thread(
             target=self._send_pulses, args=(open_channel,), name="aether-pulse", daemon=True
-        ).start()
+        )
+        thread.start()
+        fork.threads.add(thread)
 
     def _stop_pulses(self, _: object) -> None:
         if not fork.inherited:  # A child has no such thread, and may have inherited its lock.
