@@ -95,7 +95,7 @@ func (q *Queue[T]) gather() {
 		q.sizes = [2]int{}
 	}
 	q.want = min(q.Gather, max(q.sizes[0], q.sizes[1]))
-	if len(q.waiting) == 0 || len(q.waiting) >= q.want {
+	if len(q.waiting) == 0 || len(q.waiting) >= q.want || q.took <= 0 {
 		return
 	}
 	full, timeout := make(chan struct{}), time.NewTimer(min(q.took, maxPatience))

@@ -127,9 +127,12 @@ func (e *endpoint) roundTrip(ctx context.Context, to string, size int, send func
 		return nil, err
 	}
 	defer e.unregister(c)
-	resend := time.NewTimer(0)
-	defer resend.Stop()
 	for n := 0; ; n++ {
+		if ctx.Err() == nil {
+			if err := send(c); err != nil {
+				return nil, err
+			}
+		}
 		select {
 		case r := <-c.done:
 			return r.payload, r.err
@@ -137,12 +140,8 @@ func (e *endpoint) roundTrip(ctx context.Context, to string, size int, send func
 			return nil, fmt.Errorf("%w: %w", ErrTimeout, ctx.Err())
 		case <-e.ctx.Done():
 			return nil, presence.ErrClosed
-		case <-resend.C:
+		case <-time.After(e.resend.Delay(n)):
 		}
-		if err := send(c); err != nil {
-			return nil, err
-		}
-		resend.Reset(e.resend.Delay(n))
 	}
 }
 
