@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
-	"github.com/aether-gateway/gateway/internal/wire/media"
+	"github.com/aether-gateway/gateway/internal/base/media"
 )
 
 // File is a file that the gateway has. Attaching it to another call copies nothing. It is safe for

@@ -9,7 +9,7 @@ import (
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
 
-	"github.com/aether-gateway/gateway/internal/wire/media"
+	"github.com/aether-gateway/gateway/internal/base/media"
 )
 
 // decodeDataURLs replaces each data: URL of a message with its bytes.

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
+	"github.com/aether-gateway/gateway/internal/base/media"
 	"github.com/aether-gateway/gateway/internal/task/file"
 	"github.com/aether-gateway/gateway/internal/wire/address"
-	"github.com/aether-gateway/gateway/internal/wire/media"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
-	"github.com/aether-gateway/gateway/internal/wire/media"
+	"github.com/aether-gateway/gateway/internal/base/media"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )

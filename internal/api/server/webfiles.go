@@ -14,9 +14,9 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/base/media"
 	"github.com/aether-gateway/gateway/internal/store"
 	"github.com/aether-gateway/gateway/internal/task/file"
-	"github.com/aether-gateway/gateway/internal/wire/media"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 

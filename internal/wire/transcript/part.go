@@ -11,7 +11,7 @@ import (
 
 	"github.com/a2aproject/a2a-go/v2/a2a"
 
-	"github.com/aether-gateway/gateway/internal/wire/media"
+	"github.com/aether-gateway/gateway/internal/base/media"
 )
 
 // The media types with a meaning of their own.

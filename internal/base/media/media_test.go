@@ -6,7 +6,7 @@ import (
 	"net/url"
 	"testing"
 
-	"github.com/aether-gateway/gateway/internal/wire/media"
+	"github.com/aether-gateway/gateway/internal/base/media"
 )
 
 func FuzzDataURL(f *testing.F) {
