@@ -166,7 +166,14 @@ func (h *Host) ResetConnections() { h.node.closeAll(false) }
 func (h *Host) Crash() { h.exit(false) }
 
 // Vanish ends the process without a packet, as a power failure or a lost network does.
-func (h *Host) Vanish() { h.exit(true) }
+func (h *Host) Vanish() {
+	h.exit(true)
+	for _, g := range h.w.Gateways {
+		if g.proxy != nil {
+			g.proxy.loseClient(h.node)
+		}
+	}
+}
 
 func (h *Host) exit(silently bool) {
 	h.mu.Lock()

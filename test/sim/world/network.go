@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"net"
 	"os"
 	"slices"
@@ -44,6 +45,18 @@ func (n *node) closeAll(final bool) {
 	n.mu.Unlock()
 	for c := range conns {
 		c.abort()
+	}
+}
+
+// closeTo closes the process's connections to one peer.
+func (n *node) closeTo(peer *node) {
+	n.mu.Lock()
+	conns := maps.Clone(n.conns)
+	n.mu.Unlock()
+	for c := range conns {
+		if c.peer == peer {
+			c.abort()
+		}
 	}
 }
 

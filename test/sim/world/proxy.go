@@ -18,6 +18,8 @@ import (
 const (
 	// healthCheckDelay is how long a proxy still sends new streams to a frozen gateway.
 	healthCheckDelay = 3 * time.Second
+	// deadPeerDelay is how long the proxy's operating system takes to find that a client has vanished.
+	deadPeerDelay = 25 * time.Second
 	// maxProxied exceeds the largest frame, in bytes.
 	maxProxied = 64 << 20
 )
@@ -43,6 +45,14 @@ func newProxy(preferred *Gateway) *proxy {
 func (p *proxy) close() {
 	p.port.closeAll(true)
 	p.server.Stop()
+}
+
+// loseClient resets the connections of a vanished client once TCP has given up on them.
+func (p *proxy) loseClient(client *node) {
+	p.preferred.w.ending.Go(func() {
+		await(p.port.closed, nil, time.Now().Add(deadPeerDelay))
+		p.port.closeTo(client)
+	})
 }
 
 // backend returns the port of the first gateway that passes the health check, or nil.

@@ -48,9 +48,14 @@ func TestAnAnswerSurvivesTheKillOfItsGateway(t *testing.T) {
 
 func TestAVanishedClientHoldsItsIdentityUntilTheKeepaliveFails(t *testing.T) {
 	t.Parallel()
+	t.Run("an agent", func(t *testing.T) { vanish(t, world.Options{}, client.Agent("w", "echo", "1")) })
+	t.Run("a user behind a proxy", func(t *testing.T) { vanish(t, world.Options{Proxy: true}, client.User("ann", "1")) })
+}
+
+func vanish(t *testing.T, options world.Options, identity client.Identity) {
 	synctest.Test(t, func(t *testing.T) {
-		w := world.New(t, world.Options{})
-		o := client.Options{Identity: client.Agent("w", "echo", "1")}
+		w := world.New(t, options)
+		o := client.Options{Identity: identity}
 		first := w.Host("first")
 		first.MustConnect(o)
 		first.Vanish()
