@@ -48,6 +48,11 @@ func (ws *workers) listRunning(holds []store.TaskHold) {
 			continue
 		}
 		q.rounds = 0
+		if x.lane == laneCalls && x.row != nil && x.row.State == store.TaskAssigned {
+			// If a restore has undone the claim, the worker has ignored the assignment as a duplicate of a
+			// turn that it may have dropped since.
+			x.announced = false
+		}
 		if h.RunningTurn == 0 || !w.WantsRunning {
 			continue
 		}

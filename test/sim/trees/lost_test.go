@@ -81,6 +81,36 @@ func replyToLostQuestion(s *scene, target string, restart bool) {
 	s.wantText(answer, "no to 9000")
 }
 
+// The worker takes the restored assignment for a duplicate of the turn that it runs. The gateway then
+// rejects that turn's output, because the claim is lost.
+func TestCallToAnAgentContinuesAfterItsClaimIsLost(t *testing.T) {
+	inScene(t, func(s *scene) {
+		h := s.Host("solo")
+		c := h.MustConnect(client.Options{Identity: client.Agent(world.Workspace, "solo", "1")}, s.Gateways[1])
+		go func() {
+			_ = c.Serve(h.Context(), func(ctx context.Context, call *client.Call) error {
+				world.Sleep(ctx, 2*time.Second)
+				err := say(call, "done", nil)
+				world.Sleep(h.Context(), 10*time.Second)
+				return err
+			})
+		}()
+		time.Sleep(time.Second)
+		h.Stall(true)
+		answer, err := s.ann.Call(s.ctx, c.Address(), "")
+		s.check(err)
+		time.Sleep(time.Second)
+		restore := s.Database.Backup()
+		h.Stall(false)
+		time.Sleep(time.Second)
+		s.failOver(func() {
+			time.Sleep(3 * time.Second) // the handler writes meanwhile
+			restore()
+		}, true)
+		s.wantText(s.attach(answer.ID), "done")
+	})
+}
+
 // inRounds returns a handler that runs the rounds "0" to "3".
 func inRounds(round func(ctx context.Context, call *client.Call, n string) error) client.CallHandler {
 	return func(ctx context.Context, call *client.Call) error {
