@@ -49,6 +49,11 @@ const maxID = 128
 
 // visible reads a task in which the caller has a role.
 func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
+	return s.readIf(ctx, id, func(t *store.Task) bool { return s.roles(c, t) != 0 })
+}
+
+// readIf reads a task once, and hides it unless that revision is permitted.
+func (s *Service) readIf(ctx context.Context, id string, permitted func(*store.Task) bool) (*store.Task, *wireerr.Error) {
 	if id == "" {
 		return nil, wireerr.New(wireerr.InvalidArgument, "task_id is empty")
 	}
@@ -61,7 +66,7 @@ func (s *Service) visible(ctx context.Context, c *Caller, id string) (*store.Tas
 		return nil, machine.NoTask()
 	case err != nil:
 		return nil, s.storeError(err)
-	case s.roles(c, &t) == 0:
+	case !permitted(&t):
 		return nil, machine.NoTask()
 	}
 	return &t, nil

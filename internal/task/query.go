@@ -216,15 +216,10 @@ func filterOf(p *aetherv1.TaskFilter) (store.TaskFilter, *wireerr.Error) {
 // readable is like visible, but also shows a call without a worker to the workers that may run
 // its next turn. They learn in this way that a call has ended while it waited for input.
 func (s *Service) readable(ctx context.Context, c *Caller, id string) (*store.Task, *wireerr.Error) {
-	t, rejected := s.visible(ctx, c, id)
-	if rejected == nil || rejected.Code != wireerr.NotFound || len(id) > maxID {
-		return t, rejected
-	}
-	call, ok, err := s.o.Store.Task(ctx, id)
-	if err == nil && ok && call.IsCall() && call.Turn > 0 && call.AssignedTo == "" && machine.Claimable(s.actor(c), &call) {
-		return &call, nil
-	}
-	return nil, rejected
+	return s.readIf(ctx, id, func(t *store.Task) bool {
+		betweenTurns := t.IsCall() && t.Turn > 0 && t.AssignedTo == ""
+		return s.roles(c, t) != 0 || betweenTurns && machine.Claimable(s.actor(c), t)
+	})
 }
 
 // encode returns the JSON of a value whose type always has one.
