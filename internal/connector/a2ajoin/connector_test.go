@@ -51,9 +51,9 @@ type fixture struct {
 	card    a2a.AgentCard
 	handler atomic.Pointer[http.Handler] // of everything but the card
 	timeout time.Duration
-	// patience, stall and query, if set, configure the next connector. patience does not limit its start.
+	// patience, stall, query and replica, if set, configure the next connector. patience does not limit its start.
 	patience, stall time.Duration
-	query           string
+	query, replica  string
 
 	proceed   chan struct{} // lets one slow task continue
 	cancelled chan struct{}
@@ -183,6 +183,9 @@ func (f *fixture) join() {
 		Server:    join.ServerOptions{URL: a2atest.Must(join.ParseURL(f.server.URL + f.query))(f.t), Logger: slog.New(slog.NewTextHandler(f.t.Output(), nil))},
 		Connect: func(_ context.Context, o client.Options) (*client.Client, error) {
 			connector.Patience = cmp.Or(f.patience, connector.Patience)
+			if f.replica != "" {
+				o.Identity, o.Token = client.Agent("shop", "billing", f.replica), f.AgentToken("shop", "billing")
+			}
 			return f.connect(o)
 		},
 		Ready: func(c *client.Client) { ready <- c },
@@ -255,6 +258,32 @@ func TestEveryKindOfServer(t *testing.T) {
 				t.Errorf("the server ran %d tasks; want 4", n)
 			}
 		})
+	}
+}
+
+// The gateway hides the call from the first replica while the second one runs it.
+func TestReplicaThatAskedLeavesTheTaskToTheNextOne(t *testing.T) {
+	t.Parallel()
+	f := start(t, "JSON-RPC", true, time.Minute)
+	user := a2atest.Must(f.Connect(client.Options{Identity: client.User("alice", "cli"), Token: f.UserToken("alice", "shop")}))(t)
+	answer := a2atest.Must(user.Call(f.Ctx, "tb::shop::billing", "ask"))(t)
+	if _, err := answer.Text(f.Ctx); client.CodeOf(err) != client.CodeNeedsInput {
+		t.Fatalf("got %v; want a question", err)
+	}
+	c := f.As("bob")
+	f.Await(c, f.Submit(c, "slow").ID, begun) // the first replica is now the busier one
+	f.replica = "2"
+	f.join()
+	a2atest.Must(a2atest.Must(user.Call(f.Ctx, f.agent.Address(), "hi"))(t).Text(f.Ctx))(t)
+
+	if err := answer.Reply(f.Ctx, "slow"); err != nil {
+		t.Fatal(err)
+	}
+	time.Sleep(time.Second) // the first replica polls four times
+	f.proceed <- struct{}{}
+	f.proceed <- struct{}{}
+	if got, err := answer.Text(f.Ctx); got != "one two" || err != nil {
+		t.Errorf("got %q, %v; want the whole answer", got, err)
 	}
 }
 
