@@ -40,6 +40,8 @@ type CallSelection struct {
 	// these ids. The read takes time for each omitted call that it passes.
 	Plain, NoSuspects bool
 	Skip              []string
+	// SkipCallers omits the calls of these root callers, at the same cost.
+	SkipCallers []string
 }
 
 // CallHeads is the front of a queue.

@@ -291,6 +291,8 @@ type Tasks interface {
 	TaskWriter
 	TaskEvents
 	CallSteps
+	CallFailures
+	AgentControls
 	CallJournals
 	CallHistories
 	Trees

@@ -2,6 +2,7 @@ package task
 
 import (
 	"context"
+	"math"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/store"
@@ -100,6 +101,7 @@ func (h heldTurn) Step(ctx context.Context, call *store.Task, p *aetherv1.CallSt
 	err := h.s.attachFiles(ctx, h.s.actor(h.caller), call, store.FileOfStep, result)
 	return store.CallStep{
 		Name: p.GetName(), Failed: p.GetFailed(), Attempt: call.Attempt, SavedMS: h.s.o.Now().UnixMilli(),
+		DurationMS: max(min(p.GetDurationMs(), h.s.o.Now().Sub(call.CreatedAt).Milliseconds()), 0), Tries: int32(min(p.GetTries(), math.MaxInt32)),
 		MediaType: result.GetMediaType(), Data: result.GetData(), Files: file.Encode(result.GetFiles()),
 	}, err
 }

@@ -328,6 +328,10 @@ type CallStep struct {
 	// At most max_payload_bytes. Of a failed step: the text of the error.
 	Data   []byte `protobuf:"bytes,3,opt,name=data,proto3" json:"data,omitempty"`
 	Failed bool   `protobuf:"varint,4,opt,name=failed,proto3" json:"failed,omitempty"`
+	// For operators and traces: the time from the start of the first try to the result, and the number
+	// of tries. Both are 0 if the worker does not report them. The gateway does not return them.
+	DurationMs int64  `protobuf:"varint,5,opt,name=duration_ms,json=durationMs,proto3" json:"duration_ms,omitempty"`
+	Tries      uint32 `protobuf:"varint,6,opt,name=tries,proto3" json:"tries,omitempty"`
 	// Extension urn:aether:files. At most one file, which is the content.
 	Files         []*FileRef `protobuf:"bytes,161,rep,name=files,proto3" json:"files,omitempty"`
 	unknownFields protoimpl.UnknownFields
@@ -390,6 +394,20 @@ func (x *CallStep) GetFailed() bool {
 		return x.Failed
 	}
 	return false
+}
+
+func (x *CallStep) GetDurationMs() int64 {
+	if x != nil {
+		return x.DurationMs
+	}
+	return 0
+}
+
+func (x *CallStep) GetTries() uint32 {
+	if x != nil {
+		return x.Tries
+	}
+	return 0
 }
 
 func (x *CallStep) GetFiles() []*FileRef {
@@ -1618,13 +1636,16 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x0fnext_page_token\x18\x06 \x01(\tR\rnextPageToken\x1a:\n" +
 	"\fRelayedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\x94\x01\n" +
+	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xcb\x01\n" +
 	"\bCallStep\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1d\n" +
 	"\n" +
 	"media_type\x18\x02 \x01(\tR\tmediaType\x12\x12\n" +
 	"\x04data\x18\x03 \x01(\fR\x04data\x12\x16\n" +
-	"\x06failed\x18\x04 \x01(\bR\x06failed\x12)\n" +
+	"\x06failed\x18\x04 \x01(\bR\x06failed\x12\x1f\n" +
+	"\vduration_ms\x18\x05 \x01(\x03R\n" +
+	"durationMs\x12\x14\n" +
+	"\x05tries\x18\x06 \x01(\rR\x05tries\x12)\n" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\"K\n" +
 	"\tEndedWait\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12,\n" +

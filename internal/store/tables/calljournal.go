@@ -52,8 +52,8 @@ func appendedBy(call, writeID string) string {
 }
 
 var putRecordedSteps = &Bulk{
-	Row:  insertStep + stepRow + ` where ` + appendedBy("$1", "$11") + replaceStep + ` where call_steps.failed = 1`,
-	Rows: insertStep + stepRows + ` where ` + appendedBy("s.task_id", "$11") + replaceStep + ` where call_steps.failed = 1`,
+	Row:  insertStep + stepRow + ` where ` + appendedBy("$1", "$13") + replaceStep + ` where call_steps.failed = 1`,
+	Rows: insertStep + stepRows + ` where ` + appendedBy("s.task_id", "$13") + replaceStep + ` where call_steps.failed = 1`,
 }
 
 var deleteParts = &Bulk{

@@ -72,6 +72,7 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 		q.where = append(q.where, "losses < "+strconv.Itoa(store.SuspectLosses))
 	}
 	among(q, "id", " not in ", s.Skip)
+	among(q, "root_caller", " not in ", s.SkipCallers)
 	if err := checkTexts(q.texts...); err != nil {
 		return store.CallHeads{}, err
 	}

@@ -6109,7 +6109,7 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"completion\x12\x18\n" +
 	"\asummary\x18\x04 \x01(\tR\asummary\x12\x12\n" +
 	"\x04step\x18\x05 \x01(\tR\x04step\x12!\n" +
-	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xc2&\n" +
+	"\ftimestamp_ms\x18\x06 \x01(\x03R\vtimestampMs2\xcb)\n" +
 	"\x05Admin\x12U\n" +
 	"\n" +
 	"ServerInfo\x12\".aether.admin.v1.ServerInfoRequest\x1a#.aether.admin.v1.ServerInfoResponse\x12[\n" +
@@ -6154,7 +6154,9 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"ListAgents\x12\".aether.admin.v1.ListAgentsRequest\x1a#.aether.admin.v1.ListAgentsResponse\x12L\n" +
 	"\aPutCard\x12\x1f.aether.admin.v1.PutCardRequest\x1a .aether.admin.v1.PutCardResponse\x12U\n" +
 	"\n" +
-	"RemoveCard\x12\".aether.admin.v1.RemoveCardRequest\x1a#.aether.admin.v1.RemoveCardResponse\x12R\n" +
+	"RemoveCard\x12\".aether.admin.v1.RemoveCardRequest\x1a#.aether.admin.v1.RemoveCardResponse\x12[\n" +
+	"\fControlAgent\x12$.aether.admin.v1.ControlAgentRequest\x1a%.aether.admin.v1.ControlAgentResponse\x12j\n" +
+	"\x11ListAgentControls\x12).aether.admin.v1.ListAgentControlsRequest\x1a*.aether.admin.v1.ListAgentControlsResponse\x12R\n" +
 	"\tListAudit\x12!.aether.admin.v1.ListAuditRequest\x1a\".aether.admin.v1.ListAuditResponse\x12U\n" +
 	"\n" +
 	"ListGrants\x12\".aether.admin.v1.ListGrantsRequest\x1a#.aether.admin.v1.ListGrantsResponse\x12X\n" +
@@ -6167,7 +6169,10 @@ const file_aether_admin_v1_admin_proto_rawDesc = "" +
 	"\bMoveTask\x12 .aether.admin.v1.MoveTaskRequest\x1a!.aether.admin.v1.MoveTaskResponse\x12T\n" +
 	"\tWatchTask\x12!.aether.admin.v1.WatchTaskRequest\x1a\".aether.admin.v1.WatchTaskResponse0\x01\x12R\n" +
 	"\tListCalls\x12!.aether.admin.v1.ListCallsRequest\x1a\".aether.admin.v1.ListCallsResponse\x12X\n" +
-	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12^\n" +
+	"\vCancelCalls\x12#.aether.admin.v1.CancelCallsRequest\x1a$.aether.admin.v1.CancelCallsResponse\x12U\n" +
+	"\n" +
+	"RetryCalls\x12\".aether.admin.v1.RetryCallsRequest\x1a#.aether.admin.v1.RetryCallsResponse\x12g\n" +
+	"\x10ListCallFailures\x12(.aether.admin.v1.ListCallFailuresRequest\x1a).aether.admin.v1.ListCallFailuresResponse\x12^\n" +
 	"\rListCallSteps\x12%.aether.admin.v1.ListCallStepsRequest\x1a&.aether.admin.v1.ListCallStepsResponse\x12[\n" +
 	"\fLinkCallFile\x12$.aether.admin.v1.LinkCallFileRequest\x1a%.aether.admin.v1.LinkCallFileResponse\x12[\n" +
 	"\fListReplicas\x12$.aether.admin.v1.ListReplicasRequest\x1a%.aether.admin.v1.ListReplicasResponse\x12W\n" +
@@ -6283,44 +6288,52 @@ var file_aether_admin_v1_admin_proto_goTypes = []any{
 	(*ListAgentsRequest)(nil),              // 88: aether.admin.v1.ListAgentsRequest
 	(*PutCardRequest)(nil),                 // 89: aether.admin.v1.PutCardRequest
 	(*RemoveCardRequest)(nil),              // 90: aether.admin.v1.RemoveCardRequest
-	(*ListGrantsRequest)(nil),              // 91: aether.admin.v1.ListGrantsRequest
-	(*RevokeGrantRequest)(nil),             // 92: aether.admin.v1.RevokeGrantRequest
-	(*IssueGrantRequest)(nil),              // 93: aether.admin.v1.IssueGrantRequest
-	(*ListTaskQueuesRequest)(nil),          // 94: aether.admin.v1.ListTaskQueuesRequest
-	(*ListCallsRequest)(nil),               // 95: aether.admin.v1.ListCallsRequest
-	(*CancelCallsRequest)(nil),             // 96: aether.admin.v1.CancelCallsRequest
-	(*ListCallStepsRequest)(nil),           // 97: aether.admin.v1.ListCallStepsRequest
-	(*LinkCallFileRequest)(nil),            // 98: aether.admin.v1.LinkCallFileRequest
-	(*ListReplicasRequest)(nil),            // 99: aether.admin.v1.ListReplicasRequest
-	(*ExportUserRequest)(nil),              // 100: aether.admin.v1.ExportUserRequest
-	(*EraseUserRequest)(nil),               // 101: aether.admin.v1.EraseUserRequest
-	(*ListUsageRequest)(nil),               // 102: aether.admin.v1.ListUsageRequest
-	(*OverviewRequest)(nil),                // 103: aether.admin.v1.OverviewRequest
-	(*OpenConsoleRequest)(nil),             // 104: aether.admin.v1.OpenConsoleRequest
-	(*ListBacklogsResponse)(nil),           // 105: aether.admin.v1.ListBacklogsResponse
-	(*TotalsResponse)(nil),                 // 106: aether.admin.v1.TotalsResponse
-	(*ListPoolsResponse)(nil),              // 107: aether.admin.v1.ListPoolsResponse
-	(*DeletePoolResponse)(nil),             // 108: aether.admin.v1.DeletePoolResponse
-	(*RegisterImplementationResponse)(nil), // 109: aether.admin.v1.RegisterImplementationResponse
-	(*ListImplementationsResponse)(nil),    // 110: aether.admin.v1.ListImplementationsResponse
-	(*RemoveImplementationResponse)(nil),   // 111: aether.admin.v1.RemoveImplementationResponse
-	(*ListAgentsResponse)(nil),             // 112: aether.admin.v1.ListAgentsResponse
-	(*PutCardResponse)(nil),                // 113: aether.admin.v1.PutCardResponse
-	(*RemoveCardResponse)(nil),             // 114: aether.admin.v1.RemoveCardResponse
-	(*ListGrantsResponse)(nil),             // 115: aether.admin.v1.ListGrantsResponse
-	(*RevokeGrantResponse)(nil),            // 116: aether.admin.v1.RevokeGrantResponse
-	(*IssueGrantResponse)(nil),             // 117: aether.admin.v1.IssueGrantResponse
-	(*ListTaskQueuesResponse)(nil),         // 118: aether.admin.v1.ListTaskQueuesResponse
-	(*ListCallsResponse)(nil),              // 119: aether.admin.v1.ListCallsResponse
-	(*CancelCallsResponse)(nil),            // 120: aether.admin.v1.CancelCallsResponse
-	(*ListCallStepsResponse)(nil),          // 121: aether.admin.v1.ListCallStepsResponse
-	(*LinkCallFileResponse)(nil),           // 122: aether.admin.v1.LinkCallFileResponse
-	(*ListReplicasResponse)(nil),           // 123: aether.admin.v1.ListReplicasResponse
-	(*ExportUserResponse)(nil),             // 124: aether.admin.v1.ExportUserResponse
-	(*EraseUserResponse)(nil),              // 125: aether.admin.v1.EraseUserResponse
-	(*ListUsageResponse)(nil),              // 126: aether.admin.v1.ListUsageResponse
-	(*OverviewResponse)(nil),               // 127: aether.admin.v1.OverviewResponse
-	(*OpenConsoleResponse)(nil),            // 128: aether.admin.v1.OpenConsoleResponse
+	(*ControlAgentRequest)(nil),            // 91: aether.admin.v1.ControlAgentRequest
+	(*ListAgentControlsRequest)(nil),       // 92: aether.admin.v1.ListAgentControlsRequest
+	(*ListGrantsRequest)(nil),              // 93: aether.admin.v1.ListGrantsRequest
+	(*RevokeGrantRequest)(nil),             // 94: aether.admin.v1.RevokeGrantRequest
+	(*IssueGrantRequest)(nil),              // 95: aether.admin.v1.IssueGrantRequest
+	(*ListTaskQueuesRequest)(nil),          // 96: aether.admin.v1.ListTaskQueuesRequest
+	(*ListCallsRequest)(nil),               // 97: aether.admin.v1.ListCallsRequest
+	(*CancelCallsRequest)(nil),             // 98: aether.admin.v1.CancelCallsRequest
+	(*RetryCallsRequest)(nil),              // 99: aether.admin.v1.RetryCallsRequest
+	(*ListCallFailuresRequest)(nil),        // 100: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallStepsRequest)(nil),           // 101: aether.admin.v1.ListCallStepsRequest
+	(*LinkCallFileRequest)(nil),            // 102: aether.admin.v1.LinkCallFileRequest
+	(*ListReplicasRequest)(nil),            // 103: aether.admin.v1.ListReplicasRequest
+	(*ExportUserRequest)(nil),              // 104: aether.admin.v1.ExportUserRequest
+	(*EraseUserRequest)(nil),               // 105: aether.admin.v1.EraseUserRequest
+	(*ListUsageRequest)(nil),               // 106: aether.admin.v1.ListUsageRequest
+	(*OverviewRequest)(nil),                // 107: aether.admin.v1.OverviewRequest
+	(*OpenConsoleRequest)(nil),             // 108: aether.admin.v1.OpenConsoleRequest
+	(*ListBacklogsResponse)(nil),           // 109: aether.admin.v1.ListBacklogsResponse
+	(*TotalsResponse)(nil),                 // 110: aether.admin.v1.TotalsResponse
+	(*ListPoolsResponse)(nil),              // 111: aether.admin.v1.ListPoolsResponse
+	(*DeletePoolResponse)(nil),             // 112: aether.admin.v1.DeletePoolResponse
+	(*RegisterImplementationResponse)(nil), // 113: aether.admin.v1.RegisterImplementationResponse
+	(*ListImplementationsResponse)(nil),    // 114: aether.admin.v1.ListImplementationsResponse
+	(*RemoveImplementationResponse)(nil),   // 115: aether.admin.v1.RemoveImplementationResponse
+	(*ListAgentsResponse)(nil),             // 116: aether.admin.v1.ListAgentsResponse
+	(*PutCardResponse)(nil),                // 117: aether.admin.v1.PutCardResponse
+	(*RemoveCardResponse)(nil),             // 118: aether.admin.v1.RemoveCardResponse
+	(*ControlAgentResponse)(nil),           // 119: aether.admin.v1.ControlAgentResponse
+	(*ListAgentControlsResponse)(nil),      // 120: aether.admin.v1.ListAgentControlsResponse
+	(*ListGrantsResponse)(nil),             // 121: aether.admin.v1.ListGrantsResponse
+	(*RevokeGrantResponse)(nil),            // 122: aether.admin.v1.RevokeGrantResponse
+	(*IssueGrantResponse)(nil),             // 123: aether.admin.v1.IssueGrantResponse
+	(*ListTaskQueuesResponse)(nil),         // 124: aether.admin.v1.ListTaskQueuesResponse
+	(*ListCallsResponse)(nil),              // 125: aether.admin.v1.ListCallsResponse
+	(*CancelCallsResponse)(nil),            // 126: aether.admin.v1.CancelCallsResponse
+	(*RetryCallsResponse)(nil),             // 127: aether.admin.v1.RetryCallsResponse
+	(*ListCallFailuresResponse)(nil),       // 128: aether.admin.v1.ListCallFailuresResponse
+	(*ListCallStepsResponse)(nil),          // 129: aether.admin.v1.ListCallStepsResponse
+	(*LinkCallFileResponse)(nil),           // 130: aether.admin.v1.LinkCallFileResponse
+	(*ListReplicasResponse)(nil),           // 131: aether.admin.v1.ListReplicasResponse
+	(*ExportUserResponse)(nil),             // 132: aether.admin.v1.ExportUserResponse
+	(*EraseUserResponse)(nil),              // 133: aether.admin.v1.EraseUserResponse
+	(*ListUsageResponse)(nil),              // 134: aether.admin.v1.ListUsageResponse
+	(*OverviewResponse)(nil),               // 135: aether.admin.v1.OverviewResponse
+	(*OpenConsoleResponse)(nil),            // 136: aether.admin.v1.OpenConsoleResponse
 }
 var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	2,   // 0: aether.admin.v1.ListSessionsResponse.sessions:type_name -> aether.admin.v1.Session
@@ -6394,82 +6407,90 @@ var file_aether_admin_v1_admin_proto_depIdxs = []int32{
 	88,  // 68: aether.admin.v1.Admin.ListAgents:input_type -> aether.admin.v1.ListAgentsRequest
 	89,  // 69: aether.admin.v1.Admin.PutCard:input_type -> aether.admin.v1.PutCardRequest
 	90,  // 70: aether.admin.v1.Admin.RemoveCard:input_type -> aether.admin.v1.RemoveCardRequest
-	64,  // 71: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
-	91,  // 72: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
-	92,  // 73: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
-	93,  // 74: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
-	68,  // 75: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
-	94,  // 76: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
-	70,  // 77: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
-	73,  // 78: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
-	75,  // 79: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
-	95,  // 80: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
-	96,  // 81: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
-	97,  // 82: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
-	98,  // 83: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
-	99,  // 84: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
-	100, // 85: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
-	101, // 86: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
-	102, // 87: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
-	103, // 88: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
-	104, // 89: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
-	1,   // 90: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
-	4,   // 91: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
-	6,   // 92: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
-	8,   // 93: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
-	12,  // 94: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
-	105, // 95: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
-	106, // 96: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
-	15,  // 97: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
-	18,  // 98: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
-	20,  // 99: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
-	22,  // 100: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
-	25,  // 101: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
-	27,  // 102: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
-	29,  // 103: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
-	31,  // 104: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
-	107, // 105: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
-	108, // 106: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
-	34,  // 107: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
-	36,  // 108: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
-	38,  // 109: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
-	40,  // 110: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
-	44,  // 111: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
-	46,  // 112: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
-	48,  // 113: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
-	51,  // 114: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
-	53,  // 115: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
-	56,  // 116: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
-	59,  // 117: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
-	61,  // 118: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
-	63,  // 119: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
-	109, // 120: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
-	110, // 121: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
-	111, // 122: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
-	112, // 123: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
-	113, // 124: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
-	114, // 125: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
-	65,  // 126: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
-	115, // 127: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
-	116, // 128: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
-	117, // 129: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
-	69,  // 130: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
-	118, // 131: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
-	71,  // 132: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
-	74,  // 133: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
-	76,  // 134: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
-	119, // 135: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
-	120, // 136: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
-	121, // 137: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
-	122, // 138: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
-	123, // 139: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
-	124, // 140: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
-	125, // 141: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
-	126, // 142: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
-	127, // 143: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
-	128, // 144: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
-	90,  // [90:145] is the sub-list for method output_type
-	35,  // [35:90] is the sub-list for method input_type
+	91,  // 71: aether.admin.v1.Admin.ControlAgent:input_type -> aether.admin.v1.ControlAgentRequest
+	92,  // 72: aether.admin.v1.Admin.ListAgentControls:input_type -> aether.admin.v1.ListAgentControlsRequest
+	64,  // 73: aether.admin.v1.Admin.ListAudit:input_type -> aether.admin.v1.ListAuditRequest
+	93,  // 74: aether.admin.v1.Admin.ListGrants:input_type -> aether.admin.v1.ListGrantsRequest
+	94,  // 75: aether.admin.v1.Admin.RevokeGrant:input_type -> aether.admin.v1.RevokeGrantRequest
+	95,  // 76: aether.admin.v1.Admin.IssueGrant:input_type -> aether.admin.v1.IssueGrantRequest
+	68,  // 77: aether.admin.v1.Admin.ListTasks:input_type -> aether.admin.v1.ListTasksRequest
+	96,  // 78: aether.admin.v1.Admin.ListTaskQueues:input_type -> aether.admin.v1.ListTaskQueuesRequest
+	70,  // 79: aether.admin.v1.Admin.GetTask:input_type -> aether.admin.v1.GetTaskRequest
+	73,  // 80: aether.admin.v1.Admin.MoveTask:input_type -> aether.admin.v1.MoveTaskRequest
+	75,  // 81: aether.admin.v1.Admin.WatchTask:input_type -> aether.admin.v1.WatchTaskRequest
+	97,  // 82: aether.admin.v1.Admin.ListCalls:input_type -> aether.admin.v1.ListCallsRequest
+	98,  // 83: aether.admin.v1.Admin.CancelCalls:input_type -> aether.admin.v1.CancelCallsRequest
+	99,  // 84: aether.admin.v1.Admin.RetryCalls:input_type -> aether.admin.v1.RetryCallsRequest
+	100, // 85: aether.admin.v1.Admin.ListCallFailures:input_type -> aether.admin.v1.ListCallFailuresRequest
+	101, // 86: aether.admin.v1.Admin.ListCallSteps:input_type -> aether.admin.v1.ListCallStepsRequest
+	102, // 87: aether.admin.v1.Admin.LinkCallFile:input_type -> aether.admin.v1.LinkCallFileRequest
+	103, // 88: aether.admin.v1.Admin.ListReplicas:input_type -> aether.admin.v1.ListReplicasRequest
+	104, // 89: aether.admin.v1.Admin.ExportUser:input_type -> aether.admin.v1.ExportUserRequest
+	105, // 90: aether.admin.v1.Admin.EraseUser:input_type -> aether.admin.v1.EraseUserRequest
+	106, // 91: aether.admin.v1.Admin.ListUsage:input_type -> aether.admin.v1.ListUsageRequest
+	107, // 92: aether.admin.v1.Admin.Overview:input_type -> aether.admin.v1.OverviewRequest
+	108, // 93: aether.admin.v1.Admin.OpenConsole:input_type -> aether.admin.v1.OpenConsoleRequest
+	1,   // 94: aether.admin.v1.Admin.ServerInfo:output_type -> aether.admin.v1.ServerInfoResponse
+	4,   // 95: aether.admin.v1.Admin.ListSessions:output_type -> aether.admin.v1.ListSessionsResponse
+	6,   // 96: aether.admin.v1.Admin.KickSession:output_type -> aether.admin.v1.KickSessionResponse
+	8,   // 97: aether.admin.v1.Admin.Tail:output_type -> aether.admin.v1.TailResponse
+	12,  // 98: aether.admin.v1.Admin.ListTopics:output_type -> aether.admin.v1.ListTopicsResponse
+	109, // 99: aether.admin.v1.Admin.ListBacklogs:output_type -> aether.admin.v1.ListBacklogsResponse
+	110, // 100: aether.admin.v1.Admin.Totals:output_type -> aether.admin.v1.TotalsResponse
+	15,  // 101: aether.admin.v1.Admin.FindMessage:output_type -> aether.admin.v1.FindMessageResponse
+	18,  // 102: aether.admin.v1.Admin.PeekMail:output_type -> aether.admin.v1.PeekMailResponse
+	20,  // 103: aether.admin.v1.Admin.SkipMail:output_type -> aether.admin.v1.SkipMailResponse
+	22,  // 104: aether.admin.v1.Admin.ReplayMail:output_type -> aether.admin.v1.ReplayMailResponse
+	25,  // 105: aether.admin.v1.Admin.ListDeadLetters:output_type -> aether.admin.v1.ListDeadLettersResponse
+	27,  // 106: aether.admin.v1.Admin.GetDeadLetter:output_type -> aether.admin.v1.GetDeadLetterResponse
+	29,  // 107: aether.admin.v1.Admin.ReplayDeadLetter:output_type -> aether.admin.v1.ReplayDeadLetterResponse
+	31,  // 108: aether.admin.v1.Admin.PurgeDeadLetters:output_type -> aether.admin.v1.PurgeDeadLettersResponse
+	111, // 109: aether.admin.v1.Admin.ListPools:output_type -> aether.admin.v1.ListPoolsResponse
+	112, // 110: aether.admin.v1.Admin.DeletePool:output_type -> aether.admin.v1.DeletePoolResponse
+	34,  // 111: aether.admin.v1.Admin.CreateKey:output_type -> aether.admin.v1.CreateKeyResponse
+	36,  // 112: aether.admin.v1.Admin.ListKeys:output_type -> aether.admin.v1.ListKeysResponse
+	38,  // 113: aether.admin.v1.Admin.RevokeKey:output_type -> aether.admin.v1.RevokeKeyResponse
+	40,  // 114: aether.admin.v1.Admin.Revoke:output_type -> aether.admin.v1.RevokeResponse
+	44,  // 115: aether.admin.v1.Admin.CreateWorkspace:output_type -> aether.admin.v1.CreateWorkspaceResponse
+	46,  // 116: aether.admin.v1.Admin.ListWorkspaces:output_type -> aether.admin.v1.ListWorkspacesResponse
+	48,  // 117: aether.admin.v1.Admin.DeleteWorkspace:output_type -> aether.admin.v1.DeleteWorkspaceResponse
+	51,  // 118: aether.admin.v1.Admin.ListMembers:output_type -> aether.admin.v1.ListMembersResponse
+	53,  // 119: aether.admin.v1.Admin.RuleMember:output_type -> aether.admin.v1.RuleMemberResponse
+	56,  // 120: aether.admin.v1.Admin.AddRule:output_type -> aether.admin.v1.AddRuleResponse
+	59,  // 121: aether.admin.v1.Admin.ListRules:output_type -> aether.admin.v1.ListRulesResponse
+	61,  // 122: aether.admin.v1.Admin.RemoveRule:output_type -> aether.admin.v1.RemoveRuleResponse
+	63,  // 123: aether.admin.v1.Admin.ExplainSend:output_type -> aether.admin.v1.ExplainSendResponse
+	113, // 124: aether.admin.v1.Admin.RegisterImplementation:output_type -> aether.admin.v1.RegisterImplementationResponse
+	114, // 125: aether.admin.v1.Admin.ListImplementations:output_type -> aether.admin.v1.ListImplementationsResponse
+	115, // 126: aether.admin.v1.Admin.RemoveImplementation:output_type -> aether.admin.v1.RemoveImplementationResponse
+	116, // 127: aether.admin.v1.Admin.ListAgents:output_type -> aether.admin.v1.ListAgentsResponse
+	117, // 128: aether.admin.v1.Admin.PutCard:output_type -> aether.admin.v1.PutCardResponse
+	118, // 129: aether.admin.v1.Admin.RemoveCard:output_type -> aether.admin.v1.RemoveCardResponse
+	119, // 130: aether.admin.v1.Admin.ControlAgent:output_type -> aether.admin.v1.ControlAgentResponse
+	120, // 131: aether.admin.v1.Admin.ListAgentControls:output_type -> aether.admin.v1.ListAgentControlsResponse
+	65,  // 132: aether.admin.v1.Admin.ListAudit:output_type -> aether.admin.v1.ListAuditResponse
+	121, // 133: aether.admin.v1.Admin.ListGrants:output_type -> aether.admin.v1.ListGrantsResponse
+	122, // 134: aether.admin.v1.Admin.RevokeGrant:output_type -> aether.admin.v1.RevokeGrantResponse
+	123, // 135: aether.admin.v1.Admin.IssueGrant:output_type -> aether.admin.v1.IssueGrantResponse
+	69,  // 136: aether.admin.v1.Admin.ListTasks:output_type -> aether.admin.v1.ListTasksResponse
+	124, // 137: aether.admin.v1.Admin.ListTaskQueues:output_type -> aether.admin.v1.ListTaskQueuesResponse
+	71,  // 138: aether.admin.v1.Admin.GetTask:output_type -> aether.admin.v1.GetTaskResponse
+	74,  // 139: aether.admin.v1.Admin.MoveTask:output_type -> aether.admin.v1.MoveTaskResponse
+	76,  // 140: aether.admin.v1.Admin.WatchTask:output_type -> aether.admin.v1.WatchTaskResponse
+	125, // 141: aether.admin.v1.Admin.ListCalls:output_type -> aether.admin.v1.ListCallsResponse
+	126, // 142: aether.admin.v1.Admin.CancelCalls:output_type -> aether.admin.v1.CancelCallsResponse
+	127, // 143: aether.admin.v1.Admin.RetryCalls:output_type -> aether.admin.v1.RetryCallsResponse
+	128, // 144: aether.admin.v1.Admin.ListCallFailures:output_type -> aether.admin.v1.ListCallFailuresResponse
+	129, // 145: aether.admin.v1.Admin.ListCallSteps:output_type -> aether.admin.v1.ListCallStepsResponse
+	130, // 146: aether.admin.v1.Admin.LinkCallFile:output_type -> aether.admin.v1.LinkCallFileResponse
+	131, // 147: aether.admin.v1.Admin.ListReplicas:output_type -> aether.admin.v1.ListReplicasResponse
+	132, // 148: aether.admin.v1.Admin.ExportUser:output_type -> aether.admin.v1.ExportUserResponse
+	133, // 149: aether.admin.v1.Admin.EraseUser:output_type -> aether.admin.v1.EraseUserResponse
+	134, // 150: aether.admin.v1.Admin.ListUsage:output_type -> aether.admin.v1.ListUsageResponse
+	135, // 151: aether.admin.v1.Admin.Overview:output_type -> aether.admin.v1.OverviewResponse
+	136, // 152: aether.admin.v1.Admin.OpenConsole:output_type -> aether.admin.v1.OpenConsoleResponse
+	94,  // [94:153] is the sub-list for method output_type
+	35,  // [35:94] is the sub-list for method input_type
 	35,  // [35:35] is the sub-list for extension type_name
 	35,  // [35:35] is the sub-list for extension extendee
 	0,   // [0:35] is the sub-list for field type_name

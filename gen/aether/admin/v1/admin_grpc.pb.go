@@ -61,6 +61,8 @@ const (
 	Admin_ListAgents_FullMethodName             = "/aether.admin.v1.Admin/ListAgents"
 	Admin_PutCard_FullMethodName                = "/aether.admin.v1.Admin/PutCard"
 	Admin_RemoveCard_FullMethodName             = "/aether.admin.v1.Admin/RemoveCard"
+	Admin_ControlAgent_FullMethodName           = "/aether.admin.v1.Admin/ControlAgent"
+	Admin_ListAgentControls_FullMethodName      = "/aether.admin.v1.Admin/ListAgentControls"
 	Admin_ListAudit_FullMethodName              = "/aether.admin.v1.Admin/ListAudit"
 	Admin_ListGrants_FullMethodName             = "/aether.admin.v1.Admin/ListGrants"
 	Admin_RevokeGrant_FullMethodName            = "/aether.admin.v1.Admin/RevokeGrant"
@@ -72,6 +74,8 @@ const (
 	Admin_WatchTask_FullMethodName              = "/aether.admin.v1.Admin/WatchTask"
 	Admin_ListCalls_FullMethodName              = "/aether.admin.v1.Admin/ListCalls"
 	Admin_CancelCalls_FullMethodName            = "/aether.admin.v1.Admin/CancelCalls"
+	Admin_RetryCalls_FullMethodName             = "/aether.admin.v1.Admin/RetryCalls"
+	Admin_ListCallFailures_FullMethodName       = "/aether.admin.v1.Admin/ListCallFailures"
 	Admin_ListCallSteps_FullMethodName          = "/aether.admin.v1.Admin/ListCallSteps"
 	Admin_LinkCallFile_FullMethodName           = "/aether.admin.v1.Admin/LinkCallFile"
 	Admin_ListReplicas_FullMethodName           = "/aether.admin.v1.Admin/ListReplicas"
@@ -178,6 +182,10 @@ type AdminClient interface {
 	// RemoveCard removes cards. An agent announces its card again when it connects. NOT_FOUND: there
 	// is no such card.
 	RemoveCard(ctx context.Context, in *RemoveCardRequest, opts ...grpc.CallOption) (*RemoveCardResponse, error)
+	// ControlAgent pauses, resumes or limits the calls to an address, on all gateways.
+	ControlAgent(ctx context.Context, in *ControlAgentRequest, opts ...grpc.CallOption) (*ControlAgentResponse, error)
+	// ListAgentControls lists the addresses that are paused or limited.
+	ListAgentControls(ctx context.Context, in *ListAgentControlsRequest, opts ...grpc.CallOption) (*ListAgentControlsResponse, error)
 	// ListAudit lists the audit log, newest first.
 	ListAudit(ctx context.Context, in *ListAuditRequest, opts ...grpc.CallOption) (*ListAuditResponse, error)
 	// ListGrants lists authority grants.
@@ -200,6 +208,10 @@ type AdminClient interface {
 	ListCalls(ctx context.Context, in *ListCallsRequest, opts ...grpc.CallOption) (*ListCallsResponse, error)
 	// CancelCalls cancels a page of open calls, and with them their trees.
 	CancelCalls(ctx context.Context, in *CancelCallsRequest, opts ...grpc.CallOption) (*CancelCallsResponse, error)
+	// RetryCalls begins a new attempt for a page of failed root calls.
+	RetryCalls(ctx context.Context, in *RetryCallsRequest, opts ...grpc.CallOption) (*RetryCallsResponse, error)
+	// ListCallFailures returns the causes and tracebacks of a call, and audits the read. NOT_FOUND: no such task.
+	ListCallFailures(ctx context.Context, in *ListCallFailuresRequest, opts ...grpc.CallOption) (*ListCallFailuresResponse, error)
 	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
 	ListCallSteps(ctx context.Context, in *ListCallStepsRequest, opts ...grpc.CallOption) (*ListCallStepsResponse, error)
 	// LinkCallFile returns a download link, and audits the read. NOT_FOUND: the call has no such file.
@@ -597,6 +609,26 @@ func (c *adminClient) RemoveCard(ctx context.Context, in *RemoveCardRequest, opt
 	return out, nil
 }
 
+func (c *adminClient) ControlAgent(ctx context.Context, in *ControlAgentRequest, opts ...grpc.CallOption) (*ControlAgentResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ControlAgentResponse)
+	err := c.cc.Invoke(ctx, Admin_ControlAgent_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ListAgentControls(ctx context.Context, in *ListAgentControlsRequest, opts ...grpc.CallOption) (*ListAgentControlsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListAgentControlsResponse)
+	err := c.cc.Invoke(ctx, Admin_ListAgentControls_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
 func (c *adminClient) ListAudit(ctx context.Context, in *ListAuditRequest, opts ...grpc.CallOption) (*ListAuditResponse, error) {
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(ListAuditResponse)
@@ -710,6 +742,26 @@ func (c *adminClient) CancelCalls(ctx context.Context, in *CancelCallsRequest, o
 	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
 	out := new(CancelCallsResponse)
 	err := c.cc.Invoke(ctx, Admin_CancelCalls_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) RetryCalls(ctx context.Context, in *RetryCallsRequest, opts ...grpc.CallOption) (*RetryCallsResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(RetryCallsResponse)
+	err := c.cc.Invoke(ctx, Admin_RetryCalls_FullMethodName, in, out, cOpts...)
+	if err != nil {
+		return nil, err
+	}
+	return out, nil
+}
+
+func (c *adminClient) ListCallFailures(ctx context.Context, in *ListCallFailuresRequest, opts ...grpc.CallOption) (*ListCallFailuresResponse, error) {
+	cOpts := append([]grpc.CallOption{grpc.StaticMethod()}, opts...)
+	out := new(ListCallFailuresResponse)
+	err := c.cc.Invoke(ctx, Admin_ListCallFailures_FullMethodName, in, out, cOpts...)
 	if err != nil {
 		return nil, err
 	}
@@ -901,6 +953,10 @@ type AdminServer interface {
 	// RemoveCard removes cards. An agent announces its card again when it connects. NOT_FOUND: there
 	// is no such card.
 	RemoveCard(context.Context, *RemoveCardRequest) (*RemoveCardResponse, error)
+	// ControlAgent pauses, resumes or limits the calls to an address, on all gateways.
+	ControlAgent(context.Context, *ControlAgentRequest) (*ControlAgentResponse, error)
+	// ListAgentControls lists the addresses that are paused or limited.
+	ListAgentControls(context.Context, *ListAgentControlsRequest) (*ListAgentControlsResponse, error)
 	// ListAudit lists the audit log, newest first.
 	ListAudit(context.Context, *ListAuditRequest) (*ListAuditResponse, error)
 	// ListGrants lists authority grants.
@@ -923,6 +979,10 @@ type AdminServer interface {
 	ListCalls(context.Context, *ListCallsRequest) (*ListCallsResponse, error)
 	// CancelCalls cancels a page of open calls, and with them their trees.
 	CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error)
+	// RetryCalls begins a new attempt for a page of failed root calls.
+	RetryCalls(context.Context, *RetryCallsRequest) (*RetryCallsResponse, error)
+	// ListCallFailures returns the causes and tracebacks of a call, and audits the read. NOT_FOUND: no such task.
+	ListCallFailures(context.Context, *ListCallFailuresRequest) (*ListCallFailuresResponse, error)
 	// ListCallSteps lists the stored steps of a call, by name. NOT_FOUND: no such task.
 	ListCallSteps(context.Context, *ListCallStepsRequest) (*ListCallStepsResponse, error)
 	// LinkCallFile returns a download link, and audits the read. NOT_FOUND: the call has no such file.
@@ -1059,6 +1119,12 @@ func (UnimplementedAdminServer) PutCard(context.Context, *PutCardRequest) (*PutC
 func (UnimplementedAdminServer) RemoveCard(context.Context, *RemoveCardRequest) (*RemoveCardResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method RemoveCard not implemented")
 }
+func (UnimplementedAdminServer) ControlAgent(context.Context, *ControlAgentRequest) (*ControlAgentResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ControlAgent not implemented")
+}
+func (UnimplementedAdminServer) ListAgentControls(context.Context, *ListAgentControlsRequest) (*ListAgentControlsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListAgentControls not implemented")
+}
 func (UnimplementedAdminServer) ListAudit(context.Context, *ListAuditRequest) (*ListAuditResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListAudit not implemented")
 }
@@ -1091,6 +1157,12 @@ func (UnimplementedAdminServer) ListCalls(context.Context, *ListCallsRequest) (*
 }
 func (UnimplementedAdminServer) CancelCalls(context.Context, *CancelCallsRequest) (*CancelCallsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method CancelCalls not implemented")
+}
+func (UnimplementedAdminServer) RetryCalls(context.Context, *RetryCallsRequest) (*RetryCallsResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method RetryCalls not implemented")
+}
+func (UnimplementedAdminServer) ListCallFailures(context.Context, *ListCallFailuresRequest) (*ListCallFailuresResponse, error) {
+	return nil, status.Error(codes.Unimplemented, "method ListCallFailures not implemented")
 }
 func (UnimplementedAdminServer) ListCallSteps(context.Context, *ListCallStepsRequest) (*ListCallStepsResponse, error) {
 	return nil, status.Error(codes.Unimplemented, "method ListCallSteps not implemented")
@@ -1778,6 +1850,42 @@ func _Admin_RemoveCard_Handler(srv interface{}, ctx context.Context, dec func(in
 	return interceptor(ctx, in, info, handler)
 }
 
+func _Admin_ControlAgent_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ControlAgentRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ControlAgent(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ControlAgent_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ControlAgent(ctx, req.(*ControlAgentRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ListAgentControls_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListAgentControlsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListAgentControls(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListAgentControls_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListAgentControls(ctx, req.(*ListAgentControlsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
 func _Admin_ListAudit_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
 	in := new(ListAuditRequest)
 	if err := dec(in); err != nil {
@@ -1965,6 +2073,42 @@ func _Admin_CancelCalls_Handler(srv interface{}, ctx context.Context, dec func(i
 	}
 	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
 		return srv.(AdminServer).CancelCalls(ctx, req.(*CancelCallsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_RetryCalls_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(RetryCallsRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).RetryCalls(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_RetryCalls_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).RetryCalls(ctx, req.(*RetryCallsRequest))
+	}
+	return interceptor(ctx, in, info, handler)
+}
+
+func _Admin_ListCallFailures_Handler(srv interface{}, ctx context.Context, dec func(interface{}) error, interceptor grpc.UnaryServerInterceptor) (interface{}, error) {
+	in := new(ListCallFailuresRequest)
+	if err := dec(in); err != nil {
+		return nil, err
+	}
+	if interceptor == nil {
+		return srv.(AdminServer).ListCallFailures(ctx, in)
+	}
+	info := &grpc.UnaryServerInfo{
+		Server:     srv,
+		FullMethod: Admin_ListCallFailures_FullMethodName,
+	}
+	handler := func(ctx context.Context, req interface{}) (interface{}, error) {
+		return srv.(AdminServer).ListCallFailures(ctx, req.(*ListCallFailuresRequest))
 	}
 	return interceptor(ctx, in, info, handler)
 }
@@ -2254,6 +2398,14 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 			Handler:    _Admin_RemoveCard_Handler,
 		},
 		{
+			MethodName: "ControlAgent",
+			Handler:    _Admin_ControlAgent_Handler,
+		},
+		{
+			MethodName: "ListAgentControls",
+			Handler:    _Admin_ListAgentControls_Handler,
+		},
+		{
 			MethodName: "ListAudit",
 			Handler:    _Admin_ListAudit_Handler,
 		},
@@ -2292,6 +2444,14 @@ var Admin_ServiceDesc = grpc.ServiceDesc{
 		{
 			MethodName: "CancelCalls",
 			Handler:    _Admin_CancelCalls_Handler,
+		},
+		{
+			MethodName: "RetryCalls",
+			Handler:    _Admin_RetryCalls_Handler,
+		},
+		{
+			MethodName: "ListCallFailures",
+			Handler:    _Admin_ListCallFailures_Handler,
 		},
 		{
 			MethodName: "ListCallSteps",

@@ -32,7 +32,7 @@ const (
 
 // exemptTables has the bound of each table that the view workspace_usage does not cover.
 var exemptTables = map[string]string{
-	"api_keys": byOperator, "revocations": byOperator, "rules": byOperator, "implementations": byOperator,
+	"api_keys": byOperator, "revocations": byOperator, "rules": byOperator, "agent_controls": byOperator, "implementations": byOperator,
 	"gateway_schema_version": byDeployment, "settings": byDeployment, "counters": byDeployment, "index_marks": byDeployment,
 	"positions": byAddresses, "notes": byAddresses, "marks": byAddresses, "pools": byAddresses,
 	"segments": byMessages, "retries": byMessages, "message_ids": byMessages,
@@ -46,14 +46,14 @@ var exemptTables = map[string]string{
 }
 
 // countedTables are those whose counts the usage tests of package storetest check.
-var countedTables = []string{"tasks", "task_events", "call_steps", "call_journal", "call_state", "call_histories", "kv", "cards", "grants", "files"}
+var countedTables = []string{"tasks", "task_events", "call_steps", "call_failures", "call_journal", "call_state", "call_histories", "kv", "cards", "grants", "files"}
 
 // unguardedWrites has the bound of each write of the store that [guarded] does not override.
 var unguardedWrites = map[string]string{
 	"AppendTaskEvents": "package taskevent calls Meter.ReserveEvents for each batch",
 
 	"AddRule": byOperator, "CreateAPIKey": byOperator, "PutImplementation": byOperator, "Revoke": byOperator,
-	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator,
+	"RevokeAPIKey": byOperator, "OverrideMembership": byOperator, "ReplayPosition": byOperator, "ChangeAgentControl": byOperator,
 	"ReplacePlacement": byDeployment, "SettlePlacement": byDeployment,
 	"BeginSession": byAddresses, "ResumeSession": byAddresses, "TouchSessions": byAddresses, "Commit": byAddresses,
 	"CommitPast": byAddresses, "RewindPositions": byAddresses, "ChangePool": byAddresses,

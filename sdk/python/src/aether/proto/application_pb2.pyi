@@ -90,18 +90,22 @@ class CallStateResponse(_message.Message):
     def __init__(self, request_id: _Optional[str] = ..., entries: _Optional[_Iterable[_Union[CallStateResponse.Entry, _Mapping]]] = ..., more: bool = ...) -> None: ...
 
 class CallStep(_message.Message):
-    __slots__ = ["data", "failed", "files", "media_type", "name"]
+    __slots__ = ["data", "duration_ms", "failed", "files", "media_type", "name", "tries"]
     DATA_FIELD_NUMBER: _ClassVar[int]
+    DURATION_MS_FIELD_NUMBER: _ClassVar[int]
     FAILED_FIELD_NUMBER: _ClassVar[int]
     FILES_FIELD_NUMBER: _ClassVar[int]
     MEDIA_TYPE_FIELD_NUMBER: _ClassVar[int]
     NAME_FIELD_NUMBER: _ClassVar[int]
+    TRIES_FIELD_NUMBER: _ClassVar[int]
     data: bytes
+    duration_ms: int
     failed: bool
     files: _containers.RepeatedCompositeFieldContainer[_file_pb2.FileRef]
     media_type: str
     name: str
-    def __init__(self, name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., failed: bool = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ...) -> None: ...
+    tries: int
+    def __init__(self, name: _Optional[str] = ..., media_type: _Optional[str] = ..., data: _Optional[bytes] = ..., failed: bool = ..., duration_ms: _Optional[int] = ..., tries: _Optional[int] = ..., files: _Optional[_Iterable[_Union[_file_pb2.FileRef, _Mapping]]] = ...) -> None: ...
 
 class ConversationInfo(_message.Message):
     __slots__ = ["context_id", "last_used_ms", "question", "target", "title", "workspace"]
