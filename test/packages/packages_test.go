@@ -129,7 +129,7 @@ func runCalls(t *testing.T, gateway, agent string) {
 }
 
 func TestInstalledPackagesRunACall(t *testing.T) {
-	testtier.SkipShort(t)
+	testtier.Setup(t)
 	env, project := publish(t), t.TempDir()
 	must(t, os.CopyFS(project, os.DirFS("testdata/agent")))
 	run(t, project, env, "go", "mod", "init", "example.invalid/agent")

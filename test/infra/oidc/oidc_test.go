@@ -20,7 +20,7 @@ import (
 func TestMain(m *testing.M) { os.Exit(testservices.Main(m)) }
 
 func TestAUserOfARealProviderCallsAnAgent(t *testing.T) {
-	testtier.Infra(t)
+	testtier.Setup(t)
 	issuer := startProvider(t)
 	g := startGateway(t, fmt.Sprintf("auth:\n  providers:\n    - issuer: %s\n      audiences: [%s]\n      claims: {workspaces: groups}\n", issuer, resource))
 	ctx, cancel := context.WithTimeout(t.Context(), testtier.HangGuard)
