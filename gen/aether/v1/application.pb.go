@@ -242,6 +242,8 @@ type CallJournal struct {
 	Relayed map[string]uint64 `protobuf:"bytes,5,rep,name=relayed,proto3" json:"relayed,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	// Empty on the last page.
 	NextPageToken string `protobuf:"bytes,6,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// Extension urn:aether:journal. On the first page: the WriteJournal.seq of the call's last record.
+	LastRecord    uint64 `protobuf:"varint,210,opt,name=last_record,json=lastRecord,proto3" json:"last_record,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -316,6 +318,13 @@ func (x *CallJournal) GetNextPageToken() string {
 		return x.NextPageToken
 	}
 	return ""
+}
+
+func (x *CallJournal) GetLastRecord() uint64 {
+	if x != nil {
+		return x.LastRecord
+	}
+	return 0
 }
 
 // CallStep is the result of a step.
@@ -1625,7 +1634,7 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\atask_id\x18\x02 \x01(\tR\x06taskId\x12\x12\n" +
 	"\x04turn\x18\x03 \x01(\x04R\x04turn\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x04 \x01(\tR\tpageToken\"\xda\x02\n" +
+	"page_token\x18\x04 \x01(\tR\tpageToken\"\xfc\x02\n" +
 	"\vCallJournal\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12)\n" +
@@ -1633,7 +1642,9 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x05waits\x18\x03 \x03(\v2\x14.aether.v1.EndedWaitR\x05waits\x122\n" +
 	"\awritten\x18\x04 \x03(\v2\x18.aether.v1.WrittenOutputR\awritten\x12=\n" +
 	"\arelayed\x18\x05 \x03(\v2#.aether.v1.CallJournal.RelayedEntryR\arelayed\x12&\n" +
-	"\x0fnext_page_token\x18\x06 \x01(\tR\rnextPageToken\x1a:\n" +
+	"\x0fnext_page_token\x18\x06 \x01(\tR\rnextPageToken\x12 \n" +
+	"\vlast_record\x18\xd2\x01 \x01(\x04R\n" +
+	"lastRecord\x1a:\n" +
 	"\fRelayedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x04R\x05value:\x028\x01\"\xcb\x01\n" +

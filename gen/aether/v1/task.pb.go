@@ -1287,7 +1287,10 @@ type CallAssignment struct {
 	// The gateway's clock, by which the timers of a resumable call are due; in Unix ms.
 	NowMs int64 `protobuf:"varint,210,opt,name=now_ms,json=nowMs,proto3" json:"now_ms,omitempty"`
 	// How the parent of a call with CallParent.after_end has ended.
-	ParentStatus  TaskStatus `protobuf:"varint,211,opt,name=parent_status,json=parentStatus,proto3,enum=aether.v1.TaskStatus" json:"parent_status,omitempty"`
+	ParentStatus TaskStatus `protobuf:"varint,211,opt,name=parent_status,json=parentStatus,proto3,enum=aether.v1.TaskStatus" json:"parent_status,omitempty"`
+	// The source of the call's step keys. It is set if a worker with ServeCalls.journal begins or has
+	// begun the call. Any other call has the old form: no order, and each SDK's own keys.
+	KeySeed       string `protobuf:"bytes,212,opt,name=key_seed,json=keySeed,proto3" json:"key_seed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1439,6 +1442,13 @@ func (x *CallAssignment) GetParentStatus() TaskStatus {
 		return x.ParentStatus
 	}
 	return TaskStatus_TASK_STATUS_UNSPECIFIED
+}
+
+func (x *CallAssignment) GetKeySeed() string {
+	if x != nil {
+		return x.KeySeed
+	}
+	return ""
 }
 
 // StoredEvent is an event in the stored history of a task. Every task has such a history. A client
@@ -4419,7 +4429,7 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\tdecisions\x18\x14 \x03(\v2\".aether.v1.Question.DecisionsEntryR\tdecisions\x1a<\n" +
 	"\x0eDecisionsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xd0\x04\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xec\x04\n" +
 	"\x0eCallAssignment\x12\x16\n" +
 	"\x06caller\x18\x01 \x01(\tR\x06caller\x12\x1d\n" +
 	"\n" +
@@ -4439,7 +4449,8 @@ const file_aether_v1_task_proto_rawDesc = "" +
 	"\x05files\x18\xa1\x01 \x03(\v2\x12.aether.v1.FileRefR\x05files\x12\x1c\n" +
 	"\tkey_owner\x18\xbe\x01 \x01(\tR\bkeyOwner\x12\x16\n" +
 	"\x06now_ms\x18\xd2\x01 \x01(\x03R\x05nowMs\x12;\n" +
-	"\rparent_status\x18\xd3\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\fparentStatus\"\xe6\x05\n" +
+	"\rparent_status\x18\xd3\x01 \x01(\x0e2\x15.aether.v1.TaskStatusR\fparentStatus\x12\x1a\n" +
+	"\bkey_seed\x18\xd4\x01 \x01(\tR\akeySeed\"\xe6\x05\n" +
 	"\vStoredEvent\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12/\n" +

@@ -1004,6 +1004,8 @@ type ListCallStepsResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Steps         []*CallStep            `protobuf:"bytes,1,rep,name=steps,proto3" json:"steps,omitempty"`
 	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
+	// On the first page: the last 20, oldest first.
+	Divergences   []*CallDivergence `protobuf:"bytes,3,rep,name=divergences,proto3" json:"divergences,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1052,6 +1054,76 @@ func (x *ListCallStepsResponse) GetNextPageToken() string {
 	return ""
 }
 
+func (x *ListCallStepsResponse) GetDivergences() []*CallDivergence {
+	if x != nil {
+		return x.Divergences
+	}
+	return nil
+}
+
+// CallDivergence is a run of a handler that differed from its call's journal.
+type CallDivergence struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	AtMs  int64                  `protobuf:"varint,1,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"`
+	// The operation that the journal had next, or empty.
+	Operation string `protobuf:"bytes,2,opt,name=operation,proto3" json:"operation,omitempty"`
+	// What the handler did, in its worker's words.
+	Description   string `protobuf:"bytes,3,opt,name=description,proto3" json:"description,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *CallDivergence) Reset() {
+	*x = CallDivergence{}
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *CallDivergence) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*CallDivergence) ProtoMessage() {}
+
+func (x *CallDivergence) ProtoReflect() protoreflect.Message {
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use CallDivergence.ProtoReflect.Descriptor instead.
+func (*CallDivergence) Descriptor() ([]byte, []int) {
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *CallDivergence) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
+}
+
+func (x *CallDivergence) GetOperation() string {
+	if x != nil {
+		return x.Operation
+	}
+	return ""
+}
+
+func (x *CallDivergence) GetDescription() string {
+	if x != nil {
+		return x.Description
+	}
+	return ""
+}
+
 // CallStep is a stored step; see aether.v1.CallStep.
 type CallStep struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -1073,7 +1145,7 @@ type CallStep struct {
 
 func (x *CallStep) Reset() {
 	*x = CallStep{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1085,7 +1157,7 @@ func (x *CallStep) String() string {
 func (*CallStep) ProtoMessage() {}
 
 func (x *CallStep) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[12]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1098,7 +1170,7 @@ func (x *CallStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallStep.ProtoReflect.Descriptor instead.
 func (*CallStep) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{12}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *CallStep) GetName() string {
@@ -1174,7 +1246,7 @@ type ListCallFailuresRequest struct {
 
 func (x *ListCallFailuresRequest) Reset() {
 	*x = ListCallFailuresRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1186,7 +1258,7 @@ func (x *ListCallFailuresRequest) String() string {
 func (*ListCallFailuresRequest) ProtoMessage() {}
 
 func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[13]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1199,7 +1271,7 @@ func (x *ListCallFailuresRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallFailuresRequest.ProtoReflect.Descriptor instead.
 func (*ListCallFailuresRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{13}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ListCallFailuresRequest) GetCallId() string {
@@ -1219,7 +1291,7 @@ type ListCallFailuresResponse struct {
 
 func (x *ListCallFailuresResponse) Reset() {
 	*x = ListCallFailuresResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1231,7 +1303,7 @@ func (x *ListCallFailuresResponse) String() string {
 func (*ListCallFailuresResponse) ProtoMessage() {}
 
 func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[14]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1244,7 +1316,7 @@ func (x *ListCallFailuresResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListCallFailuresResponse.ProtoReflect.Descriptor instead.
 func (*ListCallFailuresResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{14}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ListCallFailuresResponse) GetFailures() []*CallFailure {
@@ -1268,7 +1340,7 @@ type CallFailure struct {
 
 func (x *CallFailure) Reset() {
 	*x = CallFailure{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1280,7 +1352,7 @@ func (x *CallFailure) String() string {
 func (*CallFailure) ProtoMessage() {}
 
 func (x *CallFailure) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[15]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1293,7 +1365,7 @@ func (x *CallFailure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallFailure.ProtoReflect.Descriptor instead.
 func (*CallFailure) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{15}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *CallFailure) GetAttempt() int32 {
@@ -1346,7 +1418,7 @@ type RetryCallsRequest struct {
 
 func (x *RetryCallsRequest) Reset() {
 	*x = RetryCallsRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1358,7 +1430,7 @@ func (x *RetryCallsRequest) String() string {
 func (*RetryCallsRequest) ProtoMessage() {}
 
 func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[16]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1371,7 +1443,7 @@ func (x *RetryCallsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryCallsRequest.ProtoReflect.Descriptor instead.
 func (*RetryCallsRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{16}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *RetryCallsRequest) GetFilter() *CallFilter {
@@ -1441,7 +1513,7 @@ type RetryCallsResponse struct {
 
 func (x *RetryCallsResponse) Reset() {
 	*x = RetryCallsResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1453,7 +1525,7 @@ func (x *RetryCallsResponse) String() string {
 func (*RetryCallsResponse) ProtoMessage() {}
 
 func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[17]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1466,7 +1538,7 @@ func (x *RetryCallsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetryCallsResponse.ProtoReflect.Descriptor instead.
 func (*RetryCallsResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{17}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *RetryCallsResponse) GetCalls() []*RetriedCall {
@@ -1496,7 +1568,7 @@ type RetriedCall struct {
 
 func (x *RetriedCall) Reset() {
 	*x = RetriedCall{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1508,7 +1580,7 @@ func (x *RetriedCall) String() string {
 func (*RetriedCall) ProtoMessage() {}
 
 func (x *RetriedCall) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[18]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1521,7 +1593,7 @@ func (x *RetriedCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RetriedCall.ProtoReflect.Descriptor instead.
 func (*RetriedCall) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{18}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *RetriedCall) GetCallId() string {
@@ -1563,7 +1635,7 @@ type CallCounts struct {
 
 func (x *CallCounts) Reset() {
 	*x = CallCounts{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1575,7 +1647,7 @@ func (x *CallCounts) String() string {
 func (*CallCounts) ProtoMessage() {}
 
 func (x *CallCounts) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[19]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1588,7 +1660,7 @@ func (x *CallCounts) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallCounts.ProtoReflect.Descriptor instead.
 func (*CallCounts) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{19}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *CallCounts) GetRunning() int64 {
@@ -1640,7 +1712,7 @@ type ListReplicasRequest struct {
 
 func (x *ListReplicasRequest) Reset() {
 	*x = ListReplicasRequest{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1652,7 +1724,7 @@ func (x *ListReplicasRequest) String() string {
 func (*ListReplicasRequest) ProtoMessage() {}
 
 func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[20]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1665,7 +1737,7 @@ func (x *ListReplicasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasRequest.ProtoReflect.Descriptor instead.
 func (*ListReplicasRequest) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{20}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ListReplicasRequest) GetWorkspace() string {
@@ -1702,7 +1774,7 @@ type ListReplicasResponse struct {
 
 func (x *ListReplicasResponse) Reset() {
 	*x = ListReplicasResponse{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1714,7 +1786,7 @@ func (x *ListReplicasResponse) String() string {
 func (*ListReplicasResponse) ProtoMessage() {}
 
 func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[21]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1727,7 +1799,7 @@ func (x *ListReplicasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListReplicasResponse.ProtoReflect.Descriptor instead.
 func (*ListReplicasResponse) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{21}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ListReplicasResponse) GetImplementations() []*Replicas {
@@ -1771,7 +1843,7 @@ type Replicas struct {
 
 func (x *Replicas) Reset() {
 	*x = Replicas{}
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1783,7 +1855,7 @@ func (x *Replicas) String() string {
 func (*Replicas) ProtoMessage() {}
 
 func (x *Replicas) ProtoReflect() protoreflect.Message {
-	mi := &file_aether_admin_v1_calls_proto_msgTypes[22]
+	mi := &file_aether_admin_v1_calls_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1796,7 +1868,7 @@ func (x *Replicas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Replicas.ProtoReflect.Descriptor instead.
 func (*Replicas) Descriptor() ([]byte, []int) {
-	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{22}
+	return file_aether_admin_v1_calls_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Replicas) GetWorkspace() string {
@@ -1944,10 +2016,15 @@ const file_aether_admin_v1_calls_proto_rawDesc = "" +
 	"\finclude_data\x18\x02 \x01(\bR\vincludeData\x12\x1b\n" +
 	"\tpage_size\x18\x03 \x01(\x05R\bpageSize\x12\x1d\n" +
 	"\n" +
-	"page_token\x18\x04 \x01(\tR\tpageToken\"p\n" +
+	"page_token\x18\x04 \x01(\tR\tpageToken\"\xb3\x01\n" +
 	"\x15ListCallStepsResponse\x12/\n" +
 	"\x05steps\x18\x01 \x03(\v2\x19.aether.admin.v1.CallStepR\x05steps\x12&\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\"\x80\x02\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tR\rnextPageToken\x12A\n" +
+	"\vdivergences\x18\x03 \x03(\v2\x1f.aether.admin.v1.CallDivergenceR\vdivergences\"e\n" +
+	"\x0eCallDivergence\x12\x13\n" +
+	"\x05at_ms\x18\x01 \x01(\x03R\x04atMs\x12\x1c\n" +
+	"\toperation\x18\x02 \x01(\tR\toperation\x12 \n" +
+	"\vdescription\x18\x03 \x01(\tR\vdescription\"\x80\x02\n" +
 	"\bCallStep\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x18\n" +
 	"\aattempt\x18\x02 \x01(\x05R\aattempt\x12\x16\n" +
@@ -2027,7 +2104,7 @@ func file_aether_admin_v1_calls_proto_rawDescGZIP() []byte {
 	return file_aether_admin_v1_calls_proto_rawDescData
 }
 
-var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 23)
+var file_aether_admin_v1_calls_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
 var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*CallFilter)(nil),               // 0: aether.admin.v1.CallFilter
 	(*Call)(nil),                     // 1: aether.admin.v1.Call
@@ -2041,17 +2118,18 @@ var file_aether_admin_v1_calls_proto_goTypes = []any{
 	(*CancelCallsResponse)(nil),      // 9: aether.admin.v1.CancelCallsResponse
 	(*ListCallStepsRequest)(nil),     // 10: aether.admin.v1.ListCallStepsRequest
 	(*ListCallStepsResponse)(nil),    // 11: aether.admin.v1.ListCallStepsResponse
-	(*CallStep)(nil),                 // 12: aether.admin.v1.CallStep
-	(*ListCallFailuresRequest)(nil),  // 13: aether.admin.v1.ListCallFailuresRequest
-	(*ListCallFailuresResponse)(nil), // 14: aether.admin.v1.ListCallFailuresResponse
-	(*CallFailure)(nil),              // 15: aether.admin.v1.CallFailure
-	(*RetryCallsRequest)(nil),        // 16: aether.admin.v1.RetryCallsRequest
-	(*RetryCallsResponse)(nil),       // 17: aether.admin.v1.RetryCallsResponse
-	(*RetriedCall)(nil),              // 18: aether.admin.v1.RetriedCall
-	(*CallCounts)(nil),               // 19: aether.admin.v1.CallCounts
-	(*ListReplicasRequest)(nil),      // 20: aether.admin.v1.ListReplicasRequest
-	(*ListReplicasResponse)(nil),     // 21: aether.admin.v1.ListReplicasResponse
-	(*Replicas)(nil),                 // 22: aether.admin.v1.Replicas
+	(*CallDivergence)(nil),           // 12: aether.admin.v1.CallDivergence
+	(*CallStep)(nil),                 // 13: aether.admin.v1.CallStep
+	(*ListCallFailuresRequest)(nil),  // 14: aether.admin.v1.ListCallFailuresRequest
+	(*ListCallFailuresResponse)(nil), // 15: aether.admin.v1.ListCallFailuresResponse
+	(*CallFailure)(nil),              // 16: aether.admin.v1.CallFailure
+	(*RetryCallsRequest)(nil),        // 17: aether.admin.v1.RetryCallsRequest
+	(*RetryCallsResponse)(nil),       // 18: aether.admin.v1.RetryCallsResponse
+	(*RetriedCall)(nil),              // 19: aether.admin.v1.RetriedCall
+	(*CallCounts)(nil),               // 20: aether.admin.v1.CallCounts
+	(*ListReplicasRequest)(nil),      // 21: aether.admin.v1.ListReplicasRequest
+	(*ListReplicasResponse)(nil),     // 22: aether.admin.v1.ListReplicasResponse
+	(*Replicas)(nil),                 // 23: aether.admin.v1.Replicas
 }
 var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	2,  // 0: aether.admin.v1.Call.launch:type_name -> aether.admin.v1.LastLaunch
@@ -2060,19 +2138,20 @@ var file_aether_admin_v1_calls_proto_depIdxs = []int32{
 	0,  // 3: aether.admin.v1.ListCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
 	1,  // 4: aether.admin.v1.ListCallsResponse.calls:type_name -> aether.admin.v1.Call
 	0,  // 5: aether.admin.v1.CancelCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	12, // 6: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
-	3,  // 7: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
-	15, // 8: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
-	0,  // 9: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
-	18, // 10: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
-	22, // 11: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
-	19, // 12: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
-	2,  // 13: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
-	14, // [14:14] is the sub-list for method output_type
-	14, // [14:14] is the sub-list for method input_type
-	14, // [14:14] is the sub-list for extension type_name
-	14, // [14:14] is the sub-list for extension extendee
-	0,  // [0:14] is the sub-list for field type_name
+	13, // 6: aether.admin.v1.ListCallStepsResponse.steps:type_name -> aether.admin.v1.CallStep
+	12, // 7: aether.admin.v1.ListCallStepsResponse.divergences:type_name -> aether.admin.v1.CallDivergence
+	3,  // 8: aether.admin.v1.CallStep.files:type_name -> aether.admin.v1.CallFile
+	16, // 9: aether.admin.v1.ListCallFailuresResponse.failures:type_name -> aether.admin.v1.CallFailure
+	0,  // 10: aether.admin.v1.RetryCallsRequest.filter:type_name -> aether.admin.v1.CallFilter
+	19, // 11: aether.admin.v1.RetryCallsResponse.calls:type_name -> aether.admin.v1.RetriedCall
+	23, // 12: aether.admin.v1.ListReplicasResponse.implementations:type_name -> aether.admin.v1.Replicas
+	20, // 13: aether.admin.v1.Replicas.calls:type_name -> aether.admin.v1.CallCounts
+	2,  // 14: aether.admin.v1.Replicas.launch:type_name -> aether.admin.v1.LastLaunch
+	15, // [15:15] is the sub-list for method output_type
+	15, // [15:15] is the sub-list for method input_type
+	15, // [15:15] is the sub-list for extension type_name
+	15, // [15:15] is the sub-list for extension extendee
+	0,  // [0:15] is the sub-list for field type_name
 }
 
 func init() { file_aether_admin_v1_calls_proto_init() }
@@ -2086,7 +2165,7 @@ func file_aether_admin_v1_calls_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_aether_admin_v1_calls_proto_rawDesc), len(file_aether_admin_v1_calls_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   23,
+			NumMessages:   24,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -15,7 +15,7 @@ class CallDone(_message.Message):
     def __init__(self, request_id: _Optional[str] = ...) -> None: ...
 
 class CallJournal(_message.Message):
-    __slots__ = ["next_page_token", "relayed", "request_id", "steps", "waits", "written"]
+    __slots__ = ["last_record", "next_page_token", "relayed", "request_id", "steps", "waits", "written"]
     class RelayedEntry(_message.Message):
         __slots__ = ["key", "value"]
         KEY_FIELD_NUMBER: _ClassVar[int]
@@ -23,19 +23,21 @@ class CallJournal(_message.Message):
         key: str
         value: int
         def __init__(self, key: _Optional[str] = ..., value: _Optional[int] = ...) -> None: ...
+    LAST_RECORD_FIELD_NUMBER: _ClassVar[int]
     NEXT_PAGE_TOKEN_FIELD_NUMBER: _ClassVar[int]
     RELAYED_FIELD_NUMBER: _ClassVar[int]
     REQUEST_ID_FIELD_NUMBER: _ClassVar[int]
     STEPS_FIELD_NUMBER: _ClassVar[int]
     WAITS_FIELD_NUMBER: _ClassVar[int]
     WRITTEN_FIELD_NUMBER: _ClassVar[int]
+    last_record: int
     next_page_token: str
     relayed: _containers.ScalarMap[str, int]
     request_id: str
     steps: _containers.RepeatedCompositeFieldContainer[CallStep]
     waits: _containers.RepeatedCompositeFieldContainer[EndedWait]
     written: _containers.RepeatedCompositeFieldContainer[WrittenOutput]
-    def __init__(self, request_id: _Optional[str] = ..., steps: _Optional[_Iterable[_Union[CallStep, _Mapping]]] = ..., waits: _Optional[_Iterable[_Union[EndedWait, _Mapping]]] = ..., written: _Optional[_Iterable[_Union[WrittenOutput, _Mapping]]] = ..., relayed: _Optional[_Mapping[str, int]] = ..., next_page_token: _Optional[str] = ...) -> None: ...
+    def __init__(self, request_id: _Optional[str] = ..., steps: _Optional[_Iterable[_Union[CallStep, _Mapping]]] = ..., waits: _Optional[_Iterable[_Union[EndedWait, _Mapping]]] = ..., written: _Optional[_Iterable[_Union[WrittenOutput, _Mapping]]] = ..., relayed: _Optional[_Mapping[str, int]] = ..., next_page_token: _Optional[str] = ..., last_record: _Optional[int] = ...) -> None: ...
 
 class CallStateOperation(_message.Message):
     __slots__ = ["after", "file", "key", "offset", "op", "request_id", "sliced", "task_id", "turn", "value"]
