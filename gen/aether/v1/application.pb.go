@@ -1384,8 +1384,11 @@ type CallStateOperation struct {
 	File *FileRef `protobuf:"bytes,210,opt,name=file,proto3" json:"file,omitempty"`
 	// The sender reads a value of more than 2 MiB in slices, with GET and offset. For other senders, a
 	// value that exceeds a frame is ERR_PAYLOAD_TOO_LARGE.
-	Sliced        bool   `protobuf:"varint,211,opt,name=sliced,proto3" json:"sliced,omitempty"`
-	Offset        uint64 `protobuf:"varint,212,opt,name=offset,proto3" json:"offset,omitempty"`
+	Sliced bool   `protobuf:"varint,211,opt,name=sliced,proto3" json:"sliced,omitempty"`
+	Offset uint64 `protobuf:"varint,212,opt,name=offset,proto3" json:"offset,omitempty"`
+	// With LIST, for a sender that caches values which never change: the SHA-256 of the keys that after
+	// skips, each followed by a NUL. If the state has other keys, the response is empty.
+	KnownSha256   []byte `protobuf:"bytes,213,opt,name=known_sha256,json=knownSha256,proto3" json:"known_sha256,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1490,6 +1493,13 @@ func (x *CallStateOperation) GetOffset() uint64 {
 	return 0
 }
 
+func (x *CallStateOperation) GetKnownSha256() []byte {
+	if x != nil {
+		return x.KnownSha256
+	}
+	return nil
+}
+
 // CallStateResponse answers a CallStateOperation.
 type CallStateResponse struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
@@ -1497,7 +1507,9 @@ type CallStateResponse struct {
 	// Empty after a GET of a key that does not exist.
 	Entries []*CallStateResponse_Entry `protobuf:"bytes,2,rep,name=entries,proto3" json:"entries,omitempty"`
 	// A LIST has further entries.
-	More          bool `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`
+	More bool `protobuf:"varint,3,opt,name=more,proto3" json:"more,omitempty"`
+	// The request's known_sha256 is right.
+	Known         bool `protobuf:"varint,210,opt,name=known,proto3" json:"known,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1549,6 +1561,13 @@ func (x *CallStateResponse) GetEntries() []*CallStateResponse_Entry {
 func (x *CallStateResponse) GetMore() bool {
 	if x != nil {
 		return x.More
+	}
+	return false
+}
+
+func (x *CallStateResponse) GetKnown() bool {
+	if x != nil {
+		return x.Known
 	}
 	return false
 }
@@ -1743,7 +1762,7 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x06OpType\x12\x17\n" +
 	"\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x12\n" +
 	"\x0eOP_TYPE_RENAME\x10\x01\x12\x12\n" +
-	"\x0eOP_TYPE_DELETE\x10\x02\"\x9a\x03\n" +
+	"\x0eOP_TYPE_DELETE\x10\x02\"\xbe\x03\n" +
 	"\x12CallStateOperation\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12\x17\n" +
@@ -1755,18 +1774,20 @@ const file_aether_v1_application_proto_rawDesc = "" +
 	"\x05after\x18\a \x01(\tR\x05after\x12'\n" +
 	"\x04file\x18\xd2\x01 \x01(\v2\x12.aether.v1.FileRefR\x04file\x12\x17\n" +
 	"\x06sliced\x18\xd3\x01 \x01(\bR\x06sliced\x12\x17\n" +
-	"\x06offset\x18\xd4\x01 \x01(\x04R\x06offset\"i\n" +
+	"\x06offset\x18\xd4\x01 \x01(\x04R\x06offset\x12\"\n" +
+	"\fknown_sha256\x18\xd5\x01 \x01(\fR\vknownSha256\"i\n" +
 	"\x06OpType\x12\x17\n" +
 	"\x13OP_TYPE_UNSPECIFIED\x10\x00\x12\x0f\n" +
 	"\vOP_TYPE_GET\x10\x01\x12\x0f\n" +
 	"\vOP_TYPE_PUT\x10\x02\x12\x12\n" +
 	"\x0eOP_TYPE_DELETE\x10\x03\x12\x10\n" +
-	"\fOP_TYPE_LIST\x10\x04\"\xe3\x01\n" +
+	"\fOP_TYPE_LIST\x10\x04\"\xfa\x01\n" +
 	"\x11CallStateResponse\x12\x1d\n" +
 	"\n" +
 	"request_id\x18\x01 \x01(\tR\trequestId\x12<\n" +
 	"\aentries\x18\x02 \x03(\v2\".aether.v1.CallStateResponse.EntryR\aentries\x12\x12\n" +
-	"\x04more\x18\x03 \x01(\bR\x04more\x1a]\n" +
+	"\x04more\x18\x03 \x01(\bR\x04more\x12\x15\n" +
+	"\x05known\x18\xd2\x01 \x01(\bR\x05known\x1a]\n" +
 	"\x05Entry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\fR\x05value\x12\x13\n" +
