@@ -37,6 +37,7 @@ func (s *Service) assignmentOf(ctx context.Context, t *store.Task) (a *aetherv1.
 			return nil, err
 		}
 	}
+	a.Payload, _ = machine.SplitPayload(t, a.GetPayload())
 	a.Call, err = s.callAssignment(ctx, t)
 	return a, err
 }

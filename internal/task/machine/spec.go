@@ -29,6 +29,9 @@ type Spec struct {
 	MediaType string `json:"media_type,omitempty"`
 	// Files describes the files of a call's request, in the encoding of package file.
 	Files string `json:"files,omitempty"`
+	// HistoryBytes is the size of the end of a call's payload that is no part of the request. It has the
+	// earlier messages that the caller has supplied; see package conversation.
+	HistoryBytes int `json:"history_bytes,omitempty"`
 	// Replaces is the call from which on this one replaces its conversation.
 	Replaces string `json:"replaces,omitempty"`
 	// For names the task and attempt that a separate launch was made for.
@@ -122,6 +125,15 @@ func FilesOf(t *store.Task) string {
 		return ""
 	}
 	return SpecOf(t).Files
+}
+
+// SplitPayload divides a task's payload at [Spec.HistoryBytes]. It decodes no spec without that field.
+func SplitPayload(t *store.Task, payload []byte) (request, history []byte) {
+	if !strings.Contains(t.Spec, `"history_bytes":`) {
+		return payload, nil
+	}
+	end := max(len(payload)-SpecOf(t).HistoryBytes, 0)
+	return payload[:end:end], payload[end:]
 }
 
 // MaxAncestors bounds [Spec.Ancestors], because plain links have no limit of depth. The
