@@ -16,6 +16,6 @@ func (g *Gateway) startCards(o Options) {
 	g.Cards.BaseURL = g.frontend.PublicURL()
 	g.behindFrontend = httpapi.Services{
 		Verifier: o.Verifier, Revocations: g.Trust, Failures: o.Failures, Limits: g.Limits, Memory: g.memory, Audit: g.Audit,
-		Router: g.Router, Tasks: g.Tasks, Events: o.Store, Cards: g.Cards, Files: g.Files, Now: o.Now,
+		Router: g.Router, Tasks: g.Tasks, Events: o.Store, Cards: g.Cards, Files: g.Files, Targets: g.Targets, Now: o.Now,
 	}
 }

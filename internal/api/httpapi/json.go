@@ -1,0 +1,100 @@
+package httpapi
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"mime"
+	"net/http"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
+)
+
+// fieldDetail is the detail of an error that names a member of the body, a parameter or a header.
+const fieldDetail = "field"
+
+// Invalid returns the error for a field of a request.
+func Invalid(field, format string, args ...any) *wireerr.Error {
+	return wireerr.New(wireerr.InvalidArgument, "%.128s: %s", field, fmt.Sprintf(format, args...)).With(fieldDetail, field)
+}
+
+// InField returns a copy of an error that names a field as its cause, if it has one of the codes and names
+// none yet. It returns any other error, or nil, unchanged.
+func InField(err error, field string, codes ...wireerr.Code) error {
+	e := wireerr.From(err)
+	if e == nil || !slices.Contains(codes, e.Code) || FieldOf(e) != "" {
+		return err
+	}
+	return wireerr.New(e.Code, "%s", e.Message).With(fieldDetail, field).Because(err)
+}
+
+// FieldOf returns the field that has caused an error, or "".
+func FieldOf(err *wireerr.Error) string { return err.Details[fieldDetail] }
+
+// CheckName rejects an id, a key or a title that cannot be stored.
+func CheckName(field, name string) error {
+	if len(name) > machine.MaxText || !utf8.ValidString(name) || strings.ContainsRune(name, 0) {
+		return Invalid(field, "it must be UTF-8 of at most %d bytes, without NUL", machine.MaxText)
+	}
+	return nil
+}
+
+// ReadJSON decodes the body of an admitted request into a value, and returns the body.
+func ReadJSON(r *http.Request, into any) ([]byte, error) {
+	if essence, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); essence != "application/json" {
+		return nil, Invalid("Content-Type", "it must be application/json, not %.64q", essence)
+	}
+	body := make([]byte, r.ContentLength)
+	_, _ = io.ReadFull(r.Body, body) // it is in memory
+	if !utf8.Valid(body) {
+		return nil, Invalid("body", "it is not valid UTF-8")
+	}
+	return body, DecodeJSON(body, into)
+}
+
+// DecodeJSON is [json.Unmarshal] for a body, with an error for the client.
+func DecodeJSON(body []byte, into any) error {
+	err := json.Unmarshal(body, into)
+	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		return Invalid(cmp.Or(mismatch.Field, "body"), "unexpected %.64s", mismatch.Value)
+	}
+	if err != nil {
+		return Invalid("body", "it is not valid JSON: %v", err)
+	}
+	return nil
+}
+
+// WriteJSON writes a whole response.
+func WriteJSON(w http.ResponseWriter, status int, body any) {
+	setContentType(w.Header(), "application/json")
+	w.WriteHeader(status)
+	_ = encodeJSON(w, body) // the client may have left
+}
+
+func setContentType(h http.Header, mediaType string) {
+	h.Set("Content-Type", mediaType)
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Cache-Control", "no-store")
+}
+
+// encodeJSON writes a value as one line.
+func encodeJSON(w io.Writer, value any) error {
+	encoder := json.NewEncoder(w)
+	encoder.SetEscapeHTML(false) // escapes could multiply the size
+	return encoder.Encode(value)
+}
+
+// Digest returns a hash of decoded parts of a request.
+func Digest(parts ...any) string {
+	sum := sha256.New()
+	_ = encodeJSON(sum, parts) // what was decoded always encodes
+	return hex.EncodeToString(sum.Sum(nil))
+}
