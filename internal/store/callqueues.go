@@ -36,6 +36,8 @@ type CallSelection struct {
 	After string
 	// Wanted is the number of calls that can be assigned.
 	Wanted int
+	// NoJournals omits the calls that need a worker with the ordered journal.
+	NoJournals bool
 	// Plain omits the calls that need a resumable handler, NoSuspects the suspects, and Skip those with
 	// these ids. The read takes time for each omitted call that it passes.
 	Plain, NoSuspects bool

@@ -75,6 +75,8 @@ type Replay struct {
 	// Resumable reports that the latest turn runs in such a handler. Required reports that one has
 	// begun the call, so that no other may take it.
 	Resumable, Required bool
+	// Journal reports that this handler's SDK implements the ordered journal. If Required, every later one must.
+	Journal bool
 	// Plain reports that another kind of handler has made the call wait. Its later attempts continue
 	// from that turn, so they cannot be replayed.
 	Plain bool

@@ -32,12 +32,14 @@ type TaskWrite struct {
 	// Join adds a new call to its conversation, if that needs no decision about other calls.
 	Join *Join
 
-	// Only an update can have the next five parts.
+	// Only an update can have the next six parts.
 
 	// Output are numbered events that precede those of the transition.
 	Output []TaskEvent
 	// Step is stored, or replaces the step with its name.
 	Step *CallStep
+	// Record is appended to the journal. The writer has checked that it is the next, and within the limits.
+	Record *JournalRecord
 	// Restart is set for a new attempt that keeps earlier output or a question.
 	Restart *TaskRestart
 	// Failure is stored, unless its attempt has one.

@@ -56,6 +56,9 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	if a.GetResumable() {
 		a.NowMs = s.o.Now().UnixMilli()
 	}
+	if t.Replay.Journal {
+		a.KeySeed = cmp.Or(spec.KeySeed, t.ID)
+	}
 	if spec.AfterEnd {
 		status, err := s.parentStatus(ctx, t)
 		if err != nil {

@@ -24,6 +24,8 @@ type update struct {
 	events func(*store.Task) ([]store.TaskEvent, error)
 	// step is stored in the same transaction; it may be nil.
 	step *store.CallStep
+	// record is appended to the journal in the same transaction; it may be nil.
+	record *store.JournalRecord
 	// cached is a recent revision that saves a read, or nil. current rules out its use.
 	cached  *store.Task
 	current bool
@@ -75,7 +77,7 @@ func (s *Service) update(ctx context.Context, id string, u update) (store.Task, 
 			return *before, err
 		}
 		if c.Rejection != nil {
-			u.step = nil
+			u.step, u.record = nil, nil
 		}
 		w, err := s.write(ctx, c, events, u)
 		if err != nil {

@@ -159,5 +159,8 @@ func (s *Service) ListCallSteps(ctx context.Context, r *adminv1.ListCallStepsReq
 		}
 		response.Steps = append(response.Steps, step)
 	}
-	return response, nil
+	if r.GetPageToken() == "" {
+		response.Divergences, err = s.divergences(ctx, r.GetCallId())
+	}
+	return response, err
 }

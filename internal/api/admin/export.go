@@ -147,7 +147,7 @@ func (x *export) writeCall(ctx context.Context, t *store.Task) error {
 		x.line(r.with(e.GetData()))
 	}
 	if x.internal {
-		err = errors.Join(x.writeSteps(ctx, t.ID), x.writeState(ctx, t.ID))
+		err = errors.Join(x.writeSteps(ctx, t.ID), x.writeJournal(ctx, t.ID), x.writeState(ctx, t.ID))
 	}
 	return errors.Join(err, x.findFiles(ctx, store.FileQuery{TaskID: t.ID, Steps: x.internal}))
 }

@@ -68,6 +68,9 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 	if s.Plain {
 		q.where = append(q.where, "needs_resumable = 0")
 	}
+	if s.NoJournals {
+		q.where = append(q.where, "(needs_resumable = 0 or needs_journal = 0)")
+	}
 	if s.NoSuspects {
 		q.where = append(q.where, "losses < "+strconv.Itoa(store.SuspectLosses))
 	}

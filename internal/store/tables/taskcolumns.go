@@ -99,6 +99,7 @@ var taskColumns = []taskColumn{
 	{"kept", fixed, func(t *taskRow) any { return &t.kept }},
 	{"precedence", fixed, func(t *taskRow) any { return &t.Precedence }},
 	{"gate", mutable, func(t *taskRow) any { return (*string)(&t.Gate) }},
+	{"needs_journal", mutable, func(t *taskRow) any { return &t.Replay.Journal }},
 }
 
 // readColumns omit the payload, which may be large.

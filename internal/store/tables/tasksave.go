@@ -116,6 +116,7 @@ func (t *Tables) writeSteps(ws taskWrites, ids []string, writeID string) []Step 
 		},
 		t.outputSteps(withOutput, writeID, ws.markDone),
 		[]Step{ws.saveSteps(ids, writeID), ws.saveFailures(ids, writeID), writtenEvents(first, writeID)},
+		ws.saveRecords(ids, writeID),
 		appendSteps(transitions, writeID, ws.addEvent),
 	)
 }
@@ -235,6 +236,9 @@ func prepare(w *store.TaskWrite) error {
 	}
 	if w.Failure != nil {
 		err = cmp.Or(err, checkTexts(w.Failure.Cause, w.Failure.Traceback))
+	}
+	if w.Record != nil {
+		err = cmp.Or(err, checkTexts(w.Record.Showing))
 	}
 	if w.Restart != nil {
 		err = cmp.Or(err, checkTexts(w.Restart.Reason))

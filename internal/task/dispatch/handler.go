@@ -26,6 +26,7 @@ func (w *Worker) ServeCalls(r *aetherv1.ServeCalls) *wireerr.Error {
 		return err
 	}
 	w.callAttempts.Store(int32(r.GetMaxAttempts()))
+	w.journal.Store(r.GetJournal())
 	w.resumable.Store(r.GetResumable())
 	w.d.workers.mu.Lock()
 	defer w.d.workers.mu.Unlock()

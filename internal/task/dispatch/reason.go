@@ -55,6 +55,8 @@ func (d *Dispatcher) describeWorkers(t *store.Task, o occupancy) string {
 		return to + " is busy"
 	case o.Silent:
 		return to + " is online, but does not respond"
+	case o.Serving && needsOf(t).Journal:
+		return "it needs a resumable handler, and " + to + " has none whose SDK reads its journal (0.4.0 or later)"
 	case o.Serving:
 		return "it needs a resumable handler, and " + to + " has none"
 	case o.Online:

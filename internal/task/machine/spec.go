@@ -41,6 +41,8 @@ type Spec struct {
 	Ancestors []string `json:"ancestors,omitempty"`
 	// AfterEnd marks a clean-up; see [IsCleanup].
 	AfterEnd bool `json:"after_end,omitempty"`
+	// KeySeed is the source of a child's step keys. That of any other call is its id.
+	KeySeed string `json:"seed,omitempty"`
 	// Depth is the distance of a child from the root of its tree.
 	Depth int `json:"depth,omitempty"`
 	// User is the id of the user who made the topmost ancestor, or the call itself. A linked call also

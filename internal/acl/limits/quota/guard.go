@@ -171,6 +171,9 @@ func needOf(w *store.TaskWrite) write {
 	if w.Step != nil {
 		bytes += w.Step.Size()
 	}
+	if w.Record != nil {
+		bytes += w.Record.Size()
+	}
 	return write{w.Task.Workspace, bytes, acceptedWork}
 }
 
