@@ -1,5 +1,6 @@
 """`aether.testing`. The guide docs/build/testing.md is tested too."""
 
+import asyncio
 import uuid
 
 import pytest
@@ -59,6 +60,25 @@ def test_runs_that_differ_fail(agent_tester, varying):
 
     with pytest.raises(RunsDiffer, match="step:" if varying == "name" else "output"):
         agent_tester.call(handle)
+
+
+def test_native_timeouts_that_no_replay_can_repeat_fail(agent_tester):
+    async def across_a_release(call):
+        await asyncio.wait_for(call.sleep(DAY), 600)
+
+    async def single(call):
+        async with asyncio.timeout(600):
+            await call.step("a", list)
+
+    async def nested(call):
+        async with asyncio.timeout(900):
+            await single(call)
+
+    agent_tester.call(single)
+    with pytest.raises(RunsDiffer, match="releases its worker inside a timeout"):
+        agent_tester.call(across_a_release)
+    with pytest.raises(RunsDiffer, match="nests timeouts"):
+        agent_tester.call(nested)
 
 
 def test_gaps_in_the_script_and_failures_are_named(agent_tester):

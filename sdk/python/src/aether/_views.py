@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import dataclasses
 import queue
+import sys
 import threading
 from collections.abc import Callable, Coroutine, Iterable, Iterator
 from typing import Any, TypeVar, Unpack
@@ -153,7 +154,9 @@ class _TurnBridge(Bridge):
     def wait(
         self, work: Coroutine[Any, Any, T], *, bounded: bool = True, jobs: Jobs | None = None
     ) -> T:
-        caller = identity.thread.set(vars(self._threads).setdefault("own", identity.Thread()))
+        thread = vars(self._threads).setdefault("own", identity.Thread())
+        thread.handled = sys.exception()
+        caller = identity.thread.set(thread)
         try:
             return super().wait(work, bounded=bounded, jobs=jobs)
         finally:

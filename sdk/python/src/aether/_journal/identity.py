@@ -16,8 +16,8 @@ _KEYS = uuid.UUID("5e7c1b0a-8f0d-4c57-9a43-6b1de2a7c934")
 """The namespace of step keys. A change would repeat the side effects of open calls."""
 
 
-def step_key(call_id: str, name: str) -> str:
-    return str(uuid.uuid5(_KEYS, f"{call_id}/{name}"))
+def step_key(seed: str, name: str) -> str:
+    return str(uuid.uuid5(_KEYS, f"{seed}/{name}"))
 
 
 def digest(*parts: str | bytes) -> str:
@@ -49,6 +49,8 @@ class Thread:
     """Its last operation."""
     expired: set[Operation] = dataclasses.field(default_factory=set)
     """The time limits around it that have passed."""
+    handled: BaseException | None = None
+    """The exception that it was handling when it last called the SDK."""
 
 
 _START = Branch()

@@ -15,7 +15,7 @@ RETRY_AFTER, DROP, UNSTORABLE = "RETRY_AFTER", "DROP", "UNSTORABLE"
 """The error codes of steps that did not simply fail."""
 
 TIMERS = ("sleep", "timeout")
-_COMMITTING = ("step", "child", "ask", "put", "reply")
+COMMITTING = ("step", "child", "ask", "put", "reply")
 """The operations whose begin makes all earlier failures final."""
 
 
@@ -78,7 +78,7 @@ class Order:
         end = len(self.entries) - omit
         for index in reversed(range(end)):
             entry = self.entries[index]
-            if entry.kind == BEGIN and type_of(entry.id) in _COMMITTING:
+            if entry.kind == BEGIN and type_of(entry.id) in COMMITTING:
                 return self.entries[index + 1 : end]
         return self.entries[:end]
 

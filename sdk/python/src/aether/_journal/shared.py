@@ -2,9 +2,18 @@
 
 import asyncio
 import dataclasses
+import logging
 
-from .log import Cache
+from .cache import Cache
 from .quiet import Quiet
+
+log = logging.getLogger("aether")
+
+TIMEOUT_ACROSS_RELEASE = (
+    "releases its worker inside a timeout of asyncio, which starts again in each run; "
+    "use call.timeout"
+)
+NESTED_TIMEOUTS = "nests timeouts of asyncio, so another one can fire in a replay; use call.timeout"
 
 
 @dataclasses.dataclass(slots=True)
@@ -21,6 +30,7 @@ class Rehearsal:
     """The addresses of the children."""
     detached: set[str] = dataclasses.field(default_factory=set)
     differences: list[str] = dataclasses.field(default_factory=list)
+    warnings: list[str] = dataclasses.field(default_factory=list)
 
 
 class Shared:
@@ -30,3 +40,12 @@ class Shared:
         self.ordered = True
         """False for a handler that continues from checkpoints, and so repeats no order."""
         self.rehearsal: Rehearsal | None = None
+        self._warned: set[str] = set()
+
+    def warn(self, call_id: str, construct: str) -> None:
+        """Reports a construct that the journal cannot replay, once for each client."""
+        if construct not in self._warned:
+            self._warned.add(construct)
+            log.warning("the handler of call %s %s", call_id, construct)
+            if self.rehearsal:
+                self.rehearsal.warnings.append(construct)

@@ -6,6 +6,7 @@ import functools
 import inspect
 import math
 import random
+import time
 from collections.abc import Awaitable, Callable
 from typing import Any, TypeVar, cast
 
@@ -18,6 +19,7 @@ from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
 from ..errors import AetherError, CallLimit, Diverged, InvalidArgument, StepFailed
 from . import scope
+from .log import StateChange
 from .operation import Operation
 from .order import DROP, RESULT, RETRY, RETRY_AFTER, UNSTORABLE, Entry, name_of, type_of
 from .run import Run
@@ -122,6 +124,7 @@ class Steps:
             self._used.remove(name)  # The handler may wait, and try the step again.
         if stored.code in (RETRY_AFTER, UNSTORABLE):
             self._raised |= dict.fromkeys(leaves(error), (step.id, stored))
+        run.failures.add(step.id, error)
         raise error
 
     def is_final(self, error: BaseException) -> bool:
@@ -129,19 +132,24 @@ class Steps:
         return any(stored.code == UNSTORABLE for stored in self._causes(error).values())
 
     async def repeat(self, error: BaseException) -> pb.TaskOperation | None:
-        """Returns the sleep before a step runs again, if its `RetryAfter` has left the handler."""
+        """Prepares the retry of what has made the handler fail.
+
+        Returns the sleep before a step runs again, if its `RetryAfter` has left the handler.
+        """
         run, causes = self._run, self._causes(error)
-        ids = [entry.id for entry in run.order.tail() if entry.id in causes]
-        if run.replay or not ids or not all(isinstance(e, RetryAfter) for e in leaves(error)):
-            return None
-        if run.order.repeats[ids[0]] >= _MAX_REPEATS:
-            return None
-        run.log.append(Entry(kind=RETRY, id=ids[0], at_ms=run.now_ms()))
+        run.reopen_failures(error)
+        not_final = [*(entry.id for entry in run.order.tail()), *sorted(run.order.reopened)]
+        ids = [op_id for op_id in not_final if op_id in causes]
+        wanted = ids and not run.replay and all(isinstance(e, RetryAfter) for e in leaves(error))
+        sleeps = wanted and run.order.repeats[ids[0]] < _MAX_REPEATS
+        if sleeps:
+            run.log.append(Entry(kind=RETRY, id=ids[0], at_ms=run.now_ms()))
         try:
-            await run.log.flush()
+            await run.log.prepare_end()
         except AetherError:
             return None
-        run.log.remember()
+        if not sleeps:
+            return None
         return run.waits.hibernation(max(stored.retry_after_ms for stored in causes.values()))
 
     def _causes(self, error: BaseException) -> dict[str, pb.JournalError]:
@@ -165,6 +173,8 @@ class _StepOperation(Operation):
         self._cause: Exception | None = None
         self._in_thread = False
         self._storing = False
+        self._tries = 0
+        self._started = 0.0
 
     def take_value(self) -> Any:
         value, self._value = self._value, None
@@ -210,9 +220,9 @@ class _StepOperation(Operation):
             raise Diverged(reason) from error
 
     async def perform(self) -> pb.JournalResult:
-        options, tries = self._options, 0
+        options, self._started = self._options, time.monotonic()
         while True:
-            tries += 1
+            tries = self._tries = self._tries + 1
             await self._run.hold.confirm_if_stale()
             step = Step(self._run.hold, options.name)
             scope.current.set(step)
@@ -288,8 +298,6 @@ class _StepOperation(Operation):
             await self._discard(step)
             stored = pb.JournalError(code=UNSTORABLE, message=check.describe(error))
             return await self._store_failure(stored, error)
-        if step.source.wrote:
-            await hold.output.flush()
         saved = pb.CallStep(name=step.name, media_type=media_type, data=data, files=files)
         result = pb.JournalResult(wrote=step.source.wrote, size=len(data))
         try:
@@ -308,15 +316,18 @@ class _StepOperation(Operation):
         self,
         result: pb.JournalResult,
         saved: pb.CallStep | None,
-        state: list[pb.JournalChange.StateChange],
+        state: list[StateChange],
     ) -> pb.JournalResult:
         run = self._run
+        if saved is not None:
+            saved.tries = self._tries
+            saved.duration_ms = round((time.monotonic() - self._started) * 1000)
         if run.ordered:
             result.at_ms = run.now_ms()
             run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state)
             await run.log.flush()
         elif saved is not None:
-            await run.log.save_unordered(saved, state)
+            await run.log.save_unordered(saved, state, wrote=result.wrote)
         return result
 
 

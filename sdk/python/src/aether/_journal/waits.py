@@ -2,6 +2,7 @@
 
 import asyncio
 import collections
+import contextlib
 import copy
 import dataclasses
 import logging
@@ -9,11 +10,11 @@ import time
 from typing import TYPE_CHECKING
 
 from .. import proto as pb
-from .._calls.answer import operate
 from ..errors import AetherError, Diverged, NotFound, TurnEnded
-from .nativetimers import may_have_timer
+from . import native
 from .operation import Operation, failure
 from .order import RESULT, SHOW, Entry, type_of
+from .shared import TIMEOUT_ACROSS_RELEASE
 
 if TYPE_CHECKING:
     from .run import Run
@@ -127,6 +128,8 @@ class Waits:
         if self._yielding and not (self.draining or wait) and self._stays_for_timer():
             self._decline()
         if self.draining or wait or self._yielding or self._only_sleeps():
+            if run.ordered and not self.draining and native.has_timeout(run.hold):
+                run.shared.warn(run.hold.call_id, TIMEOUT_ACROSS_RELEASE)
             run.work.admit(False)
             self.releasing = asyncio.create_task(self._release(set(run.open)))
 
@@ -149,7 +152,7 @@ class Waits:
     def _stays_for_timer(self) -> bool:
         """Whether a native timer keeps the call in its slot. In a deadlock, none does."""
         hold = self._run.hold
-        return not self._deadlock and may_have_timer(hold.connection.loop, hold)
+        return not self._deadlock and native.may_have_timer(hold.connection.loop, hold)
 
     def _decline(self) -> None:
         """Ignores a request for the slot. The gateway repeats it while calls wait."""
@@ -204,24 +207,24 @@ class Waits:
                     run.transcript.settle()
                 if wait and run.ordered:
                     self._show(wait)
-                await hold.output.flush()
-                await run.log.flush()
+                await run.log.prepare_end()
                 moved = waiting != {op_id for op_id, o in run.open.items() if not o.cancelled}
                 if run.closed or run.over or (not draining and (moved or self.draining)):
                     return
                 operation = rejection() if draining else self._propose(wait)
                 if operation is None:
                     return
-                operation.task_id, operation.turn = hold.call_id, hold.turn
-                operation.offset = hold.output.offset
-                run.log.remember()
                 hold.releasing = True
-                await operate(hold.connection, operation, patient=True)
+                await run.log.release(operation)
                 hold.lose()
         except (TurnEnded, NotFound):
             hold.lose()
         except AetherError as error:
             hold.releasing = False
+            # If the output or the entries were at fault, this fails the attempt.
+            with contextlib.suppress(AetherError):
+                await hold.output.flush()
+                await run.log.flush()
             self._rejected(wait, error)
         finally:
             self.releasing = None

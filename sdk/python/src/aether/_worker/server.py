@@ -166,6 +166,7 @@ class Server(Part):
                     max_attempts=service.attempts,
                     lingering=lingering,
                     resumable=service.resumable,
+                    journal=service.resumable,
                     when_busy=service.when_busy,
                 )
                 await insist(link, pb.UpstreamMessage(serve_calls=request))

@@ -237,15 +237,18 @@ class Turn:
         outcome.events.extend(rest)
         outcome.offset = self.output.offset
         try:
-            await self._operate(outcome)
+            await self._operate(outcome, self._run)
         except AetherError as error:
             await self._operate(_failure(error, outcome))
 
-    async def _operate(self, operation: pb.TaskOperation) -> bool:
-        """Returns False if the turn has ended."""
+    async def _operate(self, operation: pb.TaskOperation, run: Run | None = None) -> bool:
+        """Returns False if the turn has ended. A `run` adds its last entries."""
         operation.task_id, operation.turn = self.call.id, self.number
         try:
-            await operate(self._connection, operation, patient=True)
+            if run is None:
+                await operate(self._connection, operation, patient=True)
+            else:
+                await run.end_turn(operation)
         except (TurnEnded, NotFound):
             return False
         return True
