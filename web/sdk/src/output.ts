@@ -43,6 +43,8 @@ interface Barrier {
   passed: Deferred<void>;
   /** What the sender does there. It resolves with the events that take this place. */
   act?: (signal: AbortSignal) => Promise<Buffered[]>;
+  /** Stores the last events before this place, instead of an append. */
+  carry?: (events: Part[]) => Promise<void>;
 }
 
 /** One write outside steps: a text, a part, or with neither a file. */
@@ -208,7 +210,12 @@ export class Output {
 
   /** Resolves when the output so far is stored. */
   flush(): Promise<void> {
-    return this.barrier();
+    return this.enqueue({});
+  }
+
+  /** Like {@link flush}, but `carry` gets the last events, and stores them together with something else. No append is in flight meanwhile. */
+  flushWith(carry: (events: Part[]) => Promise<void>): Promise<void> {
+    return this.enqueue({ carry });
   }
 
   /** Voids the output so far of a step or a child. Later output follows it. */
@@ -233,10 +240,14 @@ export class Output {
     return { flushed, resume: resumed.resolve };
   }
 
-  private barrier(work?: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
+  private barrier(work: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
+    return this.enqueue({ act: (signal) => work(signal).then(() => []) });
+  }
+
+  private enqueue(barrier: Omit<Barrier, "passed">): Promise<void> {
     if (this.#closed) return this.room();
     const passed: Deferred<void> = deferred();
-    this.#events.push({ passed, ...(work && { act: (signal) => work(signal).then(() => []) }) });
+    this.#events.push({ passed, ...barrier });
     this.#pause?.abort();
     this.#waker.wake();
     return passed.promise;
@@ -278,14 +289,23 @@ export class Output {
     for (;;) {
       while (this.#events.length === 0 && !this.#check && !this.#closed) await this.#waker.next();
       const [first] = this.#events;
-      if (first && "passed" in first) {
+      if (first && "passed" in first && !first.carry) {
         this.#events.splice(0, 1, ...(first.act ? await first.act(signal) : []));
         first.passed.resolve();
         continue;
       }
-      // A handler that returns in this pass needs no append.
-      if (!this.#pause && !this.#closed) await new Promise<void>(afterPass);
+      // A handler or a step that returns in this pass needs no append.
+      if ((!this.#pause || this.filter) && !this.#closed) await new Promise<void>(afterPass);
       const events: Part[] = this.take();
+      const [next] = this.#events;
+      if (next && "passed" in next && next.carry) {
+        this.#live.beginAppend();
+        await next.carry(events);
+        this.offset += BigInt(events.length);
+        this.#events.shift();
+        next.passed.resolve();
+        continue;
+      }
       const more: boolean = this.#events.length > 0;
       if (this.#closed && !more) return events;
       this.#pause = new AbortController();

@@ -1,3 +1,4 @@
+import { BoundedCache } from "../boundedcache.js";
 import type { CallStep } from "../gen/aether/v1/application_pb.js";
 
 const maxCacheBytes: number = 32 << 20;
@@ -28,26 +29,16 @@ export class Confirmed {
 
 /** The journals of the calls that a session has released. It drops the oldest. */
 export class JournalCache {
-  readonly #journals = new Map<string, { journal: Confirmed; size: number }>();
-  #bytes: number = 0;
+  readonly #journals = new BoundedCache<Confirmed>(maxCacheBytes);
 
   take(callId: string): Confirmed {
-    const cached = this.#journals.get(callId);
-    this.#journals.delete(callId);
-    this.#bytes -= cached?.size ?? 0;
-    return cached?.journal ?? new Confirmed();
+    return this.#journals.take(callId) ?? new Confirmed();
   }
 
   /** Stores a copy, because a run continues if the gateway rejects its release. */
   put(callId: string, own: Confirmed): void {
-    this.take(callId);
     const journal: Confirmed = Object.assign(new Confirmed(), own, { records: [...own.records], steps: new Map(own.steps) });
     const size: number = own.records.reduce((sum, record) => sum + overhead + record.length, overhead + own.stepBytes);
-    this.#journals.set(callId, { journal, size });
-    this.#bytes += size;
-    for (const oldest of this.#journals.keys()) {
-      if (this.#bytes <= maxCacheBytes) break;
-      this.take(oldest);
-    }
+    this.#journals.put(callId, journal, size);
   }
 }

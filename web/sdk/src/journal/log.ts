@@ -8,6 +8,7 @@ import { journalExtension } from "../extensions.js";
 import type { CallJournal, CallStep } from "../gen/aether/v1/application_pb.js";
 import type { JournalPage } from "../gen/aether/v1/journal_pb.js";
 import { JournalChangeSchema, JournalRecordSchema } from "../gen/aether/v1/journal_pb.js";
+import type { Part } from "../output.js";
 import type { RpcOptions } from "../rpc.js";
 import type { Run } from "../run.js";
 import { Confirmed, overhead } from "./cache.js";
@@ -21,11 +22,15 @@ const batchBytes: number = 1 << 20;
 const frameRoom: number = 32 << 10;
 const needsJournal: RpcOptions = { extension: journalExtension };
 
-/** An entry, and what the gateway stores together with it. */
-interface Unstored {
+/** What the gateway stores together with an entry. */
+export interface Attached {
+  step?: CallStep | undefined;
+  state?: StateChange[];
+  events?: Part[];
+}
+
+interface Unstored extends Attached {
   entry: Entry;
-  step: CallStep | undefined;
-  state: StateChange[];
   showing: string;
 }
 
@@ -109,11 +114,11 @@ export class Log {
     }
   }
 
-  append(whole: Entry, step?: CallStep, state: StateChange[] = []): void {
+  append(whole: Entry, attached: Attached = {}): void {
     const { parts, last } = split(whole);
-    for (const entry of parts) this.unstored.push({ entry, step: undefined, state: [], showing: this.order.showing?.label ?? "" });
+    for (const entry of parts) this.unstored.push({ entry, showing: this.order.showing?.label ?? "" });
     this.order.apply(whole);
-    this.unstored.push({ entry: last, step, state, showing: this.order.showing?.label ?? "" });
+    this.unstored.push({ entry: last, ...attached, showing: this.order.showing?.label ?? "" });
   }
 
   /** Resolves when all entries are stored. A rejection also fails the attempt. */
@@ -125,11 +130,13 @@ export class Log {
     }
   }
 
-  /** Stores a step without a record, after its changes of the state. */
-  async saveStep(step: CallStep, state: StateChange[]): Promise<void> {
+  /** Stores a step without a record, after its output and its changes of the state. */
+  async saveSeparately({ step, state = [], events = [] }: Attached): Promise<void> {
     const { run } = this;
+    const place = { ...run.fence, offset: run.output.offset };
+    if (events.length > 0) await run.request({ case: "appendTaskEvents", value: { ...place, events } }, "appendTaskEvents");
     for (const change of state) await storeChange(run, change, {});
-    await run.request({ case: "saveStep", value: { ...run.fence, offset: run.output.offset, step } }, "callDone");
+    if (step) await run.request({ case: "saveStep", value: { ...place, step } }, "callDone");
   }
 
   async #write(): Promise<void> {
@@ -137,9 +144,7 @@ export class Log {
     const batch: Unstored[] = this.#nextBatch();
     try {
       if (!this.#detached) await this.#send(batch);
-      for (const { step, state } of batch) {
-        if (step && this.#detached) await this.saveStep(step, state);
-      }
+      if (this.#detached) for (const item of batch) await this.saveSeparately(item);
     } catch (e) {
       this.run.holder.reject(e);
       throw e;
@@ -151,7 +156,7 @@ export class Log {
 
   #nextBatch(): Unstored[] {
     let size: number = 0;
-    for (const [index, { entry, step, state }] of this.unstored.entries()) {
+    for (const [index, { entry, step, state = [] }] of this.unstored.entries()) {
       const contents = [entry.result?.data, entry.result?.error?.message, step?.data, ...state.map((change) => change.value)];
       for (const content of contents) size += overhead + (content?.length ?? 0);
       if (index > 0 && size > batchBytes) return this.unstored.slice(0, index);
@@ -163,14 +168,16 @@ export class Log {
     const [run, confirmed] = [this.run, this.#confirmed];
     const record = create(JournalRecordSchema, { entries: batch.map((item) => item.entry) });
     const steps: CallStep[] = batch.flatMap((item) => item.step ?? []);
-    const fields = { record, steps, state: batch.flatMap((item) => item.state), showing: batch.at(-1)?.showing ?? "" };
+    const [state, events] = [batch.flatMap((item) => item.state ?? []), batch.flatMap((item) => item.events ?? [])];
+    const fields = { record, steps, state, events, showing: batch.at(-1)?.showing ?? "" };
     const change: Uint8Array = toBinary(JournalChangeSchema, create(JournalChangeSchema, fields));
     const encodedRecord: Uint8Array = toBinary(JournalRecordSchema, record);
     const digest: Uint8Array = sha256.create().update(confirmed.digest).update(`${run.fence.turn} `).update(encodedRecord).digest().slice(0, 16);
+    const { offset } = run.output;
     const room: number = run.host.rpc.maxPayload + frameRoom;
     for (let part: number = 0; part * room < change.length; part++) {
       const end: number = (part + 1) * room;
-      const value = { ...run.fence, seq: this.#unread + confirmed.seq + 1n, digest, change: change.subarray(end - room, end), part, more: end < change.length, offset: run.output.offset };
+      const value = { ...run.fence, seq: this.#unread + confirmed.seq + 1n, digest, change: change.subarray(end - room, end), part, more: end < change.length, offset };
       const done = await run.request({ case: "writeJournal", value }, "callDone", needsJournal).catch(ignoreUnsupported);
       if (!done) {
         this.#detached = true;

@@ -10,14 +10,15 @@ import { CallStepSchema } from "../gen/aether/v1/application_pb.js";
 import type { JournalError } from "../gen/aether/v1/journal_pb.js";
 import type { Branch, Lifetime } from "../lifetime.js";
 import { invalid } from "../options.js";
+import type { Part } from "../output.js";
 import { drop, nextAttemptOf, retryAfter, steersAttempt } from "../retry.js";
 import type { Step } from "../steprun.js";
 import { StepRun } from "../steprun.js";
 import type { AnyStepOptions } from "../steps.js";
 import { diagnostic, maxDiagnostic } from "../text.js";
-import type { StateChange } from "./changes.js";
 import { releasedStepKey, stepKey } from "./digests.js";
 import type { Engine } from "./engine.js";
+import type { Attached } from "./log.js";
 import type { Action, Operation } from "./operation.js";
 import { diverged } from "./operation.js";
 import type { Result } from "./order.js";
@@ -138,7 +139,7 @@ export class StepAction implements Action {
   }
 
   async #storeValue(operation: Operation, step: StepRun, value: unknown): Promise<Result> {
-    const { run, changes } = this.engine;
+    const { run, changes, seed } = this.engine;
     let content: WireContent;
     try {
       const encoded: Encoded = encode(value, run.host.rpc.maxContent);
@@ -149,9 +150,12 @@ export class StepAction implements Action {
       await this.#discard(step);
       return this.#storeFailure(operation, stepCodes.unstorable, error);
     }
+    const result: Result = newResult({ wrote: step.wrote, size: BigInt(content.data.length) });
+    const store = async (events: Part[]): Promise<void> => void (await this.#store(operation, result, content, { events, state: changes.commit(step) }));
     try {
-      if (step.wrote) await run.output.flush();
-      return await this.#store(operation, newResult({ wrote: step.wrote, size: BigInt(content.data.length) }), content, changes.commit(step));
+      if (step.wrote && !seed) await run.output.flush();
+      await (step.wrote && seed ? run.output.flushWith(store) : store([]));
+      return result;
     } catch (error) {
       await this.#discard(step);
       throw error;
@@ -172,16 +176,16 @@ export class StepAction implements Action {
     return this.#store(operation, newResult({ failed: true, error: { code, message } }), { mediaType: "", data: new TextEncoder().encode(reason), files: [] });
   }
 
-  async #store({ id }: Operation, result: Result, content: WireContent | undefined, state: StateChange[] = []): Promise<Result> {
+  async #store({ id }: Operation, result: Result, content: WireContent | undefined, attached: Attached = {}): Promise<Result> {
     const { log, ordered, seed, clock } = this.engine;
     const durationMs: bigint = BigInt(Math.ceil(clock.now() - this.#startedAt));
     const step: CallStep | undefined = content && create(CallStepSchema, { ...content, name: this.options.name, failed: result.failed, tries: this.#tries, durationMs });
     result.atMs = this.engine.nowMs();
-    if (ordered || (seed && state.length > 0)) {
-      log.append(newEntry({ kind: Kind.RESULT, id, result }), step, state);
+    if (ordered || (seed && step)) {
+      log.append(newEntry({ kind: Kind.RESULT, id, result }), { ...attached, step });
       await log.flush();
-    } else if (step) {
-      await log.saveStep(step, state);
+    } else {
+      await log.saveSeparately({ ...attached, step });
     }
     return result;
   }
