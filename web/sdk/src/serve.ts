@@ -203,7 +203,7 @@ export class Serving {
       const lingering: number = this.lingering();
       const { resumable = false, whenBusy = 0 } = this.#declared ?? {};
       // Without AsyncLocalStorage, the SDK cannot tell the handler's operations from those inside its steps.
-      const journal: boolean = resumable && !(this.host.context instanceof SyncStorage);
+      const journal: boolean = resumable && this.host.rpc.journal && !(this.host.context instanceof SyncStorage);
       const value = { concurrency: Math.max((this.#server?.concurrency ?? 0) - lingering, 0), lingering, maxAttempts: this.#server?.maxAttempts ?? 0, resumable, journal, whenBusy };
       return this.host.rpc.request({ case: "serveCalls", value }, "serveCalls", { patient: true, ...needsApps(resumable || whenBusy) });
     };
