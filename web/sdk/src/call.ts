@@ -8,7 +8,7 @@ import { textOf } from "./content.js";
 import type { Attachment, FileOptions, StoredFile, WireContent } from "./files.js";
 import { TaskStatus } from "./gen/aether/v1/task_pb.js";
 import type { ChatMessage } from "./history.js";
-import { readHistory } from "./history.js";
+import { readConversation, readHistory } from "./history.js";
 import { ask, sleep, timeout } from "./journal/pauses.js";
 import { never } from "./lifetime.js";
 import { invalid } from "./options.js";
@@ -187,6 +187,12 @@ export class Call extends ActivityWriter {
   call(to: string, content: Content, options: ChildOptions = {}): Promise<Answer> {
     this.#children ??= new Children(this.#run);
     return this.#children.call(to, content, options);
+  }
+
+  /** Returns the messages of the last calls, of which this one is the first. @internal */
+  static async recentMessages(call: Call, limit: number): Promise<ChatMessage[]> {
+    const { calls } = await call.#read((signal: AbortSignal) => readConversation(call.#run.host.rpc, { taskId: call.id, limit }, { signal }));
+    return calls.flatMap((record) => record.messages);
   }
 
   /** Runs a handler, and then relays the rest of its children. @internal */

@@ -1,4 +1,5 @@
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
+import { sha256 } from "@noble/hashes/sha2";
 import { concatBytes } from "@noble/hashes/utils";
 import type { CallOptions } from "./calls.js";
 import { bytesOf, sameBytes } from "./content.js";
@@ -19,6 +20,12 @@ interface Query {
   op: Op;
   key: string;
   after: string;
+  knownSha256?: Uint8Array;
+}
+
+export interface StateEntry {
+  key: string;
+  value: Uint8Array;
 }
 
 /**
@@ -50,11 +57,23 @@ export class CallState {
   }
 
   /** Yields the entries whose keys begin with `prefix`, in the order of their keys. */
-  async *list(prefix: string = "", options: CallOptions = {}): AsyncGenerator<{ key: string; value: Uint8Array }, void> {
+  async *list(prefix: string = "", options: CallOptions = {}): AsyncGenerator<StateEntry, void> {
     for (let after: string | undefined = ""; after !== undefined; ) {
       const { entries, more }: CallStateResponse = await this.#read({ op: Op.LIST, key: prefix, after }, options);
       for (const { key, value } of entries) yield { key, value };
       after = more ? entries.at(-1)?.key : undefined;
+    }
+  }
+
+  /** Lists stored entries whose values never change. If they still begin with `known`, it reads only the others. @internal */
+  async reload(prefix: string, known: StateEntry[]): Promise<StateEntry[]> {
+    const entries: StateEntry[] = [...known];
+    for (;;) {
+      const check = entries.length > 0 && entries.length === known.length && { knownSha256: sha256(known.map(({ key }) => `${key}\0`).join("")) };
+      const page: CallStateResponse = await this.#fetch({ op: Op.LIST, key: prefix, after: entries.at(-1)?.key ?? "", ...check }, {});
+      if (check && !page.known) return this.reload(prefix, []);
+      entries.push(...page.entries);
+      if (!page.more) return entries;
     }
   }
 

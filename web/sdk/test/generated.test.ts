@@ -191,7 +191,7 @@ async function shrink(program: Block, fails: () => Promise<boolean>): Promise<vo
   for (const block of blocksOf(program)) {
     for (let at: number = block.length - 1; at >= 0 && blocksOf(program).includes(block); at--) {
       const whole: Block = [...block];
-      for (const smaller of [[], ...(whole[at]?.slice(3) as Block[])]) {
+      for (const smaller of [[], ...((whole[at] ?? []).slice(3) as Block[])]) {
         block.splice(at, 1, ...smaller);
         const stillFails: boolean = await fails();
         if (stillFails) break;

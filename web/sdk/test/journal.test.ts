@@ -160,11 +160,12 @@ describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
       await call.write(await call.step("pay", (step) => step.key));
     };
     const withoutJournal = withInit((init) => Object.assign(init, { extensions: init.extensions.filter(({ uri }) => uri !== "urn:aether:journal") }));
-    const old: Session = await serve("upgrade", handler, {}, intercepted(withoutJournal));
+    const meter: Meter = new Meter();
+    const old: Session = await serve("upgrade", handler, {}, intercepted(withoutJournal, meter.interceptor));
     const answer: Answer = await user.call("tb::demo::upgrade", "");
     await assert.rejects(answer.text(), InputRequired);
     const keyOf = (text: string): string => createHash("sha256").update(text).digest("base64url");
-    assert.equal((await user.task(answer.id)).waitSpec?.key, keyOf('["Pay?","application/json","{\\"amount\\":5}",[],[]]'));
+    assert.equal(meter.frames.flatMap((frame) => (frame.case === "taskOp" && frame.value.waitSpec?.key) || [])[0], keyOf('["Pay?","application/json","{\\"amount\\":5}",[],[]]'));
     await old.close();
     await serve("upgrade", handler);
     assert.deepEqual(await finish(answer), { text: `yes ${keyOf(`${answer.id}/pay`)}`, questions: 1 });

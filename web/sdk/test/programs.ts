@@ -136,7 +136,11 @@ export class Interpreter {
       case "try":
         return run(first).catch((e: unknown) => (isFailure(e) ? run(second, { seen: seen + 1 }) : Promise.reject(e)));
       case "finally":
-        return run(first).finally(() => run(second));
+        try {
+          return await run(first);
+        } finally {
+          await run(second);
+        }
       case "lock": {
         const holding: Promise<number> = (locked ? Promise.resolve() : this.#lock).then(() => run(first, { seen: seen + ++this.#shared, locked: true }));
         if (!locked) this.#lock = Promise.allSettled([holding]);

@@ -312,7 +312,7 @@ export class Engine {
   }
 
   #advance(): void {
-    if (this.#startedAt === undefined || this.closed || this.over || this.#holds > 0 || this.waits.releasing) return;
+    if (this.#startedAt === undefined || this.closed || this.over || this.#holds > 0 || this.waits.releasing !== undefined) return;
     this.#clearAlarm();
     if (!this.replay) this.#advanceLive();
     else if (this.waits.draining) this.waits.consider();
