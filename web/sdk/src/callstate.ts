@@ -98,8 +98,8 @@ export class CallState {
   /** Outside steps, an ordered call stores what it has read, and changes nothing twice. */
   #operate(type: "get" | "put", name: string[], options: CallOptions, send: (options: CallOptions) => Promise<Uint8Array>): Promise<Uint8Array> {
     const engine: Engine | undefined = this.#run.engineOutsideSteps;
-    // A replay skips the work that a step has left behind.
-    if (!engine?.ordered || this.#run.step) return this.#run.guard((signal) => send({ ...options, signal }), options.signal);
+    // A replay also skips what a step has left behind, or does in a callback that has lost its context.
+    if (!engine?.ordered || this.#run.step || this.#run.ambiguous) return this.#run.guard((signal) => send({ ...options, signal }), options.signal);
     return engine.request(engine.numbers.take(`${type}:${digest(...name)}`), (signal) => send({ ...options, signal }), options.signal);
   }
 
