@@ -10,6 +10,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/a2a"
 	"github.com/aether-gateway/gateway/internal/api/console"
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
+	"github.com/aether-gateway/gateway/internal/api/openai"
 	"github.com/aether-gateway/gateway/internal/api/rest"
 	"github.com/aether-gateway/gateway/internal/api/server"
 	"github.com/aether-gateway/gateway/internal/cluster/direct"
@@ -54,6 +55,7 @@ func NewRoutes(o RoutesOptions) *Routes {
 		"/":                console.New(r.Codes),
 		a2a.Path:           a2a.New(r.Frontend, o.Logger),
 		rest.Path:          rest.New(r.Frontend),
+		openai.Pattern:     openai.New(r.Frontend),
 		file.Path:          http.HandlerFunc(r.web.ServeFiles),
 		httpapi.UploadPath: http.HandlerFunc(r.Frontend.ServeUpload),
 	}

@@ -15,11 +15,27 @@ import (
 	"unicode/utf8"
 
 	"github.com/aether-gateway/gateway/internal/task/machine"
+	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // fieldDetail is the detail of an error that names a member of the body, a parameter or a header.
 const fieldDetail = "field"
+
+// ServeJSON is [Frontend.Serve] for a workspace that is not checked yet, and a handler that either responds
+// or returns an error.
+func (f *Frontend) ServeJSON(w http.ResponseWriter, r *http.Request, route Route, handle func(http.ResponseWriter, *http.Request) error) {
+	if err := address.ValidWorkspace(route.Workspace); err != nil {
+		f.rejectUnread(w, r, route, Invalid("workspace", "%v", err))
+		return
+	}
+	f.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		err := handle(w, r)
+		if err != nil {
+			f.Reject(w, r, route, err)
+		}
+	}))
+}
 
 // Invalid returns the error for a field of a request.
 func Invalid(field, format string, args ...any) *wireerr.Error {

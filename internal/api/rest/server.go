@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
-	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/transcript"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -60,16 +59,9 @@ type resource struct {
 
 func (s resource) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	route := httpapi.Route{Workspace: r.PathValue("workspace"), LinksOnly: true, Decoded: transcript.Cost, Reject: reject}
-	if err := address.ValidWorkspace(route.Workspace); err != nil {
-		s.frontend.Reject(w, r, route, httpapi.Invalid("workspace", "%v", err))
-		return
-	}
-	s.frontend.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		err := s.dispatch(&request{Request: r, w: w, caller: httpapi.CallerOf(r.Context())})
-		if err != nil {
-			s.frontend.Reject(w, r, route, err)
-		}
-	}))
+	s.frontend.ServeJSON(w, r, route, func(w http.ResponseWriter, r *http.Request) error {
+		return s.dispatch(&request{Request: r, w: w, caller: httpapi.CallerOf(r.Context())})
+	})
 }
 
 // dispatch runs the operation of a request's method. It returns an error only if it has not responded.
