@@ -108,7 +108,9 @@ func (op operation) describe(registry huma.Registry) *huma.Operation {
 		described.Responses[strconv.Itoa(status)] = &huma.Response{Description: http.StatusText(status), Content: contentOf(result)}
 	}
 	if op.streams {
-		described.Responses["200"].Content[httpapi.EventStreamType] = &huma.MediaType{Schema: &huma.Schema{Type: huma.TypeString}}
+		// The schema has no type, because some tools apply it to the whole stream, and others to each event.
+		events := &huma.Schema{Description: `Server-sent events whose data is JSON. The last one is "end" or "error".`}
+		described.Responses["200"].Content[httpapi.EventStreamType] = &huma.MediaType{Schema: events}
 	}
 	return described
 }
