@@ -8,6 +8,7 @@ import hashlib
 import time
 import uuid
 import zlib
+from typing import NamedTuple
 
 from .operation import Operation
 from .order import BEGIN, Entry, Order
@@ -30,8 +31,7 @@ def digest(*parts: str | bytes) -> str:
     return hashed.hexdigest()[:32]
 
 
-@dataclasses.dataclass(frozen=True, slots=True)
-class Branch:
+class Branch(NamedTuple):
     """What a task or a thread of the handler has last seen. A new task inherits it."""
 
     cause: int = 0

@@ -122,22 +122,32 @@ class Log:
     def append(
         self, entry: Entry, step: pb.CallStep | None = None, state: Sequence[StateChange] = ()
     ) -> None:
-        *parts, last = _split(entry)
-        self.unstored += [Unstored(part, None, (), self._showing()) for part in parts]
+        last = entry
+        if entry.HasField("result"):
+            *parts, last = _split(entry)
+            for part in parts:
+                self.unstored.append(Unstored(part, None, (), self._showing()))
+            self._appended += len(parts)
         self.order.apply(entry)
         self.unstored.append(Unstored(last, step, state, self._showing()))
-        self._appended += len(parts) + 1
+        self._appended += 1
 
     def _showing(self) -> str:
         return self.order.showing.label if self.order.showing else ""
 
-    async def flush(self) -> None:
-        """Waits until all entries are stored. A rejection also fails the attempt."""
+    async def flush(self, *, inline: bool = False) -> None:
+        """Waits until all entries are stored. A rejection also fails the attempt.
+
+        A caller that nobody cancels may write `inline`, which saves a task.
+        """
         wanted = self._appended
         while self._appended - len(self.unstored) < wanted:
             await self._hold.check()
             if self._rejection is not None:
                 raise self._rejection._copy()
+            if inline:
+                await self._write()
+                continue
             if self._writer is None or self._writer.done():
                 self._writer = asyncio.create_task(self._write())
             await asyncio.wait([self._writer])
@@ -224,8 +234,8 @@ class Log:
     async def _write(self) -> None:
         try:
             async with self._writing:
-                batch = self._next_batch()
-                if not self._detached:
+                batch = [] if self._rejection else self._next_batch()
+                if batch and not self._detached:
                     await self._send(batch)
                 for item in batch:
                     if self._detached:
@@ -240,8 +250,11 @@ class Log:
         batch: list[Unstored] = []
         size = 0
         for item in self.unstored:
-            messages = [item.entry, *item.state, *([item.step] if item.step else [])]
-            size += sum(OVERHEAD + message.ByteSize() for message in messages)
+            size += OVERHEAD + item.entry.ByteSize()
+            if item.step:
+                size += OVERHEAD + item.step.ByteSize()
+            for change in item.state:
+                size += OVERHEAD + change.ByteSize()
             if batch and size > _BATCH_BYTES:
                 break
             batch.append(item)
@@ -254,7 +267,7 @@ class Log:
     async def _send(self, batch: list[Unstored]) -> None:
         change = _change_of(batch)
         try:
-            if any(item.entry.result.wrote for item in batch):
+            if any((item.step or item.state) and item.entry.result.wrote for item in batch):
                 async with self._hold.output.lend() as events:
                     change.events.extend(events)
                     await self._send_change(change)
@@ -270,15 +283,12 @@ class Log:
         digest = self._next_digest(record)
         room = hold.connection.session.max_payload + _FRAME_ROOM
         for part, start in enumerate(range(0, len(encoded), room)):
-            request = pb.WriteJournal(
-                seq=stored.seq + 1,
-                digest=digest,
-                change=encoded[start : start + room],
-                part=part,
-                offset=hold.output.offset,
-                more=start + room < len(encoded),
-            )
-            await hold.request(pb.UpstreamMessage(write_journal=request), JOURNAL)
+            frame = pb.UpstreamMessage()
+            request = frame.write_journal
+            request.seq, request.digest, request.offset = stored.seq + 1, digest, hold.output.offset
+            request.change = encoded[start : start + room]
+            request.part, request.more = part, start + room < len(encoded)
+            await hold.request(frame, JOURNAL)
         stored.seq, stored.digest = stored.seq + 1, digest
         stored.records.append(record)
         for step in change.steps:
@@ -286,12 +296,15 @@ class Log:
 
 
 def _change_of(batch: list[Unstored]) -> pb.JournalChange:
-    return pb.JournalChange(
-        record=pb.JournalRecord(entries=[item.entry for item in batch]),
-        steps=[item.step for item in batch if item.step],
-        state=[change for item in batch for change in item.state],
-        showing=batch[-1].showing,
-    )
+    change = pb.JournalChange(showing=batch[-1].showing)
+    entries = change.record.entries
+    for item in batch:
+        entries.append(item.entry)
+        if item.step:
+            change.steps.append(item.step)
+        if item.state:
+            change.state.extend(item.state)
+    return change
 
 
 async def change_state(hold: Hold, change: StateChange) -> None:

@@ -119,7 +119,7 @@ class Run:
         if self.rehearsal:
             self._check_timeouts(task, fired=0)
         self.begin(operation)
-        owed = self._owed.pop(task, 0)
+        owed = self._owed.pop(task, 0) if self._owed else 0
         if 0 < owed <= task.cancelling():
             self.cancel(operation, owed)
         if thread := identity.thread.get():
@@ -148,11 +148,12 @@ class Run:
     def begin(self, operation: Operation) -> None:
         entry, branch = operation.begin, identity.branch()
         entry.cause, entry.wait_ms = branch.cause, self._elapsed_ms(branch.since)
+        kind = type_of(operation.id)
         entry.prompt, entry.at_ms = self._is_prompt(), self.now_ms()
-        if type_of(operation.id) in COMMITTING:
+        if kind in COMMITTING:
             self.failures.note_begin()
         operation.new = operation.id not in self.order.begins
-        if type_of(operation.id) == "ask":
+        if kind == "ask":
             entry.position = self._outcomes
             entry.output.CopyFrom(self.transcript.mark())
             if self.replay and self.replay.is_misplaced(entry):
@@ -187,14 +188,14 @@ class Run:
 
     def nudge(self) -> None:
         """Reports news that does not come from the handler."""
-        if self._advance not in self._quiet:
-            self._loop.call_soon(self._advance)
+        if self.advance not in self._quiet:
+            self._loop.call_soon(self.advance)
 
     def wake_in(self, seconds: float) -> None:
         due = self._loop.time() + max(seconds, 0.001)
         if self._alarm is None or due < self._alarm.when():
             self._clear_alarm()
-            self._alarm = self._loop.call_at(due, self._advance)
+            self._alarm = self._loop.call_at(due, self.advance)
 
     def hand(self, operation: Operation, *, abandoned: bool) -> None:
         """Gives the handler an outcome."""
@@ -254,7 +255,7 @@ class Run:
     def abort(self) -> None:
         """Ends the SDK's own work, after the turn."""
         self._aborted = True
-        self._quiet.forget(self._advance)
+        self._quiet.forget(self.advance)
         self._clear_alarm()
         self.waits.abort()
         self.log.abort()
@@ -267,7 +268,7 @@ class Run:
 
     def _stir(self) -> None:
         if not self.closed and not self.over:
-            self._quiet.restart(self._advance)
+            self._quiet.restart(self.advance)
 
     def _wrote(self) -> None:
         if not self._is_prompt():
@@ -289,9 +290,9 @@ class Run:
             self._alarm.cancel()
             self._alarm = None
 
-    def _advance(self) -> None:
+    def advance(self) -> None:
         """Does the next thing, if the handler is quiet."""
-        if not self._running or self.closed or self.over or self._advance in self._quiet:
+        if not self._running or self.closed or self.over or self.advance in self._quiet:
             return
         self._reacting = False
         if self._loading or self.waits.releasing or self.transcript.writers:
@@ -353,7 +354,7 @@ class Run:
                 self.fail(error)
             elif error is not None:
                 self.fail(Diverged(f"the result of {operation.id!r} cannot be loaded: {error}"))
-            self._advance()
+            self.advance()
 
         self._loading = operation.context.run(asyncio.ensure_future, loading)
         self._loading.add_done_callback(loaded)

@@ -325,7 +325,7 @@ class _StepOperation(Operation):
         if run.ordered:
             result.at_ms = run.now_ms()
             run.log.append(Entry(kind=RESULT, id=self.id, result=result), saved, state)
-            await run.log.flush()
+            await run.log.flush(inline=len(run.open) == 1)  # Concurrent steps share a write.
         elif saved is not None:
             await run.log.save_unordered(saved, state, wrote=result.wrote)
         return result

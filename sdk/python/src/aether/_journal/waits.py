@@ -178,7 +178,7 @@ class Waits:
         return begin.at_ms + begin.duration_ms
 
     def _first_timer(self) -> Operation | None:
-        return min(self.timers, key=self._due, default=None)
+        return min(self.timers, key=self._due) if self.timers else None
 
     def _only_sleeps(self) -> bool:
         run = self._run
@@ -191,6 +191,8 @@ class Waits:
         return sorted({operation.child_id for operation in self._run.open.values()} - {"", *asking})
 
     def _next_wait(self) -> _Wait | None:
+        if not self._pending:
+            return None
         waits = {op_id: wait for op_id, wait in self._pending.items() if not wait.rejection.done()}
         showing = self._run.order.showing
         if showing and showing.id in waits:
