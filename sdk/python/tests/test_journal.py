@@ -388,6 +388,31 @@ async def test_failure_is_final_before_the_fallback_has_its_effect(world):
     assert cards == [1]
 
 
+async def test_timeout_of_a_replay_cannot_undo_a_step_that_the_handler_has_acted_on(world):
+    shipping = asyncio.Event()
+
+    async def ship():
+        if not shipping.is_set():
+            shipping.set()
+            await forever()
+        return "shipped"
+
+    async def handle(call):
+        try:
+            async with asyncio.timeout(0 if shipping.is_set() else 600):  # The replay is slow.
+                await call.step("charge", list)
+        except TimeoutError:
+            return "refunded"
+        return await call.step("ship", ship)
+
+    agent = await world.serving(handle)
+    answer = await (await world.user()).call(agent.address, "")
+    await shipping.wait()
+    await crash(agent)
+    await world.serving(handle)
+    assert await answer.text() == "shipped"
+
+
 async def test_plain_handler_has_time_limits_too(world):
     def handle(call):
         with call.timeout(600):

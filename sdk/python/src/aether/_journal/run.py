@@ -315,7 +315,7 @@ class Run:
             self.waits.consider()
 
     def _advance_replay(self, replay: Replay) -> None:
-        expected = replay.expected(quiet=True)
+        expected = replay.expected(quiet=True) or self._restore_implied_end(replay)
         if expected is None:
             self._go_live()
             return
@@ -336,6 +336,18 @@ class Run:
                 self.wake_in(patience)
             else:
                 self._diverge(f"does not repeat {_describe(expected)}")
+
+    def _restore_implied_end(self, replay: Replay) -> Entry | None:
+        """Adds the END of a lone successful step, on which an earlier run may have acted."""
+        stored = self.open.keys() - replay.early.keys()
+        if len(stored) != 1:
+            return None
+        (op_id,) = stored
+        result = self.order.results.get(op_id)
+        if type_of(op_id) != "step" or result is None or result.failed or op_id in self.order.loose:
+            return None
+        self.log.append(Entry(kind=END, id=op_id))
+        return self.order.entries[-1]
 
     def _hand_result(self, operation: Operation) -> None:
         if operation.result is None:
