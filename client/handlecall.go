@@ -263,7 +263,8 @@ func (s *callServer) outcomeOf(err error) *aetherv1.TaskOperation {
 	}
 	f := failureOf(err)
 	final, isFinal := errors.AsType[*finalError](err)
-	op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: f.reason, Final: isFinal || f.verdict == dropped, RetryAfterMs: f.delayMS()}
+	op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: callReason(err), Final: isFinal || f.verdict == dropped, RetryAfterMs: f.delayMS()}
+	op.Failure = handlerFailure(s.handler, err)
 	switch {
 	case s.ctx.Err() != nil && errors.Is(err, s.ctx.Err()):
 		op.Reason = workerStopped
@@ -297,7 +298,9 @@ func (t *callTurn) handle(ctx context.Context, s *callServer) *aetherv1.TaskOper
 		var op *aetherv1.TaskOperation
 		defer func() {
 			if op == nil {
-				op = s.outcomeOf(crashed(t.call.c.opts.Logger, recover(), "call handler", "task", t.call.ID))
+				recovered := recover()
+				op = s.outcomeOf(crashed(t.call.c.opts.Logger, recovered, "call handler", "task", t.call.ID))
+				op.Failure = panicFailure(recovered)
 			}
 			outcome <- op
 		}()

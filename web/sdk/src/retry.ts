@@ -24,6 +24,11 @@ export function drop(error: unknown): Error {
   return new DropError(error);
 }
 
+/** Whether a thrown value is itself from {@link drop}, so that the handler has chosen all of its text. */
+export function isDrop(thrown: unknown): boolean {
+  return is(thrown, DropError);
+}
+
 /**
  * Wraps a handler's error to set the delay before the next attempt, for example the Retry-After of an HTTP 429
  * response: `throw retryAfter(error, 5000)`. The delay is capped at one hour; 0 or less leaves it to the gateway's

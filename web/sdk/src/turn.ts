@@ -1,7 +1,7 @@
 import type { CallHandler } from "./call.js";
 import { Call, NeedsInput } from "./call.js";
 import { Confirmation } from "./confirmation.js";
-import { AetherError, is, reasonOf } from "./errors.js";
+import { AetherError, is } from "./errors.js";
 import type { TaskAssignment } from "./gen/aether/v1/task_pb.js";
 import { TaskOperation_OpType as Op, WaitReason } from "./gen/aether/v1/task_pb.js";
 import { invalid } from "./options.js";
@@ -12,6 +12,7 @@ import { chosen, nextAttemptOf } from "./retry.js";
 import type { Operation } from "./rpc.js";
 import type { Holder, Host, Mode } from "./run.js";
 import { Run } from "./run.js";
+import { describeFailure } from "./traceback.js";
 
 /** The reason of a call whose handler was cut off. */
 const workerStopped: string = "the worker stopped";
@@ -103,14 +104,14 @@ export class Turn implements Holder {
     let failure: { error: unknown } | undefined = rejected ?? (question === undefined ? thrown : undefined);
     if (!sleep && run.output.incomplete("")) failure ??= { error: invalid("the output ends inside a surrogate pair") };
     try {
-      if (failure) await this.operate({ ...last, ...fail, reason: reasonOf(failure.error) });
+      if (failure) await this.operate({ ...last, ...fail, ...describeFailure(failure.error) });
       else if (sleep) await this.operate({ ...last, ...sleep });
       else if (question === undefined) await this.operate({ ...last, op: Op.COMPLETE });
       else await this.operate({ ...last, op: Op.WAIT_FOR, reason: question, waitSpec: { reason: WaitReason.INPUT } });
     } catch (error) {
       if (lostTurn(error) || this.ended) throw error;
       failed(error);
-      await this.operate({ ...fail, reason: reasonOf(error) });
+      await this.operate({ ...fail, ...describeFailure(error) });
     } finally {
       if (failure && (rejected || !chosen(next))) failed(failure.error);
     }

@@ -24,6 +24,7 @@ from .._messages.acks import Settlement, Verdict
 from .._messages.failure import leaves, settlement_of
 from ..errors import AetherError, Diverged, InvalidArgument, NotFound, TurnEnded
 from .call import USE_ASK, Call, NeedsInput
+from .failure import describe_failure
 
 CallHandler: TypeAlias = Callable[[Call], Awaitable[object]]
 
@@ -198,6 +199,7 @@ class Turn:
         if sleep is not None:
             return sleep
         failure = _settled(settlement_of(error, self.call.attempt, self.call))
+        describe_failure(failure, error)
         failure.final |= steps is not None and steps.is_final(error)
         return failure
 
@@ -259,6 +261,7 @@ def _failure(reason: object, replaced: pb.TaskOperation | None = None) -> pb.Tas
     failure = _Operation(op=_Operation.OP_TYPE_FAIL, reason=check.diagnostic(reason))
     if replaced is not None:
         failure.final, failure.retry_after_ms = replaced.final, replaced.retry_after_ms
+    failure.failure.SetInParent()  # Otherwise a final reason counts as chosen for the caller.
     failure.final |= isinstance(reason, Diverged)
     return failure
 
