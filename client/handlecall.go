@@ -298,9 +298,7 @@ func (t *callTurn) handle(ctx context.Context, s *callServer) *aetherv1.TaskOper
 		var op *aetherv1.TaskOperation
 		defer func() {
 			if op == nil {
-				recovered := recover()
-				op = s.outcomeOf(crashed(t.call.c.opts.Logger, recovered, "call handler", "task", t.call.ID))
-				op.Failure = panicFailure(recovered)
+				op = s.outcomeOf(crashed(t.call.c.opts.Logger, recover(), "call handler", "task", t.call.ID))
 			}
 			outcome <- op
 		}()

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"reflect"
 	"runtime"
-	"runtime/debug"
 	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -45,9 +44,4 @@ func handlerFailure(handler any, err error) *aetherv1.HandlerFailure {
 		failure.Chosen = true
 	}
 	return failure
-}
-
-// panicFailure describes a panic for operators. The deferred function that has recovered calls it.
-func panicFailure(recovered any) *aetherv1.HandlerFailure {
-	return &aetherv1.HandlerFailure{Traceback: diagnostic.CleanEnds(fmt.Sprintf("panic: %v\n\n%s", recovered, debug.Stack()), diagnostic.MaxReason)}
 }

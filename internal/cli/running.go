@@ -32,6 +32,7 @@ type running struct {
 	log    *slog.Logger
 	health *ops.Health
 	ready  atomic.Bool
+	files  atomic.Pointer[ops.Result] // the last check of the file store; nil without one
 
 	stopping atomic.Bool
 	waits    *waits
@@ -223,7 +224,7 @@ func (g *running) counts() metrics.Counts {
 	if core := g.core.Load(); core != nil {
 		c = core.Counts()
 	}
-	c.Ready, c.Up = g.ready.Load(), dependenciesUp(g.health.Last())
+	c.Ready, c.Up = g.ready.Load(), dependenciesUp(g.dependencies())
 	return c
 }
 

@@ -86,6 +86,8 @@ type Options struct {
 	MaxOpenTasks int
 	// MaxTreeDepth and MaxTreeCalls limit a tree of calls; 0 selects the default.
 	MaxTreeDepth, MaxTreeCalls int
+	// HideErrors is [task.Options.HideErrors].
+	HideErrors bool
 	// FileStore has the bytes of files; nil means no files. MaxFileSize limits one, in bytes.
 	FileStore   blob.Store
 	MaxFileSize int64
@@ -122,7 +124,7 @@ type Options struct {
 	// ByteQuota and AddressQuota bound each workspace; 0 means no limit.
 	ByteQuota    int64
 	AddressQuota int
-	// Tracer traces messages. It may be nil. The caller closes it.
+	// Tracer traces calls and messages. It may be nil. The caller closes it.
 	Tracer *tracing.Tracer
 	// Routes and Topics are the declarations of the configuration.
 	Routes []topology.Route
@@ -343,7 +345,7 @@ func (g *Gateway) Ready(ctx context.Context) error {
 	case <-ctx.Done():
 		return router.ErrUnready
 	}
-	for _, loaded := range []<-chan struct{}{g.Trust.Known(), g.Grants.Known()} {
+	for _, loaded := range []<-chan struct{}{g.Trust.Known(), g.Grants.Known(), g.Tasks.Controls().Known()} {
 		select {
 		case <-loaded:
 		case <-ctx.Done():

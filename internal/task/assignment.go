@@ -49,7 +49,8 @@ func (s *Service) callAssignment(ctx context.Context, t *store.Task) (*aetherv1.
 	}
 	spec := machine.SpecOf(t)
 	a := &aetherv1.CallAssignment{Caller: t.Creator, ContextId: t.ContextID, MediaType: spec.MediaType, ConversationScope: machine.ConversationScope(t)}
-	a.User, a.EndUser, a.Traceparent, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, spec.Traceparent, unixMilli(t.DeadlineAt), linkedParent(t)
+	a.User, a.EndUser, a.DeadlineAtMs, a.ParentId = spec.User, spec.EndUser, unixMilli(t.DeadlineAt), linkedParent(t)
+	a.Traceparent = cmp.Or(s.traces.Traceparent(t), spec.Traceparent)
 	a.Resumable, a.Replay = t.Replay.Resumable, t.Replay.Required && t.Turn > 1
 	a.KeyOwner = store.KeyOwner(cmp.Or(t.RootCaller, t.Owner, t.Creator))
 	a.Files = file.Decode(spec.Files, t.ID)

@@ -134,6 +134,8 @@ func (s *Service) decide(ctx context.Context, t *store.Task, u update) (c *machi
 func (s *Service) runEffects(c *machine.Change, w *store.TaskWrite) {
 	before, after, effects := c.Before, &w.Task, c.Effects()
 	s.stats.count(before, after)
+	s.stats.Agents.countTokens(after, w.Output)
+	s.traces.Write(before, w)
 	s.witnesses.noteWrite(w)
 	s.dispatcher.Observe(after)
 	s.transferGrant(before, after)

@@ -132,7 +132,7 @@ func (s *Service) restart(ctx context.Context, c *machine.Change, events []store
 		c.AskAgain(turns.Question)
 	}
 	c.Task.NotifiedRev = s.notifiedRev(c)
-	w := &store.TaskWrite{Task: c.Task, Output: events, Record: record, Restart: r}
+	w := &store.TaskWrite{Task: c.Task, Output: events, Record: record, Restart: r, Failure: c.Failure}
 	return w, s.commit(ctx, w)
 }
 

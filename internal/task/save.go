@@ -21,7 +21,10 @@ func (s *Service) write(ctx context.Context, c *machine.Change, events []store.T
 		}
 	}
 	c.Task.NotifiedRev = s.notifiedRev(c)
-	w := &store.TaskWrite{Task: c.Task, Output: events, Step: u.step, Record: u.record, Written: u.written}
+	w := &store.TaskWrite{Task: c.Task, Output: events, Step: u.step, Record: u.record, Written: u.written, Failure: c.Failure}
+	if s.controls.Governs(c.Before, &c.Task) {
+		return w, s.controls.SaveAssignment(ctx, c.Before, w)
+	}
 	err := s.commit(ctx, w)
 	if errors.Is(err, store.ErrActive) && c.Relaunches() && c.CancelRelaunch() == nil {
 		return s.write(ctx, c, nil, update{})
@@ -65,6 +68,9 @@ func (s *Service) saveTogether(ctx context.Context, w *store.TaskWrite) error {
 	}
 	if w.Record != nil {
 		size += w.Record.Size()
+	}
+	if w.Failure != nil {
+		size += w.Failure.Size()
 	}
 	key := w.Task.ID
 	if w.Join != nil { // a group can add only one call to a conversation

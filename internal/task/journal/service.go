@@ -54,6 +54,8 @@ type Store interface {
 
 // Options configure a [Service]. All are required.
 type Options struct {
+	// OnStep gets each step once it is stored. It does not block.
+	OnStep     func(*store.Task, *store.CallStep)
 	Store      Store
 	Events     *taskevent.Service
 	MaxPayload func() int

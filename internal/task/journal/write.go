@@ -135,6 +135,9 @@ func (s *Service) apply(ctx context.Context, turn Turn, r *aetherv1.WriteJournal
 		}
 		declined, done = !w.Done, w.Done
 		if done {
+			for i := range w.Steps {
+				s.o.OnStep(w.Call, &w.Steps[i])
+			}
 			s.logDivergence(w)
 		}
 		return done, nil

@@ -29,6 +29,9 @@ func (s *Service) commit(ctx context.Context, after *head, events []store.TaskEv
 	} else if err := s.commits.Do(ctx, events[0].TaskID, int(Size(events)), p); err != nil {
 		return false, err
 	}
+	if p.stored && s.o.OnOutput != nil {
+		s.o.OnOutput(after.task, events)
+	}
 	return p.stored, p.err
 }
 
