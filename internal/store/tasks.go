@@ -77,6 +77,8 @@ type Replay struct {
 	Resumable, Required bool
 	// Journal reports that this handler's SDK implements the ordered journal. If Required, every later one must.
 	Journal bool
+	// KeepsState reports that the call's state counts before it has completed; see [CallState].
+	KeepsState bool
 	// Plain reports that another kind of handler has made the call wait. Its later attempts continue
 	// from that turn, so they cannot be replayed.
 	Plain bool
@@ -86,6 +88,9 @@ type Replay struct {
 	// Repeated is the size of the output that was repeated without counting against the call's limit.
 	Repeated int64
 }
+
+// NeedsJournal reports whether only an SDK with the ordered journal may continue the call. No other can read kept state.
+func (r Replay) NeedsJournal() bool { return r.Required && (r.Journal || r.KeepsState) }
 
 // Task is a stored task.
 type Task struct {

@@ -69,7 +69,7 @@ func (t *Tables) NextCalls(ctx context.Context, s store.CallSelection) (store.Ca
 		q.where = append(q.where, "needs_resumable = 0")
 	}
 	if s.NoJournals {
-		q.where = append(q.where, "(needs_resumable = 0 or needs_journal = 0)")
+		q.where = append(q.where, "(needs_resumable = 0 or needs_journal + keeps_state = 0)")
 	}
 	if s.NoSuspects {
 		q.where = append(q.where, "losses < "+strconv.Itoa(store.SuspectLosses))

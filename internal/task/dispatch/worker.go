@@ -60,6 +60,7 @@ type Worker struct {
 	callAttempts   atomic.Int32 // ServeCalls.max_attempts
 	resumable      atomic.Bool  // ServeCalls.resumable
 	journal        atomic.Bool  // ServeCalls.journal
+	keepsState     atomic.Bool  // ServeCalls.keep_state
 	whenBusy       callDefault
 	claimsPromptly atomic.Bool // its last claim of a call arrived within ClaimWait
 	// workers.mu guards the remaining fields.

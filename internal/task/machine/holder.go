@@ -50,6 +50,8 @@ type AssignWorker struct {
 	WhenBusy store.Gate
 	// Resumable reports that the worker's handler of calls is resumable, and Journal that it has the ordered journal.
 	Resumable, Journal bool
+	// KeepsState is the worker's ServeCalls.keep_state.
+	KeepsState bool
 }
 
 func (in AssignWorker) apply(c *Change) error {

@@ -28,11 +28,12 @@ func (c *Change) assignReplay(worker AssignWorker) error {
 		r.Journal = r.Resumable && worker.Journal
 	case !worker.Resumable:
 		return fmt.Errorf("%w: the call needs a resumable handler", ErrInvalidTransition)
-	case r.Journal && !worker.Journal:
+	case r.NeedsJournal() && !worker.Journal:
 		return fmt.Errorf("%w: the call needs a worker with the ordered journal", ErrInvalidTransition)
 	default:
 		r.Resumable = true
 	}
+	r.KeepsState = r.Required && r.KeepsState || r.Resumable && worker.KeepsState
 	return nil
 }
 
