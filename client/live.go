@@ -45,7 +45,7 @@ func (o *output) show(e *aetherv1.StoredEvent, data []byte) {
 
 	plainText := e.GetKind() == aetherv1.StoredEvent_KIND_TEXT && e.GetMediaType() == "" && e.GetOriginSeq() == 0
 	mayHaveLiveReaders := live.audience != aetherv1.Audience_AUDIENCE_STORED
-	if !plainText || !mayHaveLiveReaders || live.spent > liveBudget {
+	if !plainText || !mayHaveLiveReaders || live.spent > liveBudget || len(o.repairs) > 0 {
 		// Readers get this data only from the next append. No later piece may overtake it, so the
 		// budget counts as exhausted until then.
 		live.spent = liveBudget + 1
