@@ -91,6 +91,8 @@ export class Output {
   filter: OutputFilter | undefined;
   /** The seq of the last event that was relayed, by child id. */
   readonly relayed = new Map<string, bigint>();
+  /** The steps that have valid output from this turn. An empty text or a failed upload is none. */
+  readonly writers = new Set<string>();
   readonly #events: (Buffered | Barrier)[] = [];
   readonly #partial = new Map<string, string>(); // by step and output: a high surrogate whose pair is to come
   readonly #waker: Waker = new Waker();
@@ -186,6 +188,7 @@ export class Output {
       try {
         const files: FileRef[] = await store({ taskId: this.taskId, signal, patient: true });
         this.#buffered += eventCost;
+        this.writers.add(step);
         return [{ name, mediaType: "", content: new Uint8Array(), size: 0, step, childId: "", childSeq: 0n, files }];
       } catch (e) {
         if (!result.watched) throw e;
@@ -222,7 +225,10 @@ export class Output {
   withdraw(source: Source): Promise<void> {
     for (const key of this.#partial.keys()) if ("step" in source && key.startsWith(`${source.step}\0`)) this.#partial.delete(key);
     const value = { taskId: this.taskId, turn: this.turn, ...source };
-    return this.barrier((signal) => this.rpc.request({ case: "voidOutput", value }, "callDone", { patient: true, signal }));
+    return this.barrier((signal) => {
+      if ("step" in source) this.writers.delete(source.step);
+      return this.rpc.request({ case: "voidOutput", value }, "callDone", { patient: true, signal });
+    });
   }
 
   /** Appends the output that a step or a child last had, or without a source voids all output. */
@@ -331,6 +337,7 @@ export class Output {
 
   /** Buffers an event. Text joins the text before it, if both have the same output and source and neither is repeated. */
   private add(event: Buffered): void {
+    this.writers.add(event.step);
     const last: Buffered | Barrier | undefined = this.#events.at(-1);
     if (last && "content" in last && typeof last.content === "string" && typeof event.content === "string" && last.size + event.size <= this.rpc.maxPayload) {
       if (last.name === event.name && last.mediaType === event.mediaType && last.step === event.step && last.childId === event.childId && !last.originSeq && !event.originSeq) {

@@ -105,6 +105,26 @@ describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
     assert.deepEqual(await finish(answer), { text: "CLIENT_TIMEOUT yes", questions: 1 });
   });
 
+  test("resets nothing for a step that has written an empty text", async () => {
+    const answer: Answer = await start("empty", async (call) => {
+      await call.step("silent", (step) => step.write(""));
+      await call.write("text");
+      await call.sleep(1);
+    });
+    assert.deepEqual((await collect(answer)).map((event) => event.kind).filter((kind) => kind !== "status"), ["text"]);
+  });
+
+  test("asks nothing twice if the I/O of an independent branch is slower in a replay", async () => {
+    let runs: number = 0;
+    const answer: Answer = await start("slower", async (call) => {
+      const fetching = new Promise((resolve) => setTimeout(resolve, ++runs === 2 ? 3000 : 1));
+      const noted = fetching.then(() => call.step("note", () => 1));
+      await Promise.all([noted, call.step("other", () => noted)]);
+      await call.ask("Go?");
+    });
+    assert.equal((await finish(answer)).questions, 1);
+  });
+
   test("stores the steps that a handler does not wait for", async () => {
     const log: string[] = [];
     const answer: Answer = await start("careless", async (call) => {

@@ -6,6 +6,8 @@ import { sameOutput } from "./transcript.js";
 
 /** The time by which a run may be later than the one that made an entry. */
 export const marginMs: number = 2000;
+/** The same, if a branch probably waits for I/O, and a divergence would ask the user again. */
+const longMarginMs: number = 60_000;
 
 /** Follows a run along the stored order, and decides whether it has left that. */
 export class Replay {
@@ -38,7 +40,11 @@ export class Replay {
   /** Returns the time that a quiet handler has left to make an entry. */
   patienceMs(expected: Entry): number {
     this.#progressAt ??= this.clock.now();
-    return this.#progressAt + Number(expected.waitMs) + marginMs - this.clock.now();
+    const { begins, results, entries } = this.order;
+    const mayBeSlow: boolean = expected.waitMs > 0n && [...this.early.keys()].every((id) => begins.has(id));
+    const risksReply = ({ kind, id }: Entry): boolean => kind === Kind.SHOW && results.has(id) && !this.order.isDistinct(id);
+    const margin: number = mayBeSlow && entries.slice(this.position).some(risksReply) ? longMarginMs : marginMs;
+    return this.#progressAt + Number(expected.waitMs) + margin - this.clock.now();
   }
 
   /** Whether a quiet handler has certainly done something else than an entry says. */

@@ -150,8 +150,11 @@ export class StepAction implements Action {
       await this.#discard(step);
       return this.#storeFailure(operation, stepCodes.unstorable, error);
     }
-    const result: Result = newResult({ wrote: step.wrote, size: BigInt(content.data.length) });
-    const store = async (events: Part[]): Promise<void> => void (await this.#store(operation, result, content, { events, state: changes.commit(step) }));
+    const result: Result = newResult({ size: BigInt(content.data.length) });
+    const store = async (events: Part[]): Promise<void> => {
+      result.wrote = run.output.writers.has(step.name);
+      await this.#store(operation, result, content, { events, state: changes.commit(step) });
+    };
     try {
       if (step.wrote && !seed) await run.output.flush();
       await (step.wrote && seed ? run.output.flushWith(store) : store([]));
