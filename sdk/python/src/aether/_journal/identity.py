@@ -115,6 +115,13 @@ class Numbers:
                 return op_id
         return self.take_next(prefix)
 
+    def taken(self) -> list[str]:
+        """Returns the ids so far, except those of steps, whose names are unique."""
+        return sorted(op_id for op_id in self._taken if not op_id.startswith("step:"))
+
+    def skip(self, taken: list[str]) -> None:
+        self._taken.update(taken)
+
     def take_next(self, prefix: str) -> str:
         while (op_id := f"{prefix}#{self._lowest[prefix]}") in self._taken:
             self._lowest[prefix] += 1
