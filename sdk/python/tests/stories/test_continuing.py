@@ -4,7 +4,7 @@ import dataclasses
 from typing import Any
 
 import pytest
-from chats import Served, bank, compare
+from chats import RATE_LIMIT, Served, bank, compare
 from langchain.agents import create_agent
 from langchain.agents.middleware import HumanInTheLoopMiddleware, before_model
 from langchain.tools import ToolRuntime
@@ -69,10 +69,20 @@ async def test_run_does_not_continue_without_a_change_of_its_data(
     assert stage.paid == [2]
 
 
-@pytest.mark.parametrize("script", [[PAY, WIRE], [Response(tools=[*PAY.tools, *WIRE.tools])]])
-async def test_tool_that_a_deploy_moves_runs_once(stage: Stage, script: list[Response]) -> None:
+ONE_ROUND = [Response(tools=[*PAY.tools, *WIRE.tools])]
+
+
+@pytest.mark.parametrize(
+    ("script", "name"), [([PAY, WIRE], "pay"), (ONE_ROUND, "pay"), (ONE_ROUND, "renamed")]
+)
+async def test_tool_that_a_deploy_moves_runs_once(
+    stage: Stage, script: list[Response], name: str
+) -> None:
     wire = Tool(stage.pay, name="wire", requires_approval=True)
-    moved = Agent(stage.pydantic_model(), toolsets=[FunctionToolset([stage.pay, wire], id="bank")])
+    moved = Agent(
+        stage.pydantic_model(),
+        toolsets=[FunctionToolset([Tool(stage.pay, name=name), wire], id="bank")],
+    )
 
     async def story(chat: Served) -> None:
         await chat.say("Pay.", *script)
@@ -103,6 +113,23 @@ async def test_history_processor_runs_once_for_each_request(stage: Stage, framew
     assert runs == runs[:6] * 2
     assert played.text == "Wait.\n\n" * 5 + "Done."
     assert (len(played.data(aether.USAGE)), len(played.data(aether.TOOL_CALL))) == (6, 5)
+
+
+async def test_enqueued_message_outlives_a_question(stage: Stage) -> None:
+    def remind(ctx: RunContext) -> None:
+        ctx.enqueue("Say goodbye.", priority="when_idle")
+
+    agent, script = bank(stage, "pydantic_ai", remind), [use("remind"), WIRE, "Done.", "Bye."]
+    await stage.serve_and_play(agent, script, "Wire.", APPROVE["pydantic_ai"])
+    assert stage.model.prompts()[-1][-2:] == [("assistant", "Done."), ("user", "Say goodbye.")]
+
+
+@both
+async def test_next_attempt_repeats_only_the_failed_request(stage: Stage, framework: str) -> None:
+    script = [PAY, RATE_LIMIT, "Done."]
+    played = await stage.serve_and_play(bank(stage, framework), script, "Pay.", attempts=2)
+    assert (played.text, stage.paid, len(played.data(aether.TOOL_RESULT))) == ("Done.", [500], 1)
+    assert stage.model.prompts()[1] == stage.model.prompts()[2]
 
 
 async def test_run_keeps_its_counters_and_its_children_apart(stage: Stage) -> None:

@@ -4,6 +4,7 @@ import asyncio
 import collections
 import contextlib
 import json
+import time
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from typing import Any, NoReturn
 
@@ -57,6 +58,7 @@ class Node:
         self.step = Step(call._hold, f"{_STEP}{name[:48]} {task_id}")
         self.writer = NodeCall(call, lambda: self)
         self.failed = False
+        self.started, self.tries = time.monotonic(), 1
         self.reported: set[str] = set()
         """The fingerprints of its texts, tool calls and tool results."""
         self.requests = collections.Counter[str]()
@@ -102,6 +104,7 @@ class Nodes:
         """Opens a node, and withdraws the output of its earlier run."""
         node = Node(self.call, name, task_id, parent)
         if earlier := self._family(task_id):
+            node.started, node.tries = earlier[0].started, earlier[0].tries + 1
             self._forget(earlier)
             self.write(node, lambda: self._void(earlier))
         if parent:  # A subgraph without checkpoints stores its steps only at its end.
@@ -212,7 +215,8 @@ class Nodes:
             await work()
         name, node.step.source.open = node.step.name, False
         data = json.dumps(sorted(node.reported)).encode()
-        step = pb.CallStep(name=name, media_type=JSON, data=data)
+        step = pb.CallStep(name=name, media_type=JSON, data=data, tries=node.tries)
+        step.duration_ms = round((time.monotonic() - node.started) * 1000)
         await self.run.log.save_unordered(step, changes)
         self.finished.add(name)
         self._reported.setdefault(name, set()).update(node.reported)

@@ -1,7 +1,7 @@
 """An agent's messages in the memory of its conversation."""
 
 import dataclasses
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Any
 
 from pydantic_ai.messages import (
@@ -41,6 +41,7 @@ class History:
         self._chat = memory.chat(_MESSAGES, _FORMAT)
         self._open_tools = OpenTools(self.records)
         self._own: list[ModelMessage] = []
+        self._pinned: dict[str, Any] = {}
         self._requests: dict[int, tuple[int, ModelRequest]] = {}
         """The position and the request from which each part was loaded, by the part's `id`."""
 
@@ -88,6 +89,17 @@ class History:
         self._revise(messages)
         self.records.delete(self.records.names(_RESULT))
         self._open_tools.keep_only(())
+        self._pinned = {}
+
+    def pin_results_except(self, tools: Collection[str]) -> None:
+        """Keeps the results of the tools that a deploy has renamed or removed since they ran."""
+        names = self.records.names(_RESULT)
+        parts = [_FORMAT.decode(self.records.get(name)).parts[0] for name in names]
+        self._pinned = {part.tool_call_id: part for part in parts if part.tool_name not in tools}
+
+    def pinned(self, part: Any) -> Any:
+        """Returns the stored result in place of a complaint about an unknown tool."""
+        return self._pinned.get(getattr(part, "tool_call_id", ""), part)
 
     def add_result(self, part: Any) -> None:
         if self._own and isinstance(self._own[-1], ModelResponse):

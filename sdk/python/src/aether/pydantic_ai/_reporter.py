@@ -55,7 +55,7 @@ class Reporter(AbstractCapability[Any]):
 
     async def on_event(self, ctx: RunContext[Any], *, event: messages.AgentStreamEvent) -> None:
         if isinstance(event, messages.FunctionToolResultEvent):
-            part = event.part
+            part = self._journal.history.pinned(event.part)
             if ctx.run_step > _PROMPT_ROUNDS and not self._journal.old_round:
                 self._journal.history.add_result(part)
                 self._results.append(part)

@@ -4,7 +4,7 @@ import dataclasses
 from typing import Any
 
 from pydantic import TypeAdapter
-from pydantic_ai import Agent, AgentRun, AgentRunResult, CallToolsNode
+from pydantic_ai import Agent, AgentRun, AgentRunResult, CallToolsNode, ModelMessagesTypeAdapter
 from pydantic_ai.conversation import Conversation
 from pydantic_ai.usage import RunUsage
 
@@ -27,6 +27,8 @@ class _Round:
     tool_retries: dict[str, int]
     steps: dict[str, int]
     bookmark: str
+    enqueued: list[tuple[bytes, Any, Any]]
+    """The messages, the priority and the placement of each pending `enqueue`."""
 
 
 _rounds = TypeAdapter(_Round)
@@ -64,7 +66,9 @@ class Rounds:
             node: Any = await self._resume(run, last) if last else run.next_node
             while run.result is None and not Agent.is_end_node(node):
                 node = await run.next(node)
-                if isinstance(node, CallToolsNode) and node.model_response.tool_calls:
+                if Agent.is_model_request_node(node):
+                    node.request.parts = [self._history.pinned(p) for p in node.request.parts]
+                elif isinstance(node, CallToolsNode) and node.model_response.tool_calls:
                     self.remarks.append(node.model_response.text or "")
                     await self._store(run)
         assert run.result is not None
@@ -85,6 +89,10 @@ class Rounds:
             tool_retries=dict(tools.retries) if tools else {},
             steps=self._journal.steps_of_round(),
             bookmark=bookmark(self._call),
+            enqueued=[
+                (ModelMessagesTypeAdapter.dump_json(p.messages), p.priority, p.placement)
+                for p in run.pending_messages
+            ],
         )
         self._records.put(_ROUND, _rounds.dump_json(current))
         self._records.put(_SHOWN, [dataclasses.astuple(shown) for shown in self._previews.shown])
@@ -102,6 +110,11 @@ class Rounds:
         state.run_step = last.number
         if tools := run.ctx.deps.tool_manager.ctx:
             tools.retries.update(last.tool_retries)
+        run.pending_messages.clear()  # An earlier run has enqueued these too.
+        for encoded, priority, placement in last.enqueued:
+            messages = ModelMessagesTypeAdapter.validate_json(encoded)
+            run.enqueue(*messages, priority=priority, placement=placement)
+        self._history.pin_results_except(run.ctx.deps.tool_manager.tools or {})
         self._journal.skip_steps(None, last.steps)
         self._previews.shown = [Preview(*fields) for fields in self._records.get(_SHOWN)]
         self.remarks = list(self._records.get(_REMARKS))
