@@ -5,6 +5,7 @@ import concurrent.futures
 import contextlib
 import random
 import re
+import threading
 import time
 import zipfile
 
@@ -14,6 +15,7 @@ import aether
 from aether import proto as pb
 from aether._connection.link import Link
 from aether._journal import replay, waits
+from aether._journal.run import Run
 from programs import race
 from world import World, asked, crash, forever, kinds, outline, read_until, until
 
@@ -413,6 +415,65 @@ async def test_timeout_of_a_replay_cannot_undo_a_step_that_the_handler_has_acted
     assert await answer.text() == "shipped"
 
 
+async def test_step_does_not_start_after_its_time_limit(world, monkeypatch):
+    starts, now_ms = asyncio.Queue(), Run.now_ms
+
+    async def charge():
+        starts.put_nowait("charge")
+        await forever()
+
+    async def handle(call):
+        with contextlib.suppress(TimeoutError):
+            async with call.timeout(3600):
+                await call.step("charge", charge)
+
+    agent = await world.serving(handle)
+    answer = await (await world.user()).call(agent.address, "")
+    await starts.get()
+    await crash(agent)
+    monkeypatch.setattr(Run, "now_ms", lambda run: now_ms(run) + 7_200_000)
+    await world.serving(handle)
+    await answer.text()
+    assert starts.empty()
+
+
+async def test_task_group_cancels_its_tasks_in_the_same_order_in_each_run(world):
+    orders = []
+
+    async def handle(call):
+        async def branch(number):
+            try:
+                await forever()
+            finally:
+                orders[-1].append(number)
+
+        orders.append([])
+        await call.step("first", list)
+        with contextlib.suppress(ExceptionGroup):
+            async with asyncio.TaskGroup() as group:
+                for number in range(20):
+                    group.create_task(branch(number))
+                group.create_task(call.step("fails", fail))
+        await call.sleep(0)
+
+    await (await start(world, handle)).text()
+    assert orders[0] == orders[1]
+
+
+async def test_branch_that_is_cancelled_as_the_handler_returns_ends(world):
+    release, branches = threading.Event(), []
+
+    async def handle(call):
+        branches.append(asyncio.create_task(call.step("thread", release.wait)))
+        await call.step("other", list)
+        branches[0].cancel()
+        await asyncio.sleep(0)
+
+    await (await start(world, handle)).text()
+    release.set()
+    await asyncio.wait(branches)
+
+
 async def test_plain_handler_has_time_limits_too(world):
     def handle(call):
         with call.timeout(600):
@@ -667,6 +728,24 @@ async def test_step_with_output_and_state_is_one_request_and_so_is_a_question(
     claim, question = "task_op", "write_journal" if ordered else "task_op"
     assert [kind for kind, _ in requests] == [claim, *["write_journal"] * 10, question]
     assert await replying(answer, "yes") == "0123456789 9"
+
+
+async def test_bad_write_is_a_typed_error_that_ends_no_session(world):
+    huge = pb.JournalRecord(entries=[pb.JournalEntry(kind="KIND_WRITE")] * 5000)
+
+    async def handle(call):
+        link = call._hold.connection.link
+        for change, error in [
+            (b"\xff", aether.InvalidArgument),
+            (pb.JournalChange(record=huge).SerializeToString(), aether.TooLarge),
+        ]:
+            request = pb.WriteJournal(seq=1, digest=bytes(16), change=change)
+            with pytest.raises(error):
+                await call._hold.request(pb.UpstreamMessage(write_journal=request))
+        await call.step("first record", list)
+        assert call._hold.connection.link is link
+
+    await (await start(world, handle)).text()
 
 
 async def test_replays_read_only_what_is_new(world, requests):

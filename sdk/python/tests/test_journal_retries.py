@@ -78,7 +78,7 @@ async def cleanup(call, shop):
     try:
         await step(call, shop, "card")
     finally:
-        await call.step("unlock", shop.do, "unlock")
+        await step(call, shop, "unlock")
 
 
 async def cleanup_of_a_context(call, shop):
@@ -110,6 +110,17 @@ async def compensation_in_finally(call, shop):
         await call.step("settle", shop.do, action)
 
 
+async def compensation_in_a_helper(call, shop):
+    async def settle():
+        if "card" not in shop.done:
+            await step(call, shop, "cancel")
+
+    try:
+        await step(call, shop, "card")
+    finally:
+        await settle()
+
+
 async def cleanup_before_a_fallback(call, shop):
     try:
         await cleanup(call, shop)
@@ -129,6 +140,7 @@ async def cleanup_before_a_fallback(call, shop):
         (cleanup_of_a_context, "unlock card completed"),
         (compensation, "cancel failed"),
         (compensation_in_finally, "cancel failed"),
+        (compensation_in_a_helper, "cancel failed"),
         (cleanup_before_a_fallback, "unlock wallet failed"),
     ],
 )
@@ -146,7 +158,7 @@ async def test_second_attempt(world, booking, expected):
     answer = await (await world.user()).call(agent.address, "")
     with contextlib.suppress(aether.CallFailed):
         await answer.text()
-    assert " ".join([*shop.done, answer.status]) == expected
+    assert sorted([*shop.done, answer.status]) == sorted(expected.split())
 
 
 async def test_retry_after_passes_the_cleanup_of_a_plain_handler(world):

@@ -4,7 +4,6 @@ import asyncio
 import contextlib
 import dataclasses
 import queue
-import sys
 import threading
 from collections.abc import Callable, Coroutine, Iterable, Iterator
 from typing import Any, TypeVar, Unpack
@@ -18,7 +17,7 @@ from ._calls.event import Content, Event
 from ._calls.hold import Hold
 from ._calls.question import Reply
 from ._calls.taskinfo import TaskStatus
-from ._journal import identity, pauses
+from ._journal import cleanup, identity, pauses
 from ._journal import state as _state
 from ._journal.steps import StepOptions, passes_keywords
 from ._messages import message as _message
@@ -155,7 +154,7 @@ class _TurnBridge(Bridge):
         self, work: Coroutine[Any, Any, T], *, bounded: bool = True, jobs: Jobs | None = None
     ) -> T:
         thread = vars(self._threads).setdefault("own", identity.Thread())
-        thread.handled = sys.exception()
+        thread.passing = cleanup.passing_error()
         caller = identity.thread.set(thread)
         try:
             return super().wait(work, bounded=bounded, jobs=jobs)

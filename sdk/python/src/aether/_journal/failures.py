@@ -3,12 +3,11 @@
 import asyncio
 import dataclasses
 import inspect
-import sys
 from typing import Any
 
 from .._messages.failure import leaves
 from . import identity
-from .cleanup import is_cleaning_up
+from .cleanup import passing_error
 
 
 @dataclasses.dataclass(slots=True)
@@ -50,8 +49,7 @@ class Failures:
         if not self._unhandled:
             return
         task, thread = asyncio.current_task(), identity.thread.get()
-        handled = thread.handled if thread else sys.exception()
-        passing = _causes(handled) if handled and is_cleaning_up(handled) else set()
+        passing = _causes(thread.passing if thread else passing_error())
         collector = _collector_of(task)
         for op_id, failure in list(self._unhandled.items()):
             if collector and collector is failure.collector and task is not failure.task:

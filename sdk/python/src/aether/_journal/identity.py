@@ -49,8 +49,8 @@ class Thread:
     """Its last operation."""
     expired: set[Operation] = dataclasses.field(default_factory=set)
     """The time limits around it that have passed."""
-    handled: BaseException | None = None
-    """The exception that it was handling when it last called the SDK."""
+    passing: BaseException | None = None
+    """The exception after which it is cleaning up."""
 
 
 _START = Branch()

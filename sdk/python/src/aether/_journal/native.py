@@ -51,7 +51,8 @@ def is_busy(hold: Hold) -> bool:
         contexts = (context for _, context in awaited._callbacks or ())
         if any(_is_handlers(context, hold) for context in contexts) and not _joins(task):
             return True
-    return False
+    ready = list(getattr(hold.connection.loop, "_ready", ()))  # Its wait may just have ended.
+    return any(_belongs_to_handler(handle, hold) for handle in ready)
 
 
 def _joins(task: asyncio.Task[Any]) -> bool:

@@ -245,6 +245,15 @@ class Run:
         if not completing or self.transcript.diverged:
             await self.log.prepare_end()
 
+    async def replays_end(self) -> bool:
+        """Whether a handler under test runs once more, as after a crash before its completion."""
+        rehearsal = self.rehearsal
+        if rehearsal is None or not rehearsal.replay or rehearsal.returned or self.has_parent:
+            return False
+        rehearsal.returned = True
+        await self.log.flush()
+        return True
+
     async def end_turn(self, operation: pb.TaskOperation) -> None:
         """Reports the handler's outcome. After a completion, only a divergence is of interest."""
         if operation.op == operation.OP_TYPE_COMPLETE and not self.transcript.diverged:
@@ -391,6 +400,8 @@ class Run:
         self._marked = max(marks, default=0)
         for entry in early.values():
             self._record_begin(entry)
+        if self.waits.has_missed_timer(self.open.values()):
+            self.work.admit(False)
         for operation in list(self.open.values()):
             self.work.add(operation)
         self._stir()

@@ -4,6 +4,7 @@ import asyncio
 import dataclasses
 import logging
 
+from .arguments import Arguments
 from .cache import Cache
 from .quiet import Quiet
 
@@ -12,6 +13,9 @@ log = logging.getLogger("aether")
 TIMEOUT_ACROSS_RELEASE = (
     "releases its worker inside a timeout of asyncio, which starts again in each run; "
     "use call.timeout"
+)
+CHANGED_ARGUMENT = (
+    "has a step that changes its argument; a replay skips the step, so return the new value"
 )
 NESTED_TIMEOUTS = "nests timeouts of asyncio, so another one can fire in a replay; use call.timeout"
 
@@ -29,6 +33,10 @@ class Rehearsal:
     called: set[str] = dataclasses.field(default_factory=set)
     """The addresses of the children."""
     detached: set[str] = dataclasses.field(default_factory=set)
+    arguments: dict[tuple[str, int, str], Arguments] = dataclasses.field(default_factory=dict)
+    """Of the steps that have run, by call, attempt and id."""
+    returned: bool = False
+    """The tested handler has reached its end once."""
     differences: list[str] = dataclasses.field(default_factory=list)
     warnings: list[str] = dataclasses.field(default_factory=list)
 

@@ -145,7 +145,9 @@ class Work:
         self.admit(completing or not run.waits.draining)
         for operation in list(run.open.values()):
             running = operation.task is not None and not operation.task.done()
-            if not running:
+            if operation in self._abandoned:
+                run.hand(operation, abandoned=True)
+            elif not running:
                 has_result = operation.task is not None and operation.result is not None
                 run.hand(operation, abandoned=not has_result)
             elif not operation.keeps_worker and not operation.child_id:

@@ -8,7 +8,7 @@ from typing import TypeAlias
 from .. import proto as pb
 from .._base import checks as check
 from .._base import trace
-from .._base.exits import Containment
+from .._base.exits import Containment, start_ordered
 from .._base.threads import handling
 from .._calls import hold as _hold
 from .._calls.answer import operate
@@ -122,7 +122,10 @@ class Turn:
         if self._draining and self._run is not None:
             await self.give_back()
             return
-        self._handling = self._connection.loop.create_task(self._handle(handler))
+        if self._run is not None and self._run.ordered:
+            self._handling = start_ordered(self._handle(handler), self.call.id)
+        else:
+            self._handling = self._connection.loop.create_task(self._handle(handler))
         pump = self._connection.loop.create_task(self._pump())
         try:
             await asyncio.sleep(0)  # A handler that never waits has then ended.
@@ -172,6 +175,8 @@ class Turn:
         handler_is_active.set(self._hold.is_active)
         try:
             await self._invoke(handler)
+            if self._run is not None and await self._run.replays_end():
+                return rejection()
             self.output.close()  # Before the pump wakes, so that a short answer ends in one frame.
             outcome = _Operation(op=_Operation.OP_TYPE_COMPLETE)
         except BaseException as error:
