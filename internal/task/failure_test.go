@@ -62,11 +62,15 @@ func TestWhoGetsTheCauseOfAFailure(t *testing.T) {
 				t.Errorf("%s: an operator reads %q", name, info.GetError())
 			}
 		}
-		user.call(echo, "parent")
-		child := w.start().waitFor(echo, "child")
+		root, parent := user.call(echo, "parent"), w.start()
+		child := parent.waitFor(echo, "child")
 		w.start().failWith(providerError)
-		if !strings.Contains(d.readable(child), providerError) {
-			t.Error("a parent's handler does not get the cause")
+		if strings.Contains(d.readable(child), providerError) {
+			t.Error("a parent's handler can pass the cause on to its user")
+		}
+		parent.failWith("the child failed: " + stored(t, d.Cluster, child).Reason)
+		if info, _ := d.b.Tasks.Find(t.Context(), root); info.GetError() != "the child failed: "+providerError {
+			t.Errorf("an operator reads %q at the root", info.GetError())
 		}
 	})
 }

@@ -21,7 +21,7 @@ func (c *Change) recordFailure(r *aetherv1.TaskOperation, cause string) (reason 
 		return cause
 	}
 	chosen := failure.GetChosen() || failure == nil && r.GetFinal() // an earlier SDK sets final for Drop
-	hides := c.m.HideErrors && !chosen && readByPerson(t)
+	hides := c.m.HideErrors && !chosen && servesPerson(t)
 	if hides || failure.GetTraceback() != "" {
 		c.Failure = &store.CallFailure{
 			Attempt: t.Attempt, AtMS: c.now.UnixMilli(), Cause: cause, Traceback: diagnostic.CleanEnds(failure.GetTraceback(), diagnostic.MaxReason),
@@ -33,7 +33,12 @@ func (c *Change) recordFailure(r *aetherv1.TaskOperation, cause string) (reason 
 	return cause
 }
 
-// readByPerson reports whether a user or an end user reads a call. Only its parent's handler reads a child.
-func readByPerson(t *store.Task) bool {
-	return t.Grant.SubjectType == "user" || strings.HasPrefix(t.Owner, "us::") || strings.Contains(t.Owner, store.EndUserMark)
+// servesPerson reports whether a call works for a user or an end user. That includes the calls below theirs,
+// because a parent commonly passes a child's error to a model, or shows it as the result of a tool.
+func servesPerson(t *store.Task) bool {
+	return t.Grant.SubjectType == "user" || isPerson(t.Owner) || isPerson(t.RootCaller)
+}
+
+func isPerson(owner string) bool {
+	return strings.HasPrefix(owner, "us::") || strings.Contains(owner, store.EndUserMark)
 }
