@@ -115,6 +115,7 @@ type Error struct {
 	idempotent bool // a send: a retry with the same id is deduplicated
 	terminal   bool // a connection: the failure is permanent
 	cause      error
+	stack      string // a step: where the handler ran it
 }
 
 // Error implements error.

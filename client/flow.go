@@ -187,7 +187,7 @@ func (g *group[T]) runBranch(name string) error {
 	defer func() {
 		if !returned {
 			call := g.run.turn.call
-			m.err = crashed(call.c.opts.Logger, recover(), "a branch of a call handler", "task", call.ID)
+			m.err = call.crashed(recover(), "a branch of a call handler")
 			g.run.Fail(m.err)
 		}
 	}()

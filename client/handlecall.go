@@ -292,7 +292,10 @@ func (s *callServer) outcomeOf(err error) *aetherv1.TaskOperation {
 // insteadOf fails the attempt with an error of the SDK. It keeps the handler's options for the next
 // attempt.
 func insteadOf(op *aetherv1.TaskOperation, err error) *aetherv1.TaskOperation {
-	return &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: err.Error(), Final: op.GetFinal(), RetryAfterMs: op.GetRetryAfterMs()}
+	return &aetherv1.TaskOperation{
+		Op: aetherv1.TaskOperation_OP_TYPE_FAIL, Reason: err.Error(), Final: op.GetFinal(), RetryAfterMs: op.GetRetryAfterMs(),
+		Failure: &aetherv1.HandlerFailure{Traceback: op.GetFailure().GetTraceback()},
+	}
 }
 
 // writeError is the error of a write after the handler's context has ended.
@@ -313,7 +316,7 @@ func (t *callTurn) handle(ctx context.Context, s *callServer) (op *aetherv1.Task
 	go func() {
 		defer func() {
 			if op == nil {
-				err = crashed(t.call.c.opts.Logger, recover(), "call handler", "task", t.call.ID)
+				err = t.call.crashed(recover(), "call handler")
 				op = s.outcomeOf(err)
 			}
 			close(returned)

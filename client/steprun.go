@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"runtime/debug"
 	"time"
 
 	"github.com/aether-gateway/gateway/client/internal/journal"
@@ -285,7 +286,7 @@ func (s *stepRun) errorOf(stored *aetherv1.JournalError) error {
 	case stored.GetCode() == journal.CodeRetryAfter:
 		return cmp.Or(s.cause, RetryAfter(errors.New(text), milliseconds(stored.GetRetryAfterMs())))
 	}
-	e := &Error{Code: CodeStepFailed, Message: text, Details: map[string]string{"step": s.Name}}
+	e := &Error{Code: CodeStepFailed, Message: text, Details: map[string]string{"step": s.Name}, stack: string(debug.Stack())}
 	if s.run.ordered() {
 		e.Details[detailType] = stored.GetDetails()[detailType]
 	}

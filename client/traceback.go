@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"reflect"
 	"runtime"
+	"runtime/debug"
 	"strings"
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
@@ -24,16 +25,22 @@ func callReason(err error) string {
 	return reason
 }
 
-// handlerFailure describes a handler's error for operators. An error has no stack in Go, so the traceback has the
-// handler's position and the wrapped errors. The verb %+v adds the stacks of error packages that record one.
+// handlerFailure describes a handler's error for operators. Only a panic and a failed step have a stack, so it
+// also has the handler's position and the wrapped errors. The verb %+v adds the stacks of error packages that record one.
 func handlerFailure(handler any, err error) *aetherv1.HandlerFailure {
 	var text strings.Builder
 	if f := runtime.FuncForPC(reflect.ValueOf(handler).Pointer()); f != nil {
-		file, line := f.FileLine(f.Entry())
-		fmt.Fprintf(&text, "returned by %s\n\t%s:%d\n", f.Name(), file, line)
+		name, isMethod := strings.CutSuffix(f.Name(), "-fm")
+		fmt.Fprintf(&text, "in the handler %s\n", name)
+		if file, line := f.FileLine(f.Entry()); !isMethod { // a method value has no position
+			fmt.Fprintf(&text, "\t%s:%d\n", file, line)
+		}
 	}
 	if e, ok := errors.AsType[*Error](err); ok && e.Code == CodeStepFailed {
-		fmt.Fprintf(&text, "in the step %q\n", e.Details["step"])
+		fmt.Fprintf(&text, "in the step %q\n%s", e.Details["step"], e.stack)
+	}
+	if p, ok := errors.AsType[*panicError](err); ok {
+		text.WriteString(p.stack)
 	}
 	for n, cause := 0, err; cause != nil && n < maxTracedErrors; n, cause = n+1, errors.Unwrap(cause) {
 		fmt.Fprintf(&text, "%T: %+v\n", cause, cause)
@@ -44,4 +51,18 @@ func handlerFailure(handler any, err error) *aetherv1.HandlerFailure {
 		failure.Chosen = true
 	}
 	return failure
+}
+
+// panicError keeps a panic's value and stack for operators. Its text has neither.
+type panicError struct {
+	error
+	stack string
+}
+
+func (p *panicError) Unwrap() error { return p.error }
+
+// crashed is the function [crashed] for a call's handler.
+func (call *Call) crashed(recovered any, what string) error {
+	err := crashed(call.c.opts.Logger, recovered, what, "task", call.ID)
+	return &panicError{err, fmt.Sprintf("panic: %v\n%s", recovered, debug.Stack())}
 }

@@ -30,7 +30,9 @@ async def test_operator_finds_the_failing_line_of_a_child_and_retries_its_root(w
         f"CLIENT_CALL_FAILED: the child {children[0]} at {writer.address} failed: "
         "the step 'model' failed: PermissionError: the key is revoked"
     )
-    assert "in ask_model" in await world.command("calls", "errors", children[0])
+    traceback = await world.command("calls", "errors", children[0])
+    assert "in ask_model" in traceback
+    assert "turn.py" not in traceback
 
     retry = ("calls", "retry", "--error", writer.address, "--since", "1h")
     assert "would retry 1 call" in await world.command(*retry, "--dry-run")

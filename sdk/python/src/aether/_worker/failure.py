@@ -1,5 +1,6 @@
 """Describes a handler's exception to its two readers: the caller and the operators."""
 
+import os
 import traceback
 
 from .. import proto as pb
@@ -7,6 +8,9 @@ from .._base import checks as check
 from .._messages.failure import leaves
 from .._messages.message import Drop, RetryAfter
 from ..errors import CallFailed, StepFailed
+
+_FRAME = 'File "'
+_OWN_FRAME = _FRAME + os.path.dirname(os.path.dirname(__file__)) + os.sep
 
 
 def describe_failure(operation: pb.TaskOperation, error: BaseException) -> None:
@@ -38,8 +42,18 @@ def _traceback(error: BaseException) -> str:
         parts = traceback.format_tb(error.__traceback__)
     half = check.MAX_REASON // 2
     # A huge message must not displace the frames.
-    text = "".join(check.diagnostic(part, half // 2) for part in parts)
+    text = "".join(check.diagnostic(part, half // 2) for part in _without_own_frames(parts))
     encoded = text.encode()
     if len(encoded) <= check.MAX_REASON:
         return text
     return check.diagnostic(text, half - 1) + "\n" + encoded[-half:].decode(errors="ignore")
+
+
+def _without_own_frames(parts: list[str]) -> list[str]:
+    """Drops the SDK's frames, except one that has raised, so that the program's stand out."""
+    starts = [part.lstrip(" |") for part in parts] + [""]
+    return [
+        part
+        for i, part in enumerate(parts)
+        if not (starts[i].startswith(_OWN_FRAME) and starts[i + 1].startswith(_FRAME))
+    ]
