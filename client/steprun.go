@@ -131,7 +131,7 @@ func (s *stepRun) perform(ctx context.Context) (*journal.Result, error) {
 			return s.storeFailure(failure)
 		}
 		s.discard()
-		slept := delay.Sleep(ctx, max(backoff.Delay(s.tries-1), hint))
+		slept := s.run.Backoff(ctx, s.op, max(backoff.Delay(s.tries-1), hint))
 		if !slept {
 			return nil, journal.ErrInterrupted
 		}

@@ -14,9 +14,7 @@ func (r *Run) advanceLive() bool {
 		r.hand(next, result)
 		return true
 	}
-	if next == nil || next.Type != Timeout { // a limit that has passed prevents the start
-		r.startOperations()
-	}
+	r.startOperations()
 	if next == nil {
 		r.considerRelease()
 	}
@@ -75,7 +73,11 @@ func (r *Run) isAbandoned(op *Operation) bool {
 }
 
 func (r *Run) startOperations() {
-	admits := r.admitsWork()
+	// A time limit that has passed may cancel the work, as soon as the handler learns of it.
+	expired := slices.ContainsFunc(r.open, func(op *Operation) bool {
+		return op.Type == Timeout && op.loose == nil && r.dueMS(op) <= r.nowMS()
+	})
+	admits := r.admitsWork() && !expired
 	for _, op := range r.open {
 		if op.phase != idle || op.Perform == nil || op.loose != nil || op.isCancelled() || r.resultOf(op) != nil {
 			continue
@@ -104,7 +106,7 @@ func (r *Run) isImplied(op *Operation) bool {
 }
 
 func (r *Run) isWorking() bool {
-	return slices.ContainsFunc(r.open, func(op *Operation) bool { return op.phase == performing && op.Type.keepsWorker() })
+	return slices.ContainsFunc(r.open, func(op *Operation) bool { return op.phase == performing && op.Type.keepsWorker() && !op.resting })
 }
 
 // checkStalled reports whether the handler waits for what an earlier run gave up. That run may have acted

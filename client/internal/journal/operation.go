@@ -50,6 +50,7 @@ type Operation struct {
 	done    chan struct{}
 	result  *Result // nil in the end if it was abandoned
 	onEnd   func()  // runs under the lock
+	resting bool    // it waits between two tries
 	awaited bool    // its branch is blocked in it
 
 	loose     *entry // its outcome before a cut
@@ -208,6 +209,15 @@ func (r *Run) perform(op *Operation, storeFirst bool) (err error) {
 	}
 	result, err = op.Perform(ctx)
 	return err
+}
+
+// Backoff waits between two tries of a step, which does not delay a client that closes. It reports whether
+// the next try may start.
+func (r *Run) Backoff(ctx context.Context, op *Operation, d time.Duration) bool {
+	r.update(func() { op.resting = true })
+	slept := delay.Sleep(ctx, d)
+	r.update(func() { op.resting = false })
+	return slept && r.ctx.Err() == nil
 }
 
 // CaughtUp notes that a read waits for what its child has not done yet.

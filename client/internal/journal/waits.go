@@ -189,7 +189,9 @@ func (r *Run) quietAt(question *Operation) time.Time {
 		pause = 0
 	case bs.hasStrays:
 		pause = branchReaction
-	case bs.running > 0:
+	case bs.running > 0 && question == nil:
+		pause = margin
+	case bs.running > 0: // it may wait for a lock that the asking branch holds
 		pause = shortMargin
 	}
 	quiet := r.activeAt.Add(pause)

@@ -14,6 +14,7 @@ import (
 	"google.golang.org/grpc/stats"
 
 	"github.com/aether-gateway/gateway/client"
+	"github.com/aether-gateway/gateway/test/sim/world"
 )
 
 func TestStepIsRetriedWithOneKeyAndLeavesNoTrace(t *testing.T) {
@@ -251,5 +252,63 @@ func TestLargeResultsLoadWhenTheHandlerReachesThem(t *testing.T) {
 			return errors.Join(err, call.Sleep(ctx, time.Millisecond))
 		})
 		s.want(s.call(to, ""), "", "0 0 0 0 2 2 4 4") // the worker has cached the first four
+	})
+}
+
+// firstWorker serves until a test ends its process.
+func (s *scene) firstWorker(handler client.CallHandler) (*world.Host, *client.Client) {
+	h := s.Host("first")
+	c := h.MustConnect(client.Options{Identity: agent("agent")})
+	go func() { _ = c.Serve(h.Context(), handler, client.ServeResumable()) }()
+	return h, c
+}
+
+func TestNoStepStartsAfterItsTimeLimit(t *testing.T) {
+	inScene(t, func(s *scene) {
+		nap := s.serve("nap", napper)
+		handler := func(ctx context.Context, call *client.Call) error {
+			err := call.Timeout(ctx, "", 5*time.Second, func(ctx context.Context) error {
+				_, err := client.All(ctx, call, client.Branches[string]{
+					"read": func(ctx context.Context) (string, error) { return callAndRead(ctx, call, nap, "1h") },
+					"charge": func(ctx context.Context) (string, error) {
+						call.Sleep(ctx, time.Second)
+						return client.RunStep(ctx, call, "charge", func(ctx context.Context, _ *client.Call) (string, error) {
+							s.note("start")
+							<-ctx.Done()
+							return "", ctx.Err()
+						})
+					},
+				})
+				return err
+			})
+			_, err = fmt.Fprint(call, errors.Is(err, context.DeadlineExceeded))
+			return err
+		}
+		host, _ := s.firstWorker(handler)
+		answer := s.call(agent("agent").String(), "")
+		time.Sleep(3 * time.Second)
+		host.Crash()
+		time.Sleep(10 * time.Second)
+		s.serve("agent", handler)
+		s.want(answer, "true", "start")
+	})
+}
+
+func TestCloseDoesNotWaitForABackoff(t *testing.T) {
+	inScene(t, func(s *scene) {
+		handler := func(ctx context.Context, call *client.Call) error {
+			options := client.StepOptions{Name: "model", Attempts: 2, Backoff: time.Minute}
+			_, err := client.RunStepWith(ctx, call, options, func(context.Context, *client.Call) (bool, error) {
+				s.note(fmt.Sprint("turn", call.Turn()))
+				return true, []error{errFlaky, nil}[call.Turn()-1]
+			})
+			return err
+		}
+		_, worker := s.firstWorker(handler)
+		answer := s.call(agent("agent").String(), "")
+		time.Sleep(time.Second)
+		s.check(worker.Close(s.ctx))
+		s.serve("agent", handler)
+		s.want(answer, "", "turn1 turn2")
 	})
 }
