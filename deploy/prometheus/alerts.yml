@@ -150,6 +150,12 @@ groups:
         annotations:
           summary: A worker holds calls, but its event loop does not run.
           description: The gateway's log names the unresponsive worker. Restart it to move its calls.
+      - alert: AetherWebhookFailing
+        expr: max by (job, namespace) (aether_webhooks_oldest_age_seconds) > 600
+        labels: {severity: warning}
+        annotations:
+          summary: A webhook has waited for more than ten minutes.
+          description: The gateway's log names the endpoint and its error.
       - alert: AetherFirstTokenSlow
         expr: histogram_quantile(0.95, sum by (job, namespace, le) (rate(aether_call_first_token_seconds_bucket[10m]))) > 30
         for: 5m

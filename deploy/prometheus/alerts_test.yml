@@ -289,3 +289,16 @@ tests:
             exp_annotations:
               summary: Gateway 1 cannot use the file store, so calls with files fail.
               description: "`gateway status` has the reason."
+
+  - interval: 1m
+    input_series:
+      - {series: 'aether_webhooks_oldest_age_seconds{job="a"}', values: 0+60x15}
+    alert_rule_test:
+      - {alertname: AetherWebhookFailing, eval_time: 9m}
+      - alertname: AetherWebhookFailing
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: a}
+            exp_annotations:
+              summary: A webhook has waited for more than ten minutes.
+              description: The gateway's log names the endpoint and its error.

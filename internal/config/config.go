@@ -172,9 +172,10 @@ type Config struct {
 		Endpoint          string
 		OneIn, CallsOneIn int64
 	}
-	Topics []topology.Topic
-	Routes []topology.Route
-	Tasks  struct {
+	Topics   []topology.Topic
+	Routes   []topology.Route
+	Webhooks []Webhook
+	Tasks    struct {
 		StartDeadline, GraceWindow, Retention, MaxAge                               time.Duration
 		StartAttempts, StartsPerSender, StartsPerWorkspace, StartsPerImplementation int64
 		MaxOpen, MaxTreeDepth, MaxTreeCalls                                         int64

@@ -529,6 +529,12 @@ var table = []Key{
 		field: func(c *Config) any { return &c.Routes },
 	},
 	{
+		Name: "webhooks", Type: TypeWebhooks,
+		Doc: "The endpoints that get a request when a call ends or asks: a list of `{name: …, url: …, secret_file: …, workspaces: […], events: […]}`. " +
+			"All gateways of a deployment need the same list. See [webhooks.md](webhooks.md).",
+		field: func(c *Config) any { return &c.Webhooks },
+	},
+	{
 		Name: "tasks.start_deadline", Type: TypeDuration, Default: "60s", Min: int64(100 * time.Millisecond), Max: seconds(86_400),
 		Doc:   "How long a launched worker may take to connect before the gateway retries the launch.",
 		field: func(c *Config) any { return &c.Tasks.StartDeadline },

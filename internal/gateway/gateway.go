@@ -50,6 +50,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/webhook"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 )
@@ -130,6 +131,9 @@ type Options struct {
 	Routes []topology.Route
 	Topics []topology.Topic
 
+	// Webhooks holds the endpoints. New fills in its dependencies.
+	Webhooks webhook.Options
+
 	// Keys holds the limits of the key-value service. New fills in its dependencies.
 	Keys kv.Options
 
@@ -184,6 +188,7 @@ type Gateway struct {
 	Audit     *audit.Recorder
 	Tasks     *task.Service
 	Files     *file.Service
+	Webhooks  *webhook.Service
 	Limits    *limits.Limiter // nil: nothing is limited
 	Quota     *quota.Meter
 	Buffers   *delivery.Budget // of all sessions; nil: no limit
@@ -252,6 +257,7 @@ func New(o Options) *Gateway {
 	o.Keys.Rules, o.Keys.Members, o.Keys.Spaces = g.Router.Rules(), g.Router.Members(), g.Router.Workspaces()
 	g.KV = kv.New(o.Keys)
 	g.startFiles(o)
+	g.startWebhooks(o)
 	g.startTasks(o)
 	if o.Workers == nil {
 		o.Workers = g.Tasks
@@ -391,6 +397,7 @@ func (g *Gateway) Stop(ctx context.Context) error {
 	defer cancelEnds()
 	g.Server.Stop(ends)
 	g.Maintenance.Close()
+	g.Webhooks.Close()
 	g.Census.Close()
 	g.Orchestration.Close()
 	g.Tasks.Close()

@@ -3,6 +3,7 @@ package metrics
 import (
 	"math"
 	"slices"
+	"time"
 
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
@@ -10,6 +11,10 @@ import (
 // Counts is a snapshot of the gateway's counters. Each part counts in its own atomics, which are
 // read at each scrape.
 type Counts struct {
+	// Webhooks counts those delivered, failed and dropped. OldestWebhook is the age of the oldest that waits.
+	Webhooks      []uint64
+	OldestWebhook time.Duration
+
 	Ready bool
 	// Refusals counts rejected client requests by their wireerr code.
 	Refusals map[string]uint64

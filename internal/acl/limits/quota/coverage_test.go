@@ -40,8 +40,9 @@ var exemptTables = map[string]string{
 	"audit": byAudit, "task_waits": byWaits, "file_links": byFileRefs, "task_event_trash": byTasks,
 	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
 	"call_tokens": byTasks, "daily_usage": "a small row per day, root caller and implementation, for 400 days",
-	"witnesses": "a small row per commit, which the indexer removes within seconds",
-	"stored":    byCounts, "stored_upto": byDeployment,
+	"webhook_deliveries": "at most 100,000 small rows for each endpoint that an operator names",
+	"witnesses":          "a small row per commit, which the indexer removes within seconds",
+	"stored":             byCounts, "stored_upto": byDeployment,
 	"task_counts": "the counts of tasks", "kv_accounts": "the counts of keys", "workspace_bytes": "the counts of other kinds",
 }
 
@@ -66,7 +67,7 @@ var unguardedWrites = map[string]string{
 	"LinkFile":   byFileRefs, "AdvanceFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
 	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
-	"DelegateGrants": noGrowth, "PackOutput": noGrowth,
+	"DelegateGrants": noGrowth, "PackOutput": noGrowth, "ClaimWebhooks": noGrowth, "SettleWebhooks": noGrowth,
 	"RevokeGrants": byGrants, "RevokeGrantsOf": byGrants,
 }
 
