@@ -50,6 +50,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/schedule"
 	"github.com/aether-gateway/gateway/internal/task/webhook"
 	"github.com/aether-gateway/gateway/internal/telemetry/tracing"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
@@ -188,6 +189,7 @@ type Gateway struct {
 	Audit     *audit.Recorder
 	Tasks     *task.Service
 	Files     *file.Service
+	Schedules *schedule.Service
 	Webhooks  *webhook.Service
 	Limits    *limits.Limiter // nil: nothing is limited
 	Quota     *quota.Meter
@@ -264,6 +266,7 @@ func New(o Options) *Gateway {
 	}
 	g.startOrchestration(o)
 	g.startCards(o)
+	g.startSchedules(o)
 	o.Verifier = o.Verifier.WithTaskTokens(g.Orchestration)
 	g.Proxy = proxy.New(proxy.Options{
 		Limits: o.Proxy, Network: o.Presence, Peers: g.Peers, Direct: o.Direct, Rules: g.Router.Rules(), Grants: g.Grants, Audit: g.Audit, Logger: o.Logger, Now: o.Now,
@@ -281,7 +284,7 @@ func New(o Options) *Gateway {
 		Credentials: g.Trust, Revoked: func(c *auth.Credential) error { return g.Trust.Revoked(c, "") },
 		Sessions: g.Sessions, Router: g.Router, Inspector: g.Router.Inspector(), DeadLetters: g.Router.DeadLetters(), Name: o.Name, Peers: g.Peers, Logger: o.Logger, Version: o.Version,
 		Audit: g.Audit, Records: o.Store, Finder: finder, Leases: o.Presence, Rules: g.Router.Rules(), Spaces: g.Router.Workspaces(), Members: g.Router.Members(),
-		State: o.State, Console: o.Console, Store: o.Store, Files: g.Files, LogRetention: o.Retention, AuditRetention: o.AuditRetention,
+		State: o.State, Console: o.Console, Schedules: g.Schedules, Store: o.Store, Files: g.Files, LogRetention: o.Retention, AuditRetention: o.AuditRetention,
 	})
 	g.Grants.OnRevoked(g.Sessions.GrantsRevoked)
 	g.Trust.OnChange(func() {

@@ -306,6 +306,7 @@ type Tasks interface {
 	CallQueues
 	Demand
 	Conversations
+	Schedules
 
 	// Task returns a task; ok is false if there is none. Only TaskPayload reads the payload;
 	// all other reads omit it.

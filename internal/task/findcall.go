@@ -48,6 +48,9 @@ func (s *Service) newestCall(ctx context.Context, a machine.Actor, workspace str
 	return calls[0], true, nil
 }
 
+// OwnerOf returns the owner of the calls that a caller makes.
+func (s *Service) OwnerOf(c *Caller) string { return s.actor(c).Owner() }
+
 // Owns reports whether a call belongs to the caller.
 func (s *Service) Owns(c *Caller, t *store.Task) bool { return s.actor(c).IsOwner(t.Owner) }
 

@@ -61,7 +61,7 @@ func (s *Service) ExportUser(r *adminv1.ExportUserRequest, stream grpc.ServerStr
 	defer cancel()
 	defer context.AfterFunc(s.closing, cancel)()
 	x := &export{Service: s, person: p, stream: stream, internal: r.GetInternal(), seenFiles: map[string]bool{}}
-	parts := []func(context.Context) error{x.writeCalls, x.writeConversations, x.writeFiles, x.writeKeys}
+	parts := []func(context.Context) error{x.writeCalls, x.writeConversations, x.writeFiles, x.writeKeys, x.writeSchedules}
 	if !p.endUser {
 		parts = append(parts, x.writeAccess)
 	}

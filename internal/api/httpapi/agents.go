@@ -7,6 +7,7 @@ import (
 
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // Agent is an agent or a pool that a caller may call. Its card gives the name and the description.
@@ -57,11 +58,11 @@ func (c *Caller) Target(field, text string) (address.Address, error) {
 	}
 	switch prefix := to.Prefix(); {
 	case err != nil:
-		return to, Invalid(field, "%v", err)
+		return to, wireerr.InvalidField(field, "%v", err)
 	case prefix != address.PrefixAgent && prefix != address.PrefixUniqueTask && prefix != address.PrefixTaskBroadcast:
-		return to, Invalid(field, "a call goes to an agent (ag), a unique task (tu) or a pool (tb)")
+		return to, wireerr.InvalidField(field, "a call goes to an agent (ag), a unique task (tu) or a pool (tb)")
 	case to.Workspace() != c.workspace:
-		return to, Invalid(field, "the address is not in the workspace of the URL")
+		return to, wireerr.InvalidField(field, "the address is not in the workspace of the URL")
 	}
 	return to, nil
 }

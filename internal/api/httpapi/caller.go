@@ -80,13 +80,16 @@ func (s *Services) admit(r *http.Request, workspace string) (*Caller, error) {
 	}
 	trace := propagation.MapCarrier{}
 	propagation.TraceContext{}.Inject(propagation.TraceContext{}.Extract(context.Background(), propagation.HeaderCarrier(r.Header)), trace)
-	c.Trace = trace
+	c.Trace, c.task = trace, c.asTaskCaller(endUser)
+	return c, nil
+}
+
+func (c *Caller) asTaskCaller(endUser string) *task.Caller {
 	isReplica := c.credential.CoversReplicas()
-	c.task = &task.Caller{
+	return &task.Caller{
 		Identity: c.Identity, Session: uuid.NewString(), Principal: c.Principal, Implementation: c.credential.Impl,
 		HTTPService: c.Principal.Kind == acl.Service, Apps: isReplica, Replica: isReplica, EndUser: endUser, Files: true,
 	}
-	return c, nil
 }
 
 // EndUserHeader names the person for whom a service makes a request.
@@ -99,9 +102,9 @@ func (c *Caller) endUserOf(r *http.Request) (string, *wireerr.Error) {
 	case len(names) == 0:
 		return "", nil
 	case c.Principal.Kind != acl.Service:
-		return "", Invalid(EndUserHeader, "only a service may name an end user")
+		return "", wireerr.InvalidField(EndUserHeader, "only a service may name an end user")
 	case len(names) > 1 || names[0] == "":
-		return "", Invalid(EndUserHeader, "the header must have one value, which is not empty")
+		return "", wireerr.InvalidField(EndUserHeader, "the header must have one value, which is not empty")
 	default:
 		return names[0], wireerr.From(CheckName(EndUserHeader, names[0]))
 	}
@@ -201,6 +204,11 @@ func (c *Caller) bind(ctx context.Context, request auth.Request) (err error) {
 	if err != nil {
 		return err
 	}
+	return c.bindIdentity()
+}
+
+// bindIdentity sets the identity and the principal of a verified credential.
+func (c *Caller) bindIdentity() (err error) {
 	if c.credential.IsOperator() {
 		return fmt.Errorf("%w: an operator's credential cannot make calls", auth.ErrNotCovered)
 	}

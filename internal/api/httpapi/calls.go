@@ -82,12 +82,25 @@ func (c *Caller) Start(ctx context.Context, r Request) (id string, err error) {
 
 // Create makes a call as an SDK does, and returns its id. The target needs no card.
 func (c *Caller) Create(ctx context.Context, r Request) (id string, err error) {
+	err = c.withRequest(ctx, r, func(ctx context.Context, create *aetherv1.CreateTaskRequest) error {
+		maps.Copy(create.Metadata, c.Trace)
+		created, rejected := c.s.Tasks.CreateWithHistory(ctx, c.task, create, r.History)
+		id = created.GetTaskId()
+		if len(r.History) == 0 { // otherwise the stored payload is longer
+			c.noteStarted(id, create)
+		}
+		return asError(rejected)
+	})
+	return id, err
+}
+
+// withRequest uploads the files of a request, and passes its wire form to use, with a context for the store.
+func (c *Caller) withRequest(ctx context.Context, r Request, use func(context.Context, *aetherv1.CreateTaskRequest) error) error {
 	create := &aetherv1.CreateTaskRequest{
 		TaskType: r.Type, Workspace: r.To.Workspace(), ContextId: r.ContextID, IdempotencyKey: r.Key, Metadata: map[string]string{},
 		SeparateLaunch: true, Priority: r.Priority, CorrelationId: r.Label,
 	}
 	maps.Copy(create.Metadata, r.Metadata)
-	maps.Copy(create.Metadata, c.Trace)
 	if r.To.Prefix() == address.PrefixTaskBroadcast {
 		create.AssignmentMode, create.TargetImplementation = aetherv1.TaskAssignmentMode_TASK_ASSIGNMENT_MODE_POOL, r.To.Implementation()
 	} else {
@@ -97,21 +110,15 @@ func (c *Caller) Create(ctx context.Context, r Request) (id string, err error) {
 		create.RetryPolicy = &aetherv1.RetryPolicy{MaxAttempts: r.Attempts}
 	}
 	content := &aetherv1.StoredEvent{MediaType: r.MediaType, Data: r.Data}
-	err = c.withFiles(ctx, content, r.Files, func() error {
+	return c.withFiles(ctx, content, r.Files, func() error {
 		ctx, cancel := forStore(ctx)
 		defer cancel()
 		create.Payload = content.GetData()
 		create.Call = &aetherv1.CallRequest{
 			MediaType: content.GetMediaType(), Files: content.GetFiles(), DeadlineMs: r.Deadline.Milliseconds(), WhenBusy: r.WhenBusy, Replaces: r.Replaces,
 		}
-		created, rejected := c.s.Tasks.CreateWithHistory(ctx, c.task, create, r.History)
-		id = created.GetTaskId()
-		if len(r.History) == 0 { // otherwise the stored payload is longer
-			c.noteStarted(id, create)
-		}
-		return asError(rejected)
+		return use(ctx, create)
 	})
-	return id, err
 }
 
 // Outline returns a call of the route's workspace without its request and events. Another

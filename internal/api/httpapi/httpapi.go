@@ -25,6 +25,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/task"
 	"github.com/aether-gateway/gateway/internal/task/card"
 	"github.com/aether-gateway/gateway/internal/task/file"
+	"github.com/aether-gateway/gateway/internal/task/schedule"
 	"github.com/aether-gateway/gateway/internal/wire/address"
 	"github.com/aether-gateway/gateway/internal/wire/budget"
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
@@ -59,15 +60,16 @@ type Services struct {
 	Revocations interface {
 		Revoked(c *auth.Credential, identity string) error
 	}
-	Failures *auth.Failures
-	Limits   *limits.Limiter
-	Memory   *budget.Budget
-	Audit    *audit.Recorder
-	Router   *router.Router
-	Tasks    *task.Service
-	Events   store.TaskEvents
-	Cards    *card.Registry
-	Files    *file.Service
+	Failures  *auth.Failures
+	Limits    *limits.Limiter
+	Memory    *budget.Budget
+	Audit     *audit.Recorder
+	Router    *router.Router
+	Tasks     *task.Service
+	Events    store.TaskEvents
+	Cards     *card.Registry
+	Files     *file.Service
+	Schedules *schedule.Service
 	// Targets returns the agents and pools of a workspace that are connected or can be launched.
 	Targets func(ctx context.Context, workspace string) ([]address.Address, error)
 	Now     func() time.Time

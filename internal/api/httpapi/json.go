@@ -6,7 +6,6 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"mime"
 	"net/http"
@@ -19,14 +18,11 @@ import (
 	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
-// fieldDetail is the detail of an error that names a member of the body, a parameter or a header.
-const fieldDetail = "field"
-
 // ServeJSON is [Frontend.Serve] for a workspace that is not checked yet, and a handler that either responds
 // or returns an error.
 func (f *Frontend) ServeJSON(w http.ResponseWriter, r *http.Request, route Route, handle func(http.ResponseWriter, *http.Request) error) {
 	if err := address.ValidWorkspace(route.Workspace); err != nil {
-		f.rejectUnread(w, r, route, Invalid("workspace", "%v", err))
+		f.rejectUnread(w, r, route, wireerr.InvalidField("workspace", "%v", err))
 		return
 	}
 	f.Serve(w, r, route, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -37,28 +33,20 @@ func (f *Frontend) ServeJSON(w http.ResponseWriter, r *http.Request, route Route
 	}))
 }
 
-// Invalid returns the error for a field of a request.
-func Invalid(field, format string, args ...any) *wireerr.Error {
-	return wireerr.New(wireerr.InvalidArgument, "%.128s: %s", field, fmt.Sprintf(format, args...)).With(fieldDetail, field)
-}
-
 // InField returns a copy of an error that names a field as its cause, if it has one of the codes and names
 // none yet. It returns any other error, or nil, unchanged.
 func InField(err error, field string, codes ...wireerr.Code) error {
 	e := wireerr.From(err)
-	if e == nil || !slices.Contains(codes, e.Code) || FieldOf(e) != "" {
+	if e == nil || !slices.Contains(codes, e.Code) || e.Field() != "" {
 		return err
 	}
-	return wireerr.New(e.Code, "%s", e.Message).With(fieldDetail, field).Because(err)
+	return e.WithField(field)
 }
-
-// FieldOf returns the field that has caused an error, or "".
-func FieldOf(err *wireerr.Error) string { return err.Details[fieldDetail] }
 
 // CheckName rejects an id, a key or a title that cannot be stored.
 func CheckName(field, name string) error {
 	if len(name) > machine.MaxText || !utf8.ValidString(name) || strings.ContainsRune(name, 0) {
-		return Invalid(field, "it must be UTF-8 of at most %d bytes, without NUL", machine.MaxText)
+		return wireerr.InvalidField(field, "it must be UTF-8 of at most %d bytes, without NUL", machine.MaxText)
 	}
 	return nil
 }
@@ -66,12 +54,12 @@ func CheckName(field, name string) error {
 // ReadJSON decodes the body of an admitted request into a value, and returns the body.
 func ReadJSON(r *http.Request, into any) ([]byte, error) {
 	if essence, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); essence != "application/json" {
-		return nil, Invalid("Content-Type", "it must be application/json, not %.64q", essence)
+		return nil, wireerr.InvalidField("Content-Type", "it must be application/json, not %.64q", essence)
 	}
 	body := make([]byte, r.ContentLength)
 	_, _ = io.ReadFull(r.Body, body) // it is in memory
 	if !utf8.Valid(body) {
-		return nil, Invalid("body", "it is not valid UTF-8")
+		return nil, wireerr.InvalidField("body", "it is not valid UTF-8")
 	}
 	return body, DecodeJSON(body, into)
 }
@@ -80,10 +68,10 @@ func ReadJSON(r *http.Request, into any) ([]byte, error) {
 func DecodeJSON(body []byte, into any) error {
 	err := json.Unmarshal(body, into)
 	if mismatch, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
-		return Invalid(cmp.Or(mismatch.Field, "body"), "unexpected %.64s", mismatch.Value)
+		return wireerr.InvalidField(cmp.Or(mismatch.Field, "body"), "unexpected %.64s", mismatch.Value)
 	}
 	if err != nil {
-		return Invalid("body", "it is not valid JSON: %v", err)
+		return wireerr.InvalidField("body", "it is not valid JSON: %v", err)
 	}
 	return nil
 }

@@ -129,8 +129,7 @@ func (c *completion) start(ctx context.Context, q *request) (err error) {
 		}
 	}
 	if repeated == nil && c.caller.UnknownTarget(ctx, q.to) { // the client could not show why its call waits
-		unknown := wireerr.New(wireerr.NotFound, "%s is not registered and has never connected; GET /models lists the agents", q.to)
-		return httpapi.InField(unknown, "model", wireerr.NotFound)
+		return wireerr.New(wireerr.NotFound, "%s is not registered and has never connected; GET /models lists the agents", q.to).WithField("model")
 	}
 	replaces, err := c.earlierAnswer(ctx, q)
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/base/media"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // contentPart is a part of a message. Its type says which member is set.
@@ -38,7 +39,7 @@ func partsOf(field string, content json.RawMessage) (parts []contentPart, err er
 		err = json.Unmarshal(content, &parts)
 	}
 	if err != nil {
-		return nil, httpapi.Invalid(field, "it must be a text or a list of content parts")
+		return nil, wireerr.InvalidField(field, "it must be a text or a list of content parts")
 	}
 	return parts, nil
 }
@@ -68,7 +69,7 @@ func (p *contentPart) attachment(field string) (f httpapi.File, err error) {
 	case "input_audio":
 		field, f.Name, source = field+".input_audio.data", "audio."+p.InputAudio.Format, p.InputAudio.Data
 	default:
-		return f, httpapi.Invalid(field+".type", "%.32q is unknown", p.Type)
+		return f, wireerr.InvalidField(field+".type", "%.32q is unknown", p.Type)
 	}
 	switch {
 	case media.IsDataURL(source):
@@ -79,7 +80,7 @@ func (p *contentPart) attachment(field string) (f httpapi.File, err error) {
 		f.Data, err = media.DecodeBase64(source)
 	}
 	if err != nil {
-		return f, httpapi.Invalid(field, "%v", err)
+		return f, wireerr.InvalidField(field, "%v", err)
 	}
 	f.MediaType = cmp.Or(f.MediaType, media.TypeByName(f.Name))
 	return f, nil

@@ -12,6 +12,7 @@ import (
 	"github.com/aether-gateway/gateway/internal/api/httpapi"
 	"github.com/aether-gateway/gateway/internal/task/conversation"
 	"github.com/aether-gateway/gateway/internal/wire/address"
+	"github.com/aether-gateway/gateway/internal/wire/wireerr"
 )
 
 // The headers of a request and of its response.
@@ -73,11 +74,11 @@ func parseRequest(r *http.Request, caller *httpapi.Caller) (*request, error) {
 	case err != nil:
 		return nil, err
 	case r.Header.Get(sideHeader) != "":
-		return nil, httpapi.Invalid(sideHeader, "an agent does not write titles, tags or follow-ups; choose another model for these tasks")
+		return nil, wireerr.InvalidField(sideHeader, "an agent does not write titles, tags or follow-ups; choose another model for these tasks")
 	case body.N != nil && *body.N != 1:
-		return nil, httpapi.Invalid("n", "an agent gives one answer")
+		return nil, wireerr.InvalidField("n", "an agent gives one answer")
 	case len(body.Messages) == 0 || body.Messages[len(body.Messages)-1].Role != "user":
-		return nil, httpapi.Invalid("messages", "the last message must have the role user")
+		return nil, wireerr.InvalidField("messages", "the last message must have the role user")
 	}
 	q := &request{
 		format: format{model: body.Model, stream: body.Stream, includeUsage: body.StreamOptions.IncludeUsage},
@@ -127,7 +128,7 @@ func (q *request) readMessages(body *requestBody) error {
 		case "tool", "function":
 			q.marker = nil
 		default:
-			return httpapi.Invalid(field+".role", "%.32q is unknown", m.Role)
+			return wireerr.InvalidField(field+".role", "%.32q is unknown", m.Role)
 		}
 	}
 	return nil
@@ -143,7 +144,7 @@ func (q *request) addAnswer(text string) {
 
 func (q *request) readLast(field string, parts []contentPart) error {
 	if len(parts) == 0 {
-		return httpapi.Invalid(field, "it is required")
+		return wireerr.InvalidField(field, "it is required")
 	}
 	var texts []string
 	for i := range parts {

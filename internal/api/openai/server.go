@@ -81,7 +81,7 @@ func failureOf(e *wireerr.Error) failure {
 	if entry, _ := wireerr.Lookup(e.Code); entry.Fault == wireerr.Server {
 		kind = "server_error"
 	}
-	return failure{errorDetail{Message: e.Message, Type: kind, Code: string(e.Code), Param: httpapi.FieldOf(e)}}
+	return failure{errorDetail{Message: e.Message, Type: kind, Code: string(e.Code), Param: e.Field()}}
 }
 
 func reject(w http.ResponseWriter, _ *http.Request, x *httpapi.Rejection) {

@@ -29,12 +29,31 @@ type callRequest struct {
 // check rejects what the schema cannot express.
 func (c *callRequest) check() error {
 	if err := machine.CheckMap("metadata", c.Metadata); err != nil {
-		return httpapi.InField(err, "metadata", wireerr.InvalidArgument)
+		return err.WithField("metadata")
 	}
 	if c.Replaces != "" && c.ContextID == "" {
-		return httpapi.Invalid("replaces", "it needs a context_id")
+		return wireerr.InvalidField("replaces", "it needs a context_id")
 	}
 	return cmp.Or(httpapi.CheckName("context_id", c.ContextID), httpapi.CheckName("replaces", c.Replaces), httpapi.CheckName("media_type", c.MediaType))
+}
+
+// requestOf checks and converts the body of a call.
+func (r *request) requestOf(body *callRequest) (httpapi.Request, error) {
+	to, err := r.caller.Target("to", body.To)
+	if err := cmp.Or(err, body.check()); err != nil {
+		return httpapi.Request{}, err
+	}
+	in, err := r.inputOf(body.Content)
+	if err != nil {
+		return httpapi.Request{}, err
+	}
+	return httpapi.Request{
+		To: to, ContextID: body.ContextID, Metadata: body.Metadata, Replaces: body.Replaces,
+		MediaType: cmp.Or(body.MediaType, in.MediaType), Data: in.Data, Files: in.Files,
+		Attempts: body.Attempts, Deadline: time.Duration(body.Deadline * float64(time.Second)),
+		WhenBusy: aetherv1.WhenBusy(aetherv1.WhenBusy_value["WHEN_BUSY_"+strings.ToUpper(body.WhenBusy)]),
+		Priority: aetherv1.TaskPriority(aetherv1.TaskPriority_value["TASK_PRIORITY_"+strings.ToUpper(body.Priority)]),
+	}, nil
 }
 
 func (r *request) createCall() error {
@@ -52,21 +71,12 @@ func (r *request) start() (*call, error) {
 	if err != nil {
 		return nil, err
 	}
-	to, err := r.caller.Target("to", body.To)
-	if err := cmp.Or(err, body.check()); err != nil {
-		return nil, err
-	}
-	in, err := r.inputOf(body.Content)
+	checked, err := r.requestOf(&body)
 	if err != nil {
 		return nil, err
 	}
-	id, err := r.caller.Create(r.Context(), httpapi.Request{
-		To: to, ContextID: body.ContextID, Key: r.text(keyParam), Metadata: body.Metadata, Replaces: body.Replaces,
-		MediaType: cmp.Or(body.MediaType, in.MediaType), Data: in.Data, Files: in.Files,
-		Attempts: body.Attempts, Deadline: time.Duration(body.Deadline * float64(time.Second)),
-		WhenBusy: aetherv1.WhenBusy(aetherv1.WhenBusy_value["WHEN_BUSY_"+strings.ToUpper(body.WhenBusy)]),
-		Priority: aetherv1.TaskPriority(aetherv1.TaskPriority_value["TASK_PRIORITY_"+strings.ToUpper(body.Priority)]),
-	})
+	checked.Key = r.text(keyParam)
+	id, err := r.caller.Create(r.Context(), checked)
 	err = httpapi.InField(err, keyParam.name, wireerr.KeyReused)
 	err = httpapi.InField(err, "files", wireerr.NotImplemented)
 	if body.Replaces != "" {
@@ -75,7 +85,7 @@ func (r *request) start() (*call, error) {
 	if body.MediaType != "" { // the content must fit it
 		err = httpapi.InField(err, "media_type", wireerr.InvalidArgument)
 	}
-	return queuedCall(id, to, body.ContextID), err
+	return queuedCall(id, checked.To, body.ContextID), err
 }
 
 // respondAfterChange answers a request that has started or resumed a call. It reports no error in the status,
@@ -140,7 +150,7 @@ func (r *request) reply() error {
 	err = r.caller.Reply(r.Context(), id, in)
 	switch {
 	case httpapi.IsClosed(err):
-		return httpapi.InField(wireerr.New(wireerr.StaleQuestion, "%s", wireerr.From(err).Message), questionParam.name, wireerr.StaleQuestion)
+		return wireerr.New(wireerr.StaleQuestion, "%s", wireerr.From(err).Message).WithField(questionParam.name)
 	case err != nil:
 		return httpapi.InField(err, contentField(in), wireerr.InvalidArgument)
 	case isApprover:
@@ -155,7 +165,7 @@ func (r *request) reply() error {
 func (r *request) replyInput() (httpapi.Input, error) {
 	named, ok := httpapi.ParseQuestionID(r.text(questionParam))
 	if !ok {
-		return named, httpapi.Invalid(questionParam.name, "it is not the id of a question")
+		return named, wireerr.InvalidField(questionParam.name, "it is not the id of a question")
 	}
 	body, err := decode[Content](r)
 	if err != nil {

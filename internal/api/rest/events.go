@@ -32,7 +32,7 @@ func parseEventID(id string) (position *aetherv1.LivePosition, wasEnd bool, err 
 		err = proto.UnmarshalOptions{DiscardUnknown: true}.Unmarshal(encoded, position)
 	}
 	if err != nil || id != "" && proto.Size(position) == 0 {
-		return nil, false, httpapi.Invalid(lastEventParam.name, "it is not the id of an event")
+		return nil, false, wireerr.InvalidField(lastEventParam.name, "it is not the id of an event")
 	}
 	return position, wasEnd, nil
 }

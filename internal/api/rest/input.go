@@ -42,11 +42,11 @@ func (r *request) number(p parameter) int {
 func (r *request) checkParameters(parameters []parameter) error {
 	query, err := url.ParseQuery(r.URL.RawQuery)
 	if err != nil {
-		return httpapi.Invalid("query", "%v", err)
+		return wireerr.InvalidField("query", "%v", err)
 	}
 	for name := range query {
 		if !slices.ContainsFunc(parameters, func(p parameter) bool { return p.in == "query" && p.name == name }) {
-			return httpapi.Invalid(name, "the route has no such parameter")
+			return wireerr.InvalidField(name, "the route has no such parameter")
 		}
 	}
 	for _, p := range parameters {
@@ -62,7 +62,7 @@ func (p parameter) check(values []string) error {
 	case len(values) == 0:
 		return nil
 	case len(values) > 1:
-		return httpapi.Invalid(p.name, "it is repeated")
+		return wireerr.InvalidField(p.name, "it is repeated")
 	case p == tokenParam: // its list checks it
 		return nil
 	case p.maximum == 0:
@@ -70,7 +70,7 @@ func (p parameter) check(values []string) error {
 	}
 	n, err := strconv.Atoi(values[0])
 	if err != nil || n < p.minimum || n > p.maximum {
-		return httpapi.Invalid(p.name, "it must be a whole number from %d to %d", p.minimum, p.maximum)
+		return wireerr.InvalidField(p.name, "it must be a whole number from %d to %d", p.minimum, p.maximum)
 	}
 	return nil
 }
@@ -95,15 +95,15 @@ func decode[T any](r *request) (body T, err error) {
 func violation(err error) error {
 	detail, ok := errors.AsType[*huma.ErrorDetail](err)
 	if !ok {
-		return httpapi.Invalid("body", "%v", err)
+		return wireerr.InvalidField("body", "%v", err)
 	}
 	// The library locates a missing member at its object.
 	var missing string
 	_, _ = fmt.Sscanf(detail.Message, validation.MsgExpectedRequiredProperty, &missing)
 	if missing != "" {
-		return httpapi.Invalid(strings.TrimPrefix(detail.Location+"."+missing, "."), "it is required")
+		return wireerr.InvalidField(strings.TrimPrefix(detail.Location+"."+missing, "."), "it is required")
 	}
-	return httpapi.Invalid(cmp.Or(detail.Location, "body"), "%s", detail.Message)
+	return wireerr.InvalidField(cmp.Or(detail.Location, "body"), "%s", detail.Message)
 }
 
 // Content is what a caller says, in a new call or in a reply.
@@ -124,13 +124,13 @@ type attachment struct {
 func (r *request) inputOf(c Content) (in httpapi.Input, err error) {
 	switch hasData := len(c.Data) > 0 && string(c.Data) != "null"; {
 	case c.Text != nil && hasData:
-		return in, httpapi.Invalid("data", "set either text or data")
+		return in, wireerr.InvalidField("data", "set either text or data")
 	case c.Text != nil:
 		in.Data = []byte(*c.Text)
 	case hasData:
 		in.MediaType, in.Data = jsonType, c.Data
 	case len(c.Files) == 0:
-		return in, httpapi.Invalid("text", "set text, data or files")
+		return in, wireerr.InvalidField("text", "set text, data or files")
 	}
 	for i, a := range c.Files {
 		attached, err := r.fileOf(fmt.Sprintf("files[%d]", i), a)
@@ -147,17 +147,17 @@ func (r *request) fileOf(field string, a attachment) (httpapi.File, error) {
 	id, isUpload := strings.CutPrefix(a.URI, httpapi.FileURI)
 	switch {
 	case a.URI == "" && a.Base64 == nil, a.URI != "" && a != attachment{URI: a.URI}:
-		return f, httpapi.Invalid(field, "set either base64, or nothing but uri")
+		return f, wireerr.InvalidField(field, "set either base64, or nothing but uri")
 	case isUpload:
 		_, err := r.caller.UploadRefs(r.Context(), []string{id})
 		return f, httpapi.InField(err, field+".uri", wireerr.PermissionDenied, wireerr.InvalidArgument)
 	case a.URI != "":
-		return f, httpapi.Invalid(field+".uri", "it must be that of an upload to %s%s/NAME; the gateway fetches no URL", httpapi.UploadPath, r.caller.Workspace())
+		return f, wireerr.InvalidField(field+".uri", "it must be that of an upload to %s%s/NAME; the gateway fetches no URL", httpapi.UploadPath, r.caller.Workspace())
 	}
 	var err error
 	f.Data, err = media.DecodeBase64(*a.Base64)
 	if err != nil {
-		return f, httpapi.Invalid(field+".base64", "%v", err)
+		return f, wireerr.InvalidField(field+".base64", "%v", err)
 	}
 	return f, cmp.Or(httpapi.CheckName(field+".name", a.Name), httpapi.CheckName(field+".media_type", a.MediaType))
 }

@@ -80,7 +80,7 @@ func (r *request) listAgents() error {
 	page := r.page()
 	after, err := base64.RawURLEncoding.DecodeString(page.Token)
 	if err != nil {
-		return httpapi.Invalid(tokenParam.name, "it is not a token of this list")
+		return wireerr.InvalidField(tokenParam.name, "it is not a token of this list")
 	}
 	agents, err := r.caller.Agents(r.Context())
 	if err != nil {

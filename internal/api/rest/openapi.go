@@ -23,7 +23,7 @@ var bodySchemas = sync.OnceValue(newRegistry)
 // newRegistry returns a registry with the requests' bodies, in which null stands for a missing optional member.
 func newRegistry() huma.Registry {
 	registry := huma.NewMapRegistry("#/components/schemas/", huma.DefaultSchemaNamer)
-	for _, body := range []any{callRequest{}, Content{}, conversationChange{}} {
+	for _, body := range []any{callRequest{}, Content{}, conversationChange{}, ScheduleDefinition{}} {
 		schemaOf(registry, body)
 	}
 	for _, object := range registry.Map() {

@@ -35,6 +35,7 @@ var (
 	callParam         = parameter{name: "id", in: "path", doc: "The id of the call."}
 	questionParam     = parameter{name: "question", in: "path", doc: "The id of the question."}
 	conversationParam = parameter{name: "context_id", in: "path"}
+	scheduleParam     = parameter{name: "name", in: "path"}
 
 	waitParam  = parameter{name: "wait", in: "query", maximum: 3600, doc: "How many seconds to wait until the call ends or asks; default 0."}
 	limitParam = parameter{name: "limit", in: "query", minimum: 1, maximum: conversation.MaxPage, doc: "The most entries in the page; default 20."}
@@ -111,6 +112,30 @@ func operations() []operation {
 			method: http.MethodDelete, path: "/conversations/{context_id}", id: "delete_conversation", serve: (*request).deleteConversation,
 			summary:    "Cancel and erase the calls of a conversation, if it exists.",
 			parameters: []parameter{conversationParam},
+			results:    map[int]any{http.StatusNoContent: nil},
+		},
+		{
+			method: http.MethodGet, path: "/schedules", id: "list_schedules", serve: (*request).listSchedules,
+			summary:    "List the caller's schedules, oldest first.",
+			parameters: []parameter{limitParam, tokenParam},
+			results:    map[int]any{http.StatusOK: scheduleList{}},
+		},
+		{
+			method: http.MethodPut, path: "/schedules/{name}", id: "put_schedule", serve: (*request).putSchedule,
+			summary:    "Create or replace a schedule. An unchanged timing keeps its next time.",
+			parameters: []parameter{scheduleParam},
+			body:       ScheduleDefinition{}, results: map[int]any{http.StatusOK: scheduleInfo{}},
+		},
+		{
+			method: http.MethodGet, path: "/schedules/{name}", id: "get_schedule", serve: (*request).getSchedule,
+			summary:    "Read a schedule with its next times and its last call.",
+			parameters: []parameter{scheduleParam},
+			results:    map[int]any{http.StatusOK: scheduleInfo{}},
+		},
+		{
+			method: http.MethodDelete, path: "/schedules/{name}", id: "delete_schedule", serve: (*request).deleteSchedule,
+			summary:    "Delete a schedule, if it exists. Its calls continue.",
+			parameters: []parameter{scheduleParam},
 			results:    map[int]any{http.StatusNoContent: nil},
 		},
 	}

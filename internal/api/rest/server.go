@@ -1,4 +1,4 @@
-// Package rest serves calls, questions and conversations as JSON and server-sent events, for callers
+// Package rest serves calls, questions, conversations and schedules as JSON and server-sent events, for callers
 // that have no SDK. The table in operations.go gives the routes, the checks of their input and the OpenAPI document.
 //
 // It keeps no state, so any gateway can answer any request. Package httpapi authenticates the caller.
@@ -81,7 +81,7 @@ func (s resource) dispatch(r *request) error {
 		return errNoRoute()
 	}
 	r.w.Header().Set("Allow", strings.Join(allowed, ", "))
-	reject(r.w, r.Request, &httpapi.Rejection{Status: http.StatusMethodNotAllowed, Err: httpapi.Invalid("method", "it must be %s", strings.Join(allowed, " or "))})
+	reject(r.w, r.Request, &httpapi.Rejection{Status: http.StatusMethodNotAllowed, Err: wireerr.InvalidField("method", "it must be %s", strings.Join(allowed, " or "))})
 	return nil
 }
 
@@ -98,7 +98,7 @@ type errorDetail struct {
 }
 
 func errorOf(e *wireerr.Error) errorResponse {
-	return errorResponse{errorDetail{Code: string(e.Code), Message: e.Message, Field: httpapi.FieldOf(e), Retryable: e.Retryable}}
+	return errorResponse{errorDetail{Code: string(e.Code), Message: e.Message, Field: e.Field(), Retryable: e.Retryable}}
 }
 
 // reject writes an error. An EventSource stops for good at any status but 200, so it gets a retryable error as an event.

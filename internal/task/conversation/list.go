@@ -138,6 +138,11 @@ func (s *Service) Change(ctx context.Context, a machine.Actor, key store.Convers
 // deleteConversation erases the calls of a conversation, newest first, so that no blocked call starts. The
 // store deletes the conversation and its state with the last one. A repetition finds what a failure has left.
 func (s *Service) deleteConversation(ctx context.Context, a machine.Actor, key store.ConversationKey) error {
+	// A schedule would begin the conversation again.
+	_, err := s.o.Store.DeleteSchedules(ctx, store.ScheduleFilter{Workspace: key.Workspace, Owner: a.Owner(), ContextID: key.ContextID})
+	if err != nil {
+		return err
+	}
 	f := CallsOf(key)
 	f.NotReplaced = false
 	for {

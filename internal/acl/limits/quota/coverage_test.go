@@ -27,6 +27,7 @@ const (
 	byCounts     = "a count per workspace, partition and 1/64 of the retention"
 	byDefaults   = "at most store.MaxCallDefaults small rows per workspace"
 	byFileRefs   = "a small row per reference to a file, which counts in its call"
+	bySchedules  = "at most 10,000 rows of about 24 KiB per workspace"
 	noGrowth     = "it adds no bytes that a client chooses"
 )
 
@@ -41,6 +42,7 @@ var exemptTables = map[string]string{
 	"conversations": byTasks, "call_state_bases": byTasks, "call_defaults": byDefaults,
 	"call_tokens": byTasks, "daily_usage": "a small row per day, root caller and implementation, for 400 days",
 	"webhook_deliveries": "at most 100,000 small rows for each endpoint that an operator names",
+	"schedules":          bySchedules,
 	"witnesses":          "a small row per commit, which the indexer removes within seconds",
 	"stored":             byCounts, "stored_upto": byDeployment,
 	"task_counts": "the counts of tasks", "kv_accounts": "the counts of keys", "workspace_bytes": "the counts of other kinds",
@@ -62,9 +64,10 @@ var unguardedWrites = map[string]string{
 	"CreateWorkspace": byTokens, "LearnMembership": byTokens,
 	"RecordAudit":    byAudit,
 	"SetCallDefault": byDefaults, "RenameConversation": byTasks, "ReadState": byTasks, "ChangeThread": noGrowth, "TouchConversation": noGrowth,
-	"PinHistory": "at most store.MaxPinned ids once per call, which count",
-	"WaitTask":   byWaits,
-	"LinkFile":   byFileRefs, "AdvanceFile": noGrowth,
+	"PinHistory":   "at most store.MaxPinned ids once per call, which count",
+	"SaveSchedule": bySchedules,
+	"WaitTask":     byWaits,
+	"LinkFile":     byFileRefs, "AdvanceFile": noGrowth,
 	"SaveStored": byCounts, "ResetStored": byCounts,
 	"BeatTasks": noGrowth, "MarkNotified": noGrowth, "UseAPIKeys": noGrowth, "RenewGrant": noGrowth,
 	"DelegateGrants": noGrowth, "PackOutput": noGrowth, "ClaimWebhooks": noGrowth, "SettleWebhooks": noGrowth,
