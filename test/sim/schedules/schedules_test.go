@@ -181,6 +181,9 @@ func TestAScheduleEndsWithTheAccessOfItsOwner(t *testing.T) {
 		s.must(nil, s.Gateways[0].Core().Trust.Revoke(ctx, store.Revocation{What: store.RevokedUser, ID: "revoked"}))
 		s.must(operator.AddRule(ctx, &adminv1.AddRuleRequest{Rule: &adminv1.Rule{Effect: "deny", Grammar: "strict", Principal: "us::denied::*", Action: "send", Address: "tb::w::shop"}}))
 		s.must(operator.RuleMember(ctx, &adminv1.RuleMemberRequest{Ruling: "out", Workspace: "w", User: "removed"}))
+		if exported := s.export(operator, "erased"); !strings.Contains(exported, `"text":"hi","timing":"every 1m0s"`) {
+			s.t.Errorf("the export lacks the schedule: %s", exported)
+		}
 		s.must(operator.EraseUser(ctx, &adminv1.EraseUserRequest{User: "erased"}))
 		time.Sleep(70 * time.Second)
 		s.wantCalls("ann", 1)
@@ -201,6 +204,17 @@ func TestAScheduleEndsWithTheAccessOfItsOwner(t *testing.T) {
 		time.Sleep(10 * time.Second)
 		s.wantSchedules(0)
 	})
+}
+
+// export returns the contents of all files of a user's export.
+func (s *shop) export(operator adminv1.AdminClient, user string) (contents string) {
+	stream, err := operator.ExportUser(s.t.Context(), &adminv1.ExportUserRequest{User: user})
+	for err == nil {
+		var piece *adminv1.ExportUserResponse
+		piece, err = stream.Recv()
+		contents += string(piece.GetData())
+	}
+	return contents
 }
 
 func (s *shop) wantSchedules(want int) {

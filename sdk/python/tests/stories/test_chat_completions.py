@@ -35,7 +35,7 @@ async def say(client: AsyncOpenAI, messages: list[Any], text: str, **options: An
 
 
 @pytest.mark.parametrize("build", [reviewed_graph, reviewed_agent])
-@pytest.mark.parametrize("conversation", ["stored"])
+@pytest.mark.parametrize("conversation", ["stored", ""])
 async def test_a_conversation_with_an_approval(
     stage: Stage, build: Callable[[Stage], Any], conversation: str
 ) -> None:
