@@ -43,7 +43,7 @@ interface Barrier {
   passed: Deferred<void>;
   /** What the sender does there. It resolves with the events that take this place. */
   act?: (signal: AbortSignal) => Promise<Buffered[]>;
-  /** Stores the last events before this place, instead of an append. */
+  /** Stores the events around this place, instead of an append. */
   carry?: (events: Part[]) => Promise<void>;
 }
 
@@ -302,14 +302,9 @@ export class Output {
       }
       // A handler or a step that returns in this pass needs no append.
       if ((!this.#pause || this.filter) && !this.#closed) await new Promise<void>(afterPass);
-      const events: Part[] = this.take();
-      const [next] = this.#events;
-      if (next && "passed" in next && next.carry) {
-        this.#live.beginAppend();
-        await next.carry(events);
-        this.offset += BigInt(events.length);
-        this.#events.shift();
-        next.passed.resolve();
+      const { events, carriers } = this.take();
+      if (carriers.length > 0) {
+        await this.carry(events, carriers);
         continue;
       }
       const more: boolean = this.#events.length > 0;
@@ -328,6 +323,19 @@ export class Output {
         await sleep(this.rpc.clock, relaxedMs - coalesceMs, this.#linger.signal);
       }
     }
+  }
+
+  /** The carriers begin together, so that they share a write. A reader would otherwise see one step's last output before its result is stored. */
+  private async carry(events: Part[], carriers: Barrier[]): Promise<void> {
+    this.#live.beginAppend();
+    try {
+      await Promise.all(carriers.map(({ carry }, index) => carry?.(index === 0 ? events : [])));
+    } catch (e) {
+      for (const { passed } of carriers) passed.reject(e);
+      throw e;
+    }
+    this.offset += BigInt(events.length);
+    for (const { passed } of carriers) passed.resolve();
   }
 
   private show({ name, mediaType, content, size, originSeq }: Buffered, joined: boolean): void {
@@ -364,24 +372,29 @@ export class Output {
     return this.#room.promise;
   }
 
-  /** Removes the events of the next request. */
-  private take(): Part[] {
+  /** Removes the events of the next request, and the barriers among them that can carry them. */
+  private take(): { events: Part[]; carriers: Barrier[] } {
+    const carriers: Barrier[] = [];
     const parts: Part[] = [];
     let size: number = 0;
     for (const event of this.#events) {
-      if ("passed" in event) break;
+      if ("passed" in event) {
+        if (!event.carry) break;
+        carriers.push(event);
+        continue;
+      }
       const { content, size: own, ...fields } = event;
       if (parts.length === maxAppended || (parts.length > 0 && size + own > this.rpc.maxPayload)) break;
       size += own;
       parts.push({ ...fields, ...(typeof content === "string" ? { kind: Kind.TEXT, data: new TextEncoder().encode(content) } : { kind: Kind.DATA, data: content }) });
     }
-    this.#events.splice(0, parts.length);
+    this.#events.splice(0, parts.length + carriers.length);
     this.#buffered -= size + parts.length * eventCost;
     this.#check = false;
     if (this.#buffered < maxBuffered) {
       this.#room?.resolve();
       this.#room = undefined;
     }
-    return parts;
+    return { events: parts, carriers };
   }
 }

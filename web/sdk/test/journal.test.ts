@@ -201,6 +201,18 @@ describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
     assert.deepEqual(stores.map((frame) => frame.case), Array(5).fill("writeJournal"));
   });
 
+  test("stores steps that end together in one write", async () => {
+    const [meter, begun] = [new Meter(), new Log<string>()];
+    const work = async (step: Step): Promise<void> => {
+      begun.add(step.key);
+      await begun.first(3);
+      await step.write(".");
+    };
+    await serve("together", (call) => Promise.all(["a", "b", "c"].map((name) => call.step(name, work))), {}, intercepted(meter.interceptor));
+    assert.equal(await (await user.call("tb::demo::together", "")).text(), "...");
+    assert.equal(meter.frames.filter((frame) => frame.case === "writeJournal").length, 2); // the first has their begins
+  });
+
   test("reads no result again on the worker that has stored it", async (t) => {
     for (const rounds of process.env["AETHER_TEST_LONG"] ? [10, 100] : [4]) {
       const meter: Meter = new Meter();

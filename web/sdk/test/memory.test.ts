@@ -136,6 +136,17 @@ describe("the memory of an agent of the AI SDK", { concurrency: 6, timeout: 1_20
     assert.deepEqual(linesOf(bank), ["hello"]);
   });
 
+  test("begins with the messages that a Chat Completions request brings", async () => {
+    const [control, bank] = [new Bank(["Hello.", "Bye."]), new Bank(["Bye."])];
+    await playDirectly(control, ["hello", "bye"], []);
+    await serve("given", bank);
+    const messages = [{ role: "user", content: "hello" }, { role: "assistant", content: "Hello." }, { role: "user", content: "bye" }];
+    const headers = { authorization: `Bearer ${site.gateway.user("ann")}`, "content-type": "application/json" };
+    const response = await fetch(`${site.gateway.url}/v1/ws/demo/openai/chat/completions`, { method: "POST", headers, body: JSON.stringify({ model: "given", messages }) });
+    assert.match(await response.text(), /Bye/);
+    assert.deepEqual(bank.prompts[0], control.prompts[1]);
+  });
+
   const sizes: [turns: number, rounds: number, resultBytes: number][] = long ? [[20, 1, 12_000], [200, 1, 12_000], [1, 30, 12_000], [1, 300, 12_000], [12, 10, 75_000]] : [[8, 1, 12_000]];
   for (const [turns, rounds, resultBytes] of sizes) {
     test(`costs what ${turns} turns of ${rounds} tool rounds add`, async (t) => {
