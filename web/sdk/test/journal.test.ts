@@ -125,6 +125,23 @@ describe("the journal", { concurrency: 8, timeout: 180_000 }, () => {
     assert.equal((await finish(answer)).questions, 1);
   });
 
+  test("starts no step whose time limit has passed while the call had no worker", async () => {
+    const [log, begun] = [[] as string[], deferred<void>()];
+    const handler = (worker: string) => async (call: Call) => {
+      const pay = (): Promise<never> => new Promise(() => log.push(worker));
+      const paying = call.timeout(300, () => call.step("pay", pay)).then(String, codeOf);
+      await call.step("begun", () => begun.resolve());
+      await call.write(await paying);
+    };
+    const old: Session = await serve("missed", handler("old"));
+    const answer: Answer = await user.call("tb::demo::missed", "");
+    await begun.promise;
+    await old.close({ timeoutMs: 0 });
+    await new Promise((resolve) => setTimeout(resolve, 400));
+    await serve("missed", handler("new"));
+    assert.deepEqual([await answer.text(), log.includes("new")], ["CLIENT_TIMEOUT", false]);
+  });
+
   test("stores the steps that a handler does not wait for", async () => {
     const log: string[] = [];
     const answer: Answer = await start("careless", async (call) => {

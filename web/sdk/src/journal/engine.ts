@@ -364,6 +364,7 @@ export class Engine {
     this.replay = undefined;
     this.#marked = this.order.entries.findLast(({ kind }) => kind === Kind.WRITE)?.output?.size ?? 0n;
     for (const entry of early.values()) this.#recordBegin(entry);
+    if (this.waits.hasMissedTimer()) this.work.admit(false);
     for (const operation of this.open.values()) this.work.add(operation);
     this.nudge();
   }

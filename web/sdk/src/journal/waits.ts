@@ -8,7 +8,7 @@ import type { Operation as TaskOperation } from "../rpc.js";
 import type { Engine } from "./engine.js";
 import type { Operation } from "./operation.js";
 import { diverged, failure } from "./operation.js";
-import { Kind, newEntry, newResult, typeOf } from "./order.js";
+import { isTimer, Kind, newEntry, newResult, typeOf } from "./order.js";
 
 export const maxWaitMs: number = 365 * 86_400_000;
 /** How long other branches may start new work while a question waits to be shown. */
@@ -100,12 +100,17 @@ export class Waits {
     else if (!releases && (timer.isNew || this.catchingUp.size === 0)) engine.work.end(timer, newResult({ atMs: due, failed: typeOf(timer.id) === "timeout" }));
   }
 
+  /** Whether a timer of an earlier run is due, and the handler has not got it. Work that it would have prevented must not start. */
+  hasMissedTimer(): boolean {
+    return [...this.engine.open.values()].some((operation) => isTimer(operation.id) && !operation.isNew && this.#due(operation) <= this.engine.nowMs());
+  }
+
   /** Starts a release if the handler can only wait. */
   consider(): void {
     const { work, open, ordered, clock } = this.engine;
     const wait: Wait | undefined = this.#nextWait();
     const overdue: boolean = wait !== undefined && (!ordered || clock.now() > wait.since + patienceMs);
-    work.admit(!this.draining && !overdue);
+    work.admit(!this.draining && !overdue && !(this.catchingUp.size > 0 && this.hasMissedTimer()));
     if (work.busy) return;
     if (work.stalled.size > 0 && !this.draining) {
       work.checkStalled();
