@@ -43,9 +43,7 @@ func (s *site) deploy(ctx context.Context, system string, settings ...string) (_
 		return d, err
 	case nameLimit, nameClaim: // the workload starts its server
 		return d, nil
-	case nameRestate:
-		return d, d.startRestate(ctx)
-	case nameDBOS, nameCheckpointer:
+	case nameDBOS:
 		d.services, err = startDurableServices(s.broker)
 		return d, err
 	case nameRabbitMQ:

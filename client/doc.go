@@ -45,8 +45,7 @@
 // streams and stores the answer; [Client.Attach] reads it again from any process.
 //
 // A handler calls other agents with [Call.Call]. With [ServeResumable] it survives crashes and
-// deploys: [RunStep] stores results, and [Call.Ask] and [Call.Sleep] wait without a worker. [First], [All]
-// and [Call.Timeout] are races, branches and time limits that a replay repeats.
+// deploys: [RunStep] stores results, and [Call.Ask] and [Call.Sleep] wait without a worker.
 //
 // # Staying connected
 //

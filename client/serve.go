@@ -8,7 +8,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/aether-gateway/gateway/client/internal/journal"
 	aetherv1 "github.com/aether-gateway/gateway/gen/aether/v1"
 )
 
@@ -25,7 +24,7 @@ func ServeAttempts(n int) ServeOption { return func(s *callServer) { s.attempts 
 
 // ServeResumable declares that the handler's side effects are in steps; see [RunStep]. After a
 // question, a sleep, a deploy or a crash, any replica runs the handler again from its first
-// line. It then gets the stored results in their old order, and stored output is not repeated.
+// line. Stored steps then return at once, and stored output is not repeated.
 func ServeResumable() ServeOption { return func(s *callServer) { s.resumable = true } }
 
 // ServeWhenBusy sets the default for the calls of one conversation. Without it, that is
@@ -62,8 +61,7 @@ type callServer struct {
 
 // serving is a client's part as a worker for calls.
 type serving struct {
-	pieces   pieceQueue
-	journals journal.Cache
+	pieces pieceQueue
 
 	announcing chan struct{} // a lock, so that no announcement overtakes a newer one
 
@@ -181,8 +179,8 @@ func (c *Client) stopServing(s *callServer) []*callTurn {
 func (c *Client) drainCalls() <-chan struct{} {
 	turns, drained := c.stopServing(nil), make(chan struct{})
 	for _, t := range turns {
-		if t.resumption != nil {
-			t.resumption.Drain()
+		if t.replay != nil {
+			t.replay.stop()
 		}
 	}
 	go func() {
@@ -210,7 +208,7 @@ func (c *Client) abandonCalls() {
 		all.Go(func() {
 			if t.started.Load() && !isClosed(t.handled) {
 				op := &aetherv1.TaskOperation{Op: aetherv1.TaskOperation_OP_TYPE_FAIL, TaskId: t.call.ID, Turn: t.call.out.turn, Reason: workerStopped}
-				if t.resumption != nil {
+				if t.replay != nil {
 					op.Op = aetherv1.TaskOperation_OP_TYPE_REJECT
 				}
 				_ = c.operateCall(ctx, true, op) // the grace window ends the call otherwise
@@ -258,7 +256,7 @@ func (sv *serving) extension() string {
 func (sv *serving) capacity() *aetherv1.ServeCalls {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
-	r := &aetherv1.ServeCalls{Resumable: sv.mode.resumable, Journal: sv.mode.resumable, WhenBusy: sv.mode.whenBusy}
+	r := &aetherv1.ServeCalls{Resumable: sv.mode.resumable, WhenBusy: sv.mode.whenBusy}
 	if s := sv.server; s != nil {
 		n := min(s.lingering(), s.concurrency)
 		r.Concurrency, r.Lingering, r.MaxAttempts = uint32(s.concurrency-n), uint32(n), uint32(s.attempts)
@@ -342,9 +340,9 @@ func (sv *serving) releaseCall(r *aetherv1.ReleaseCall) {
 	sv.mu.Lock()
 	t := sv.latest[r.GetTaskId()]
 	sv.mu.Unlock()
-	if t != nil && t.resumption != nil && t.call.out.turn == cmp.Or(r.GetTurn(), r.GetOptionalTurn()) {
+	if t != nil && t.replay != nil && t.call.out.turn == cmp.Or(r.GetTurn(), r.GetOptionalTurn()) {
 		deadlock := r.GetTurn() != 0
-		t.resumption.YieldSlot(deadlock)
+		t.replay.yieldSlot(deadlock)
 	}
 }
 
@@ -382,7 +380,7 @@ func (sv *serving) acquire(t *callTurn) bool {
 	sv.mu.Lock()
 	defer sv.mu.Unlock()
 	s := t.server
-	if s == nil || s != sv.server && (!t.borrowed || s.resumable) || s.ctx.Err() != nil || t.resumption != nil && !s.resumable {
+	if s == nil || s != sv.server && (!t.borrowed || s.resumable) || s.ctx.Err() != nil || t.replay != nil && !s.resumable {
 		return false
 	}
 	if t.borrowed {

@@ -57,6 +57,3 @@ func (c *Credential) Source(p *acl.Principal) string {
 	}
 	return "credential " + c.Fingerprint
 }
-
-// CoversReplicas reports whether the credential is that of a service, and covers each of its specifiers.
-func (c *Credential) CoversReplicas() bool { return c.Kind == KindService && matchesEvery(c.Spec) }

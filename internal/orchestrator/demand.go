@@ -51,11 +51,7 @@ func (s *Service) queued(ctx context.Context, a address.Address, most int) (d De
 		return d, err
 	}
 	n, err := s.o.Store.CountQueued(ctx, queue, most)
-	if err != nil {
-		return d, err
-	}
-	room, err := s.o.Tasks.Controls().Room(ctx, queue) // no further replica could take the calls beyond it
-	d.QueuedCalls, d.QueuedTasks = min(n.Calls, int64(room.Free())), n.Tasks
+	d.QueuedCalls, d.QueuedTasks = n.Calls, n.Tasks
 	return d, err
 }
 

@@ -1,6 +1,8 @@
 package conformance
 
 import (
+	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 	"syscall"
@@ -20,7 +22,7 @@ type deployment struct {
 }
 
 type gateway struct {
-	*testservices.Child
+	*process
 	name, grpc, http string
 	env, args        []string
 }
@@ -50,7 +52,7 @@ func startCluster(t *testing.T, settings ...string) *deployment {
 
 func (d *deployment) startGateway(t *testing.T, name string, args ...string) {
 	g := &gateway{name: name, env: append(slices.Clone(d.env), "AETHER_INSTANCE_ID="+name)}
-	g.grpc, g.http = testservices.FreeAddr(t), testservices.FreeAddr(t)
+	g.grpc, g.http = fmt.Sprint("127.0.0.1:", testservices.FreePort(t)), fmt.Sprint("127.0.0.1:", testservices.FreePort(t))
 	g.args = slices.Concat([]string{testservices.Gateway(t)}, args, []string{"--grpc-addr", g.grpc, "--http-addr", g.http})
 	d.gateways = append(d.gateways, g)
 	g.start(t)
@@ -58,13 +60,21 @@ func (d *deployment) startGateway(t *testing.T, name string, args ...string) {
 
 // restart sends SIGTERM, and starts a new process with the same ports and data.
 func (g *gateway) restart(t *testing.T) {
-	must(t, g.Stop(syscall.SIGTERM))
+	must(t, g.cmd.Process.Signal(syscall.SIGTERM))
+	eventually(t, "the gateway to exit", func() bool { return !g.running() })
 	g.start(t)
 }
 
 func (g *gateway) start(t *testing.T) {
-	g.Child = testservices.Background(t, command(t, g.env, g.args...))
-	must(t, g.Await("the readiness", func() bool { return testservices.Ready(g.http, 5*time.Second) }))
+	g.process = start(t, "gateway "+g.name, command(t, g.env, g.args...))
+	probe := http.Client{Timeout: 5 * time.Second, Transport: &http.Transport{DisableKeepAlives: true}}
+	eventually(t, "the gateway to be ready", func() bool {
+		if !g.running() {
+			t.Fatal("the gateway ended during its start")
+		}
+		r, err := probe.Get("http://" + g.http + "/readyz")
+		return err == nil && r.Body.Close() == nil && r.StatusCode == http.StatusOK
+	})
 }
 
 func runGateway(t *testing.T, env []string, args ...string) string {

@@ -20,7 +20,6 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // A fileStore returns files.url, and a function that counts the store's files.
@@ -91,8 +90,7 @@ func (b brokenDisk) Read(p []byte) (int, error) {
 }
 
 func TestLargestFileThroughTwoGateways(t *testing.T) {
-	testtier.Setup(t)
-	t.Parallel()
+	begin(t)
 	data := make([]byte, 100<<20+1)
 	_, _ = rand.NewChaCha8([32]byte{}).Read(data)
 	for name, store := range map[string]fileStore{"directory": sharedDirectory, "S3": seaweedBucket} {

@@ -10,7 +10,6 @@ import (
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/base/input"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // crashingReplica kills its first process, and answers with a file's text and its environment.
@@ -39,8 +38,7 @@ func installPython(t *testing.T) string {
 }
 
 func TestLauncherWithTLSAndAnAPIKey(t *testing.T) {
-	testtier.Setup(t)
-	t.Parallel()
+	begin(t)
 	python := installPython(t)
 	sdk, err := filepath.Abs("../../sdk/python/src")
 	must(t, err)

@@ -13,7 +13,6 @@ import (
 
 	"github.com/aether-gateway/gateway/client"
 	"github.com/aether-gateway/gateway/internal/testutil/testservices"
-	"github.com/aether-gateway/gateway/internal/testutil/testtier"
 )
 
 // createKey returns a new API key for the workspace.
@@ -56,8 +55,7 @@ func rowsWith(table, word string) int {
 }
 
 func TestErasureWithS3ContinuesAfterCrashes(t *testing.T) {
-	testtier.Setup(t)
-	t.Parallel()
+	begin(t)
 	bucket, objects := seaweedBucket(t)
 	database := testservices.Postgres(t).URL()
 	d := deploy(t, "AETHER_POSTGRES_URL="+database, "AETHER_FILES_URL="+bucket, "AETHER_RETRY_MAX_ATTEMPTS=1")

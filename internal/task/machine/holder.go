@@ -48,10 +48,8 @@ type AssignWorker struct {
 	CallAttempts int32
 	// WhenBusy is the worker's default. A call that was queued without it is blocked instead of assigned.
 	WhenBusy store.Gate
-	// Resumable reports that the worker's handler of calls is resumable, and Journal that it has the ordered journal.
-	Resumable, Journal bool
-	// KeepsState is the worker's ServeCalls.keep_state.
-	KeepsState bool
+	// Resumable reports that the worker's handler of calls is resumable.
+	Resumable bool
 }
 
 func (in AssignWorker) apply(c *Change) error {
@@ -63,7 +61,7 @@ func (in AssignWorker) apply(c *Change) error {
 		t.Gate = gate
 		return nil
 	}
-	if err := c.assignReplay(in); err != nil {
+	if err := c.assignReplay(in.Resumable); err != nil {
 		return err
 	}
 	if t.IsCall() && in.CallAttempts > t.MaxAttempts && SpecOf(t).Retry == nil {

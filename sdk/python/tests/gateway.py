@@ -26,7 +26,6 @@ class Gateway:
         self.program = program
         self.directory = directory
         self.addr = ""
-        self.http_addr = ""
         self._settings = settings
         self._process = None
 
@@ -43,8 +42,8 @@ class Gateway:
                 text=True,
             )
         for line in self._process.stdout:
-            if ready := re.match(r"ready grpc=(\S+) http=(\S+)", line):
-                self.addr, self.http_addr = ready.groups()
+            if ready := re.match(r"ready grpc=(\S+)", line):
+                self.addr = ready[1]
                 return self
         raise RuntimeError(f"the gateway did not start:\n{log.read_text()}")
 

@@ -4,13 +4,11 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
-	"os/exec"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -255,7 +253,7 @@ func TestJoinRejectsAServerThatIsNotMCP(t *testing.T) {
 	} {
 		p := start(t, []string{"AETHER_TOKEN=unused"}, append([]string{testservices.Gateway(t), "join", "--addr", freeAddr(t)}, args...)...)
 		p.await(t, want, 1)
-		if _, failed := errors.AsType[*exec.ExitError](p.Wait()); !failed {
+		if <-p.exited; p.ProcessState.Success() {
 			t.Errorf("%s: exit code 0", args)
 		}
 	}

@@ -51,7 +51,6 @@ export interface Command {
   finished?: boolean;
   scripted?: boolean;
   script?: Partial<Command>[];
-  next?: Partial<Command>[];
   approvers?: string[];
 }
 

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextvars
+import itertools
 from collections.abc import Callable
 
 ITERATIONS = 32
@@ -38,10 +39,9 @@ class Quiet:
             self._iteration += ITERATIONS
         waiting = self._waiting
         try:
-            while waiting:
-                callback = next(iter(waiting))
-                if waiting[callback] > self._iteration:
-                    break
+            for callback in [
+                *itertools.takewhile(lambda c: waiting[c] <= self._iteration, waiting)
+            ]:
                 del waiting[callback]
                 callback()
         finally:

@@ -1,2 +1,0 @@
-// Package schedules tests the firing of schedules in a whole deployment, in virtual time.
-package schedules
