@@ -79,22 +79,25 @@ func (c *Connector) watch(call string, p parking, release func()) {
 	go func() {
 		defer release()
 		known := &client.Call{ID: call}
-		lastSeen := time.Now()
+		var hiddenSince time.Time
 		for began := time.Now(); delay.Sleep(ctx, pollDelay(began)); {
 			info, err := c.gateway.Task(ctx, call)
 			if err == nil {
 				known.Caller, known.Metadata = info.Creator, info.Metadata
-				lastSeen = time.Now()
+				hiddenSince = time.Time{}
 			}
 			// A hidden call is deleted, or runs on another replica, which then soon continues the task.
 			hidden := client.CodeOf(err) == client.CodeNotFound
+			if hidden && hiddenSince.IsZero() {
+				hiddenSince = time.Now()
+			}
 			switch {
 			case ctx.Err() != nil: // the next turn has begun during the read
 			case err == nil && info.Status == client.TaskCompleted: // so the server's task has ended too
 				c.unpark(c.ctx, call)
 			case hidden && c.movedOn(forCall(ctx, known), p):
 				c.unpark(c.ctx, call)
-			case hidden && time.Since(lastSeen) >= c.recovery(), err == nil && info.Status.Over():
+			case hidden && time.Since(hiddenSince) >= c.recovery(), err == nil && info.Status.Over():
 				c.cancel(ctx, known, p.TaskID)
 				c.unpark(c.ctx, call)
 			case err == nil && info.Status == client.TaskWaitingInput && c.movedOn(forCall(ctx, known), p):
